@@ -63,7 +63,7 @@ class HandMachine:
     def __post_init__(self) -> None:
         self.disk = Disk(self)
 
-    def send(self, target: Address, partition: int, message: Message) -> None:
+    def send(self, target: Address, shard: int, message: Message) -> None:
         self.sent.append((target, message))
 
     def set_timer(self, delay_us: int, action: Callable[[], None]) -> Any:

@@ -39,14 +39,14 @@ class Stage:
 
     # --- roles and nodes ---
 
-    def lead(self, node: str, term: int, how: str = "elected", partition: int = 0) -> list[Finding]:
+    def lead(self, node: str, term: int, how: str = "elected", shard: int = 0) -> list[Finding]:
         """Start a leader."""
-        return self.say(events.LeaderStarted(node, partition, term, how, ()))
+        return self.say(events.LeaderStarted(node, shard, term, how, ()))
 
-    def kill(self, node: str, keep: int | None = None, partition: int = 0) -> list[Finding]:
+    def kill(self, node: str, keep: int | None = None, shard: int = 0) -> list[Finding]:
         """Kill a node, which keeps the first `keep` entries of its log (all by default)."""
         found = self.say(events.NodeKilled(node))
-        return found if keep is None else found + self.truncate(node, keep + 1, "crash", partition)
+        return found if keep is None else found + self.truncate(node, keep + 1, "crash", shard)
 
     def restart(self, node: str) -> list[Finding]:
         """Restart a node."""
@@ -54,10 +54,10 @@ class Stage:
 
     # --- logs ---
 
-    def append(self, node: str, index: int, term: int, operation: int | None, partition: int = 0) -> LogEntry:
+    def append(self, node: str, index: int, term: int, operation: int | None, shard: int = 0) -> LogEntry:
         """Append an operation's entry (or a no-op) to a leader's log and return it."""
         entry = self.entry(index, term, operation)
-        self.say(events.EntryAppended(node, partition, entry))
+        self.say(events.EntryAppended(node, shard, entry))
         return entry
 
     def entry(self, index: int, term: int, operation: int | None) -> LogEntry:
@@ -65,22 +65,22 @@ class Stage:
         kind, key, value, expected = self.kinds.get(operation or 0, ("noop", None, None, None))
         return LogEntry(index, term, kind, key, value, expected, operation)
 
-    def receive(self, nodes: str, entry: LogEntry, partition: int = 0) -> list[Finding]:
+    def receive(self, nodes: str, entry: LogEntry, shard: int = 0) -> list[Finding]:
         """Deliver an entry to followers, which flush it."""
         found = []
         for node in nodes:
             found += self.say(
-                events.EntryReceived(node, partition, entry), events.LogFlushed(node, partition, entry.index)
+                events.EntryReceived(node, shard, entry), events.LogFlushed(node, shard, entry.index)
             )
         return found
 
-    def flush(self, node: str, index: int, partition: int = 0) -> list[Finding]:
+    def flush(self, node: str, index: int, shard: int = 0) -> list[Finding]:
         """Flush a node's log up to `index`."""
-        return self.say(events.LogFlushed(node, partition, index))
+        return self.say(events.LogFlushed(node, shard, index))
 
-    def commit(self, node: str, index: int, partition: int = 0) -> list[Finding]:
+    def commit(self, node: str, index: int, shard: int = 0) -> list[Finding]:
         """Advance a replica's commit index."""
-        return self.say(events.CommitAdvanced(node, partition, index))
+        return self.say(events.CommitAdvanced(node, shard, index))
 
     def apply(
         self, nodes: str, entry: LogEntry, changed: bool = True, found: str | None = None
@@ -95,9 +95,9 @@ class Stage:
             )
         ]
 
-    def truncate(self, node: str, index: int, reason: str = "conflict", partition: int = 0) -> list[Finding]:
+    def truncate(self, node: str, index: int, reason: str = "conflict", shard: int = 0) -> list[Finding]:
         """Remove everything from `index` on from a node's log."""
-        return self.say(events.LogTruncated(node, partition, index, (), reason))
+        return self.say(events.LogTruncated(node, shard, index, (), reason))
 
     # --- operations ---
 

@@ -21,8 +21,8 @@ from tests.driving import (
 
 
 def flushed(machine: HandMachine) -> list[tuple[int, int]]:
-    """Return (partition, last index) of each log that has become durable since the last call."""
-    found = [(event.partition, event.index) for event in machine.happened(LogFlushed)]
+    """Return (shard, last index) of each log that has become durable since the last call."""
+    found = [(event.shard, event.index) for event in machine.happened(LogFlushed)]
     machine.recorded.clear()
     return found
 

@@ -33,11 +33,11 @@ def test_two_leaders_in_one_term() -> None:
     assert stage.judges.violations == 1
 
 
-@pytest.mark.parametrize(("node", "term", "partition"), [("B", 2, 0), ("A", 1, 0), ("B", 1, 1)])
-def test_another_term_the_same_leader_or_another_partition(node: str, term: int, partition: int) -> None:
-    """A leader of another term or partition, or the same leader again, isn't a violation."""
+@pytest.mark.parametrize(("node", "term", "shard"), [("B", 2, 0), ("A", 1, 0), ("B", 1, 1)])
+def test_another_term_the_same_leader_or_another_shard(node: str, term: int, shard: int) -> None:
+    """A leader of another term or shard, or the same leader again, isn't a violation."""
     stage = started()
-    stage.lead(node, term, partition=partition)
+    stage.lead(node, term, shard=shard)
     assert "one_leader_per_term" not in stage.broken()
 
 

@@ -308,16 +308,16 @@ def test_acknowledged_write_without_any_entry_is_lost() -> None:
     }
 
 
-def test_partitions_do_not_mix() -> None:
+def test_shards_do_not_mix() -> None:
     """A new leader in one shard doesn't affect the writes in another."""
     stage = started()
     stage.write("A", 1, 1, "x", "3")
-    stage.lead("B", 5, partition=1)
+    stage.lead("B", 5, shard=1)
     assert stage.judges.lost == {}
     open_write, _ = stage.write("A", 2, 1, "x", "4", followers="B")
     stage.kill("A", keep=1)
-    stage.lead("C", 6, partition=1)
-    assert stage.judges.lost == {}, "only a leader of its own partition decides about an open write"
+    stage.lead("C", 6, shard=1)
+    assert stage.judges.lost == {}, "only a leader of its own shard decides about an open write"
     stage.lead("C", 2)
     assert open_write in stage.judges.lost
 

@@ -293,10 +293,10 @@ def test_what_was_seen_stays_seen_over_many_terms() -> None:
         stage.lead(node, term)
         stage.receive("ABC".replace(node, ""), stage.append(node, term, term, None))
     stage.read("B", "x", "1", 1, 5, client="2")
-    partition = stage.judges.cluster.partitions[0]
-    first, last = partition.records[(1, 1)], partition.records[(5, 5)]
-    assert partition.follows(last, first)
-    assert not partition.follows(first, last)
+    shard = stage.judges.cluster.shards[0]
+    first, last = shard.records[(1, 1)], shard.records[(5, 5)]
+    assert shard.follows(last, first)
+    assert not shard.follows(first, last)
     assert stage.broken() == []
 
 

@@ -49,7 +49,7 @@ def check_alike(run: Run) -> None:
         }
         assert shown["log"][-1]["index"] == each.log.last_index
         assert (shown["commit_index"], shown["applied_index"]) == (each.commit_index, each.applied_index)
-        assert run.judges.cluster.partition(0).replica(name).last_id == each.log.last_id
+        assert run.judges.cluster.shard(0).replica(name).last_id == each.log.last_id
 
 
 def test_a_log_finds_everything_after_its_snapshot() -> None:

@@ -74,9 +74,9 @@ class Client:
         """The node this client believes to be the leader; writes go there first."""
         self.pending: dict[int, Pending] = {}
         self.written: dict[int, Seen] = {}
-        """The newest entry this client was told it wrote, by partition."""
+        """The newest entry this client was told it wrote, by shard."""
         self.read_entry: dict[int, Seen] = {}
-        """The newest entry that a read has shown this client, by partition."""
+        """The newest entry that a read has shown this client, by shard."""
         self.load_interval_us: dict[str, int] = {}
         """Mean time between background operations, by kind."""
         self._load_keys: dict[str, str | None] = {}
@@ -144,25 +144,25 @@ class Client:
         pending.attempt += 1
         pending.unanswered[pending.attempt] = pending.target = target
         self.balancer.sent(target)
-        partition = self.simulation.partition_of(pending.key)
+        shard = self.simulation.shard_of(pending.key)
         request = ClientRequest(
             pending.operation, pending.attempt, pending.kind, pending.key,
             pending.value, pending.expected, pending.leader_only,
-            self._token(partition) if pending.kind == "read" else Seen(),
+            self._token(shard) if pending.kind == "read" else Seen(),
             self._staleness_bound_us() if pending.kind == "read" else None,
             pending.replication,
         )  # fmt: skip
-        self.simulation.network.send(self.name, target, partition, request)
+        self.simulation.network.send(self.name, target, shard, request)
 
-    def _token(self, partition: int) -> Seen:
+    def _token(self, shard: int) -> Seen:
         """Return the entry a read must wait for under the `session` setting.
 
         Neither guarantee includes the other (Terry et al. 1994), so neither token does.
         """
         session = self.simulation.settings.session
         nothing = Seen()
-        written = self.written.get(partition, nothing) if session in ("read-your-writes", "both") else nothing
-        read = self.read_entry.get(partition, nothing) if session in ("monotonic-reads", "both") else nothing
+        written = self.written.get(shard, nothing) if session in ("read-your-writes", "both") else nothing
+        read = self.read_entry.get(shard, nothing) if session in ("monotonic-reads", "both") else nothing
         return max(written, read)
 
     def _staleness_bound_us(self) -> int | None:
@@ -196,9 +196,9 @@ class Client:
             self._take_for_leader(source)
         if message.outcome == "ok":
             entries = self.read_entry if pending.kind == "read" else self.written
-            partition = self.simulation.partition_of(pending.key)
+            shard = self.simulation.shard_of(pending.key)
             seen = Seen(message.term, message.version)
-            entries[partition] = max(entries.get(partition, seen), seen)
+            entries[shard] = max(entries.get(shard, seen), seen)
         self._end(pending, message.outcome, message.value, message.version, source)
 
     def _on_refusal(self, pending: Pending, source: NodeId, message: ClientReply) -> None:
@@ -222,12 +222,12 @@ class Client:
             return
         self._answered(pending, message)
         if message.attempt == pending.attempt:
-            partition = self.simulation.partition_of(pending.key)
-            token = self._token(partition)
+            shard = self.simulation.shard_of(pending.key)
+            token = self._token(shard)
             if token.index:
-                self.simulation.record(SessionBroken(self.name, partition, source, *token))
-            self.written.pop(partition, None)
-            self.read_entry.pop(partition, None)
+                self.simulation.record(SessionBroken(self.name, shard, source, *token))
+            self.written.pop(shard, None)
+            self.read_entry.pop(shard, None)
             self._resend(pending, source, "new session")
 
     def _on_overload(self, pending: Pending, source: NodeId, message: ClientReply) -> None:

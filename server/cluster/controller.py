@@ -391,7 +391,7 @@ class Controller:
             refuse(f"{node.name} does that by itself as soon as it follows {leader.name}.")
         self.simulation.accept(command)
         for replica in replicas:
-            replica.rewind(leader.replicas[replica.partition].log)
+            replica.rewind(leader.replicas[replica.shard].log)
 
     # --- settings and load --------------------------------------------------------------------------
 

@@ -224,7 +224,7 @@ class MessageSent(Event):
     message_id: int
     source: Address
     target: Address
-    partition: int
+    shard: int
     arrives_at_us: int
     message: Message
 
@@ -278,7 +278,7 @@ class TermAdvanced(Event):
 
     name = "term.advanced"
     node: NodeId
-    partition: int
+    shard: int
     term: int
 
 
@@ -290,7 +290,7 @@ class ElectionTimerSet(Event):
 
     name = "timer.set"
     node: NodeId
-    partition: int
+    shard: int
     fires_at_us: int | None
 
 
@@ -300,7 +300,7 @@ class PreVoteStarted(Event):
 
     name = "prevote.started"
     node: NodeId
-    partition: int
+    shard: int
     term: int
 
 
@@ -310,7 +310,7 @@ class ElectionStarted(Event):
 
     name = "election.started"
     node: NodeId
-    partition: int
+    shard: int
     term: int
 
 
@@ -320,7 +320,7 @@ class VoteGranted(Event):
 
     name = "vote.granted"
     node: NodeId
-    partition: int
+    shard: int
     term: int
     candidate: NodeId
 
@@ -331,7 +331,7 @@ class VoteRefused(Event):
 
     name = "vote.refused"
     node: NodeId
-    partition: int
+    shard: int
     term: int
     candidate: NodeId
     reason: str
@@ -343,7 +343,7 @@ class VoteCounted(Event):
 
     name = "vote.counted"
     node: NodeId
-    partition: int
+    shard: int
     term: int
     votes: tuple[NodeId, ...]
 
@@ -355,7 +355,7 @@ class LeaderStarted(Event):
 
     name = "leader.started"
     node: NodeId
-    partition: int
+    shard: int
     term: int
     how: str
     votes: tuple[NodeId, ...]
@@ -369,7 +369,7 @@ class PromotionDeferred(Event):
 
     name = "promotion.deferred"
     node: NodeId
-    partition: int
+    shard: int
     term: int
     until_us: int
 
@@ -381,7 +381,7 @@ class LeaderStepped(Event):
 
     name = "leader.stepped_down"
     node: NodeId
-    partition: int
+    shard: int
     term: int
     was: str
     """`leader` or `candidate`."""
@@ -394,7 +394,7 @@ class LeaderRecognised(Event):
 
     name = "leader.recognised"
     node: NodeId
-    partition: int
+    shard: int
     term: int
     leader: NodeId | None
 
@@ -405,7 +405,7 @@ class StandbyDiverged(Event):
 
     name = "standby.diverged"
     node: NodeId
-    partition: int
+    shard: int
     primary: NodeId
     index: int
 
@@ -416,7 +416,7 @@ class HandOverStarted(Event):
 
     name = "handover.started"
     node: NodeId
-    partition: int
+    shard: int
     successor: NodeId
 
 
@@ -426,7 +426,7 @@ class HandOverEnded(Event):
 
     name = "handover.ended"
     node: NodeId
-    partition: int
+    shard: int
     successor: NodeId
 
 
@@ -439,7 +439,7 @@ class EntryAppended(Event):
 
     name = "entry.appended"
     node: NodeId
-    partition: int
+    shard: int
     entry: LogEntry
 
 
@@ -449,7 +449,7 @@ class EntryReceived(Event):
 
     name = "entry.received"
     node: NodeId
-    partition: int
+    shard: int
     entry: LogEntry
 
 
@@ -459,7 +459,7 @@ class LogFlushed(Event):
 
     name = "log.flushed"
     node: NodeId
-    partition: int
+    shard: int
     index: int
 
 
@@ -471,7 +471,7 @@ class CommitAdvanced(Event):
 
     name = "commit.advanced"
     node: NodeId
-    partition: int
+    shard: int
     index: int
 
 
@@ -482,7 +482,7 @@ class EntryApplied(Event):
 
     name = "entry.applied"
     node: NodeId
-    partition: int
+    shard: int
     index: int
     term: int
     key: str | None
@@ -499,7 +499,7 @@ class LogTruncated(Event):
 
     name = "log.truncated"
     node: NodeId
-    partition: int
+    shard: int
     from_index: int
     entries: tuple[LogEntry, ...]
     """The removed entries, oldest first."""
@@ -512,7 +512,7 @@ class StoreRebuilt(Event):
 
     name = "store.rebuilt"
     node: NodeId
-    partition: int
+    shard: int
     applied_index: int
     commit_index: int
     store: tuple[tuple[str, str, int, int], ...]
@@ -526,7 +526,7 @@ class SnapshotInstalled(Event):
 
     name = "snapshot.installed"
     node: NodeId
-    partition: int
+    shard: int
     leader: NodeId
     index: int
     term: int
@@ -558,7 +558,7 @@ class SessionBroken(Event):
 
     name = "session.broken"
     client: ClientId
-    partition: int
+    shard: int
     node: NodeId
     term: int
     index: int
@@ -592,7 +592,7 @@ class RequestRefused(Event):
 
     name = "request.refused"
     node: NodeId
-    partition: int
+    shard: int
     operation: int
     reason: str
     leader: NodeId | None
@@ -605,7 +605,7 @@ class RequestDeduplicated(Event):
 
     name = "request.deduplicated"
     node: NodeId
-    partition: int
+    shard: int
     operation: int
     index: int
 
@@ -616,7 +616,7 @@ class SemiSyncAdjusted(Event):
 
     name = "standbys.adjusted"
     node: NodeId
-    partition: int
+    shard: int
     condition: Condition | None
     """The followers it waits for: none after a timeout, until enough have caught up. `None` means those that
     its settings name."""
@@ -629,7 +629,7 @@ class WriteAcknowledged(Event):
 
     name = "write.acknowledged"
     node: NodeId
-    partition: int
+    shard: int
     operation: int
     index: int
     term: int
@@ -646,7 +646,7 @@ class ReadDeferred(Event):
 
     name = "read.deferred"
     node: NodeId
-    partition: int
+    shard: int
     operation: int
     key: str
     reason: str
@@ -662,7 +662,7 @@ class ReadAnswered(Event):
 
     name = "read.answered"
     node: NodeId
-    partition: int
+    shard: int
     operation: int
     key: str
     value: str | None

@@ -63,7 +63,7 @@ class Inbox:
             self._enqueue(item)
         else:
             self.simulation.network.deliver(item)
-            self.machine.replicas[item.partition].refuse_for_overload(item.link.source, item.message)
+            self.machine.replicas[item.shard].refuse_for_overload(item.link.source, item.message)
 
     def _enqueue(self, envelope: Envelope) -> None:
         self.simulation.network.enqueue(envelope)
@@ -74,7 +74,7 @@ class Inbox:
         action: Callable[[], None]
         if isinstance(item, Envelope):
             self.simulation.network.deliver(item)
-            replica, message = self.machine.replicas[item.partition], item.message
+            replica, message = self.machine.replicas[item.shard], item.message
             is_operation = isinstance(message, ClientRequest) and replica.role.serves(message)
             action = partial(replica.receive, item.link.source, message)
         else:

@@ -14,38 +14,38 @@ DECISIVE = frozenset({LeaderStarted, LeaderStepped, NodeKilled, NodeRemoved})
 
 
 class Leadership:
-    """The leader of each partition: whoever leads the newest term that has had a leader.
+    """The leader of each shard: whoever leads the newest term that has had a leader.
 
     It leads until it steps down, dies or leaves the cluster. A paused leader still leads. When it is gone,
     an older leader that hasn't noticed yet doesn't take its place: nobody leads until a new term begins.
     """
 
-    def __init__(self, partition_count: int = 1) -> None:
-        self._terms = [0] * partition_count
-        self._leading: list[list[NodeId]] = [[] for _ in range(partition_count)]
-        """By partition, oldest first. A term has two leaders only when a safety switch is off."""
+    def __init__(self, shard_count: int = 1) -> None:
+        self._terms = [0] * shard_count
+        self._leading: list[list[NodeId]] = [[] for _ in range(shard_count)]
+        """By shard, oldest first. A term has two leaders only when a safety switch is off."""
 
-    def leader(self, partition: int = 0) -> NodeId | None:
-        """Return the node that leads a partition, or None."""
-        leading = self._leading[partition]
+    def leader(self, shard: int = 0) -> NodeId | None:
+        """Return the node that leads a shard, or None."""
+        leading = self._leading[shard]
         return leading[0] if leading else None
 
     def observe(self, event: Event) -> None:
         """Take in an event; all but the decisive kinds change nothing."""
         match event:
             case LeaderStarted():
-                if event.term > self._terms[event.partition]:
-                    self._terms[event.partition] = event.term
-                    self._leading[event.partition] = []
-                leading = self._leading[event.partition]
-                if event.term == self._terms[event.partition] and event.node not in leading:
+                if event.term > self._terms[event.shard]:
+                    self._terms[event.shard] = event.term
+                    self._leading[event.shard] = []
+                leading = self._leading[event.shard]
+                if event.term == self._terms[event.shard] and event.node not in leading:
                     leading.append(event.node)
             case LeaderStepped():
-                self._end(event.node, event.partition)
+                self._end(event.node, event.shard)
             case NodeKilled() | NodeRemoved():
-                for partition in range(len(self._leading)):
-                    self._end(event.node, partition)
+                for shard in range(len(self._leading)):
+                    self._end(event.node, shard)
 
-    def _end(self, node: NodeId, partition: int) -> None:
-        if node in self._leading[partition]:
-            self._leading[partition].remove(node)
+    def _end(self, node: NodeId, shard: int) -> None:
+        if node in self._leading[shard]:
+            self._leading[shard].remove(node)

@@ -1,4 +1,4 @@
-"""A node: one machine with a disk, a clock and power, hosting one replica of each partition.
+"""A node: one machine with a disk, a clock and power, hosting one replica of each shard.
 
 Killing the machine kills its replicas, but entries they had flushed stay on disk. Pausing it loses nothing:
 timers and messages that come due wait until it resumes.
@@ -55,7 +55,7 @@ class Node:
         self._election_stream = simulation.stream(f"election/{name}")
         self.disk = Disk(self)
         make_replica = PROTOCOLS[simulation.settings.protocol]
-        self.replicas = [make_replica(self, partition) for partition in range(simulation.partition_count)]
+        self.replicas = [make_replica(self, shard) for shard in range(simulation.shard_count)]
         self._limit_capacity()
 
     # --- services for replicas ------------------------------------------------------------------------
@@ -65,12 +65,12 @@ class Node:
         """Virtual time."""
         return self.simulation.now_us
 
-    def send(self, target: Address, partition: int, message: Message) -> None:
+    def send(self, target: Address, shard: int, message: Message) -> None:
         """Send a message; a paused machine sends it once it resumes."""
         if self.state == "paused":
-            self.when_running(partial(self.send, target, partition, message))
+            self.when_running(partial(self.send, target, shard, message))
         else:
-            self.simulation.network.send(self.name, target, partition, message)
+            self.simulation.network.send(self.name, target, shard, message)
 
     def set_timer(self, delay_us: int, action: Callable[[], None]) -> Timer:
         """Call `action` later, unless the timer is cancelled or this machine dies first."""

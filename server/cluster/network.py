@@ -61,17 +61,15 @@ class Envelope:
         "message",
         "message_id",
         "network",
-        "partition",
         "sent",
+        "shard",
     )
 
-    def __init__(
-        self, network: Network, message_id: int, link: Link, partition: int, message: Message
-    ) -> None:
+    def __init__(self, network: Network, message_id: int, link: Link, shard: int, message: Message) -> None:
         self.network = network
         self.message_id = message_id
         self.link = link
-        self.partition = partition
+        self.shard = shard
         self.message = message
         self.arrives_at_us = 0
         self.sent: int | None = None
@@ -111,7 +109,7 @@ class Network:
 
     # --- the life of a message --------------------------------------------------------------------
 
-    def send(self, source: Address, target: Address, partition: int, message: Message) -> None:
+    def send(self, source: Address, target: Address, shard: int, message: Message) -> None:
         """Send a message; decide now whether it will arrive, and when."""
         if len(self.in_flight) >= LIMITS.messages_in_flight_max:
             self._report_full()
@@ -119,12 +117,12 @@ class Network:
         self._is_full = False
         simulation = self.simulation
         link = self.link(source, target)
-        envelope = Envelope(self, self._next_message_id, link, partition, message)
+        envelope = Envelope(self, self._next_message_id, link, shard, message)
         self._next_message_id += 1
         flight_us = self._flight_us(link)
         arrives_at_us = max(simulation.now_us + flight_us, link.last_arrival_us)
         envelope.sent = simulation.record(
-            MessageSent(envelope.message_id, source, target, partition, arrives_at_us, message)
+            MessageSent(envelope.message_id, source, target, shard, arrives_at_us, message)
         )
         if self.drop_rules or link.is_cut or link.loss_percent:
             envelope.fate = self._fate(link, message)
@@ -193,7 +191,7 @@ class Network:
             node.defer(envelope)
         elif node.state == "up":
             self.deliver(envelope)
-            node.replicas[envelope.partition].receive(link.source, envelope.message)
+            node.replicas[envelope.shard].receive(link.source, envelope.message)
         else:
             self.drop(envelope, "dead")
 
@@ -230,13 +228,13 @@ class Network:
     def duplicate(self, original: Envelope) -> None:
         """Send a duplicate of a message, to arrive right after the original."""
         link = original.link
-        copy = Envelope(self, self._next_message_id, link, original.partition, original.message)
+        copy = Envelope(self, self._next_message_id, link, original.shard, original.message)
         self._next_message_id += 1
         copy.fate = original.fate
         copy.arrives_at_us = max(original.arrives_at_us, self.simulation.now_us)
         copy.sent = self.simulation.record(
             MessageSent(
-                copy.message_id, link.source, link.target, copy.partition,
+                copy.message_id, link.source, link.target, copy.shard,
                 copy.arrives_at_us, copy.message,
             )
         )  # fmt: skip

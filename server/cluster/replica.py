@@ -1,4 +1,4 @@
-"""One replica of one partition on one machine: its log, store, term and current role.
+"""One replica of one shard on one machine: its log, store, term and current role.
 
 The replica owns what all roles share: the durable state (term, vote, log), flushing, applying, and the rule
 that a higher term is always adopted. Everything else is in the roles, in `protocols/votes/`. A role's state
@@ -57,14 +57,14 @@ Store = tuple[dict[str, tuple[str, int, int]], dict[str, int]]
 
 
 class Replica:
-    """One replica of one partition."""
+    """One replica of one shard."""
 
     needs_majority = True
     """True if a majority must agree on who belongs to the cluster."""
 
-    def __init__(self, machine: Node, partition: int) -> None:
+    def __init__(self, machine: Node, shard: int) -> None:
         self.machine = machine
-        self.partition = partition
+        self.shard = shard
         # Survives a crash: written to disk before any message that depends on it is sent (Raft figure 2).
         self.term = 1
         """Each new leader begins a new term; PostgreSQL calls it a timeline."""
@@ -413,16 +413,16 @@ class Replica:
     # --- helpers ----------------------------------------------------------------------------------
 
     def send(self, target: Address, message: Message) -> None:
-        """Send a message about this partition."""
-        self.machine.send(target, self.partition, message)
+        """Send a message about this shard."""
+        self.machine.send(target, self.shard, message)
 
     def record(
         self,
         kind: Callable[[NodeId, int, *Facts], Event],
         *facts: *Facts,
     ) -> int:
-        """Record an event about this replica, given its kind and the fields after `node` and `partition`."""
-        return self.machine.record(kind(self.machine.name, self.partition, *facts))
+        """Record an event about this replica, given its kind and the fields after `node` and `shard`."""
+        return self.machine.record(kind(self.machine.name, self.shard, *facts))
 
     def readable_index_of_follower(self) -> int:
         """Return the last index on disk or, if the policy shows only committed entries, known to be

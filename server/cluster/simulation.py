@@ -83,7 +83,7 @@ class Simulation:
     def __init__(self, settings: Settings | None = None, seed: int = 1) -> None:
         self.settings = settings or Settings()
         self.seed = seed
-        self.partition_count = 1
+        self.shard_count = 1
         self.now_us = 0
         self.trace: list[Event] = []
         """All events so far, or the newest of them: see `forget`."""
@@ -98,7 +98,7 @@ class Simulation:
         """Every name a node has ever had. Names aren't reused: a vote or confirmation from the old node could
         still be in flight and would count for the new one."""
         self.clients: dict[ClientId, Client] = {}
-        self.leadership = Leadership(self.partition_count)
+        self.leadership = Leadership(self.shard_count)
         self.network = Network(self)
         self.controller = Controller(self)
         self._queue: list[tuple[int, int, Due]] = []
@@ -121,10 +121,10 @@ class Simulation:
             self.clients[str(number)] = Client(self, str(number), first.name)
         # The run opens on a settled cluster: everyone has voted for A in term 1 and knows that it's the
         # leader.
-        for partition in range(self.partition_count):
+        for shard in range(self.shard_count):
             for node in self.nodes.values():
-                node.replicas[partition].begin(first.name)
-            first.replicas[partition].lead(1, "initial", ())
+                node.replicas[shard].begin(first.name)
+            first.replicas[shard].lead(1, "initial", ())
 
     # --- time ---------------------------------------------------------------------------------------
 
@@ -224,17 +224,17 @@ class Simulation:
 
     # --- the cluster as a whole ---------------------------------------------------------------------
 
-    def partition_of(self, key: str) -> int:
-        """Return the partition that holds a key."""
+    def shard_of(self, key: str) -> int:
+        """Return the shard that holds a key."""
         return 0
 
-    def replicas(self, partition: int = 0) -> list[Replica]:
-        """Return every replica of one partition, dead machines included."""
-        return [node.replicas[partition] for node in self.nodes.values()]
+    def replicas(self, shard: int = 0) -> list[Replica]:
+        """Return every replica of one shard, dead machines included."""
+        return [node.replicas[shard] for node in self.nodes.values()]
 
-    def leader(self, partition: int = 0) -> Node | None:
-        """Return the node that leads a partition, or None; what `leader` means in a command."""
-        name = self.leadership.leader(partition)
+    def leader(self, shard: int = 0) -> Node | None:
+        """Return the node that leads a shard, or None; what `leader` means in a command."""
+        name = self.leadership.leader(shard)
         return None if name is None else self.nodes[name]
 
     def next_term(self, term: int) -> int:
@@ -266,7 +266,7 @@ class Simulation:
         self.names_used[name] = None
         self.record(NodeAdded(name, is_voter=False))
         for replica in node.replicas:
-            replica.join(self.leadership.leader(replica.partition))
+            replica.join(self.leadership.leader(replica.shard))
         self._ask_leader()
 
     def remove_node(self, name: NodeId) -> None:
@@ -275,10 +275,10 @@ class Simulation:
         self._ask_leader()
 
     def _ask_leader(self) -> None:
-        for partition in range(self.partition_count):
-            leader = self.leader(partition)
+        for shard in range(self.shard_count):
+            leader = self.leader(shard)
             if leader is not None:
-                leader.replicas[partition].role.on_members_wanted()
+                leader.replicas[shard].role.on_members_wanted()
 
     def wanted_nodes(self) -> tuple[NodeId, ...]:
         """Return the nodes that the operator wants in the cluster. A change that's lost with its leader is

@@ -1,6 +1,6 @@
 """Judges whether the cluster is available, as its clients see it.
 
-It is, if every partition has a running leader and the last operation that needed a leader was answered. Those
+It is, if every shard has a running leader and the last operation that needed a leader was answered. Those
 are all writes, cas and deletes, and reads sent to a node that was the leader at the time. Pending operations
 don't count yet. A cas that found another value was answered.
 """
@@ -22,7 +22,7 @@ class Availability:
 
     cluster: ObservedCluster
     leaders: dict[int, str | None] = field(default_factory=dict)
-    """The running leader of each partition."""
+    """The running leader of each shard."""
     leaderless_since_us: dict[int, int] = field(default_factory=dict)
     unanswered: str | None = None
     """The last operation that needed a leader, if it failed; `None` if it was answered."""
@@ -33,8 +33,8 @@ class Availability:
 
     def leaders_changed(self, at_us: int) -> None:
         """Update the leaders after a role or machine changed."""
-        for number, partition in self.cluster.partitions.items():
-            leader = self.cluster.live_leader(partition)
+        for number, shard in self.cluster.shards.items():
+            leader = self.cluster.live_leader(shard)
             had_one = self.leaders.get(number) is not None
             if leader is None and had_one:
                 self.leaderless_since_us[number] = at_us
@@ -64,7 +64,7 @@ class Availability:
             return Verdict(_TITLE, None, "No leader has started yet.")
         for number, leader in self.leaders.items():
             if leader is None:
-                where = f" in partition {number}" if len(self.leaders) > 1 else ""
+                where = f" in shard {number}" if len(self.leaders) > 1 else ""
                 since = seconds(self.leaderless_since_us.get(number, 0))
                 says = f"No running leader{where} since {since}."
                 return Verdict(_TITLE, False, says, f"no running leader since {since}")

@@ -22,7 +22,7 @@ from server.guarantees.observed import ObservedCluster, ObservedReplica, Observe
 
 @dataclass(slots=True)
 class Committed:
-    """The committed entries of one partition, as its leaders announced them."""
+    """The committed entries of one shard, as its leaders announced them."""
 
     records: dict[int, Record] = field(default_factory=dict)
     last_index: int = 0
@@ -65,7 +65,7 @@ class Invariants:
 
     cluster: ObservedCluster
     leaders: dict[tuple[int, int], NodeId] = field(default_factory=dict)
-    """The node that first led each (partition, term)."""
+    """The node that first led each (shard, term)."""
     committed: dict[int, Committed] = field(default_factory=dict)
     one_leader_per_term: Promise = field(default_factory=_one_leader)
     log_matching: Promise = field(default_factory=_log_matching)
@@ -80,43 +80,43 @@ class Invariants:
             self.state_machine_agreement, self.acknowledged_is_committed,
         )  # fmt: skip
 
-    def forget_settled(self, partition: ObservedShard) -> None:
+    def forget_settled(self, shard: ObservedShard) -> None:
         """Forget the committed entries that the model of the cluster has forgotten."""
-        committed = self.committed.get(partition.number)
+        committed = self.committed.get(shard.number)
         if committed is not None:
-            for index in range(committed.first_index, min(partition.settled_index, committed.last_index) + 1):
+            for index in range(committed.first_index, min(shard.settled_index, committed.last_index) + 1):
                 committed.records.pop(index, None)
                 committed.first_index = index + 1
 
-    def log_mismatched(self, partition: ObservedShard, replica: ObservedReplica, entry: LogEntry) -> Finding:
+    def log_mismatched(self, shard: ObservedShard, replica: ObservedReplica, entry: LogEntry) -> Finding:
         """Report an entry that differs between two logs, or that follows different entries there."""
-        partition.is_tangled = True
+        shard.is_tangled = True
         return self.log_matching.break_with(
             f"Entry {entry.index} of term {entry.term} ({entry.label}) on {replica.node} differs from that "
             "entry in another log, or follows a different one.",
             *_operations(entry),
         )
 
-    def leader_started(self, partition: ObservedShard, replica: ObservedReplica, term: int) -> list[Finding]:
+    def leader_started(self, shard: ObservedShard, replica: ObservedReplica, term: int) -> list[Finding]:
         """Check that a new leader is the only one of its term and has every committed entry."""
         findings = []
-        first = self.leaders.setdefault((partition.number, term), replica.node)
+        first = self.leaders.setdefault((shard.number, term), replica.node)
         if first != replica.node:
             findings.append(
                 self.one_leader_per_term.break_with(
                     f"Both {first} and {replica.node} became leader of term {term}."
                 )
             )
-        committed = self.committed.get(partition.number)
-        if committed is not None and term >= partition.authority_term:
-            findings += self._judge_completeness(partition, replica, term, committed)
+        committed = self.committed.get(shard.number)
+        if committed is not None and term >= shard.authority_term:
+            findings += self._judge_completeness(shard, replica, term, committed)
         return findings
 
     def _judge_completeness(
-        self, partition: ObservedShard, replica: ObservedReplica, term: int, committed: Committed
+        self, shard: ObservedShard, replica: ObservedReplica, term: int, committed: Committed
     ) -> list[Finding]:
         last = committed.records.get(committed.last_index)
-        if last is None or (replica.log.get(committed.last_index) is last and not partition.is_tangled):
+        if last is None or (replica.log.get(committed.last_index) is last and not shard.is_tangled):
             return []
         missing: list[Record] = []
         index = committed.last_index
@@ -138,13 +138,13 @@ class Invariants:
         return [self.committed_never_lost.break_with(says, *operations)]
 
     def commit_advanced(
-        self, partition: ObservedShard, replica: ObservedReplica, before: int, at_us: int
+        self, shard: ObservedShard, replica: ObservedReplica, before: int, at_us: int
     ) -> list[Finding]:
         """Check what a replica's higher commit index covers: a leader commits entries, others learn of
         them."""
-        committed = self.committed.get(partition.number)
+        committed = self.committed.get(shard.number)
         if committed is None:
-            committed = self.committed[partition.number] = Committed()
+            committed = self.committed[shard.number] = Committed()
         if not replica.is_leader:
             return self._judge_news(replica, committed)
         last = committed.last_index
@@ -154,12 +154,12 @@ class Invariants:
         for index in range(before + 1, min(replica.commit_index, replica.last_index) + 1):
             record = replica.log.get(index)
             if record is not None:
-                findings += self._commit(partition, replica, committed, record, at_us)
+                findings += self._commit(shard, replica, committed, record, at_us)
         return findings
 
     def _commit(
         self,
-        partition: ObservedShard,
+        shard: ObservedShard,
         replica: ObservedReplica,
         committed: Committed,
         record: Record,
@@ -171,12 +171,12 @@ class Invariants:
         known = committed.records.get(record.index)
         if known is not None and known is not record:
             findings.append(self._disagreement(replica.node, record.index, record.term, known))
-        authority = partition.authority
-        is_missing = not partition.is_in_authority(record) and not partition.has_crashed_away(record)
+        authority = shard.authority
+        is_missing = not shard.is_in_authority(record) and not shard.has_crashed_away(record)
         if authority is not None and authority is not replica and is_missing:
             says = (
                 f"{replica.node}, a former leader, committed {record.entry.label} at index {record.index}, "
-                f"but {authority.node}, the leader of term {partition.authority_term}, doesn't have it."
+                f"but {authority.node}, the leader of term {shard.authority_term}, doesn't have it."
             )
             findings.append(self.committed_never_lost.break_with(says, *_operations(record.entry)))
             return findings
@@ -191,13 +191,11 @@ class Invariants:
             return []
         return [self._disagreement(replica.node, index, record.term, known)]
 
-    def applied(
-        self, partition: ObservedShard, replica: ObservedReplica, index: int, term: int
-    ) -> list[Finding]:
+    def applied(self, shard: ObservedShard, replica: ObservedReplica, index: int, term: int) -> list[Finding]:
         """Check that an entry a node applied as committed is the one that was committed."""
         if index > replica.commit_index:
             return []
-        committed = self.committed.get(partition.number)
+        committed = self.committed.get(shard.number)
         known = committed.records.get(index) if committed is not None else None
         if known is None or known.term == term:
             return []

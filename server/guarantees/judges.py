@@ -70,9 +70,9 @@ class Judges:
             if life.called_sequence >= sequence or life.outcome == "pending":
                 sequence = min(sequence, life.called_sequence)
                 break
-        for partition in self.cluster.partitions.values():
-            partition.forget_before(sequence)
-            self.invariants.forget_settled(partition)
+        for shard in self.cluster.shards.values():
+            shard.forget_before(sequence)
+            self.invariants.forget_settled(shard)
         forgotten = self.ledger.forget_before(sequence)
         for operation in forgotten:
             self.reads.judgements.pop(operation, None)
@@ -186,57 +186,57 @@ class Judges:
     # --- roles -----------------------------------------------------------------------------------
 
     def _on_leader_started(self, event: events.LeaderStarted) -> None:
-        partition = self.cluster.partition(event.partition)
-        replica = partition.replica(event.node)
+        shard = self.cluster.shard(event.shard)
+        replica = shard.replica(event.node)
         replica.is_leader = True
-        self._findings += self.invariants.leader_started(partition, replica, event.term)
-        previous = partition.authority
-        is_rival = previous is not None and previous is not replica and event.term <= partition.authority_term
-        if not is_rival and event.term >= partition.authority_term:
-            partition.lead(replica, event.term, event.how, event.at_us)
-            self.linearizability.leader_started(partition, previous, replica)
-            found = self.ledger.leader_started(partition, previous, replica)
-            self.sessions.leader_started(partition, found)
+        self._findings += self.invariants.leader_started(shard, replica, event.term)
+        previous = shard.authority
+        is_rival = previous is not None and previous is not replica and event.term <= shard.authority_term
+        if not is_rival and event.term >= shard.authority_term:
+            shard.lead(replica, event.term, event.how, event.at_us)
+            self.linearizability.leader_started(shard, previous, replica)
+            found = self.ledger.leader_started(shard, previous, replica)
+            self.sessions.leader_started(shard, found)
             self._findings += found
         self._leaders_changed(event)
 
     def _on_leader_stepped(self, event: events.LeaderStepped) -> None:
         if event.was == "leader":
-            self.cluster.partition(event.partition).replica(event.node).is_leader = False
+            self.cluster.shard(event.shard).replica(event.node).is_leader = False
             self._leaders_changed(event)
 
     # --- the log and the store -------------------------------------------------------------------
 
     def _on_entry_stored(self, event: events.EntryAppended | events.EntryReceived) -> None:
-        partition = self.cluster.partition(event.partition)
-        replica = partition.replica(event.node)
+        shard = self.cluster.shard(event.shard)
+        replica = shard.replica(event.node)
         entry = event.entry
-        if partition.has_forgotten(entry) and entry.operation not in self.ledger.lives:
-            partition.copy_forgotten(replica, entry.index)
+        if shard.has_forgotten(entry) and entry.operation not in self.ledger.lives:
+            shard.copy_forgotten(replica, entry.index)
             return
-        record, matches = partition.store_entry(replica, entry, event.at_us, event.sequence)
+        record, matches = shard.store_entry(replica, entry, event.at_us, event.sequence)
         if not matches:
-            self._findings.append(self.invariants.log_mismatched(partition, replica, entry))
-        life, found = self.ledger.entry_stored(partition, replica, record)
+            self._findings.append(self.invariants.log_mismatched(shard, replica, entry))
+        life, found = self.ledger.entry_stored(shard, replica, record)
         if life is not None and len(life.records) > 1:
             self.linearizability.stored_twice(life)
-        if life is not None and replica is partition.authority:
+        if life is not None and replica is shard.authority:
             self._findings += found
-            self._findings += self.sessions.entry_ordered(life, record, partition)
+            self._findings += self.sessions.entry_ordered(life, record, shard)
 
     def _on_log_flushed(self, event: events.LogFlushed) -> None:
-        partition = self.cluster.partition(event.partition)
-        partition.flush(partition.replica(event.node), event.index, event.at_us)
+        shard = self.cluster.shard(event.shard)
+        shard.flush(shard.replica(event.node), event.index, event.at_us)
 
     def _on_commit_advanced(self, event: events.CommitAdvanced) -> None:
-        partition = self.cluster.partition(event.partition)
-        replica = partition.replica(event.node)
+        shard = self.cluster.shard(event.shard)
+        replica = shard.replica(event.node)
         before, replica.commit_index = replica.commit_index, event.index
-        self._findings += self.invariants.commit_advanced(partition, replica, before, event.at_us)
+        self._findings += self.invariants.commit_advanced(shard, replica, before, event.at_us)
 
     def _on_entry_applied(self, event: events.EntryApplied) -> None:
-        partition = self.cluster.partition(event.partition)
-        replica = partition.replica(event.node)
+        shard = self.cluster.shard(event.shard)
+        replica = shard.replica(event.node)
         replica.applied_index = event.index
         record = replica.log.get(event.index)
         key = event.key
@@ -247,28 +247,28 @@ class Judges:
             if record.is_effective is None:
                 record.is_effective = event.changed
             if record.entry.kind == "cas":
-                self.linearizability.cas_applied(partition, replica, record, event)
+                self.linearizability.cas_applied(shard, replica, record, event)
         if key is not None and event.changed:
             replica.store[key] = (event.value, record)
-        self._findings += self.invariants.applied(partition, replica, event.index, event.term)
+        self._findings += self.invariants.applied(shard, replica, event.index, event.term)
 
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
-        partition = self.cluster.partition(event.partition)
-        replica = partition.replica(event.node)
-        removed = partition.truncate(replica, event.from_index, event.at_us, event.reason)
-        if replica is partition.authority:
-            self.linearizability.truncated(partition, event.from_index)
-        found = self.ledger.truncated(partition, replica, removed)
+        shard = self.cluster.shard(event.shard)
+        replica = shard.replica(event.node)
+        removed = shard.truncate(replica, event.from_index, event.at_us, event.reason)
+        if replica is shard.authority:
+            self.linearizability.truncated(shard, event.from_index)
+        found = self.ledger.truncated(shard, replica, removed)
         self.sessions.note_lost(found)
         self._findings += found
 
     def _on_snapshot_installed(self, event: events.SnapshotInstalled) -> None:
-        partition = self.cluster.partition(event.partition)
-        replica, leader = partition.replica(event.node), partition.replica(event.leader)
-        partition.install_snapshot(replica, leader, event.index, event.at_us)
+        shard = self.cluster.shard(event.shard)
+        replica, leader = shard.replica(event.node), shard.replica(event.leader)
+        shard.install_snapshot(replica, leader, event.index, event.at_us)
 
     def _on_store_rebuilt(self, event: events.StoreRebuilt) -> None:
-        replica = self.cluster.partition(event.partition).replica(event.node)
+        replica = self.cluster.shard(event.shard).replica(event.node)
         replica.applied_index, replica.commit_index = event.applied_index, event.commit_index
         replica.store = {key: (value, replica.log.get(index)) for key, value, index, _ in event.store}
 
@@ -280,20 +280,20 @@ class Judges:
         life = self.ledger.lives[event.operation] = Life.begun_by(event)
         if event.operation_kind == "read":
             life.is_on_leader_path = any(
-                event.target in partition.replicas and partition.replicas[event.target].is_leader
-                for partition in self.cluster.partitions.values()
+                event.target in shard.replicas and shard.replicas[event.target].is_leader
+                for shard in self.cluster.shards.values()
             )
         self.sessions.started(life)
         self.linearizability.started(life)
 
     def _on_write_acknowledged(self, event: events.WriteAcknowledged) -> None:
-        partition = self.cluster.partition(event.partition)
-        record = partition.replica(event.node).log.get(event.index)
+        shard = self.cluster.shard(event.shard)
+        record = shard.replica(event.node).log.get(event.index)
         life = self.ledger.lives.get(event.operation)
-        if record is None and event.index <= partition.settled_index:
+        if record is None and event.index <= shard.settled_index:
             return  # The client gave up long ago.
         if life is not None:
-            self.ledger.confirmed(partition, life, event.node, event.at_us, record)
+            self.ledger.confirmed(shard, life, event.node, event.at_us, record)
         own_policy = None if life is None else life.replication
         self._findings += self.invariants.acknowledged(event.node, event.operation, record, own_policy)
 

@@ -44,7 +44,7 @@ class Shown:
     """The entry that wrote the value; `None` if the key was never written."""
     state: Record | None
     """The last entry that the answering node had applied; `None` if there was none."""
-    partition: int
+    shard: int
     at_us: int
     called_us: int = 0
 
@@ -66,7 +66,7 @@ class Life:
     returned_sequence: int | None = None
     result: str | None = None
     answered_by: NodeId | None = None
-    partition: int = 0
+    shard: int = 0
     records: list[Record] = field(default_factory=list)
     """Its log entries: none for a read, several after a retry that wasn't recognised."""
     present: int = 0
@@ -158,7 +158,7 @@ class Ledger:
     surprises: dict[int, str] = field(default_factory=dict)
     """Operations that got no answer although the leader has them, each with a sentence about it."""
     forgotten: dict[int, array[int]] = field(default_factory=dict)
-    """For each partition: the log indexes of acknowledged writes that are forgotten."""
+    """For each shard: the log indexes of acknowledged writes that are forgotten."""
     forgotten_lost_count: int = 0
     """Number of these that a later leader turned out not to have."""
 
@@ -174,7 +174,7 @@ class Ledger:
         for operation, life in self.lives.items():
             if life.called_sequence >= sequence:
                 break
-            records = self.cluster.partition(life.partition).records
+            records = self.cluster.shard(life.shard).records
             is_needed = any(records.get((each.index, each.term)) is each for each in life.records)
             if not is_needed and operation not in self.lost and operation not in self.open:
                 forgotten.append(operation)
@@ -183,11 +183,11 @@ class Ledger:
             self.surprises.pop(operation, None)
             settled = next((each for each in life.records if each.is_settled), None)
             if life.is_acknowledged and settled is not None:
-                self.forgotten.setdefault(life.partition, array("L")).append(settled.index)
-        for partition in self.cluster.partitions.values():
-            for name in partition.writes:
+                self.forgotten.setdefault(life.shard, array("L")).append(settled.index)
+        for shard in self.cluster.shards.values():
+            for name in shard.writes:
                 if name in self.keys:
-                    self._forget_settled(self.keys[name], partition.settled_index, sequence)
+                    self._forget_settled(self.keys[name], shard.settled_index, sequence)
         return forgotten
 
     def _forget_settled(self, key: AcknowledgedKey, settled_index: int, sequence: int) -> None:
@@ -202,7 +202,7 @@ class Ledger:
     # --- what happens to entries -----------------------------------------------------------------
 
     def entry_stored(
-        self, partition: ObservedShard, replica: ObservedReplica, record: Record
+        self, shard: ObservedShard, replica: ObservedReplica, record: Record
     ) -> tuple[Life | None, list[Finding]]:
         """Record that an entry reached a log. Return the operation it belongs to, if it's known."""
         operation = record.entry.operation
@@ -211,16 +211,16 @@ class Ledger:
             return None, []
         if all(known is not record for known in life.records):
             life.records.append(record)
-            life.partition = partition.number
-        if replica is not partition.authority:
+            life.shard = shard.number
+        if replica is not shard.authority:
             return life, []
         life.present += 1
         if life.operation in self.lost or life.operation in self.open:
-            return life, self._judge(life, partition)
+            return life, self._judge(life, shard)
         return life, []
 
     def truncated(
-        self, partition: ObservedShard, replica: ObservedReplica, removed: list[Record]
+        self, shard: ObservedShard, replica: ObservedReplica, removed: list[Record]
     ) -> list[Finding]:
         """Update operations whose entries were removed from a log, and judge the acknowledged ones again."""
         findings = []
@@ -229,34 +229,34 @@ class Ledger:
             life = self.lives.get(operation) if operation is not None else None
             if life is None:
                 continue
-            if replica is partition.authority:
+            if replica is shard.authority:
                 life.present = max(0, life.present - 1)
             if life.is_acknowledged and life.operation not in self.lost:
-                findings += self._judge(life, partition)
+                findings += self._judge(life, shard)
         return findings
 
     def leader_started(
-        self, partition: ObservedShard, previous: ObservedReplica | None, replica: ObservedReplica
+        self, shard: ObservedShard, previous: ObservedReplica | None, replica: ObservedReplica
     ) -> list[Finding]:
         """Make this replica's log the authoritative one, and judge every operation that this affects."""
-        known = self.forgotten.get(partition.number, array("L"))
-        held = array("L", (index for index in known if index <= partition.settled_index))
+        known = self.forgotten.get(shard.number, array("L"))
+        held = array("L", (index for index in known if index <= shard.settled_index))
         self.forgotten_lost_count += len(known) - len(held)
-        self.forgotten[partition.number] = held
+        self.forgotten[shard.number] = held
         touched: dict[int, Life] = {}
         if previous is not replica:
-            common = partition.common_index(previous, replica) if previous is not None else 0
+            common = shard.common_index(previous, replica) if previous is not None else 0
             if previous is not None:
                 self._shift(previous, common, -1, touched)
             self._shift(replica, common, +1, touched)
         for operation in self.open:
-            if self.lives[operation].partition == partition.number:
+            if self.lives[operation].shard == shard.number:
                 touched[operation] = self.lives[operation]
         findings = []
         for operation in sorted(touched):
             life = touched[operation]
-            findings += self._judge(life, partition, is_final=True)
-            findings += self._judge_surprise(life, partition)
+            findings += self._judge(life, shard, is_final=True)
+            findings += self._judge_surprise(life, shard)
         return findings
 
     def _shift(self, replica: ObservedReplica, common: int, change: int, touched: dict[int, Life]) -> None:
@@ -272,32 +272,30 @@ class Ledger:
     # --- what clients are told -------------------------------------------------------------------
 
     def confirmed(
-        self, partition: ObservedShard, life: Life, node: NodeId, at_us: int, record: Record | None
+        self, shard: ObservedShard, life: Life, node: NodeId, at_us: int, record: Record | None
     ) -> None:
         """Record that a leader answered OK; the client learns it later or never."""
         if life.confirmed_us is None:
             life.confirmed_us, life.confirmed_by, life.confirmed = at_us, node, record
-            life.partition = partition.number
+            life.shard = shard.number
 
     def ended(self, life: Life) -> list[Finding]:
         """Judge an operation whose client now has the outcome: from here on, an OK is a promise."""
-        partition = self.cluster.partition(life.partition)
+        shard = self.cluster.shard(life.shard)
         if not life.is_mutation:
             return []
         if life.outcome != "ok":
-            return self._judge_surprise(life, partition)
+            return self._judge_surprise(life, shard)
         self.acknowledged += 1
         if life.present > 0:
-            self._list(life, partition)
+            self._list(life, shard)
             return []
-        return self._judge(life, partition)
+        return self._judge(life, shard)
 
-    def _judge_surprise(self, life: Life, partition: ObservedShard) -> list[Finding]:
+    def _judge_surprise(self, life: Life, shard: ObservedShard) -> list[Finding]:
         if life.outcome != "unknown" or life.present == 0 or life.operation in self.surprises:
             return []
-        leader = (
-            f"the leader, {partition.authority.node}," if partition.authority is not None else "the leader"
-        )
+        leader = f"the leader, {shard.authority.node}," if shard.authority is not None else "the leader"
         says = (
             f"Client {life.client} gave up on {life.label} at {seconds(life.returned_us or 0)} without an "
             f"answer, but {leader} has it."
@@ -307,43 +305,42 @@ class Ledger:
 
     # --- the judgement ---------------------------------------------------------------------------
 
-    def _judge(self, life: Life, partition: ObservedShard, is_final: bool = False) -> list[Finding]:
+    def _judge(self, life: Life, shard: ObservedShard, is_final: bool = False) -> list[Finding]:
         """Update `lost` for one acknowledged operation."""
         operation = life.operation
-        if not life.is_acknowledged or partition.authority is None:
+        if not life.is_acknowledged or shard.authority is None:
             return []
         if life.present > 0:
             self.open.pop(operation, None)
             was_lost = self.lost.pop(operation, None) is not None
             self._unlist(life)
-            self._list(life, partition)
+            self._list(life, shard)
             if not was_lost:
                 return []
-            says = f"{life.label} was lost and is back: the leader, {partition.authority.node}, has it."
+            says = f"{life.label} was lost and is back: the leader, {shard.authority.node}, has it."
             return [Finding("durable", True, says, (operation,))]
         if operation in self.lost:
             return []
-        if not is_final and self._may_return(life, partition):
+        if not is_final and self._may_return(life, shard):
             self.open[operation] = None
             return []
         self.open.pop(operation, None)
         self._unlist(life)
-        says = self.lost[operation] = _why_lost(self.cluster, partition, life)
+        says = self.lost[operation] = _why_lost(self.cluster, shard, life)
         return [Finding("durable", False, says, (operation,))]
 
     @staticmethod
-    def _may_return(life: Life, partition: ObservedShard) -> bool:
+    def _may_return(life: Life, shard: ObservedShard) -> bool:
         """Return whether the next leader may still have this operation. That's possible if another log has an
         entry that only the leader's crash removed from the authoritative log. An entry of an older term that
         the newer leader never had will soon be gone everywhere."""
         return any(
-            record.is_held()
-            and (record.term >= partition.authority_term or partition.has_crashed_away(record))
+            record.is_held() and (record.term >= shard.authority_term or shard.has_crashed_away(record))
             for record in life.records
         )
 
-    def _list(self, life: Life, partition: ObservedShard) -> None:
-        index = min((record.index for record in life.records if partition.is_in_authority(record)), default=0)
+    def _list(self, life: Life, shard: ObservedShard) -> None:
+        index = min((record.index for record in life.records if shard.is_in_authority(record)), default=0)
         if index == 0 or life.returned_sequence is None:
             return
         key = self.keys.get(life.key)
@@ -423,29 +420,27 @@ _HOW = {
 }
 
 
-def _why_lost(cluster: ObservedCluster, partition: ObservedShard, life: Life) -> str:
+def _why_lost(cluster: ObservedCluster, shard: ObservedShard, life: Life) -> str:
     """Return a sentence such as `x=3 was acknowledged at 4.10 s by A, which died at 4.21 s; B, elected at
     4.82 s, never received it.`"""
     record = life.confirmed or (life.records[-1] if life.records else None)
     node = life.confirmed_by or life.answered_by
     told_us = life.confirmed_us if life.confirmed_us is not None else life.returned_us or 0
     start = f"{life.label} was acknowledged at {seconds(told_us)}" + (f" by {node}" if node else "")
-    leader = partition.authority
+    leader = shard.authority
     if record is None or leader is None or node is None:
         return f"{start}, but it was never in any log."
     if leader.node == node:
-        return f"{start}, {_own_crash(record, node, partition)}"
+        return f"{start}, {_own_crash(record, node, shard)}"
     had = _what_leader_had(record, leader.node)
-    how = _HOW.get(partition.authority_how, "leading since {time}").format(
-        time=seconds(partition.authority_us)
-    )
-    if partition.authority_us <= told_us:
+    how = _HOW.get(shard.authority_how, "leading since {time}").format(time=seconds(shard.authority_us))
+    if shard.authority_us <= told_us:
         return f"{start}, which {leader.node} had already replaced: {leader.node}, {how}, {had}."
-    fate = _fate(cluster, partition, record, node)
+    fate = _fate(cluster, shard, record, node)
     return f"{start}{fate}; {leader.node}, {how}, {had}."
 
 
-def _own_crash(record: Record, node: NodeId, partition: ObservedShard) -> str:
+def _own_crash(record: Record, node: NodeId, shard: ObservedShard) -> str:
     copy = record.copies.get(node)
     if copy is None or copy.gone_us is None:
         return "which never had it."
@@ -455,7 +450,7 @@ def _own_crash(record: Record, node: NodeId, partition: ObservedShard) -> str:
     holders = [name for name, held in record.copies.items() if held.gone_us is None]
     if holders:
         return (
-            f"{crash}; {node}, leading again since {seconds(partition.authority_us)}, no longer has "
+            f"{crash}; {node}, leading again since {seconds(shard.authority_us)}, no longer has "
             f"what only {' and '.join(holders)} received."
         )
     return f"{crash}; no other node has it."
@@ -472,9 +467,9 @@ def _what_leader_had(record: Record, leader: NodeId) -> str:
     return f"had received it but discarded it at {seconds(copy.gone_us)}"
 
 
-def _fate(cluster: ObservedCluster, partition: ObservedShard, record: Record, node: NodeId) -> str:
+def _fate(cluster: ObservedCluster, shard: ObservedShard, record: Record, node: NodeId) -> str:
     """Return what had happened to the acknowledging node by the time another one took over."""
-    leader = partition.authority.node if partition.authority is not None else node
+    leader = shard.authority.node if shard.authority is not None else node
     machine = cluster.machines.get(node, ObservedMachine())
     copy = record.copies.get(node)
     died_us = machine.since_us if machine.state == "dead" else None

@@ -39,7 +39,7 @@ class LiveKey:
 
     key: str
     operations: list[Life] = field(default_factory=list)
-    partition: int = 0
+    shard: int = 0
     floor: int = 0
     """Position of the newest ended operation: twice its entry's index, plus one for a read of the entry. An
     operation that starts now can't be placed before it."""
@@ -123,13 +123,13 @@ class LiveLinearizability:
         return self._search(key, EXPLORED_LIVE_MAX)
 
     def cas_applied(
-        self, partition: ObservedShard, replica: ObservedReplica, record: Record, event: EntryApplied
+        self, shard: ObservedShard, replica: ObservedReplica, record: Record, event: EntryApplied
     ) -> None:
         """Check whether the result of a cas agrees with the log before it."""
         before = replica.log.get(record.index - 1)
         prior = None
         if before is not None and event.key is not None:
-            newest = partition.newest_write(event.key, before)
+            newest = shard.newest_write(event.key, before)
             prior = None if newest is None or newest.entry.kind == "delete" else newest.entry.value
         entry = record.entry
         agrees = (prior == entry.expected) == event.changed
@@ -145,20 +145,20 @@ class LiveLinearizability:
         self.key(life.key).is_proved = False
 
     def leader_started(
-        self, partition: ObservedShard, previous: ObservedReplica | None, replica: ObservedReplica
+        self, shard: ObservedShard, previous: ObservedReplica | None, replica: ObservedReplica
     ) -> None:
         """Drop the proof of keys with operations that aren't in the new authoritative log. Verdicts stay
         until another operation ends, because the histories haven't changed."""
         if previous is not None and previous is not replica:
-            self._drop_after(partition, partition.common_index(previous, replica))
+            self._drop_after(shard, shard.common_index(previous, replica))
 
-    def truncated(self, partition: ObservedShard, from_index: int) -> None:
+    def truncated(self, shard: ObservedShard, from_index: int) -> None:
         """Drop the proof of keys with operations in the truncated part of the authoritative log."""
-        self._drop_after(partition, from_index - 1)
+        self._drop_after(shard, from_index - 1)
 
-    def _drop_after(self, partition: ObservedShard, index: int) -> None:
+    def _drop_after(self, shard: ObservedShard, index: int) -> None:
         for key in self.keys.values():
-            if key.partition == partition.number and key.floor > 2 * index + 1:
+            if key.shard == shard.number and key.floor > 2 * index + 1:
                 key.is_proved = False
 
     # --- the cheap proof -------------------------------------------------------------------------
@@ -169,8 +169,8 @@ class LiveLinearizability:
             return life.outcome == "unknown" or not life.records
         if life.kind == "read":
             return self._read_fits(key, life)
-        partition = self.cluster.partition(life.partition)
-        if len(life.records) != 1 or not partition.is_in_authority(life.records[0]):
+        shard = self.cluster.shard(life.shard)
+        if len(life.records) != 1 or not shard.is_in_authority(life.records[0]):
             return False
         record = life.records[0]
         if life.outcome == "failed":
@@ -185,10 +185,10 @@ class LiveLinearizability:
         if shown is None or shown.value != life.result:
             return False
         record = shown.record
-        partition = self.cluster.partition(shown.partition)
+        shard = self.cluster.shard(shown.shard)
         if record is not None:
             held = None if record.entry.kind == "delete" else record.entry.value
-            if record.is_effective is False or not partition.is_in_authority(record):
+            if record.is_effective is False or not shard.is_in_authority(record):
                 return False
         else:
             held = None
@@ -197,8 +197,8 @@ class LiveLinearizability:
         position = 2 * record.index + 1 if record is not None else 1
         if position < life.floor:
             # It can be placed later if nothing changed the key in between.
-            last = partition.authority.log.get(life.floor // 2) if partition.authority else None
-            if last is None or partition.newest_write(key.key, last) is not record:
+            last = shard.authority.log.get(life.floor // 2) if shard.authority else None
+            if last is None or shard.newest_write(key.key, last) is not record:
                 return False
             position = life.floor | 1
         return _place(key, life, position)
@@ -280,7 +280,7 @@ def _place(key: LiveKey, life: Life, position: int) -> bool:
     after it. Only reads of the same entry may share a position."""
     if position < life.floor or (position == life.floor and position % 2 == 0):
         return False
-    key.partition = life.partition
+    key.shard = life.shard
     key.floor = max(key.floor, position)
     return True
 

@@ -58,7 +58,7 @@ class Record:
 
 @dataclass(slots=True)
 class ObservedReplica:
-    """One node's replica of one partition: its log and store."""
+    """One node's replica of one shard: its log and store."""
 
     node: NodeId
     log: dict[int, Record] = field(default_factory=dict)
@@ -299,7 +299,7 @@ class ObservedShard:
 
     def common_index(self, one: ObservedReplica, other: ObservedReplica) -> int:
         """Return the last index up to which two logs are the same. Logs never become equal again after they
-        diverge (Raft §5.3), so bisection finds the point; a tangled partition needs a linear search."""
+        diverge (Raft §5.3), so bisection finds the point; a tangled shard needs a linear search."""
         low, high = 0, min(one.last_index, other.last_index)
         if self.is_tangled:
             while low < high and one.log.get(low + 1) is other.log.get(low + 1):
@@ -336,18 +336,18 @@ class ObservedMachine:
 class ObservedCluster:
     """Everything the judges know about the cluster."""
 
-    partitions: dict[int, ObservedShard] = field(default_factory=dict)
+    shards: dict[int, ObservedShard] = field(default_factory=dict)
     machines: dict[NodeId, ObservedMachine] = field(default_factory=dict)
     cuts: dict[tuple[Address, Address], int] = field(default_factory=dict)
     """Directions that are cut, each with the time when that happened."""
     settings: dict[str, str | int | bool] = field(default_factory=dict)
     """The cluster's settings by public name."""
 
-    def partition(self, number: int) -> ObservedShard:
-        """Return the partition with this number, creating it if necessary."""
-        found = self.partitions.get(number)
+    def shard(self, number: int) -> ObservedShard:
+        """Return the shard with this number, creating it if necessary."""
+        found = self.shards.get(number)
         if found is None:
-            found = self.partitions[number] = ObservedShard(number)
+            found = self.shards[number] = ObservedShard(number)
         return found
 
     def machine(self, node: NodeId) -> ObservedMachine:
@@ -362,14 +362,14 @@ class ObservedCluster:
         machine = self.machine(node)
         machine.state, machine.since_us = state, at_us
         if state in ("dead", "removed"):
-            for partition in self.partitions.values():
-                replica = partition.replicas.get(node)
+            for shard in self.shards.values():
+                replica = shard.replicas.get(node)
                 if replica is not None:
                     replica.is_leader = False
 
-    def live_leader(self, partition: ObservedShard) -> ObservedReplica | None:
+    def live_leader(self, shard: ObservedShard) -> ObservedReplica | None:
         """Return the leader of the newest term if it runs, or None."""
-        leader = partition.authority
+        leader = shard.authority
         if leader is None or not leader.is_leader or self.machine(leader.node).state != "up":
             return None
         return leader

@@ -107,21 +107,21 @@ class Reads:
 
     def answered(self, life: Life, event: ReadAnswered) -> None:
         """Record a node's answer, and judge it against what it should have been."""
-        partition = self.cluster.partition(event.partition)
-        replica = partition.replica(event.node)
-        record = shown_record(partition, replica, event.key, event.version, event.applied_index)
-        state = partition.last_applied(replica, event.applied_index)
-        life.partition = partition.number
+        shard = self.cluster.shard(event.shard)
+        replica = shard.replica(event.node)
+        record = shown_record(shard, replica, event.key, event.version, event.applied_index)
+        state = shard.last_applied(replica, event.applied_index)
+        life.shard = shard.number
         if state is not None or event.applied_index == 0:  # Otherwise nothing is known about it.
             if life.answers is None:
                 life.answers = []
             life.answers.append(
                 Shown(
                     life.operation, event.node, event.value, event.version, record, state,
-                    partition.number, event.at_us, life.called_us,
+                    shard.number, event.at_us, life.called_us,
                 )
             )  # fmt: skip
-        judgement = self._judge(life, event, partition, replica, record)
+        judgement = self._judge(life, event, shard, replica, record)
         self.judgements[life.operation] = judgement
         self.pending.setdefault(life.operation, []).append(judgement)
 
@@ -161,16 +161,16 @@ class Reads:
         self,
         life: Life,
         event: ReadAnswered,
-        partition: ObservedShard,
+        shard: ObservedShard,
         replica: ObservedReplica,
         record: Record | None,
     ) -> ReadJudgement:
-        leader = self.cluster.live_leader(partition)
+        leader = self.cluster.live_leader(shard)
         leader_value, leader_version = None, 0
         if leader is not None:
             leader_value, held = leader.store.get(life.key, (None, None))
             leader_version = held.index if held is not None else 0
-        position = _position(partition, replica, max(event.applied_index, event.version))
+        position = _position(shard, replica, max(event.applied_index, event.version))
         missed_count, missed = self._missed(life, position)
         since_us = 0
         if missed is not None and missed.returned_us is not None:
@@ -182,8 +182,8 @@ class Reads:
             max(0, leader.applied_index - position) if leader is not None else 0,
             missed.operation if missed is not None else None,
             missed.label if missed is not None else None,
-            record is not None and partition.authority is not None
-            and not partition.is_in_authority(record),
+            record is not None and shard.authority is not None
+            and not shard.is_in_authority(record),
             self._lost_since(life.key, record),
         )  # fmt: skip
 
@@ -220,20 +220,20 @@ class Reads:
         return 0, None
 
 
-def _position(partition: ObservedShard, replica: ObservedReplica, applied_index: int) -> int:
+def _position(shard: ObservedShard, replica: ObservedReplica, applied_index: int) -> int:
     """Return how much of the authoritative log this replica's state includes: what it has applied, but no
     further than the point where the two logs diverge."""
-    authority = partition.authority
+    authority = shard.authority
     if authority is None or authority is replica or applied_index == 0:
         return applied_index
     state = replica.log.get(applied_index)
     if state is not None and authority.log.get(applied_index) is state:
         return applied_index
-    return min(applied_index, partition.common_index(authority, replica))
+    return min(applied_index, shard.common_index(authority, replica))
 
 
 def shown_record(
-    partition: ObservedShard, replica: ObservedReplica, key: str, version: int, applied_index: int
+    shard: ObservedShard, replica: ObservedReplica, key: str, version: int, applied_index: int
 ) -> Record | None:
     """Return the entry that a read of `key` saw, which may be a delete, or `None` if there was none."""
     _, record = replica.store.get(key, (None, None))
@@ -242,4 +242,4 @@ def shown_record(
     if version > 0:
         return replica.log.get(version)
     state = replica.log.get(applied_index)
-    return partition.newest_write(key, state) if state is not None else None
+    return shard.newest_write(key, state) if state is not None else None

@@ -43,7 +43,7 @@ class ClientSession:
     shown: dict[str, Shown] = field(default_factory=dict)
     """The newest entry of each key that a read has returned."""
     horizon: dict[int, Shown] = field(default_factory=dict)
-    """The newest entry of any key that a read has returned, by partition."""
+    """The newest entry of any key that a read has returned, by shard."""
     writes: list[int] = field(default_factory=list)
     """Every mutation, in the order they were called."""
     lost: dict[int, None] = field(default_factory=dict)
@@ -139,13 +139,13 @@ class Sessions:
             life.own_write = own[0]
         life.last_shown = session.shown.get(life.key)
         if session.horizon:
-            partition = self._partition_of(life)
-            life.horizon = session.horizon.get(partition) if partition is not None else None
+            shard = self._shard_of(life)
+            life.horizon = session.horizon.get(shard) if shard is not None else None
 
-    def _partition_of(self, life: Life) -> int | None:
-        """Return the partition of a key, known if the key has an entry or there's only one partition."""
-        for number, partition in self.cluster.partitions.items():
-            if life.key in partition.writes or len(self.cluster.partitions) == 1:
+    def _shard_of(self, life: Life) -> int | None:
+        """Return the shard of a key, known if the key has an entry or there's only one shard."""
+        for number, shard in self.cluster.shards.items():
+            if life.key in shard.writes or len(self.cluster.shards) == 1:
                 return number
         return None
 
@@ -160,13 +160,13 @@ class Sessions:
         shown = life.taken_answer()
         if shown is None:
             return []
-        partition = self.cluster.partition(shown.partition)
+        shard = self.cluster.shard(shown.shard)
         findings = [
-            *self._judge_own_write(life, shown, partition),
-            *self._judge_last_shown(life, shown, partition),
-            *self._judge_horizon(life, shown, partition),
+            *self._judge_own_write(life, shown, shard),
+            *self._judge_last_shown(life, shown, shard),
+            *self._judge_horizon(life, shown, shard),
         ]
-        self._remember_read(session, life, shown, partition)
+        self._remember_read(session, life, shown, shard)
         return findings
 
     def _remember_write(self, session: ClientSession, life: Life) -> None:
@@ -179,32 +179,30 @@ class Sessions:
         if known is None or (known[0].term, known[0].index) < (record.term, record.index):
             session.own_writes[life.key] = (record, life.operation)
 
-    def _remember_read(
-        self, session: ClientSession, life: Life, shown: Shown, partition: ObservedShard
-    ) -> None:
+    def _remember_read(self, session: ClientSession, life: Life, shown: Shown, shard: ObservedShard) -> None:
         record = shown.record
         if record is None:
             return
         known = session.shown.get(life.key)
         if known is None or known.record is None or _is_newer(record, known.record):
             session.shown[life.key] = shown
-        highest = session.horizon.get(shown.partition)
+        highest = session.horizon.get(shown.shard)
         if highest is None or highest.record is None or _is_newer(record, highest.record):
-            session.horizon[shown.partition] = shown
-        if partition.authority is not None and not partition.is_in_authority(record):
+            session.horizon[shown.shard] = shown
+        if shard.authority is not None and not shard.is_in_authority(record):
             session.unfollowed[life.operation] = shown
 
     # --- reads -----------------------------------------------------------------------------------
 
-    def _judge_own_write(self, life: Life, shown: Shown, partition: ObservedShard) -> list[Finding]:
+    def _judge_own_write(self, life: Life, shown: Shown, shard: ObservedShard) -> list[Finding]:
         record = life.own_write
         if record is None:
             return []
         self.read_your_writes.judge()
-        if not _went_back(partition, shown, record):
+        if not _went_back(shard, shown, record):
             return []
         write = self.ledger.lives.get(record.entry.operation or 0)
-        if write is None or any(partition.follows(shown.state, entry) for entry in write.records):
+        if write is None or any(shard.follows(shown.state, entry) for entry in write.records):
             return []
         says = (
             f"Client {life.client}'s write {write.label} was acknowledged at "
@@ -213,12 +211,12 @@ class Sessions:
         )
         return [self.read_your_writes.break_with(says, write.operation, life.operation)]
 
-    def _judge_last_shown(self, life: Life, shown: Shown, partition: ObservedShard) -> list[Finding]:
+    def _judge_last_shown(self, life: Life, shown: Shown, shard: ObservedShard) -> list[Finding]:
         last = life.last_shown
         if last is None or last.record is None:
             return []
         self.monotonic_reads.judge()
-        if not _went_back(partition, shown, last.record):
+        if not _went_back(shard, shown, last.record):
             return []
         says = (
             f"Client {life.client} read {value_text(life.key, last.value)} from {last.node} at "
@@ -227,16 +225,16 @@ class Sessions:
         )
         return [self.monotonic_reads.break_with(says, last.operation, life.operation)]
 
-    def _judge_horizon(self, life: Life, shown: Shown, partition: ObservedShard) -> list[Finding]:
+    def _judge_horizon(self, life: Life, shown: Shown, shard: ObservedShard) -> list[Finding]:
         last = life.horizon
         if last is None or last.record is None:
             return []
         self.consistent_prefix.judge()
-        if partition.follows(shown.state, last.record):
+        if shard.follows(shown.state, last.record):
             return []
         seen, seen_key = last.record, last.record.entry.key or ""
         first = f"Client {life.client} read {value_text(seen_key, last.value)} from {last.node}"
-        if shown.record is not None and not partition.follows(seen, shown.record):
+        if shown.record is not None and not shard.follows(seen, shown.record):
             says = (
                 f"{first}, then {value_text(life.key, shown.value)} from {shown.node}: "
                 "no log ever had both entries."
@@ -244,8 +242,8 @@ class Sessions:
             return [self.consistent_prefix.break_with(says, last.operation, life.operation)]
         if seen_key == life.key:
             return []
-        newest = partition.newest_write(life.key, seen)
-        if newest is None or partition.follows(shown.state, newest):
+        newest = shard.newest_write(life.key, seen)
+        if newest is None or shard.follows(shown.state, newest):
             return []
         says = (
             f"{first}, then {value_text(life.key, shown.value)} from {shown.node}, although "
@@ -255,45 +253,43 @@ class Sessions:
 
     # --- writes ----------------------------------------------------------------------------------
 
-    def entry_ordered(self, life: Life, record: Record, partition: ObservedShard) -> list[Finding]:
+    def entry_ordered(self, life: Life, record: Record, shard: ObservedShard) -> list[Finding]:
         """Check a mutation that reached the authoritative log: everything its client relied on must be
         there."""
         session = self.session(life.client)
         findings = []
         if session.lost:
-            findings += self._judge_lost(session, life, partition)
+            findings += self._judge_lost(session, life, shard)
         if session.unfollowed:
-            findings += self._judge_unfollowed(session, life, partition)
+            findings += self._judge_unfollowed(session, life, shard)
         if life.returned_sequence is not None and life.outcome == "ok":
-            findings += self._judge_late(session, life, partition)
+            findings += self._judge_late(session, life, shard)
         return findings
 
-    def _judge_lost(self, session: ClientSession, life: Life, partition: ObservedShard) -> list[Finding]:
+    def _judge_lost(self, session: ClientSession, life: Life, shard: ObservedShard) -> list[Finding]:
         findings = []
         for operation in list(session.lost):
             earlier = self.ledger.lives[operation]
             if operation not in self.ledger.lost:
                 del session.lost[operation]
                 continue
-            if earlier.partition != partition.number or not _ended_before(earlier, life):
+            if earlier.shard != shard.number or not _ended_before(earlier, life):
                 continue
             del session.lost[operation]
             says = (
                 f"Client {life.client} wrote {earlier.label}, then {life.label}, but "
-                f"{_authority(partition)}'s log has only {life.label}: {earlier.label} was lost."
+                f"{_authority(shard)}'s log has only {life.label}: {earlier.label} was lost."
             )
             findings.append(self.monotonic_writes.break_with(says, operation, life.operation))
         return findings
 
-    def _judge_unfollowed(
-        self, session: ClientSession, life: Life, partition: ObservedShard
-    ) -> list[Finding]:
+    def _judge_unfollowed(self, session: ClientSession, life: Life, shard: ObservedShard) -> list[Finding]:
         findings = []
         for operation in list(session.unfollowed):
             shown = session.unfollowed[operation]
-            if shown.partition != partition.number or shown.record is None:
+            if shown.shard != shard.number or shown.record is None:
                 continue
-            if partition.is_in_authority(shown.record):
+            if shard.is_in_authority(shown.record):
                 del session.unfollowed[operation]
                 continue
             if not _ended_before(self.ledger.lives[operation], life):
@@ -301,36 +297,36 @@ class Sessions:
             del session.unfollowed[operation]
             says = (
                 f"Client {life.client} read {value_text(shown.record.entry.key or '', shown.value)} "
-                f"from {shown.node}, then wrote {life.label}, but {_authority(partition)}'s log has only "
+                f"from {shown.node}, then wrote {life.label}, but {_authority(shard)}'s log has only "
                 f"{life.label}: it lacks the {shown.record.entry.label} that the client had read."
             )
             findings.append(self.writes_follow_reads.break_with(says, operation, life.operation))
         return findings
 
-    def _judge_late(self, session: ClientSession, life: Life, partition: ObservedShard) -> list[Finding]:
+    def _judge_late(self, session: ClientSession, life: Life, shard: ObservedShard) -> list[Finding]:
         """Check an entry that arrived after its operation had ended: the client may have written more
         since."""
         for operation in session.writes[-_LATE_SEARCH_MAX:]:
             later = self.ledger.lives.get(operation)
             if later is None:
                 continue
-            if later.present and later.partition == partition.number and _ended_before(life, later):
+            if later.present and later.shard == shard.number and _ended_before(life, later):
                 says = (
                     f"Client {life.client} wrote {life.label}, then {later.label}, but a retry added "
-                    f"{life.label} to {_authority(partition)}'s log again, after {later.label}."
+                    f"{life.label} to {_authority(shard)}'s log again, after {later.label}."
                 )
                 return [self.monotonic_writes.break_with(says, life.operation, operation)]
         return []
 
-    def leader_started(self, partition: ObservedShard, findings: list[Finding]) -> None:
+    def leader_started(self, shard: ObservedShard, findings: list[Finding]) -> None:
         """Note which entries clients have seen that the new authoritative log lacks."""
         self.note_lost(findings)
         for session in self.clients.values():
             for shown in session.shown.values():
                 if (
-                    shown.partition == partition.number
+                    shown.shard == shard.number
                     and shown.record is not None
-                    and not partition.is_in_authority(shown.record)
+                    and not shard.is_in_authority(shown.record)
                 ):
                     session.unfollowed[shown.operation] = shown
 
@@ -351,12 +347,12 @@ def _ended_before(earlier: Life, later: Life) -> bool:
     return earlier.returned_sequence is not None and earlier.returned_sequence < later.called_sequence
 
 
-def _went_back(partition: ObservedShard, shown: Shown, known: Record) -> bool:
+def _went_back(shard: ObservedShard, shown: Shown, known: Record) -> bool:
     """Return whether a read returned something older than `known`, which its client should have seen."""
-    if partition.follows(shown.state, known):
+    if shard.follows(shown.state, known):
         return False
     return shown.record is None or shown.record.created_sequence < known.created_sequence
 
 
-def _authority(partition: ObservedShard) -> str:
-    return partition.authority.node if partition.authority is not None else "the leader"
+def _authority(shard: ObservedShard) -> str:
+    return shard.authority.node if shard.authority is not None else "the leader"

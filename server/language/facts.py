@@ -102,7 +102,7 @@ class Facts:
         return found
 
     def replica(self, letter: str) -> Record:
-        """Return the node's replica of the first partition."""
+        """Return the node's replica of the first shard."""
         replica: Record = self.machine(letter)["replicas"][0]
         return replica
 

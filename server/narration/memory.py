@@ -53,13 +53,13 @@ class Memory:
         self.members: Members | None = None
         """The members according to the last entry about them, if there has been one."""
         self.votes: dict[tuple[NodeId, int], tuple[int, NodeId | None]] = {}
-        """The term of each replica, by node and partition, and its vote in that term. Missing until the first
+        """The term of each replica, by node and shard, and its vote in that term. Missing until the first
         one: a new replica is in term 1 and hasn't voted."""
         self.candidates: dict[tuple[NodeId, int], None] = {}
         self.heard_us: dict[NodeId, int] = {}
         """When each node last received an append or a heartbeat, if it has since it started."""
         self.semi_sync: dict[tuple[NodeId, int], Condition | None] = {}
-        """The followers that a leader's semi-sync waits for, by node and partition, unless its settings say
+        """The followers that a leader's semi-sync waits for, by node and shard, unless its settings say
         it."""
         self.said: dict[tuple[Any, ...], None] = {}
         """Captions not to repeat, such as that nothing gets through a cut link."""
@@ -71,9 +71,9 @@ class Memory:
         """Return whether a node is `up`, `paused` or `dead`."""
         return self.cluster.machine(node).state
 
-    def replica(self, node: NodeId, partition: int = 0) -> ObservedReplica:
-        """Return a node's replica of a partition."""
-        return self.cluster.partition(partition).replica(node)
+    def replica(self, node: NodeId, shard: int = 0) -> ObservedReplica:
+        """Return a node's replica of a shard."""
+        return self.cluster.shard(shard).replica(node)
 
     @property
     def voter_count(self) -> int:
@@ -85,16 +85,16 @@ class Memory:
         """The smallest number of voters that is more than half."""
         return self.voter_count // 2 + 1
 
-    def leader(self, partition: int = 0) -> NodeId | None:
-        """Return the node that leads a partition, or None."""
-        return self._leadership.leader(partition)
+    def leader(self, shard: int = 0) -> NodeId | None:
+        """Return the node that leads a shard, or None."""
+        return self._leadership.leader(shard)
 
-    def holders(self, index: int, term: int, partition: int) -> list[NodeId]:
+    def holders(self, index: int, term: int, shard: int) -> list[NodeId]:
         """Return the voters that have an entry: on disk, or just in memory at level `received`."""
         is_memory_enough = self.settings.get("level") == "received"
         found = []
         for node, is_voter in self.voters.items():
-            replica = self.replica(node, partition)
+            replica = self.replica(node, shard)
             end = replica.last_index if is_memory_enough else replica.flushed_index
             if is_voter and index <= end and replica.term_at(index) == term:
                 found.append(node)
@@ -148,21 +148,21 @@ class Memory:
                 self.heard_us.pop(event.node, None)
                 self.candidates = {each: None for each in self.candidates if each[0] != event.node}
             case events.TermAdvanced():
-                self.votes[event.node, event.partition] = event.term, None
+                self.votes[event.node, event.shard] = event.term, None
             case events.ElectionStarted():
-                self.votes[event.node, event.partition] = event.term, event.node
-                self.candidates[event.node, event.partition] = None
+                self.votes[event.node, event.shard] = event.term, event.node
+                self.candidates[event.node, event.shard] = None
             case events.VoteGranted():
-                self.votes[event.node, event.partition] = event.term, event.candidate
+                self.votes[event.node, event.shard] = event.term, event.candidate
             case events.SemiSyncAdjusted():
-                self.semi_sync[event.node, event.partition] = event.condition
+                self.semi_sync[event.node, event.shard] = event.condition
             case events.LeaderStarted():
-                self.semi_sync.pop((event.node, event.partition), None)
+                self.semi_sync.pop((event.node, event.shard), None)
                 # The run opens as if everyone had voted for the first leader.
                 for node in self.voters if event.how == "initial" else (event.node,):
-                    self.votes[node, event.partition] = event.term, event.node
-                self.candidates.pop((event.node, event.partition), None)
+                    self.votes[node, event.shard] = event.term, event.node
+                self.candidates.pop((event.node, event.shard), None)
             case events.LeaderStepped():
-                self.candidates.pop((event.node, event.partition), None)
+                self.candidates.pop((event.node, event.shard), None)
         if type(event) in DECISIVE:
             self._leadership.observe(event)

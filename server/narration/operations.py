@@ -108,7 +108,7 @@ def _acknowledged(memory: Memory, event: events.WriteAcknowledged) -> Telling | 
     operation = memory.operations.get(event.operation)
     if operation is None or event.operation in memory.quiet:
         return None
-    is_committed = memory.replica(event.node, event.partition).commit_index >= event.index
+    is_committed = memory.replica(event.node, event.shard).commit_index >= event.index
     status = "committed" if is_committed else "not committed yet"
     holders = listed(event.held_by)
     precise = (

@@ -32,14 +32,14 @@ Teller = Callable[[Memory, Any], Telling | None]
 
 def _election(memory: Memory, event: events.ElectionStarted) -> Telling:
     node, term = event.node, event.term
-    last_term, last_index = memory.replica(node, event.partition).last_id
+    last_term, last_index = memory.replica(node, event.shard).last_id
     precise = f"{node} is candidate of term {term}; its log ends at {last_index} (term {last_term})."
     cause = memory.caused_by_delivery(event)
     if cause is not None and isinstance(cause.message, TimeoutNow):
         return vote(
             f"{cause.source} told {node} to take over, so {node} stands for election in term {term}.", precise
         )
-    if (node, event.partition) in memory.candidates:
+    if (node, event.shard) in memory.candidates:
         return vote(f"{node} didn't get a majority in time, so it tries again in term {term}.", precise)
     if node not in memory.heard_us:
         return vote(
@@ -73,7 +73,7 @@ def _granted(memory: Memory, event: events.VoteGranted) -> Telling:
     precise = f"{node} grants its vote for term {term} to {candidate}."
     judgement = f"{candidate}'s log is at least as complete as its own"
     if request is not None:
-        own_term, own_index = memory.replica(node, event.partition).last_id
+        own_term, own_index = memory.replica(node, event.shard).last_id
         if (request.last_term, request.last_index) < (own_term, own_index):
             judgement = f"logs aren't compared, and {candidate}'s is missing entries"
         precise += (
@@ -85,9 +85,9 @@ def _granted(memory: Memory, event: events.VoteGranted) -> Telling:
 
 def _refused_vote(memory: Memory, event: events.VoteRefused) -> Telling:
     node, candidate = event.node, event.candidate
-    own_term, own_index = memory.replica(node, event.partition).last_id
+    own_term, own_index = memory.replica(node, event.shard).last_id
     request = _request(memory, event)
-    term, voted_for = memory.votes.get((node, event.partition), (1, None))
+    term, voted_for = memory.votes.get((node, event.shard), (1, None))
     why = event.reason
     if event.reason == "older term":
         why = f"{node} is already in term {term}"
@@ -111,7 +111,7 @@ def _counted(memory: Memory, event: events.VoteCounted) -> Telling | None:
 
 def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
     node, term = event.node, event.term
-    index = memory.replica(node, event.partition).last_id[1]
+    index = memory.replica(node, event.shard).last_id[1]
     precise = f"{node} leads term {term} ({event.how}); its log ends at {index}."
     if event.how == "initial":
         return None
@@ -125,7 +125,7 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
             precise,
         )
     if event.how == "promoted":
-        lacks = _lacks(memory, node, event.partition)
+        lacks = _lacks(memory, node, event.shard)
         return Telling(
             f"The operator makes {node} leader of term {term}.{lacks}", precise, "bad" if lacks else "good"
         )
@@ -134,12 +134,12 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
     return good(f"{node} is still leader of term {term}: as far as it knows, nobody replaced it.", precise)
 
 
-def _lacks(memory: Memory, node: str, partition: int) -> str:
+def _lacks(memory: Memory, node: str, shard: int) -> str:
     """Say which node has the most entries that a promoted node is missing; empty if none has any."""
-    own = memory.replica(node, partition).log
+    own = memory.replica(node, shard).log
     worst, worst_count = "", 0
     for other in memory.voters:
-        log = memory.replica(other, partition).log
+        log = memory.replica(other, shard).log
         count = sum(own.get(index) is not record for index, record in log.items())
         if count > worst_count:
             worst, worst_count = other, count
@@ -184,7 +184,7 @@ def _recognised(memory: Memory, event: events.LeaderRecognised) -> Telling | Non
 
 def _diverged(memory: Memory, event: events.StandbyDiverged) -> Telling:
     node, primary = event.node, event.primary
-    record = memory.replica(node, event.partition).log.get(event.index)
+    record = memory.replica(node, event.shard).log.get(event.index)
     extra = "entries" if record is None else entry_text(record.entry)
     plain = f"{node} can't copy {primary}: it has {extra}, which {primary} doesn't have."
     return bad(plain, f"{node}'s log differs from {primary}'s at entry {event.index}: rewind {node}.")
@@ -249,16 +249,16 @@ def _members_changed(memory: Memory, leader: str, entry: LogEntry, where: str) -
 
 def _committed(memory: Memory, event: events.CommitAdvanced) -> Telling | None:
     """Tell of a commit on the leader only: followers learn of it later."""
-    replica = memory.replica(event.node, event.partition)
+    replica = memory.replica(event.node, event.shard)
     if not replica.is_leader:
         return None
     records = [replica.log.get(index) for index in range(replica.commit_index + 1, event.index + 1)]
     entries = [record.entry for record in records if record is not None]
     if not entries or all(entry.operation in memory.quiet for entry in entries):
         return None
-    holders = memory.holders(event.index, entries[-1].term, event.partition)
+    holders = memory.holders(event.index, entries[-1].term, event.shard)
     plain = f"{opening(labels(entries))} {_is(entries)} committed: {_held(memory, holders, _them(entries))}."
-    missing = awaited(memory, event.node, entries[-1], event.partition) if entries[-1].operation else ""
+    missing = awaited(memory, event.node, entries[-1], event.shard) if entries[-1].operation else ""
     plain = with_more(plain, f"The OK still waits for {missing}." if missing else "")
     return good(plain, f"{event.node} commits up to entry {event.index} (term {entries[-1].term}).")
 
@@ -274,7 +274,7 @@ def _held(memory: Memory, holders: list[str], them: str) -> str:
 def _applied(memory: Memory, event: events.EntryApplied) -> Telling | None:
     if event.changed:
         return None
-    replica = memory.replica(event.node, event.partition)
+    replica = memory.replica(event.node, event.shard)
     record = replica.log.get(event.index)
     if not replica.is_leader or record is None or record.entry.kind != "cas":
         return None

@@ -9,24 +9,24 @@ from server.narration.memory import Memory
 from server.narration.words import counted, listed
 
 
-def awaited(memory: Memory, leader: NodeId, entry: LogEntry, partition: int) -> str:
+def awaited(memory: Memory, leader: NodeId, entry: LogEntry, shard: int) -> str:
     """Return the followers that must still store an entry before its leader answers OK: `C (dead)`, `1 more
     of B and C`. Return an empty text if there are none, or if the events don't tell."""
     if memory.settings.get("level") == "applied":
         return ""
-    condition = _condition(memory, leader, entry, partition)
-    return _named(memory, leader, condition, memory.holders(entry.index, entry.term, partition))
+    condition = _condition(memory, leader, entry, shard)
+    return _named(memory, leader, condition, memory.holders(entry.index, entry.term, shard))
 
 
 def awaited_for(memory: Memory, operation: Life) -> str:
     """Return the same for a client's operation, at the present leader."""
-    leader = memory.leader(operation.partition)
+    leader = memory.leader(operation.shard)
     if leader is None:
         return ""
-    log = memory.replica(leader, operation.partition).log
+    log = memory.replica(leader, operation.shard).log
     for record in reversed(operation.records):
         if log.get(record.index) is record:
-            return awaited(memory, leader, record.entry, operation.partition)
+            return awaited(memory, leader, record.entry, operation.shard)
     return ""
 
 
@@ -59,14 +59,14 @@ def _too_many(memory: Memory, condition: Condition) -> str:
     return f"{counted(condition.needed, 'follower')}, but there {are} only {count}{of}"
 
 
-def _condition(memory: Memory, leader: NodeId, entry: LogEntry, partition: int = 0) -> Condition:
+def _condition(memory: Memory, leader: NodeId, entry: LogEntry, shard: int = 0) -> Condition:
     settings = memory.settings
     operation = None if entry.operation is None else memory.operations.get(entry.operation)
     rule = SemiSync(int(settings.get("semi-sync-followers", 1)), str(settings.get("semi-sync-nodes", "all")))
     followers = tuple(node for node, is_voter in memory.voters.items() if is_voter and node != leader)
     own = None if operation is None else operation.replication
     policy = own or str(settings.get("replication", "async"))
-    return condition_of(policy, followers, rule, memory.semi_sync.get((leader, partition)))
+    return condition_of(policy, followers, rule, memory.semi_sync.get((leader, shard)))
 
 
 def trouble(memory: Memory, leader: NodeId, node: NodeId) -> str:

@@ -45,7 +45,7 @@ class Confirmation(NamedTuple):
 
     follower: str
     leader: str
-    partition: int
+    shard: int
     term: int
     match_index: int
     """Up to here, its log equals the leader's …"""
@@ -83,7 +83,7 @@ class Picture:
         self._patches: list[Patch] = []
         self._dropped: deque[tuple[int, str]] = deque()
         self._carrying: dict[int, tuple[tuple[str, str, int], tuple[int, int]]] = {}
-        """For each message with entries on its way: its source, target and partition, and its last entry's
+        """For each message with entries on its way: its source, target and shard, and its last entry's
         term and index."""
         self._confirming: dict[int, Confirmation] = {}
         """The followers' agreeing answers on their way to a leader, by message."""
@@ -215,17 +215,17 @@ class Picture:
 
     def _on_node_killed(self, event: events.NodeKilled) -> None:
         self._set(["nodes", event.node, "state"], "dead")
-        for partition, _ in enumerate(self.state["nodes"][event.node]["replicas"]):
-            self._clear_timer(event.node, partition)
-            self._set_replica(event.node, partition, "handing_over_to", None)
+        for shard, _ in enumerate(self.state["nodes"][event.node]["replicas"]):
+            self._clear_timer(event.node, shard)
+            self._set_replica(event.node, shard, "handing_over_to", None)
 
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
         self._set(["nodes", event.node, "state"], "up")
-        for partition, _ in enumerate(self.state["nodes"][event.node]["replicas"]):
-            self._set_replica(event.node, partition, "role", "follower")
-            self._set_replica(event.node, partition, "leader", None)
-            self._set_replica(event.node, partition, "votes", [])
-            self._set_replica(event.node, partition, "progress", {})
+        for shard, _ in enumerate(self.state["nodes"][event.node]["replicas"]):
+            self._set_replica(event.node, shard, "role", "follower")
+            self._set_replica(event.node, shard, "leader", None)
+            self._set_replica(event.node, shard, "votes", [])
+            self._set_replica(event.node, shard, "progress", {})
 
     def _on_node_paused(self, event: events.NodePaused) -> None:
         self._set(["nodes", event.node, "state"], "paused")
@@ -280,12 +280,12 @@ class Picture:
         else:
             is_answer = isinstance(message, AppendEntriesReply | RequestVoteReply)
             speaker = self.state["nodes"].get(event.target if is_answer else event.source)
-            shown["lane"] = speaker["replicas"][event.partition]["lane"] if speaker else None
+            shown["lane"] = speaker["replicas"][event.shard]["lane"] if speaker else None
             shown["term"] = message.term
         if isinstance(message, AppendEntries):
             shown["count"] = self._news(event, message)
             next_index = message.previous_index + len(message.entries) + 1
-            self._set_progress(event.source, event.partition, event.target, "next", next_index)
+            self._set_progress(event.source, event.shard, event.target, "next", next_index)
         elif isinstance(message, InstallSnapshot):
             shown["count"] = 1
         elif isinstance(message, AppendEntriesReply):
@@ -294,12 +294,12 @@ class Picture:
                 held = {"received": message.received_index, "flushed": message.flushed_index}
                 held_index = held.get(self.state["settings"]["level"], message.applied_index)
                 shown["count"] = max(
-                    0, held_index - self._told_index(event.source, event.target, event.partition)
+                    0, held_index - self._told_index(event.source, event.target, event.shard)
                 )
                 self._confirming[event.message_id] = Confirmation(
                     event.source,
                     event.target,
-                    event.partition,
+                    event.shard,
                     message.term,
                     message.received_index,
                     held_index,
@@ -329,21 +329,19 @@ class Picture:
         told = self._confirming.pop(event.message_id, None)
         if told is None or event.target not in self.state["nodes"]:
             return
-        leader = self.state["nodes"][event.target]["replicas"][told.partition]
+        leader = self.state["nodes"][event.target]["replicas"][told.shard]
         if leader["role"] == "leader" and leader["term"] == told.term:
             known = leader["progress"].get(event.source, {"match": 0, "held": 0})
             for field, index in (("match", told.match_index), ("held", told.held_index)):
-                self._set_progress(
-                    event.target, told.partition, event.source, field, max(index, known[field])
-                )
+                self._set_progress(event.target, told.shard, event.source, field, max(index, known[field]))
 
     def _news(self, event: events.MessageSent, message: AppendEntries) -> int:
         """Return how many of a message's entries its target neither has nor is about to get."""
         if event.target not in self.state["nodes"]:
             return 0
-        replica = self.state["nodes"][event.target]["replicas"][event.partition]
+        replica = self.state["nodes"][event.target]["replicas"][event.shard]
         first_index = replica["log"][0]["index"] if replica["log"] else 1
-        way = (event.source, event.target, event.partition)
+        way = (event.source, event.target, event.shard)
         coming = [entry for carried_way, entry in self._carrying.values() if carried_way == way]
         fresh = 0
         for entry in message.entries:
@@ -358,25 +356,25 @@ class Picture:
             self._carrying[event.message_id] = (way, (last.term, last.index))
         return fresh
 
-    def _told_index(self, follower: str, leader: str, partition: int) -> int:
+    def _told_index(self, follower: str, leader: str, shard: int) -> int:
         """Return up to where a follower has told a leader that it holds the log.
 
         This includes answers that are still on their way. A leader that has left knows nothing."""
         if leader not in self.state["nodes"]:
             return 0
-        progress = self.state["nodes"][leader]["replicas"][partition]["progress"]
+        progress = self.state["nodes"][leader]["replicas"][shard]["progress"]
         known: int = progress.get(follower, {}).get("held", 0)
-        way = (follower, leader, partition)
+        way = (follower, leader, shard)
         return max([known, *(each.held_index for each in self._confirming.values() if each[:3] == way)])
 
-    def _set_progress(self, leader: str, partition: int, follower: str, field: str, index: int) -> None:
+    def _set_progress(self, leader: str, shard: int, follower: str, field: str, index: int) -> None:
         """Note what a leader knows of a follower: the next entry to send, and how far their logs match."""
-        progress = self.state["nodes"][leader]["replicas"][partition]["progress"]
+        progress = self.state["nodes"][leader]["replicas"][shard]["progress"]
         if follower not in progress:
-            path = ["nodes", leader, "replicas", partition, "progress", follower]
+            path = ["nodes", leader, "replicas", shard, "progress", follower]
             self._set(path, {"next": index if field == "next" else 1, "match": 0, "held": 0})
         if progress[follower][field] != index:
-            self._set(["nodes", leader, "replicas", partition, "progress", follower, field], index)
+            self._set(["nodes", leader, "replicas", shard, "progress", follower, field], index)
 
     def _on_dropped(self, event: events.MessageDropped) -> None:
         self._carrying.pop(event.message_id, None)
@@ -397,56 +395,56 @@ class Picture:
 
     # --- roles and terms ----------------------------------------------------------------------------
 
-    def _set_replica(self, node: str, partition: int, field: str, value: Any) -> None:
+    def _set_replica(self, node: str, shard: int, field: str, value: Any) -> None:
         """Set a field of a replica; nothing happens when it has that value."""
-        replica = self.state["nodes"][node]["replicas"][partition]
+        replica = self.state["nodes"][node]["replicas"][shard]
         if replica[field] != value:
             replica[field] = value
-            path = ["nodes", node, "replicas", partition, field]
+            path = ["nodes", node, "replicas", shard, field]
             self._patches.append(["=", path, _as_it_is(value)])
 
-    def _clear_timer(self, node: str, partition: int) -> None:
-        self._set_replica(node, partition, "election_at_us", None)
-        self._set_replica(node, partition, "election_set_us", None)
+    def _clear_timer(self, node: str, shard: int) -> None:
+        self._set_replica(node, shard, "election_at_us", None)
+        self._set_replica(node, shard, "election_set_us", None)
 
     def _on_term(self, event: events.TermAdvanced) -> None:
-        self._set_replica(event.node, event.partition, "term", event.term)
+        self._set_replica(event.node, event.shard, "term", event.term)
 
     def _on_timer(self, event: events.ElectionTimerSet) -> None:
         is_set = event.fires_at_us is not None
-        self._set_replica(event.node, event.partition, "election_at_us", event.fires_at_us)
-        self._set_replica(event.node, event.partition, "election_set_us", event.at_us if is_set else None)
+        self._set_replica(event.node, event.shard, "election_at_us", event.fires_at_us)
+        self._set_replica(event.node, event.shard, "election_set_us", event.at_us if is_set else None)
         if self._asking.get(event.node, event.at_us) < event.at_us:
             del self._asking[event.node]
             self._note_lanes(event)
 
     def _on_election(self, event: events.ElectionStarted) -> None:
-        self._set_replica(event.node, event.partition, "role", "candidate")
-        self._set_replica(event.node, event.partition, "votes", [event.node])
-        self._set_replica(event.node, event.partition, "ballots", {})
+        self._set_replica(event.node, event.shard, "role", "candidate")
+        self._set_replica(event.node, event.shard, "votes", [event.node])
+        self._set_replica(event.node, event.shard, "ballots", {})
 
     def _on_pre_vote(self, event: events.PreVoteStarted) -> None:
         self._asking[event.node] = event.at_us
-        self._set_replica(event.node, event.partition, "ballots", {})
+        self._set_replica(event.node, event.shard, "ballots", {})
 
     def _on_ballot(self, event: events.VoteGranted | events.VoteRefused) -> None:
         if event.candidate not in self.state["nodes"]:
             return
-        candidate = self.state["nodes"][event.candidate]["replicas"][event.partition]
+        candidate = self.state["nodes"][event.candidate]["replicas"][event.shard]
         if candidate["lane"] is not None and candidate["term"] == event.term:
-            path = ["nodes", event.candidate, "replicas", event.partition, "ballots", event.node]
+            path = ["nodes", event.candidate, "replicas", event.shard, "ballots", event.node]
             self._set(path, isinstance(event, events.VoteGranted))
 
     def _on_vote_counted(self, event: events.VoteCounted) -> None:
-        self._set_replica(event.node, event.partition, "votes", list(event.votes))
+        self._set_replica(event.node, event.shard, "votes", list(event.votes))
 
     def _on_leader_started(self, event: events.LeaderStarted) -> None:
-        self._set_replica(event.node, event.partition, "role", "leader")
-        self._set_replica(event.node, event.partition, "leader", event.node)
-        self._set_replica(event.node, event.partition, "votes", list(event.votes))
-        self._set_replica(event.node, event.partition, "progress", {})
-        self._set_replica(event.node, event.partition, "semi_sync", None)
-        self._clear_timer(event.node, event.partition)
+        self._set_replica(event.node, event.shard, "role", "leader")
+        self._set_replica(event.node, event.shard, "leader", event.node)
+        self._set_replica(event.node, event.shard, "votes", list(event.votes))
+        self._set_replica(event.node, event.shard, "progress", {})
+        self._set_replica(event.node, event.shard, "semi_sync", None)
+        self._clear_timer(event.node, event.shard)
         if event.how == "initial":
             for client in self.state["clients"]:
                 self._set(["clients", client, "knows"], event.node)
@@ -454,7 +452,7 @@ class Picture:
     def _on_semi_sync_adjusted(self, event: events.SemiSyncAdjusted) -> None:
         condition = event.condition
         shown = None if condition is None else {"needed": condition.needed, "nodes": list(condition.nodes)}
-        self._set_replica(event.node, event.partition, "semi_sync", shown)
+        self._set_replica(event.node, event.shard, "semi_sync", shown)
 
     def _note_lanes(self, event: Event) -> None:
         """Give each leader and candidate a lane of its own, which it keeps while it speaks.
@@ -463,51 +461,51 @@ class Picture:
         if type(event) in _END_ASKING:
             self._asking.pop(getattr(event, "node", ""), None)
         nodes = self.state["nodes"]
-        for partition, _ in enumerate(self.state["leaders"]):
-            replicas = {name: node["replicas"][partition] for name, node in nodes.items()}
+        for shard, _ in enumerate(self.state["leaders"]):
+            replicas = {name: node["replicas"][shard] for name, node in nodes.items()}
             speaking = [
                 name
                 for name, replica in replicas.items()
                 if nodes[name]["state"] != "dead" and (replica["role"] != "follower" or name in self._asking)
             ]
             for name in [each for each in replicas if each not in speaking]:
-                self._set_replica(name, partition, "lane", None)
+                self._set_replica(name, shard, "lane", None)
             if len(speaking) == 1 and replicas[speaking[0]]["role"] == "leader":
-                self._set_replica(speaking[0], partition, "lane", 0)
+                self._set_replica(speaking[0], shard, "lane", 0)
             for name in speaking:
                 if replicas[name]["lane"] is None:
                     taken = {replicas[other]["lane"] for other in speaking}
                     free = next(lane for lane in range(len(speaking)) if lane not in taken)
-                    self._set_replica(name, partition, "lane", free)
+                    self._set_replica(name, shard, "lane", free)
 
     def _note_leaders(self, event: Event) -> None:
-        """Keep `leaders` up to date: by partition, the node that leads it."""
+        """Keep `leaders` up to date: by shard, the node that leads it."""
         self._leadership.observe(event)
-        for partition, known in enumerate(self.state["leaders"]):
-            leader = self._leadership.leader(partition)
+        for shard, known in enumerate(self.state["leaders"]):
+            leader = self._leadership.leader(shard)
             if leader != known:
-                self._set(["leaders", partition], leader)
+                self._set(["leaders", shard], leader)
 
     def _on_stepped_down(self, event: events.LeaderStepped) -> None:
-        self._set_replica(event.node, event.partition, "role", "follower")
-        self._set_replica(event.node, event.partition, "votes", [])
-        self._set_replica(event.node, event.partition, "handing_over_to", None)
-        self._set_replica(event.node, event.partition, "progress", {})
-        self._clear_timer(event.node, event.partition)
+        self._set_replica(event.node, event.shard, "role", "follower")
+        self._set_replica(event.node, event.shard, "votes", [])
+        self._set_replica(event.node, event.shard, "handing_over_to", None)
+        self._set_replica(event.node, event.shard, "progress", {})
+        self._clear_timer(event.node, event.shard)
 
     def _on_recognised(self, event: events.LeaderRecognised) -> None:
-        self._set_replica(event.node, event.partition, "leader", event.leader)
+        self._set_replica(event.node, event.shard, "leader", event.leader)
 
     def _on_hand_over_started(self, event: events.HandOverStarted) -> None:
-        self._set_replica(event.node, event.partition, "handing_over_to", event.successor)
+        self._set_replica(event.node, event.shard, "handing_over_to", event.successor)
 
     def _on_hand_over_ended(self, event: events.HandOverEnded) -> None:
-        self._set_replica(event.node, event.partition, "handing_over_to", None)
+        self._set_replica(event.node, event.shard, "handing_over_to", None)
 
     # --- the log and the store ----------------------------------------------------------------------
 
     def _on_entry(self, event: events.EntryAppended | events.EntryReceived) -> None:
-        path = ["nodes", event.node, "replicas", event.partition, "log"]
+        path = ["nodes", event.node, "replicas", event.shard, "log"]
         self._append(path, _shown(event.entry))
         if len(self._at(path)) > self.entries_shown:
             self._drop_first(path, self.entries_shown // 2)
@@ -517,22 +515,22 @@ class Picture:
             self._set(["operations", name, "term"], event.entry.term)
 
     def _on_flushed(self, event: events.LogFlushed) -> None:
-        self._set_replica(event.node, event.partition, "flushed_index", event.index)
+        self._set_replica(event.node, event.shard, "flushed_index", event.index)
 
     def _on_commit(self, event: events.CommitAdvanced) -> None:
-        self._set_replica(event.node, event.partition, "commit_index", event.index)
+        self._set_replica(event.node, event.shard, "commit_index", event.index)
 
     def _on_applied(self, event: events.EntryApplied) -> None:
-        self._set_replica(event.node, event.partition, "applied_index", event.index)
+        self._set_replica(event.node, event.shard, "applied_index", event.index)
         if event.changed and event.key is not None:
-            path = ["nodes", event.node, "replicas", event.partition, "store", event.key]
+            path = ["nodes", event.node, "replicas", event.shard, "store", event.key]
             if event.value is None:
                 self._delete(path)
             else:
                 self._set(path, {"value": event.value, "index": event.index, "term": event.term})
 
     def _on_truncated(self, event: events.LogTruncated) -> None:
-        path = ["nodes", event.node, "replicas", event.partition]
+        path = ["nodes", event.node, "replicas", event.shard]
         replica = self._at(path)
         log = replica["log"]
         first_index = log[0]["index"] if log else event.from_index
@@ -543,23 +541,23 @@ class Picture:
             self._drop_first([*path, "discarded"], len(replica["discarded"]) - DISCARDED_SHOWN)
         end = event.from_index - 1
         for mark in ("flushed_index", "commit_index"):
-            self._set_replica(event.node, event.partition, mark, min(replica[mark], end))
+            self._set_replica(event.node, event.shard, mark, min(replica[mark], end))
 
     def _on_snapshot(self, event: events.SnapshotInstalled) -> None:
         """Show the newest entries behind the snapshot, which the node's own log no longer lists."""
-        leader = self.state["nodes"][event.leader]["replicas"][event.partition]
+        leader = self.state["nodes"][event.leader]["replicas"][event.shard]
         behind = [entry for entry in leader["log"] if entry["index"] <= event.index]
-        self._set_replica(event.node, event.partition, "log", behind[-SNAPSHOT_SHOWN:])
+        self._set_replica(event.node, event.shard, "log", behind[-SNAPSHOT_SHOWN:])
         for mark in ("flushed_index", "commit_index", "applied_index"):
-            self._set_replica(event.node, event.partition, mark, event.index)
+            self._set_replica(event.node, event.shard, mark, event.index)
 
     def _on_rebuilt(self, event: events.StoreRebuilt) -> None:
-        self._set_replica(event.node, event.partition, "applied_index", event.applied_index)
-        self._set_replica(event.node, event.partition, "commit_index", event.commit_index)
+        self._set_replica(event.node, event.shard, "applied_index", event.applied_index)
+        self._set_replica(event.node, event.shard, "commit_index", event.commit_index)
         store = {
             key: {"value": value, "index": index, "term": term} for key, value, index, term in event.store
         }
-        self._set_replica(event.node, event.partition, "store", store)
+        self._set_replica(event.node, event.shard, "store", store)
 
     # --- operations ---------------------------------------------------------------------------------
 
@@ -576,12 +574,12 @@ class Picture:
 
     def _awaited(self, operation: Document) -> Awaited | None:
         """Return what an appended write waits for; None if its entry has no leader any more."""
-        settings, nodes, partition = self.state["settings"], self.state["nodes"], 0
-        leader = self.state["leaders"][partition]
+        settings, nodes, shard = self.state["settings"], self.state["nodes"], 0
+        leader = self.state["leaders"][shard]
         mark = {"flushed": "flushed_index", "applied": "applied_index"}.get(settings["level"])
 
         def holds(node: str) -> bool:
-            replica = nodes[node]["replicas"][partition]
+            replica = nodes[node]["replicas"][shard]
             log, index = replica["log"], operation["index"]
             position = index - log[0]["index"] if log else 0
             has_entry = 0 <= position < len(log) and log[position]["term"] == operation["term"]
@@ -591,7 +589,7 @@ class Picture:
             return None
         followers = tuple(name for name, node in nodes.items() if node["voter"] and name != leader)
         rule = SemiSync(settings["semi-sync-followers"], settings["semi-sync-nodes"])
-        shown = nodes[leader]["replicas"][partition]["semi_sync"]
+        shown = nodes[leader]["replicas"][shard]["semi_sync"]
         adjusted = None if shown is None else Condition(shown["needed"], tuple(shown["nodes"]))
         replication = operation["replication"] or settings["replication"]
         condition = condition_of(replication, followers, rule, adjusted)

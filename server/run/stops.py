@@ -164,7 +164,7 @@ def _answers(life: Life, steps: Sequence[StepFrame], heeded: Container[Address])
     for step in steps:
         for _, path, *value in step["patches"]:
             match path:
-                case ["nodes", leader, "replicas", life.partition, "progress", follower, "held"]:
+                case ["nodes", leader, "replicas", life.shard, "progress", follower, "held"]:
                     if (
                         follower not in heeded
                         or (leader, follower) in heard

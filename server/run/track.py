@@ -217,7 +217,7 @@ class _Trial:
         leader = nodes.get(record.created_by)
         if leader is None or leader["state"] != "up":
             return True
-        replica = leader["replicas"][life.partition]
+        replica = leader["replicas"][life.shard]
         known = [name for name, each in replica["progress"].items() if each["held"] >= record.index]
         return replica["role"] != "leader" or set(running) <= {record.created_by, *known}
 

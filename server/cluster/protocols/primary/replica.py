@@ -26,8 +26,8 @@ class PrimaryReplica(Replica):
 
     needs_majority = False
 
-    def __init__(self, machine: Node, partition: int) -> None:
-        super().__init__(machine, partition)
+    def __init__(self, machine: Node, shard: int) -> None:
+        super().__init__(machine, shard)
         self.upstream: NodeId | None = None
         """The node that this standby copies (PostgreSQL: `primary_conninfo`). It's on disk, and only a person
         changes it."""

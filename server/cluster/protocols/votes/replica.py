@@ -30,8 +30,8 @@ VoteMessage = RequestVote | RequestVoteReply
 class RaftReplica(Replica):
     """One replica that elects its leader."""
 
-    def __init__(self, machine: Node, partition: int) -> None:
-        super().__init__(machine, partition)
+    def __init__(self, machine: Node, shard: int) -> None:
+        super().__init__(machine, shard)
         # On disk.
         self.voted_for: NodeId | None = None
         self.longest_promise_us = 0
