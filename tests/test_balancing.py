@@ -28,14 +28,14 @@ def played(*lines: str, seed: int = 1, **settings: str | int | bool) -> Run:
     return run
 
 
+def started(run: Run) -> list[OperationStarted]:
+    """Return the start of every operation."""
+    return [event for event in run.simulation.trace if isinstance(event, OperationStarted)]
+
+
 def read_from(run: Run) -> Counter[str]:
     """Return how many reads began at each node."""
-    trace = run.simulation.trace
-    return Counter(
-        event.target
-        for event in trace
-        if isinstance(event, OperationStarted) and event.operation_kind == "read"
-    )
+    return Counter(each.target for each in started(run) if each.operation_kind == "read")
 
 
 # --- routes --------------------------------------------------------------------------------------
@@ -160,13 +160,13 @@ def test_retries_keep_an_overload_alive() -> None:
     assert run.evaluate("throughput(reads)") == pytest.approx(80, rel=0.15)
 
 
+@pytest.mark.slow
 def test_popular_keys_get_their_share() -> None:
-    """With 1,000 keys and Zipf's law, the first gets 13.4 % of all operations, and the first ten 39 %."""
-    run = played("load reads 500/s zipf", "wait 10s", keys=1_000)
-    trace = run.simulation.trace
-    keys = Counter(event.key for event in trace if isinstance(event, OperationStarted))
-    assert len(keys) > 500
-    for share, expected in ((1, 0.134), (10, 0.391)):
+    """With 100,000 keys and Zipf's law, the first gets 8.3 % of all operations, and the first ten 24 %."""
+    run = played("load reads 5000/s zipf", "wait 1s", keys=100_000)
+    assert run.evaluate("throughput(reads)") == pytest.approx(5_000, rel=0.02)
+    keys = Counter(each.key for each in started(run))
+    for share, expected in ((1, 0.083), (10, 0.242)):
         found = sum(count for _, count in keys.most_common(share)) / keys.total()
         assert found == pytest.approx(expected, rel=0.15)
 
@@ -203,10 +203,54 @@ def test_what_cannot_be_measured_is_refused(text: str, says: str) -> None:
         Run(1, {}).evaluate(text)
 
 
-def test_one_key_has_nothing_to_spread() -> None:
-    """`zipf` together with a key is refused, and changes nothing."""
-    run = Run(1, {})
+# --- shapes of traffic ---------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("percent", [10, 90])
+def test_a_hot_key_gets_its_share_and_no_more(percent: int) -> None:
+    """The other two keys share the rest."""
+    keys = Counter(each.key for each in started(played(f"load reads 1000/s hot x {percent}%", "wait 1s")))
+    assert set(keys) == {"x", "y", "z"}
+    assert keys["x"] / keys.total() == pytest.approx(percent / 100, abs=0.025)
+
+
+@pytest.mark.parametrize(
+    ("lines", "rates"),
+    [
+        (["load reads 100/s for 2s"], [100, 100, 0]),
+        (["load reads 20/s", "load reads 100/s for 1s"], [100, 20, 20]),
+        (["load reads 20/s", "load reads 100/s for 1s", "load reads 50/s for 2s"], [50, 50, 20]),
+        (["load reads 20/s", "load reads 100/s for 1s", "load stop"], [0, 0, 0]),
+        (["load reads 20/s", "load writes 100/s", "load stop only writes"], [20, 20, 20]),
+    ],
+)
+def test_a_burst_ends_at_the_rate_before_it(lines: list[str], rates: list[int]) -> None:
+    """A later command replaces a burst, and its end too."""
+    seconds = Counter(each.at_us // 1_000_000 for each in started(played(*lines, "wait 3s")))
+    assert [seconds[each] for each in range(3)] == pytest.approx(rates, rel=0.2)
+
+
+def test_each_client_can_have_its_own_route() -> None:
+    """A client without one follows the setting."""
+    run = played("load reads 9/s", "load reads 9/s from round-robin by 2", "wait 1s", reads="B")
+    assert {each.client + each.target for each in started(run)} == {"1B", "2A", "2B", "2C"}
+
+
+@pytest.mark.parametrize(
+    ("line", "says"),
+    [
+        ("load reads 5/s on x zipf", "Either name a key or use zipf"),
+        ("load reads 5/s on x hot y 50%", "Either name a key or use hot"),
+        ("load reads 5/s hot x 101%", "from 0% to 100%"),
+        ("load reads 5/s for 0s", "must last longer"),
+        ("load reads 5/s from F", "There is no node F"),
+        ("load writes 20/s", "at most 5,000 operations"),
+    ],
+)
+def test_impossible_traffic_is_refused(line: str, says: str) -> None:
+    """It changes nothing. The limit counts the rate that a client will return to."""
+    run = played("load reads 3000/s", "load reads 2000/s by 2", "load reads 1/s for 1s by 2")
     count = run.event_count
-    with pytest.raises(CommandRefused, match="Either name a key or use zipf"):
-        run.command("load writes 5/s on x zipf")
+    with pytest.raises(CommandRefused, match=says):
+        run.command(line)
     assert run.event_count == count

@@ -351,7 +351,7 @@ def test_busy_client_can_still_stop_its_load() -> None:
     with pytest.raises(CommandRefused, match="already has 200 open operations"):
         write(run)
     run.execute(commands.StopLoad("1"))
-    assert run.clients["1"].load_interval_us == {}
+    assert run.clients["1"].load.current == {}
 
 
 def test_answer_that_is_for_nobody_is_ignored() -> None:

@@ -164,7 +164,7 @@ REFUSALS: list[tuple[Sequence[Command], Command, str]] = [
     ((), commands.SetSetting("reads", "D"), "There is no node D here."),
     ((), commands.SetSetting("election-timeout-min", 9 * SECOND), "The shortest election timeout can't"),
     ((), commands.StartLoad("cas", 1000), "Background traffic must be writes or reads."),
-    ((), commands.StartLoad("write", 999), "A client can do at most 1,000 operations a second."),
+    ((), commands.StartLoad("write", 199), "All clients together can start at most 5,000 operations"),
     ((), commands.StartLoad("write", 25 * 3600 * SECOND), "Background traffic needs at least one"),
     ((), commands.StartLoad("write", 1000, "3"), "There is no client 3 here."),
     ((), commands.StopLoad("3"), "There is no client 3 here."),

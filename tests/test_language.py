@@ -191,7 +191,7 @@ SLIPS = [
     ("loss A B 120%", "120%", 9, "20%", "from 0% to 100%"),
     ("load writes 5", "5", 12, "20/s", "isn't a rate"),
     ("load writes 0/s", "0/s", 12, "20/s", "is out of range"),
-    ("load writes 2000/s", "2000/s", 12, "20/s", "up to 1,000/s"),
+    ("load writes 6000/s", "6000/s", 12, "20/s", "up to 5,000/s"),
     ("load write 5/s", "write", 5, "writes", "Did you mean writes?"),
     ("drop next appnd A -> B", "appnd", 10, "append", "Did you mean append?"),
     ("drop next append A B", "B", 19, "->", "Expected '->'"),

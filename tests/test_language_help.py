@@ -54,7 +54,7 @@ from tests.serving import ROOT
         ("kill leedr", ("leader",), "Did you mean leader?"),
         ("set replication asinc", ("async",), "Did you mean async?"),
         ("write x 1 bye", ("by",), "Did you mean by?"),
-        ("load writes 2/s ", ("on", "zipf", "by"), "[on <key>]"),
+        ("load writes 2/s ", ("on", "hot", "zipf", "for", "by"), "[on <key>]"),
     ],
 )
 def test_completion_offers_what_fits_next(text: str, first: tuple[str, ...], hint: str) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from functools import cache
+from functools import lru_cache
 from itertools import accumulate
 from random import Random
 
@@ -16,7 +16,7 @@ def draw_zipf(stream: Random, count: int) -> int:
     return bisect_right(sums, int(stream.random() * sums[-1]))
 
 
-@cache
+@lru_cache(maxsize=16)
 def _zipf_sums(count: int) -> list[int]:
     return list(accumulate(_ZIPF_SCALE // place for place in range(1, count + 1)))
 

@@ -10,16 +10,15 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from server.cluster.balancing import Balancer
-from server.cluster.chance import draw_exponential, draw_zipf
 from server.cluster.commands import CommandRefused
 from server.cluster.events import (
     LeaderLearned,
-    LoadChanged,
     OperationEnded,
     OperationRetried,
     OperationStarted,
     SessionBroken,
 )
+from server.cluster.load import LoadGenerator
 from server.cluster.messages import Address, ClientId, ClientReply, ClientRequest, Message, NodeId, Seen
 from server.cluster.settings import LIMITS
 
@@ -31,8 +30,6 @@ REDIRECTS_MAX = 10
 READ_RETRIES = 2
 """Extra attempts for an unanswered read, whatever `retries` says: a read changes nothing, so repeating it is
 safe."""
-FIRST_KEYS = ("x", "y", "z")
-"""The most popular keys of background traffic. The others are called `k4`, `k5` and so on."""
 
 
 class Pending:
@@ -77,15 +74,8 @@ class Client:
         """The newest entry this client was told it wrote, by shard."""
         self.read_entry: dict[int, Seen] = {}
         """The newest entry that a read has shown this client, by shard."""
-        self.load_interval_us: dict[str, int] = {}
-        """Mean time between background operations, by kind."""
-        self._load_keys: dict[str, str | None] = {}
-        """The only key of background operations, by kind; None if they use several."""
-        self._skewed_loads: set[str] = set()
-        """The kinds of background operations that use some keys more often than others."""
-        self._load_timers: dict[str, Timer] = {}
         self.balancer = Balancer(simulation, name)
-        self._load_stream = simulation.stream(f"load/{name}")
+        self.load = LoadGenerator(self)
 
     # --- starting operations ------------------------------------------------------------------------
 
@@ -112,7 +102,7 @@ class Client:
 
     def refuse_if_busy(self) -> None:
         """Refuse a new operation if too many are unfinished. Background traffic doesn't count."""
-        if sum(not each.is_background for each in self.pending.values()) >= LIMITS.operations_pending_max:
+        if len(self.pending) - self.load.outstanding >= LIMITS.operations_pending_max:
             raise CommandRefused(
                 f"Client {self.name} already has {LIMITS.operations_pending_max} open operations: "
                 "wait until some have ended."
@@ -273,66 +263,9 @@ class Client:
         self, pending: Pending, outcome: str, value: str | None, version: int, node: NodeId | None
     ) -> None:
         del self.pending[pending.operation]
+        self.load.outstanding -= pending.is_background
         for each in pending.unanswered.values():
             self.balancer.done(each)
         if pending.timer is not None:
             pending.timer.cancel()
         self.simulation.record(OperationEnded(pending.operation, self.name, outcome, value, version, node))
-
-    # --- background traffic -------------------------------------------------------------------------
-
-    def start_load(
-        self, kind: str, interval_us: int, key: str | None = None, is_skewed: bool = False
-    ) -> None:
-        """Start or change background traffic of one kind, on one key or on several."""
-        self.stop_load(kind, silently=True)
-        self.load_interval_us[kind] = interval_us
-        self._load_keys[kind] = key
-        if is_skewed:
-            self._skewed_loads.add(kind)
-        else:
-            self._skewed_loads.discard(kind)
-        self.simulation.record(LoadChanged(self.name, kind, interval_us))
-        self._schedule_load(kind)
-
-    def stop_load(self, kind: str, silently: bool = False) -> None:
-        """Stop background traffic of one kind."""
-        if kind in self.load_interval_us:
-            del self.load_interval_us[kind]
-            self._load_timers.pop(kind).cancel()
-            if not silently:
-                self.simulation.record(LoadChanged(self.name, kind, None))
-
-    def _schedule_load(self, kind: str) -> None:
-        interval_us = self.load_interval_us[kind]
-        if self.simulation.settings.arrivals == "poisson":
-            delay_us = int(draw_exponential(self._load_stream) * interval_us)
-        else:
-            delay_us = interval_us // 2 + int(self._load_stream.random() * (interval_us + 1))
-        self._load_timers[kind] = self.simulation.set_timer(
-            max(1, delay_us), partial(self.on_load, kind), None
-        )
-
-    def on_load(self, kind: str) -> None:
-        """Start one background operation, unless too many are still unfinished."""
-        self._schedule_load(kind)
-        outstanding = self.simulation.settings.outstanding or LIMITS.operations_outstanding_max
-        pending = self.pending
-        if len(pending) >= outstanding <= sum(each.is_background for each in pending.values()):
-            return
-        drawn = self._draw_key(kind)  # Drawn even if a key is named, so that the times stay the same.
-        key = self._load_keys[kind] or drawn
-        if kind == "read":
-            self.read(key, self.simulation.settings.reads)
-        else:
-            value = str(self.simulation.take_load_value())
-            self.write("write", key, value, None, None)
-        self.pending[next(reversed(self.pending))].is_background = True
-
-    def _draw_key(self, kind: str) -> str:
-        count = self.simulation.settings.keys
-        if kind in self._skewed_loads:
-            place = draw_zipf(self._load_stream, count)
-        else:
-            place = int(self._load_stream.random() * count)
-        return FIRST_KEYS[place] if place < len(FIRST_KEYS) else f"k{place + 1}"

@@ -250,6 +250,13 @@ class StartLoad(Command):
     """The only key this traffic uses; `None` picks one for each operation."""
     is_skewed: bool = False
     """True if most operations use a few popular keys (Zipf's law)."""
+    hot_key: str | None = None
+    hot_percent: int = 0
+    """The share of operations that use `hot_key`. The rest use the other keys."""
+    route: str | None = None
+    """The way these reads choose a node; `None` follows the setting `reads`."""
+    burst_us: int | None = None
+    """How long this traffic lasts before the client returns to what it sent before; `None` for good."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -257,3 +264,5 @@ class StopLoad(Command):
     """`load stop` (every client) or `load stop by 2`."""
 
     client: ClientId | None = None
+    operation_kind: str | None = None
+    """`write` or `read`; `None` stops both."""

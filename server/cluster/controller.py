@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, NoReturn
 from server.cluster import commands
 from server.cluster.commands import Command, CommandRefused
 from server.cluster.events import NetworkPartitioned, SettingChanged
+from server.cluster.load import check_load
 from server.cluster.messages import MESSAGE_KINDS, Address
 from server.cluster.protocols.primary.replica import PrimaryReplica
 from server.cluster.settings import LIMITS, NODE_LETTERS, SETTINGS, check_value
@@ -433,16 +434,11 @@ class Controller:
     def start_load(self, command: commands.StartLoad) -> None:
         """Start or change a client's background traffic."""
         client = self._client(command.client)
-        if command.operation_kind not in ("write", "read"):
-            refuse("Background traffic must be writes or reads.")
-        if command.interval_us * LIMITS.load_per_second_max < 1_000_000:
-            refuse(f"A client can do at most {LIMITS.load_per_second_max:,} operations a second.")
-        if command.interval_us > LIMITS.time_us_max:
-            refuse("Background traffic needs at least one operation a day.")
-        if command.key is not None and command.is_skewed:
-            refuse("Either name a key or use zipf: with one key, there's nothing to spread.")
+        check_load(command, self.simulation.clients.values())
+        if command.route is not None and command.route in NODE_LETTERS:
+            self._one(command.route)
         self.simulation.accept(command)
-        client.start_load(command.operation_kind, command.interval_us, command.key, command.is_skewed)
+        client.load.start(command)
 
     def stop_load(self, command: commands.StopLoad) -> None:
         """Stop the background traffic of one client, or of all."""
@@ -450,8 +446,8 @@ class Controller:
         named = [self._client(command.client)] if command.client is not None else list(clients)
         self.simulation.accept(command)
         for client in named:
-            for kind in ("write", "read"):
-                client.stop_load(kind)
+            for kind in (command.operation_kind,) if command.operation_kind else ("write", "read"):
+                client.load.stop(kind)
 
     # --- finding what a command names -----------------------------------------------------------------
 

@@ -44,8 +44,8 @@ class Limits:
     """Reads waiting at one replica; after that, the oldest is dropped, as its client gave up long ago."""
     key_characters_max: int = 16
     value_characters_max: int = 32
-    load_per_second_max: int = 1_000
-    """Background operations per second of one client."""
+    load_per_second_max: int = 5_000
+    """Background operations per second of all clients together."""
     time_us_max: int = 24 * 3600 * SECOND
     """The longest run, and the longest time a command accepts."""
 
@@ -296,7 +296,7 @@ _TABLE = (
             "How regular background operations are: about equally far apart (even), or at random (poisson).",
             choices=("even", "poisson")),
     Setting("keys", "keys", "number", "How many different keys background operations use.",
-            minimum=1, maximum=1_000),
+            minimum=1, maximum=100_000),
 )  # fmt: skip
 
 SETTINGS: dict[str, Setting] = {row.name: row for row in _TABLE}

@@ -177,19 +177,24 @@ ROWS = (
     Row("settings", commands.SetSetting, "set <setting> [on <node:nodes>]",
         "Change a setting for the whole cluster. Some can be changed for one node.",
         ("set replication async", "set failover manual", "set flush 200ms on B")),
-    Row("load", commands.StartLoad, "load writes <interval_us:rate> [on <key>] "
-        "[zipf <is_skewed:present>] [by <client>]",
-        "Write in the background at this average rate, to several keys unless you name one. "
-        "With zipf, a few popular keys get most of the writes.",
-        ("load writes 20/s", "load writes 0.5/s by 2", "load writes 2/s on y by 2", "load writes 100/s zipf"),
-        {"operation_kind": "write"}),
-    Row("load", commands.StartLoad, "load reads <interval_us:rate> [on <key>] "
-        "[zipf <is_skewed:present>] [by <client>]",
-        "Read in the background at this average rate.",
-        ("load reads 200/s by 3", "load reads 2/s on y"),
+    Row("load", commands.StartLoad, "load writes <interval_us:rate> [on <key>] [hot <share>] "
+        "[zipf <is_skewed:present>] [for <burst_us:time>] [by <client>]",
+        "Write in the background at this average rate, to several keys unless you name one. A hot key gets "
+        "the share you give it. With zipf, a few popular keys get most of the writes. With for, it's a "
+        "burst: afterwards, the client returns to its earlier rate.",
+        ("load writes 20/s", "load writes 0.5/s by 2", "load writes 2/s on y by 2", "load writes 100/s zipf",
+         "load writes 100/s hot x 90%"),
+        {"operation_kind": "write", "route": None}),
+    Row("load", commands.StartLoad, "load reads <interval_us:rate> [on <key>] [hot <share>] "
+        "[zipf <is_skewed:present>] [from <route>] [for <burst_us:time>] [by <client>]",
+        "Read in the background at this average rate. With from, this client chooses nodes its own way, "
+        "whatever the setting reads says.",
+        ("load reads 200/s by 3", "load reads 2/s on y", "load reads 50/s from nearest by 2",
+         "load reads 300/s for 3s"),
         {"operation_kind": "read"}),
-    Row("load", commands.StopLoad, "load stop [by <client>]",
-        "Stop the background traffic of all clients, or of one.", ("load stop", "load stop by 2")),
+    Row("load", commands.StopLoad, "load stop [only <operation_kind:traffic>] [by <client>]",
+        "Stop the background traffic of all clients, or of one.",
+        ("load stop", "load stop by 2", "load stop only reads")),
     Row("running", Wait, "wait <time_us:time>", "Let virtual time pass.", ("wait 2s",)),
     Row("running", WaitUntil, "wait until <expression> [within <within_us:time>]",
         "Let time pass until this is true. Fails after 60s, or the time you give.",

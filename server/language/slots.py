@@ -148,9 +148,21 @@ def _read_rate(cursor: Cursor) -> Values:
     return (round(SECOND / rate),)
 
 
+def _read_traffic(cursor: Cursor) -> Values:
+    noun, fits = "reads or writes", ("reads", "writes")
+    word = cursor.take(noun, fits)
+    if word.text.lower() not in fits:
+        raise wrong(word, noun, fits)
+    return (word.text.lower().removesuffix("s"),)
+
+
 def spoken_rate(interval_us: int) -> str:
     """Return the shortest rate that parses to exactly this interval."""
     rate = Fraction(SECOND, interval_us)
+    for unit in (100, 10):  # 3000/s and 3003/s have the same interval.
+        near = round(rate / unit) * unit
+        if near and round(Fraction(SECOND, near)) == interval_us:
+            return f"{near}/s"
     for digits in range(19):
         near = round(rate * 10**digits)
         if near and round(SECOND * Fraction(10**digits, near)) == interval_us:
@@ -440,6 +452,10 @@ SLOTS: dict[str, Slot] = {
     "time": Slot("<time>", _time_reader(LIMITS.time_us_max), _TIME),
     "latency": Slot("<time>", _time_reader(SETTINGS["latency"].maximum), _TIME),
     "rate": Slot("<rate>", _read_rate, one(spoken_rate)),
+    "share": Slot("<key> <percent>", lambda cursor: _read_key(cursor) + _read_percent(cursor),
+                  lambda values: f"{values[0]} {values[1]}%", ("hot_key", "hot_percent")),
+    "route": Slot("<route>", lambda cursor: (_read_value_of(SETTINGS["reads"], cursor),), _WORD),
+    "traffic": Slot("(reads | writes)", _read_traffic, one(lambda kind: f"{kind}s")),
     "setting": Slot("<setting> <value>", _read_setting, _show_setting, ("setting", "value")),
     "present": Slot("", lambda cursor: (True,), lambda values: ""),
     "expression": Slot("<expression>", _read_expression, one(lambda expression: str(expression.text))),

@@ -98,7 +98,8 @@ def _load(memory: Memory, event: events.LoadChanged) -> Telling:
     if event.interval_us is None:
         return info(f"{who} stops its background {what}.")
     if event.interval_us <= 1_000_000:
-        rate = f"about {1_000_000 / event.interval_us:.3g} times a second"
+        rounded = float(f"{1_000_000 / event.interval_us:.3g}")
+        rate = f"about {rounded:,g} times a second"
     else:
         rate = f"about every {spoken(event.interval_us)}"
     return info(f"{who} now {what} in the background, {rate}.")
