@@ -1,10 +1,10 @@
 title: More followers help with reads, not with writes
 about: >-
   Each machine can do 40 things a second. That's too little for two of them to answer 60 reads and do 10 writes.
-  Every new follower takes its share of the reads, so all machines get less busy. But every write goes through
-  the leader. When there are 60 writes a second, no number of followers helps.
+  Every new follower takes its share of the reads, so all machines get less busy. But every machine has to do
+  every write. When there are 60 writes a second, no number of followers helps.
 seed: 2
-settings: { nodes: 2, capacity: 40/s, reads: round-robin, queue: 20, outstanding: none }
+settings: { nodes: 2, capacity: 40/s, reads: round-robin, queue: 20, outstanding: none, apply: 0ms }
 script:
   - load writes 10/s
   - load reads 60/s by 2
@@ -21,4 +21,4 @@ script:
   - wait 8s
   - expect node(A).busy > 0.95 and refused > 50
   - expect throughput(writes) < 40
-  - "expect all n in followers: n.busy < 0.95"
+  - "expect all n in followers: n.busy > 0.9"

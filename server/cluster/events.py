@@ -160,12 +160,18 @@ class NodeResumed(Event):
 
 @dataclass(slots=True)
 class NodeMeasured(Event):
-    """The share of time that a node of limited capacity was at work changed."""
+    """The workload of a node of limited capacity changed."""
 
     name = "node.measured"
     node: NodeId
     busy_percent: int
     """The average over the last 2.5 s."""
+    write_percent: int
+    """The part of `busy_percent` that went into writes. The rest went into reads."""
+    requests_waiting: int
+    """Clients' requests in its queue when it was last measured."""
+    strained: bool
+    """True if it's so busy that requests will soon have to wait long."""
 
 
 # --- network -------------------------------------------------------------------------------------

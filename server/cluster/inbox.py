@@ -23,8 +23,10 @@ if TYPE_CHECKING:
 
 MEASURE_US = 250 * MILLISECOND
 """Time between two measures of how busy a machine is."""
-MEASURES = 10
-"""How many measures the busy share is the average of: 2.5 s."""
+AVERAGE_US = 2_500 * MILLISECOND
+"""Load is averaged over this long. A shorter average flickers."""
+STRAINED_FROM_PERCENT, STRAINED_DOWN_TO_PERCENT = 85, 80
+"""The warning about a busy machine comes on at the first share, and goes off below the second."""
 
 
 class Inbox:
@@ -44,9 +46,13 @@ class Inbox:
         self._service_stream = self.simulation.stream(f"service/{machine.name}")
         self._work_us = 0
         """Time that all operations so far have taken, including the rest of the one in progress."""
-        self._measures: deque[int] = deque(maxlen=MEASURES + 1)
-        """Time worked until each of the latest measures; empty while nothing is measured."""
-        self._busy_percent = 0
+        self._write_us = 0
+        """The part of it that went into writes."""
+        self._is_writing = False
+        self._measures: deque[tuple[int, int]] = deque(maxlen=AVERAGE_US // MEASURE_US + 1)
+        """`_worked_us()` at each of the latest measures; empty while nothing is measured."""
+        self._recorded = (0, 0, 0)
+        self._is_strained = False
 
     # --- the queue ----------------------------------------------------------------------------------
 
@@ -83,7 +89,9 @@ class Inbox:
         service_us = self._draw_service_us() if is_operation else 0
         if service_us:
             self._action = action
+            self._is_writing = not isinstance(item, Envelope) or item.message.kind != "read"
             self._work_us += service_us
+            self._write_us += service_us if self._is_writing else 0
             self._wait_for_end(service_us)
             self._measure_from_now_on()
         else:
@@ -128,7 +136,7 @@ class Inbox:
     def clear(self) -> list[Envelope]:
         """Forget everything, as a machine without power does. Return the messages that waited."""
         if self._action is not None and self._end is not None:
-            self._work_us -= self._rest_us()
+            self._work_us, self._write_us = self._worked_us()
             self._end.cancel()
             self._action = None
         lost = [each for each in self.waiting if isinstance(each, Envelope)]
@@ -144,22 +152,29 @@ class Inbox:
             return 0
         return self._left_us if self.machine.state == "paused" else self._ends_at_us - self.simulation.now_us
 
+    def _worked_us(self) -> tuple[int, int]:
+        """Return how long the machine has worked so far: in all, and on writes."""
+        rest_us = self._rest_us()
+        return self._work_us - rest_us, self._write_us - (rest_us if self._is_writing else 0)
+
     def _measure_from_now_on(self) -> None:
         if not self._measures:
-            self._measures.append(self._work_us - self._rest_us())
+            self._measures.append(self._worked_us())
             self.simulation.set_timer(MEASURE_US, self._measure, None)
 
     def _measure(self) -> None:
-        """Record the share of time in use if it has changed. An idle machine is no longer measured."""
+        """Record the workload if it has changed. An idle machine is no longer measured."""
         if self.simulation.nodes.get(self.machine.name) is not self.machine:
             return  # It has left the cluster.
         measures = self._measures
-        measures.append(self._work_us - self._rest_us())
-        percent = (measures[-1] - measures[0]) * 100 // (MEASURES * MEASURE_US)
-        if percent != self._busy_percent:
-            self._busy_percent = percent
+        measures.append(self._worked_us())
+        busy, writing = ((measures[-1][part] - measures[0][part]) * 100 // AVERAGE_US for part in (0, 1))
+        if (measured := (busy, writing, self._requests_waiting)) != self._recorded:
+            self._recorded = measured
+            limit = STRAINED_DOWN_TO_PERCENT if self._is_strained else STRAINED_FROM_PERCENT
+            self._is_strained = busy >= limit
             self.simulation.cause = None
-            self.simulation.record(NodeMeasured(self.machine.name, percent))
+            self.simulation.record(NodeMeasured(self.machine.name, *measured, self._is_strained))
         if measures[-1] == measures[0] and self._action is None:
             measures.clear()
         else:

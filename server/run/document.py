@@ -106,6 +106,12 @@ class NodeState(TypedDict):
     """Messages that have arrived and wait because the machine is busy."""
     busy_percent: int
     """How much of the last 2.5 s it was at work; 0 if its capacity has no limit."""
+    write_percent: int
+    """The part of `busy_percent` that went into writes. The rest went into reads."""
+    requests_waiting: int
+    """Clients' requests in its queue when it was last measured."""
+    strained: bool
+    """True if it's so busy that requests will soon have to wait long."""
     refused: int
     """Requests it has refused because too many were waiting."""
     replicas: list[ReplicaState]
@@ -214,6 +220,62 @@ class MessageState(TypedDict):
     reason: Literal["loss", "cut", "dead", "asked"] | None
 
 
+class OutcomeRates(TypedDict):
+    """Operations of one kind per second, as their clients saw them over the last 2.5 s."""
+
+    started: float
+    answered: float
+    refused: float
+    unanswered: float
+    """Their clients gave up waiting."""
+    p50_us: int | None
+    """Half of the answered ones took at most this long; `None` if there were none."""
+    p99_us: int | None
+    bands: dict[str, int]
+    """How many were answered since the sample before, by the lower edge of their band of waiting times in
+    microseconds. There are five bands for each power of ten."""
+
+
+class TrafficSample(TypedDict):
+    """The traffic at one moment."""
+
+    at_us: int
+    write: OutcomeRates
+    read: OutcomeRates
+    stale: float
+    """Stale reads per second."""
+    staleness_us: int
+    """How far out of date the worst of them was."""
+
+
+class FlowState(TypedDict):
+    """Requests from a client to a node, retries included, or entries from a leader to a follower."""
+
+    source: str
+    target: str
+    shard: int
+    kind: Literal["write", "read"]
+    rate: float
+    """Per second, over the last 2.5 s."""
+
+
+class RefusalState(TypedDict):
+    """A node's most frequent reason to refuse requests over the last 2.5 s, and how many per second."""
+
+    reason: str
+    rate: float
+
+
+class TrafficState(TypedDict):
+    """Measurements of all operations, however many there are."""
+
+    samples: dict[str, TrafficSample]
+    """Two a second for the last 30 s, in no order: a new one takes the place of the oldest."""
+    flows: list[FlowState]
+    refusals: dict[str, RefusalState]
+    """By node."""
+
+
 class VerdictState(TypedDict):
     """The judges' verdict on one promise."""
 
@@ -270,6 +332,8 @@ class ClusterState(TypedDict):
     clients: dict[str, ClientState]
     operations: dict[str, Operation]
     messages: dict[str, MessageState]
+    traffic: TrafficState | None
+    """`None` until there has been heavy traffic."""
     verdicts: dict[str, VerdictState]
     command: str | None
     """The last command."""

@@ -43,6 +43,7 @@ from server.language.facts import Facts
 from server.narration import Narrator, Telling, course, describe
 from server.run.branches import TimedCommand
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
+from server.run.meter import Meter
 from server.run.moments import Hop, Moments
 from server.run.scenario import Scenario, ScriptPlayer, load_scenario
 from server.run.state import Patch, Picture
@@ -102,6 +103,7 @@ class Run:
         self.picture = Picture(self.scenario.seed, self.scenario.system, operations_shown)
         self.moments = Moments(self.picture.state)
         self.judges = Judges()
+        self.meter = Meter(self.picture, self.judges)
         self.narrator = Narrator(self.judges)
         self.commands: list[TimedCommand] = []
         """All commands, including the script's. With seed and settings, they reproduce the run."""
@@ -455,6 +457,7 @@ class Run:
             self._tellings[event.sequence] = Telling(text, precise, tone or "info")
             self.told_count += 1
         patches += self._amendments(event, findings)
+        patches += self.meter.observe(event)
         if self.moments.observe(event, findings):
             patches.append(self.picture.amend(["moment"], self.moments.hop))
         self._steps.append(

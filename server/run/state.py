@@ -70,6 +70,7 @@ class Picture:
             "clients": {},
             "operations": {},
             "messages": {},
+            "traffic": None,
             "verdicts": {},
             "command": None,
             "next_node": NODE_LETTERS[0],
@@ -180,6 +181,7 @@ class Picture:
         }  # fmt: skip
         node = {
             "state": "up", "voter": event.is_voter, "leaving": False, "follower_number": None, "settings": {},
+            "write_percent": 0, "requests_waiting": 0, "strained": False,
             "queue": 0, "busy_percent": 0, "refused": 0, "replicas": [replica],
         }  # fmt: skip
         self._set(["nodes", event.node], node)
@@ -234,7 +236,9 @@ class Picture:
         self._set(["nodes", event.node, "state"], "up")
 
     def _on_measured(self, event: events.NodeMeasured) -> None:
-        self._set(["nodes", event.node, "busy_percent"], event.busy_percent)
+        for name in ("busy_percent", "write_percent", "requests_waiting", "strained"):
+            if self.state["nodes"][event.node][name] != getattr(event, name):
+                self._set(["nodes", event.node, name], getattr(event, name))
 
     # --- network ------------------------------------------------------------------------------------
 

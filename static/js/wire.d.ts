@@ -94,6 +94,12 @@ interface NodeState {
   queue: number;
   /** How much of the last 2.5 s it was at work; 0 if its capacity has no limit. */
   busy_percent: number;
+  /** The part of `busy_percent` that went into writes. The rest went into reads. */
+  write_percent: number;
+  /** Clients' requests in its queue when it was last measured. */
+  requests_waiting: number;
+  /** True if it's so busy that requests will soon have to wait long. */
+  strained: boolean;
   /** Requests it has refused because too many were waiting. */
   refused: number;
   /** One per shard. */
@@ -182,6 +188,56 @@ interface MessageState {
   reason: "loss" | "cut" | "dead" | "asked" | null;
 }
 
+/** Operations of one kind per second, as their clients saw them over the last 2.5 s. */
+interface OutcomeRates {
+  started: number;
+  answered: number;
+  refused: number;
+  /** Their clients gave up waiting. */
+  unanswered: number;
+  /** Half of the answered ones took at most this long; `None` if there were none. */
+  p50_us: number | null;
+  p99_us: number | null;
+  /** How many were answered since the sample before, by the lower edge of their band of waiting times in microseconds. There are five bands for each power of ten. */
+  bands: Record<string, number>;
+}
+
+/** The traffic at one moment. */
+interface TrafficSample {
+  at_us: number;
+  write: OutcomeRates;
+  read: OutcomeRates;
+  /** Stale reads per second. */
+  stale: number;
+  /** How far out of date the worst of them was. */
+  staleness_us: number;
+}
+
+/** Requests from a client to a node, retries included, or entries from a leader to a follower. */
+interface FlowState {
+  source: string;
+  target: string;
+  shard: number;
+  kind: "write" | "read";
+  /** Per second, over the last 2.5 s. */
+  rate: number;
+}
+
+/** A node's most frequent reason to refuse requests over the last 2.5 s, and how many per second. */
+interface RefusalState {
+  reason: string;
+  rate: number;
+}
+
+/** Measurements of all operations, however many there are. */
+interface TrafficState {
+  /** Two a second for the last 30 s, in no order: a new one takes the place of the oldest. */
+  samples: Record<string, TrafficSample>;
+  flows: FlowState[];
+  /** By node. */
+  refusals: Record<string, RefusalState>;
+}
+
 /** The judges' verdict on one promise. */
 interface Verdict {
   /** False if it was broken; `None` if nothing has happened yet that could break it. */
@@ -233,6 +289,8 @@ interface ClusterState {
   clients: Record<string, ClientState>;
   operations: Record<string, Operation>;
   messages: Record<string, MessageState>;
+  /** `None` until there has been heavy traffic. */
+  traffic: TrafficState | null;
   verdicts: Record<string, Verdict>;
   /** The last command. */
   command: string | null;

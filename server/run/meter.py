@@ -1,0 +1,189 @@
+"""Measures heavy traffic for the page: rates, waiting times and staleness, twice a second.
+
+The visible state lists only the newest operations, which may cover a fraction of a second. The meter counts
+them all, and what it adds to the state is about as large at 5,000 operations a second as at 5.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import Counter, deque
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from itertools import chain
+from typing import Any, Literal
+
+from server.cluster import events
+from server.cluster.inbox import AVERAGE_US
+from server.cluster.messages import AppendEntries, ClientRequest
+from server.cluster.settings import SECOND
+from server.guarantees import Judges
+from server.run.document import FlowState, OutcomeRates, RefusalState, TrafficSample
+from server.run.state import Patch, Picture
+
+SAMPLE_US = SECOND // 2
+SAMPLES_SHOWN = 60
+HEAVY_INTERVAL_US = SECOND // 5
+"""Traffic is measured once a client sends at least this often, or a node of limited capacity is at work."""
+BANDS_US = tuple(step * 10**power for power in range(8) for step in (100, 158, 251, 398, 631))
+"""The lower edges of the bands of waiting times: five for each power of ten."""
+
+OperationKind = Literal["write", "read"]
+
+
+@dataclass(slots=True)
+class Counts:
+    """Everything that was counted between two samples."""
+
+    sent: Counter[tuple[str, str, int, OperationKind]] = field(default_factory=Counter)
+    """Requests and entries, by source, target, shard and kind."""
+    refusals: Counter[tuple[str, str]] = field(default_factory=Counter)
+    """By node and reason."""
+    operations: Counter[tuple[str, str]] = field(default_factory=Counter)
+    """By kind and outcome, or `started`."""
+    waits_us: dict[str, list[int]] = field(default_factory=lambda: {"write": [], "read": []})
+    staleness_us: list[int] = field(default_factory=list)
+    """One for each stale read."""
+
+
+class Meter:
+    """Keeps `traffic` of the visible state up to date. It sees each event after the judges."""
+
+    def __init__(self, picture: Picture, judges: Judges) -> None:
+        self._picture = picture
+        self._judges = judges
+        self._due_us: int | None = None
+        """The time of the next sample; None until there's heavy traffic."""
+        self._recent = deque([Counts()], maxlen=AVERAGE_US // SAMPLE_US)
+        """The counts that rates are averaged over. The last one is still growing."""
+
+    def observe(self, event: events.Event) -> list[Patch]:
+        """Count one event, and return what changed in the visible state."""
+        if self._due_us is None:
+            if type(event) not in _SIGNS or not _is_heavy(event):
+                return []
+            self._due_us = event.at_us + SAMPLE_US
+            return [self._picture.amend(["traffic"], {"samples": {}, "flows": [], "refusals": {}})]
+        patches = self._take_samples(self._due_us, event.at_us) if event.at_us >= self._due_us else []
+        count = _COUNTERS.get(type(event))
+        if count is not None:
+            count(self, event, self._recent[-1])
+        return patches
+
+    # --- counting -----------------------------------------------------------------------------------
+
+    def _on_sent(self, event: events.MessageSent, counts: Counts) -> None:
+        message = event.message
+        if isinstance(message, ClientRequest):
+            counts.sent[event.source, event.target, event.shard, _kind(message.kind)] += 1
+        elif isinstance(message, AppendEntries) and message.entries:
+            counts.sent[event.source, event.target, event.shard, "write"] += len(message.entries)
+
+    def _on_refused(self, event: events.RequestRefused, counts: Counts) -> None:
+        knows_nobody = event.reason == "not leader" and event.leader is None
+        counts.refusals[event.node, "no leader" if knows_nobody else event.reason] += 1
+
+    def _on_started(self, event: events.OperationStarted, counts: Counts) -> None:
+        counts.operations[_kind(event.operation_kind), "started"] += 1
+
+    def _on_ended(self, event: events.OperationEnded, counts: Counts) -> None:
+        life = self._judges.life(event.operation)
+        if life is None:
+            return
+        kind = "write" if life.is_mutation else "read"
+        counts.operations[kind, event.outcome] += 1
+        if event.outcome == "ok":
+            counts.waits_us[kind].append(event.at_us - life.called_us)
+            judgement = self._judges.read(event.operation)
+            if judgement is not None and judgement.stale:
+                counts.staleness_us.append(judgement.staleness_us)
+
+    # --- sampling -----------------------------------------------------------------------------------
+
+    def _take_samples(self, due_us: int, now_us: int) -> list[Patch]:
+        """Take the samples that are due. After a long silence, that's only as many as are shown."""
+        amend, patches = self._picture.amend, []
+        times_us = range(due_us, now_us + 1, SAMPLE_US)
+        for at_us in times_us[-SAMPLES_SHOWN - AVERAGE_US // SAMPLE_US :]:
+            place = str(at_us // SAMPLE_US % SAMPLES_SHOWN)
+            patches.append(amend(["traffic", "samples", place], self._sample(at_us)))
+            for name, value in (("flows", self._flows()), ("refusals", self._refusals())):
+                if value != self._picture.state["traffic"][name]:
+                    patches.append(amend(["traffic", name], value))
+            self._recent.append(Counts())
+        self._due_us = times_us[-1] + SAMPLE_US
+        return patches
+
+    def _per_second(self, count: int) -> float:
+        return round(count * SECOND / (len(self._recent) * SAMPLE_US), 1)
+
+    def _sample(self, at_us: int) -> TrafficSample:
+        staleness_us = list(chain.from_iterable(each.staleness_us for each in self._recent))
+        return {
+            "at_us": at_us,
+            "write": self._outcomes("write"),
+            "read": self._outcomes("read"),
+            "stale": self._per_second(len(staleness_us)),
+            "staleness_us": max(staleness_us, default=0),
+        }
+
+    def _outcomes(self, kind: OperationKind) -> OutcomeRates:
+        def rate(outcome: str) -> float:
+            return self._per_second(sum(each.operations[kind, outcome] for each in self._recent))
+
+        waits_us = sorted(chain.from_iterable(each.waits_us[kind] for each in self._recent))
+        bands = Counter(max(1, bisect_right(BANDS_US, each)) for each in self._recent[-1].waits_us[kind])
+        return {
+            "started": rate("started"),
+            "answered": rate("ok"),
+            "refused": rate("failed"),
+            "unanswered": rate("unknown"),
+            "p50_us": _percentile(waits_us, 50),
+            "p99_us": _percentile(waits_us, 99),
+            "bands": {str(BANDS_US[band - 1]): count for band, count in sorted(bands.items())},
+        }
+
+    def _flows(self) -> list[FlowState]:
+        sent = Counter(chain.from_iterable(each.sent.elements() for each in self._recent))
+        return [
+            {
+                "source": source,
+                "target": target,
+                "shard": shard,
+                "kind": kind,
+                "rate": self._per_second(count),
+            }
+            for (source, target, shard, kind), count in sorted(sent.items())
+        ]
+
+    def _refusals(self) -> dict[str, RefusalState]:
+        refusals = Counter(chain.from_iterable(each.refusals.elements() for each in self._recent))
+        return {  # A node's most frequent reason comes last, and stays.
+            node: {"reason": reason, "rate": self._per_second(count)}
+            for (node, reason), count in reversed(refusals.most_common())
+        }
+
+
+def _is_heavy(event: events.Event) -> bool:
+    if isinstance(event, events.LoadChanged):
+        return event.interval_us is not None and event.interval_us <= HEAVY_INTERVAL_US
+    return True
+
+
+def _kind(exact: str) -> OperationKind:
+    return "read" if exact == "read" else "write"
+
+
+def _percentile(ordered: list[int], percent: int) -> int | None:
+    return ordered[(len(ordered) * percent - 1) // 100] if ordered else None
+
+
+_SIGNS = frozenset({events.LoadChanged, events.NodeMeasured})
+"""Events that may be the first sign of heavy traffic."""
+
+_COUNTERS: dict[type[events.Event], Callable[[Meter, Any, Counts], None]] = {
+    events.MessageSent: Meter._on_sent,
+    events.RequestRefused: Meter._on_refused,
+    events.OperationStarted: Meter._on_started,
+    events.OperationEnded: Meter._on_ended,
+}
