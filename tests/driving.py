@@ -19,6 +19,7 @@ from server.cluster.messages import (
     Members,
     Message,
     NodeId,
+    Seen,
 )
 from server.cluster.protocols.votes.replica import RaftReplica
 
@@ -46,7 +47,7 @@ class HandTimer:
 
 @dataclass
 class HandMachine:
-    """A stand-in for a `Node` that records what the replica does and lets the test advance time."""
+    """A stand-in for a `Node` and a `Placement`. It records what the replica does; the test advances time."""
 
     name: NodeId = "B"
     settings: Settings = field(default_factory=Settings)
@@ -89,13 +90,19 @@ class HandMachine:
     def next_term(self, term: int) -> int:
         return term + 1
 
-    def issue_term(self) -> int:
-        return 100
+    def placement(self, shard: int) -> HandMachine:
+        return self
 
-    def wanted_nodes(self) -> tuple[NodeId, ...] | None:
+    def takes_reads(self, key: str) -> bool:
+        return True
+
+    takes_writes = takes_reads
+    arrival = Seen()
+
+    def wanted_nodes(self, leader: NodeId) -> tuple[NodeId, ...] | None:
         return self.wanted
 
-    def show_members(self, members: Members) -> None:
+    def show_members(self, leader: NodeId, members: Members) -> None:
         pass
 
     def release(self, members: Members) -> None:

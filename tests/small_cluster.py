@@ -41,6 +41,7 @@ def node(state: str, role: str, term: int, length: int) -> dict[str, Any]:
     ]
     replica = {
         "role": role,
+        "voter": True,
         "term": term,
         "leader": "A",
         "log": log,
@@ -52,7 +53,6 @@ def node(state: str, role: str, term: int, length: int) -> dict[str, Any]:
     }
     return {
         "state": state,
-        "voter": True,
         "settings": {"flush": 7_000} if length == 5 else {},
         "queue": 0,
         "busy_percent": 0,
@@ -64,6 +64,7 @@ def node(state: str, role: str, term: int, length: int) -> dict[str, Any]:
 def operation(number: int, kind: str, outcome: str, value: str | None, client: str = "1") -> dict[str, Any]:
     return {
         "id": number,
+        "shard": 0,
         "client": client,
         "kind": kind,
         "key": "x",
@@ -83,6 +84,8 @@ def small_cluster() -> Facts:
     """Return a cluster where A leads with 9 entries, B has 5, and C has 9 but is dead."""
     state = {
         "leaders": ["A"],
+        "shards": [],
+        "resharding": None,
         "nodes": {
             "A": node("up", "leader", 2, 9),
             "B": node("up", "follower", 2, 5),

@@ -184,7 +184,7 @@ def check_picture(picture: Picture, run: Simulation) -> None:
     assert picture.state["leaders"] == [leader.name if leader else None]
     for name, node in run.nodes.items():
         shown, replica = picture.state["nodes"][name], node.replicas[0]
-        assert (shown["state"], shown["voter"]) == (node.state, node.is_voter)
+        assert (shown["state"], shown["replicas"][0]["voter"]) == (node.state, run.placements[0].nodes[name])
         copy = shown["replicas"][0]
         assert (copy["term"], copy["commit_index"], copy["applied_index"], copy["flushed_index"]) == (
             replica.term, replica.commit_index, replica.applied_index, replica.log.flushed_index,
@@ -205,6 +205,6 @@ def check_picture(picture: Picture, run: Simulation) -> None:
         f"{source}>{target}" for (source, target), link in run.network.links.items() if link.is_cut
     }
     believed = {name: client["knows"] for name, client in picture.state["clients"].items()}
-    assert believed == {name: client.known_leader for name, client in run.clients.items()}
+    assert believed == {name: client.known_leaders for name, client in run.clients.items()}
     pending = {name for name, each in picture.state["operations"].items() if each["outcome"] == "pending"}
     assert pending == {str(number) for client in run.clients.values() for number in client.pending}

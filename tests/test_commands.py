@@ -48,6 +48,10 @@ EXAMPLES: dict[type[Command], tuple[Sequence[Command], Command, str]] = {
     commands.DeliverMessage: ((), commands.DeliverMessage(1), "message.delayed"),
     commands.Promote: ((), commands.Promote("freshest"), "leader.started"),
     commands.Switchover: ((), commands.Switchover("B"), "handover.started"),
+    commands.MoveShard: ((), commands.MoveShard(0, "B"), "handover.started"),
+    commands.Rebalance: (
+        (commands.SetSetting("shards", 2), commands.Promote("B")), commands.Rebalance(), "handover.started",
+    ),
     commands.Rejoin: ((commands.Promote("B"),), commands.Rejoin("A"), "leader.stepped_down"),
     commands.Rewind: ((), commands.Rewind("B"), "command.accepted"),
     commands.SetSetting: ((), commands.SetSetting("flush", 5 * MS, "B"), "setting.changed"),

@@ -204,7 +204,7 @@ SLIPS = [
     ("op(1, 2)", ",", 4, ")", "Expected ')'"),
     ("link(A)", ")", 6, ",", "Expected ','"),
     ("lag > 3", "lag", 0, "(", "needs an argument, such as lag(C) > 5"),
-    ("leader(A)", "leader", 0, "node", "no function leader"),
+    ("lost(A)", "lost", 0, "node", "no function lost"),
     ("count > 3", "count", 0, "(", "needs an argument"),
     ("time > 2", "2", 7, "2s", "needs a unit, such as 2s"),
     ("2000 < time", "time", 7, "2000s", "needs a unit, such as 2000s"),

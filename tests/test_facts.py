@@ -49,6 +49,7 @@ def node(role: str = "follower", term: int = 1, terms: tuple[int, ...] = (), **m
     """Return a node of the document; `terms` are the terms of its log entries, from index 1."""
     replica = {
         "role": role,
+        "voter": True,
         "term": term,
         "leader": None,
         "store": {},
@@ -58,7 +59,7 @@ def node(role: str = "follower", term: int = 1, terms: tuple[int, ...] = (), **m
         "applied_index": 0,
         "log": [entry(index, of_term) for index, of_term in enumerate(terms, 1)],
     }
-    machine = {"state": "up", "voter": True, "settings": {}}
+    machine = {"state": "up", "settings": {}}
     machine |= {name: more.pop(name) for name in list(more) if name in machine}
     return {**machine, "replicas": [replica | more]}
 
@@ -90,6 +91,7 @@ def facts_of(nodes: dict[str, Any], *operations: dict[str, Any], **more: Any) ->
     state = {
         "leaders": [more.pop("leader", leading[0] if leading else None)],
         "nodes": nodes,
+        "shards": [],
         "links": more.pop("links", {}),
         "clients": {"1": {}, "2": {}},
         "settings": {name: Settings().value(name) for name in SETTINGS},

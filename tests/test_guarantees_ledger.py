@@ -272,7 +272,7 @@ def test_life_line_has_every_station() -> None:
     copies = line["entries"][0].pop("copies")
     assert line == {
         "operation": 1, "client": "1", "label": "x=3", "called_us": 1_000_000, "returned_us": 9_000_000,
-        "outcome": "ok", "confirmed_us": 8_000_000, "confirmed_by": "A",
+        "outcome": "ok", "confirmed_us": 8_000_000, "confirmed_by": "A", "shard": 0,
         "entries": [
             {"index": 1, "term": 1, "created_by": "A", "created_us": 2_000_000, "committed_us": 6_000_000}
         ],

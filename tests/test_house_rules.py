@@ -29,6 +29,7 @@ CONTRACT = {
     "cluster.messages",
     "cluster.acknowledge",
     "cluster.settings",
+    "cluster.shards.routing",
 }  # fmt: skip
 """The core modules that `READERS` may import."""
 READERS = ("guarantees", "narration", "language")

@@ -76,6 +76,9 @@ MEANINGS = [
     ("deliver message 17", commands.DeliverMessage(17)),
     ("promote freshest", commands.Promote("freshest")),
     ("switchover B", commands.Switchover("B")),
+    ("promote C for 2", commands.Promote("C", 2)),
+    ("move shard 2 to C", commands.MoveShard(2, "C")),
+    ("rebalance", commands.Rebalance()),
     ("rejoin A", commands.Rejoin("A")),
     ("rewind A", commands.Rewind("A")),
     ("write x 1 by 2 as sync", commands.Write("x", "1", "2", replication="sync")),
@@ -285,6 +288,8 @@ def settings_commands(draw: st.DrawFn) -> commands.SetSetting:
         value = draw(st.sampled_from(row.choices))
     elif row.kind == "nodes":
         value = draw(st.sampled_from(("all", "B", "C,A,I")))
+    elif row.kind == "keys":
+        value = draw(st.sampled_from(("even", "g", "k2,k5,x")))
     else:
         value = draw(st.integers(row.minimum, row.maximum))
     return commands.SetSetting(row.name, value, draw(st.none() | SEVERAL) if row.per_node else None)
@@ -319,12 +324,14 @@ COMMANDS: st.SearchStrategy[Any] = st.one_of(
     *(
         st.builds(make, ONE)
         for make in (
-            commands.Promote,
             commands.Switchover,
             commands.Rejoin,
             commands.Rewind,
         )
     ),
+    st.builds(commands.Promote, ONE, st.integers(0, 11)),
+    st.builds(commands.MoveShard, st.integers(0, 11), ONE),
+    st.just(commands.Rebalance()),
     st.builds(commands.AddNode, NODES),
     st.builds(commands.RemoveNode, ONE),
     pairs(commands.Cut),

@@ -81,7 +81,7 @@ def test_a_joiner_gets_a_vote_while_clients_keep_writing(protocol: str) -> None:
     after(run, 5 * SECOND)
     run.execute(commands.AddNode("D"))
     after(run, 10 * SECOND)
-    assert run.nodes["D"].is_voter
+    assert run.placements[0].nodes["D"]
     assert copy_of(run, "D").log.last_index < copy_of(run, "A").log.last_index
 
 
@@ -94,7 +94,7 @@ def test_joiner_that_cannot_catch_up_never_counts() -> None:
     write(run)
     assert run_to(run, WriteAcknowledged).held_by == ("A", "B")
     after(run, 20 * SECOND)
-    assert run.nodes["D"].is_voter is False
+    assert run.placements[0].nodes["D"] is False
     assert happened(run, ElectionTimerSet, node="D") == [], "nor does it stand for election"
     with pytest.raises(CommandRefused, match="D is still catching up: add and remove nodes one at a time"):
         run.execute(commands.AddNode("E"))
@@ -151,7 +151,7 @@ def test_a_node_that_only_a_cut_off_leader_reaches_takes_nobodys_majority_away()
     run.execute(commands.Partition((("A", "D"), ("B", "C"))))
     assert run_to(run, LeaderStarted, within_us=20 * SECOND).node in "BC"
     after(run, 10 * SECOND)
-    assert not run.nodes["D"].is_voter, "the leader can't reach it"
+    assert not run.placements[0].nodes["D"], "the leader can't reach it"
     run.execute(commands.Heal())
     run_to(run, NodeAdmitted, node="D")
 
@@ -199,7 +199,7 @@ def test_a_truncated_entry_takes_its_members_back() -> None:
     assert copy_of(run, "A").members == Members(("A", "B", "C"))
     elected = run_to(run, LeaderStarted)
     assert copy_of(run, elected.node).members == Members(("A", "B", "C", "D"))
-    assert run.nodes["D"].is_voter
+    assert run.placements[0].nodes["D"]
     run_to(run, NodeRemoved, node="D")
     run.execute(commands.Heal())
     after(run, 10 * SECOND)

@@ -111,7 +111,7 @@ def test_every_sentence_is_short_and_whole(random_stories: list[Story]) -> None:
 def check_memory(story: Story) -> None:
     """Check that what the narrator knows matches the simulation's actual state."""
     memory = story.narrator.memory
-    assert memory.voters == {name: each.is_voter for name, each in story.simulation.nodes.items()}
+    assert memory.voters == story.simulation.placements[0].nodes
     assert list(memory.messages) == list(story.simulation.network.in_flight)
     for name, each in story.simulation.nodes.items():
         replica, remembered = each.replicas[0], memory.replica(name)

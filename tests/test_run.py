@@ -403,8 +403,8 @@ def test_whom_clients_take_for_the_leader_is_what_they_believe() -> None:
     for line, seconds in (("write x 1", 2), ("kill A", 1), ("write x 2", 6), ("write x 3", 20)):
         run.command(line)
         run.advance(run.now_us + seconds * 1_000_000)
-        believed.append(run.picture.state["clients"]["1"]["knows"])
-        assert believed[-1] == run.simulation.clients["1"].known_leader
+        believed.append(run.picture.state["clients"]["1"]["knows"][0])
+        assert believed[-1] == run.simulation.clients["1"].known_leaders[0]
     leader = run.simulation.leader()
     assert leader is not None
     assert believed == ["A", "A", None, leader.name]
@@ -413,14 +413,14 @@ def test_whom_clients_take_for_the_leader_is_what_they_believe() -> None:
 def test_a_read_of_the_leader_teaches_a_client_who_leads() -> None:
     """A client learns about a new leader from a read, and the trace records it."""
     run = Run(seed=3, settings={"failover": "manual"})
-    assert run.picture.state["clients"]["1"]["knows"] == "A"
+    assert run.picture.state["clients"]["1"]["knows"][0] == "A"
     run.command("promote B")
     run.advance(run.now_us + 1_000_000)
-    assert run.picture.state["clients"]["1"]["knows"] == "A"
+    assert run.picture.state["clients"]["1"]["knows"][0] == "A"
     run.command("read x")
     run.advance(run.now_us + 2_000_000)
     assert run.picture.state["operations"]["1"]["outcome"] == "ok"
-    assert run.picture.state["clients"]["1"]["knows"] == "B"
+    assert run.picture.state["clients"]["1"]["knows"][0] == "B"
     learned = [event for event in run.simulation.trace if isinstance(event, LeaderLearned)]
     assert [(event.client, event.leader) for event in learned] == [("1", "B")]
 
@@ -431,7 +431,9 @@ def test_a_follower_keeps_its_number() -> None:
     run = Run(scenario=read_scenario(script, "x"))
 
     def numbers() -> dict[str, int | None]:
-        return {name: node["follower_number"] for name, node in run.picture.state["nodes"].items()}
+        return {
+            name: node["replicas"][0]["follower_number"] for name, node in run.picture.state["nodes"].items()
+        }
 
     run.advance(500_000)
     assert numbers() == {"A": None, "B": 1, "C": 2}

@@ -25,64 +25,68 @@ class Balancer:
         """How many of the client's requests each node hasn't answered yet."""
         self._silent_until_us: dict[NodeId, int] = {}
         """When the client trusts a node again that didn't answer in time."""
-        self._own_node: NodeId | None = None
-        """The node that the client stays with under `sticky`."""
-        self._last_in_turn = -1
+        self._own_nodes: dict[int, NodeId] = {}
+        """The node that the client stays with under `sticky`, by shard."""
+        self._last_in_turn: dict[int, int] = {}
         self._stream = simulation.stream(f"route/{client}")
 
     # --- choosing -----------------------------------------------------------------------------------
 
-    def choose(self, route: str) -> NodeId:
+    def choose(self, route: str, shard: int) -> NodeId:
         """Return the node for a read. `route` is one of `READ_ROUTES` except `leader`, or a node's letter."""
-        if route in self.simulation.nodes:
+        if route in self._nodes(shard):
             return route
         choose = _ROUTES.get(route)
-        return self.next_in_turn() if choose is None else choose(self)
+        return self.next_in_turn(shard) if choose is None else choose(self, shard)
 
-    def next_in_turn(self) -> NodeId:
+    def next_in_turn(self, shard: int) -> NodeId:
         """Return the next node in turn. A client that knows no leader also asks one after the other."""
-        names = tuple(self.simulation.nodes)
-        self._last_in_turn = (self._last_in_turn + 1) % len(names)
-        return names[self._last_in_turn]
+        names = self._nodes(shard)
+        turn = self._last_in_turn[shard] = (self._last_in_turn.get(shard, -1) + 1) % len(names)
+        return names[turn]
+
+    def _nodes(self, shard: int) -> list[NodeId]:
+        return list(self.simulation.placements[shard].nodes)
 
     def _pick(self, names: list[NodeId]) -> NodeId:
         return names[int(self._stream.random() * len(names))]
 
-    def _random(self) -> NodeId:
-        return self._pick(list(self.simulation.nodes))
+    def _random(self, shard: int) -> NodeId:
+        return self._pick(self._nodes(shard))
 
-    def _least_busy(self) -> NodeId:
+    def _least_busy(self, shard: int) -> NodeId:
         """Return the node with the fewest unanswered requests of this client."""
-        unanswered = [self.unanswered.get(name, 0) for name in self.simulation.nodes]
+        names = self._nodes(shard)
+        unanswered = [self.unanswered.get(name, 0) for name in names]
         fewest = min(unanswered)
-        return self._pick(
-            [name for name, count in zip(self.simulation.nodes, unanswered, strict=True) if count == fewest]
-        )
+        return self._pick([name for name, count in zip(names, unanswered, strict=True) if count == fewest])
 
-    def _best_of_two(self) -> NodeId:
+    def _best_of_two(self, shard: int) -> NodeId:
         """Return the less busy of two random nodes (Mitzenmacher 2001)."""
-        names = list(self.simulation.nodes)
+        names = self._nodes(shard)
         first = names.pop(int(self._stream.random() * len(names)))
-        second = self._pick(names)
+        second = self._pick(names or [first])
         return first if self.unanswered.get(first, 0) <= self.unanswered.get(second, 0) else second
 
-    def _nearest(self) -> NodeId:
+    def _nearest(self, shard: int) -> NodeId:
         """Return the node with the shortest way, among those that answer."""
         network = self.simulation.network
-        latency_us = {name: network.latency_us(network.link(self.client, name)) for name in self._answering()}
+        latency_us = {
+            name: network.latency_us(network.link(self.client, name)) for name in self._answering(shard)
+        }
         shortest_us = min(latency_us.values())
         return self._pick([name for name in latency_us if latency_us[name] == shortest_us])
 
-    def _sticky(self) -> NodeId:
+    def _sticky(self, shard: int) -> NodeId:
         """Return the same node each time, until it doesn't answer."""
-        names = self._answering()
-        if self._own_node not in names:
-            self._own_node = self._pick(names)
-        return self._own_node
+        names = self._answering(shard)
+        if self._own_nodes.get(shard) not in names:
+            self._own_nodes[shard] = self._pick(names)
+        return self._own_nodes[shard]
 
-    def _answering(self) -> list[NodeId]:
+    def _answering(self, shard: int) -> list[NodeId]:
         """Return the nodes that haven't been silent lately, or all if there are none."""
-        names, now_us = list(self.simulation.nodes), self.simulation.now_us
+        names, now_us = self._nodes(shard), self.simulation.now_us
         return [name for name in names if self._silent_until_us.get(name, 0) <= now_us] or names
 
     # --- what the client sees -----------------------------------------------------------------------
@@ -95,16 +99,16 @@ class Balancer:
         """Stop counting a request: it was answered, or its client has given up."""
         self.unanswered[node] -= 1
 
-    def timed_out(self, node: NodeId) -> None:
+    def timed_out(self, node: NodeId, shard: int) -> None:
         """Note that a node didn't answer in time, and go on with the one after it."""
         settings = self.simulation.settings
         self._silent_until_us[node] = self.simulation.now_us + settings.operation_timeout_us
-        names = tuple(self.simulation.nodes)
+        names = self._nodes(shard)
         if node in names:
-            self._last_in_turn = names.index(node)
+            self._last_in_turn[shard] = names.index(node)
 
 
-_ROUTES: dict[str, Callable[[Balancer], NodeId]] = {
+_ROUTES: dict[str, Callable[[Balancer, int], NodeId]] = {
     "any": Balancer._random,
     "round-robin": Balancer.next_in_turn,
     "least-busy": Balancer._least_busy,

@@ -36,8 +36,8 @@ class Pending:
     """An operation that hasn't ended."""
 
     __slots__ = (
-        "attempt", "expected", "is_background", "key", "kind", "leader_only", "operation", "redirect_count",
-        "replication", "retries_left", "target", "timer", "unanswered", "value",
+        "attempt", "expected", "first_attempt", "is_background", "key", "kind", "leader_only", "operation",
+        "redirect_count", "replication", "retries_left", "shard", "target", "timer", "unanswered", "value",
     )  # fmt: skip
 
     def __init__(
@@ -52,8 +52,11 @@ class Pending:
         self.leader_only = leader_only
         self.replication = replication
         self.is_background = False
+        self.shard = 0
         self.target: NodeId = ""
         self.attempt = 0
+        self.first_attempt = 1
+        """The first attempt in this shard. Earlier ones went to a shard that the key has left."""
         self.unanswered: dict[int, NodeId] = {}
         """Attempts that haven't been answered yet, and the node of each."""
         self.redirect_count = 0
@@ -64,11 +67,11 @@ class Pending:
 class Client:
     """One client."""
 
-    def __init__(self, simulation: Simulation, name: ClientId, leader: NodeId) -> None:
+    def __init__(self, simulation: Simulation, name: ClientId) -> None:
         self.simulation = simulation
         self.name = name
-        self.known_leader: NodeId | None = leader
-        """The node this client believes to be the leader; writes go there first."""
+        self.known_leaders: list[NodeId | None] = []
+        """By shard: the node this client believes to be the leader. Writes go there first."""
         self.pending: dict[int, Pending] = {}
         self.written: dict[int, Seen] = {}
         """The newest entry this client was told it wrote, by shard."""
@@ -87,14 +90,19 @@ class Client:
 
         `replication` is its own acknowledge policy, if it has one."""
         pending = self._open(kind, key, value, expected, leader_only=True, replication=replication)
-        self._start(pending, target or self.known_leader or self.balancer.next_in_turn())
+        self._start(pending, target or self._leader(pending.shard))
 
     def read(self, key: str, route: str) -> None:
         """Start a read. `route` is one of `READ_ROUTES` or a node's letter."""
-        if route == "leader":
-            self.read_from(key, self.known_leader or self.balancer.next_in_turn(), leader_only=True)
-        else:
-            self.read_from(key, self.balancer.choose(route))
+        pending = self._open("read", key, None, None, leader_only=route == "leader")
+        shard = pending.shard
+        self._start(
+            pending, self._leader(shard) if pending.leader_only else self.balancer.choose(route, shard)
+        )
+
+    def _leader(self, shard: int) -> NodeId:
+        """Return the believed leader of a shard or, without one, the next node to ask."""
+        return self.known_leaders[shard] or self.balancer.next_in_turn(shard)
 
     def read_from(self, key: str, node: NodeId, leader_only: bool = False) -> None:
         """Start a read at one node; with `leader_only`, a node that isn't the leader refuses it."""
@@ -114,6 +122,7 @@ class Client:
     ) -> Pending:  # fmt: skip
         operation = self.simulation.take_operation_number()
         pending = Pending(operation, kind, key, value, expected, leader_only, replication)
+        pending.shard = self.simulation.router.shard_of(key)
         pending.retries_left = self.simulation.settings.retries
         if kind == "read":
             pending.retries_left = max(READ_RETRIES, pending.retries_left)
@@ -124,7 +133,7 @@ class Client:
         self.simulation.record(
             OperationStarted(
                 pending.operation, self.name, pending.kind, pending.key,
-                pending.value, pending.expected, target, pending.replication,
+                pending.value, pending.expected, target, pending.replication, pending.shard,
             )
         )  # fmt: skip
         self._wait_for_answer(pending)
@@ -134,7 +143,7 @@ class Client:
         pending.attempt += 1
         pending.unanswered[pending.attempt] = pending.target = target
         self.balancer.sent(target)
-        shard = self.simulation.shard_of(pending.key)
+        shard = pending.shard
         request = ClientRequest(
             pending.operation, pending.attempt, pending.kind, pending.key,
             pending.value, pending.expected, pending.leader_only,
@@ -162,7 +171,7 @@ class Client:
 
     def _resend(self, pending: Pending, target: NodeId, reason: str) -> None:
         self.simulation.record(
-            OperationRetried(pending.operation, self.name, pending.attempt + 1, target, reason)
+            OperationRetried(pending.operation, self.name, pending.attempt + 1, target, reason, pending.shard)
         )
         self._send(pending, target)
 
@@ -173,6 +182,11 @@ class Client:
         if not isinstance(message, ClientReply) or message.operation not in self.pending:
             return
         pending = self.pending[message.operation]
+        if message.attempt < pending.first_attempt:
+            return
+        if message.outcome == "moved":
+            self._on_key_moved(pending, message)
+            return
         if message.outcome == "refused":
             self._on_refusal(pending, source, message)
             return
@@ -183,10 +197,10 @@ class Client:
             self._on_lost_session(pending, source, message)
             return
         if pending.leader_only:
-            self._take_for_leader(source)
+            self._take_for_leader(pending.shard, source)
         if message.outcome == "ok":
             entries = self.read_entry if pending.kind == "read" else self.written
-            shard = self.simulation.shard_of(pending.key)
+            shard = pending.shard
             seen = Seen(message.term, message.version)
             entries[shard] = max(entries.get(shard, seen), seen)
         self._end(pending, message.outcome, message.value, message.version, source)
@@ -195,7 +209,7 @@ class Client:
         if message.attempt not in pending.unanswered:
             return  # A duplicate of a refusal that was already handled.
         self._answered(pending, message)
-        self._take_for_leader(message.leader)
+        self._take_for_leader(pending.shard, message.leader)
         if message.attempt != pending.attempt:
             return
         if message.leader is not None and pending.redirect_count < REDIRECTS_MAX:
@@ -206,13 +220,33 @@ class Client:
             action = partial(self.ask_again, pending.operation)
             self.simulation.set_timer(self.simulation.settings.heartbeat_us // 2, action, None)
 
+    def _on_key_moved(self, pending: Pending, message: ClientReply) -> None:
+        if message.attempt in pending.unanswered:
+            self._answered(pending, message)
+            self._follow_key(pending, message.attempt)
+
+    def _follow_key(self, pending: Pending, attempt: int) -> None:
+        """Ask the key's new shard, once the key is there. A write that the old shard may have taken stays
+        there: the new one wouldn't recognise it, so it could take effect twice."""
+        simulation = self.simulation
+        is_in_doubt = pending.kind != "read" and pending.unanswered
+        if pending.operation not in self.pending or attempt != pending.attempt or is_in_doubt:
+            return
+        shard = simulation.router.shard_of(pending.key)
+        if shard == pending.shard and not simulation.placements[shard].takes_writes(pending.key):
+            action = partial(self._follow_key, pending, attempt)
+            simulation.set_timer(simulation.settings.heartbeat_us // 2, action, None)
+        else:
+            pending.shard, pending.first_attempt = shard, attempt + 1
+            self._resend(pending, self._leader(shard), "key moved")
+
     def _on_lost_session(self, pending: Pending, source: NodeId, message: ClientReply) -> None:
         """Begin a new session, because what the old one relied on is gone, and ask again."""
         if message.attempt not in pending.unanswered:
             return
         self._answered(pending, message)
         if message.attempt == pending.attempt:
-            shard = self.simulation.shard_of(pending.key)
+            shard = pending.shard
             token = self._token(shard)
             if token.index:
                 self.simulation.record(SessionBroken(self.name, shard, source, *token))
@@ -234,25 +268,25 @@ class Client:
         """Send the request again after a wait: by now a node may know the leader."""
         pending = self.pending.get(operation)
         if pending is not None:
-            self._resend(pending, self.known_leader or self.balancer.next_in_turn(), "no leader known")
+            self._resend(pending, self._leader(pending.shard), "no leader known")
 
     def on_timeout(self, operation: int) -> None:
         """Retry an operation that got no answer in time, or end it if no retries are left."""
         pending = self.pending[operation]
-        if self.known_leader == pending.target:
-            self._take_for_leader(None)
-        self.balancer.timed_out(pending.target)
+        if self.known_leaders[pending.shard] == pending.target:
+            self._take_for_leader(pending.shard, None)
+        self.balancer.timed_out(pending.target, pending.shard)
         if pending.retries_left and pending.unanswered:
             pending.retries_left -= 1
             self._wait_for_answer(pending)
-            self._resend(pending, self.known_leader or self.balancer.next_in_turn(), "no answer")
+            self._resend(pending, self._leader(pending.shard), "no answer")
         else:
             self._end(pending, "unknown" if pending.unanswered else "failed", None, 0, None)
 
-    def _take_for_leader(self, node: NodeId | None) -> None:
-        if node != self.known_leader:
-            self.known_leader = node
-            self.simulation.record(LeaderLearned(self.name, node))
+    def _take_for_leader(self, shard: int, node: NodeId | None) -> None:
+        if node != self.known_leaders[shard]:
+            self.known_leaders[shard] = node
+            self.simulation.record(LeaderLearned(self.name, shard, node))
 
     def _wait_for_answer(self, pending: Pending) -> None:
         pending.timer = self.simulation.set_timer(

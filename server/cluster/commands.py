@@ -202,9 +202,10 @@ class DeliverMessage(Command):
 
 @dataclass(frozen=True, slots=True)
 class Promote(Command):
-    """`promote B`: make it the leader of a new term, however far behind it is."""
+    """`promote B for 2`: make it the leader of a new term, however far behind it is."""
 
     node: Selector
+    shard: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -212,6 +213,19 @@ class Switchover(Command):
     """`switchover B`: planned; the leader catches B up and hands over, and nothing is lost."""
 
     node: Selector
+
+
+@dataclass(frozen=True, slots=True)
+class MoveShard(Command):
+    """`move shard 2 to C`: a switchover in one shard."""
+
+    shard: int
+    node: Selector
+
+
+@dataclass(frozen=True, slots=True)
+class Rebalance(Command):
+    """`rebalance`: hand over leaderships until the running nodes lead about equally many shards."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ one is recorded first: it's the cause of everything that follows.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from itertools import combinations, permutations
 from typing import TYPE_CHECKING, Any, NoReturn
 
@@ -15,14 +15,18 @@ from server.cluster.commands import Command, CommandRefused
 from server.cluster.events import NetworkPartitioned, SettingChanged
 from server.cluster.load import check_load
 from server.cluster.messages import MESSAGE_KINDS, Address
+from server.cluster.protocols.leader import Leader
 from server.cluster.protocols.primary.replica import PrimaryReplica
-from server.cluster.settings import LIMITS, NODE_LETTERS, SETTINGS, check_value
+from server.cluster.settings import LIMITS, NODE_LETTERS, SETTINGS, Settings, check_value
+from server.cluster.shards.routing import no_such_shard
+from server.cluster.shards.spreading import even_leaders
 
 if TYPE_CHECKING:
     from server.cluster.client import Client
     from server.cluster.machine import Node
     from server.cluster.network import Envelope
-    from server.cluster.protocols.leader import Leader
+    from server.cluster.replica import Replica
+    from server.cluster.shards.placement import Placement
     from server.cluster.simulation import Simulation
 
 ROLE_WORDS = ("leader", "followers", "freshest", "stalest")
@@ -68,7 +72,7 @@ class Controller:
     ) -> None:
         client = self._client(command.client)
         client.refuse_if_busy()
-        target = self._one(command.to).name if command.to is not None else None
+        target = self._holder(command.to, command.key) if command.to is not None else None
         self._check_text(command.key, "key", LIMITS.key_characters_max)
         for text in (value, expected):
             if text is not None:
@@ -83,7 +87,7 @@ class Controller:
         client = self._client(command.client)
         client.refuse_if_busy()
         named = command.source not in (None, "any")
-        node = self._one(command.source).name if named and command.source is not None else None
+        node = self._holder(command.source, command.key) if named and command.source is not None else None
         self._check_text(command.key, "key", LIMITS.key_characters_max)
         self.simulation.accept(command)
         if node is not None:
@@ -144,7 +148,9 @@ class Controller:
         if len(nodes) >= LIMITS.nodes_max:
             refuse(f"A cluster has at most {LIMITS.nodes_max} nodes.")
         self._refuse_if_changing(nodes.values())
-        self._refuse_if_no_majority((*nodes, command.node))
+        if not self.simulation.settings.replication_factor:
+            for placement in self.simulation.placements:
+                self._refuse_if_no_majority(placement, (*nodes, command.node))
         self.simulation.accept(command)
         self.simulation.add_node(command.node)
 
@@ -154,12 +160,21 @@ class Controller:
         others = [each for each in self.simulation.nodes.values() if each is not node]
         if sum(not each.is_leaving for each in others) < LIMITS.nodes_min:
             refuse(f"A cluster has at least {LIMITS.nodes_min} nodes.")
-        if node is self.simulation.leader() and self.simulation.settings.failover == "manual":
+        is_leader = any(node is self.simulation.leader(shard) for shard in node.replicas)
+        if is_leader and self.simulation.settings.failover == "manual":
             refuse(f"{node.name} is the leader, and nobody would replace it: switch over first.")
         if node.is_leaving:
             refuse(f"{node.name} is already leaving: a majority of the others must agree first.")
         self._refuse_if_changing(others)
-        self._refuse_if_no_majority([each.name for each in others])
+        for shard, replica in node.replicas.items():
+            staying = [name for name in replica.placement.nodes if name != node.name]
+            if not staying:
+                refuse(f"{node.name} has the last copy of shard {shard}: removing it would lose those keys.")
+            if self.simulation.settings.replication_factor and self.simulation.spare_node(shard) is None:
+                refuse(
+                    f"No running node can take over {node.name}'s replica of shard {shard}: add one first."
+                )
+            self._refuse_if_no_majority(replica.placement, staying)
         self.simulation.accept(command)
         self.simulation.remove_node(node.name)
 
@@ -167,18 +182,19 @@ class Controller:
     def _refuse_if_changing(nodes: Iterable[Node]) -> None:
         """Refuse a second change while one isn't complete (Raft thesis §4.1)."""
         for node in nodes:
-            if node.is_leaving or not node.is_voter:
+            if node.is_leaving or not all(each.placement.nodes[node.name] for each in node.replicas.values()):
                 doing = "leaving" if node.is_leaving else "catching up"
                 refuse(f"{node.name} is still {doing}: add and remove nodes one at a time.")
 
-    def _refuse_if_no_majority(self, wanted: Iterable[str]) -> None:
+    def _refuse_if_no_majority(self, placement: Placement, wanted: Iterable[str]) -> None:
         """Refuse a change that the running nodes can't commit, whether they're counted before or after it.
         etcd does the same (`strict-reconfig-check`). If they're only cut off, the change waits for them."""
-        leader = self.simulation.leader()
-        if leader is None or leader.state != "up":
-            refuse("Only a running leader can add or remove nodes, and there's none right now.")
+        replica = placement.leader()
+        if replica is None:
+            where = self._in(placement.shard)
+            refuse(f"Only a running leader can add or remove nodes, and there's none{where} right now.")
         nodes = self.simulation.nodes
-        for replica in [each for each in leader.replicas if each.needs_majority]:
+        if replica.needs_majority:
             change = replica.members.towards(tuple(wanted), ())
             for members in (replica.members, change[1] if change is not None else replica.members):
                 running = [name for name in members.voters if name in nodes and nodes[name].state == "up"]
@@ -317,82 +333,109 @@ class Controller:
     def promote(self, command: commands.Promote) -> None:
         """Make a node the leader without an election, in a new term. If the old leader's lease relies on it,
         it first waits for the end of that."""
-        node = self._one(command.node)
+        replica = self._successor(command.node, command.shard)
+        self._refuse_if_members_are_news(replica.placement)
+        self.simulation.accept(command)
+        replica.promote(replica.placement.issue_term())
+
+    def _successor(self, selector: str, shard: int) -> Replica:
+        """Return the named replica of a shard, if it can become the leader."""
+        count = self.simulation.router.shard_count
+        if not 0 <= shard < count:
+            refuse(no_such_shard(shard, count))
+        replica = self._replica(selector, shard)
+        node = replica.machine
         if node.state != "up":
             refuse(f"{node.name} is {node.state}: a leader must be running.")
-        if not node.is_voter:
+        if not replica.placement.nodes[node.name]:
             refuse(f"{node.name} hasn't caught up yet: wait until it has.")
-        if node is self.simulation.leader():
-            refuse(f"{node.name} is already the leader.")
-        self._refuse_if_members_are_news()
-        self.simulation.accept(command)
-        for replica in node.replicas:
-            replica.promote(self.simulation.issue_term())
+        if node is self.simulation.leader(shard):
+            refuse(f"{node.name} is already the leader{self._in(shard)}.")
+        return replica
 
-    def _refuse_if_members_are_news(self) -> None:
+    @staticmethod
+    def _refuse_if_members_are_news(placement: Placement) -> None:
         """Refuse to promote while two nodes know such different members that each could find a majority
         without the other. A promotion can undo committed entries, even those that admitted a voter, and then
         one term could have two leaders."""
-        for one, other in combinations(self.simulation.nodes.values(), 2):
-            for known, also_known in zip(one.replicas, other.replicas, strict=True):
-                if known.needs_majority and not known.members.overlaps(also_known.members):
-                    behind = min(one, other, key=lambda node: node.replicas[0].log.last_id)
-                    refuse(f"{behind.name} hasn't heard yet who joined or left: let it catch up first.")
+        for one, other in combinations(placement.replicas(), 2):
+            if one.needs_majority and not one.members.overlaps(other.members):
+                behind = min(one, other, key=lambda replica: replica.log.last_id).machine
+                refuse(f"{behind.name} hasn't heard yet who joined or left: let it catch up first.")
 
     def switchover(self, command: commands.Switchover) -> None:
         """Hand leadership over to a chosen node without losing anything."""
-        leader = self.simulation.leader()
-        node = self._one(command.node)
+        self._hand_over(command, {0: command.node})
+
+    def move_shard(self, command: commands.MoveShard) -> None:
+        """Hand the leadership of one shard over to a chosen node."""
+        self._hand_over(command, {command.shard: command.node})
+
+    def rebalance(self, command: commands.Rebalance) -> None:
+        """Spread the leaderships evenly over the running nodes. Shards without a leader are left alone."""
+        placements = self.simulation.placements[: self.simulation.settings.shards]
+        leaders = {each.shard: leader.machine.name for each in placements if (leader := each.leader())}
+        wanted = even_leaders(leaders, {each.shard: each.running_voters() for each in placements})
+        self._hand_over(command, {shard: node for shard, node in wanted.items() if node != leaders[shard]})
+
+    def _hand_over(self, command: Command, successors: Mapping[int, str]) -> None:
+        pairs = [
+            (self._successor(node, shard), self._free_leader(shard)) for shard, node in successors.items()
+        ]
+        self.simulation.accept(command)
+        is_decreed = self.simulation.settings.failover == "manual"
+        for successor, leader in pairs:
+            leader.hand_over(successor.machine.name, successor.placement.issue_term() if is_decreed else 0)
+
+    def _free_leader(self, shard: int) -> Leader:
+        """Return the leader of a shard, if it can hand over."""
+        leader = self.simulation.leader(shard)
         if leader is None:
-            refuse("There's no leader to hand over from. Promote a node instead.")
-        if node is leader:
-            refuse(f"{node.name} is already the leader.")
+            refuse(f"There's no leader to hand over from{self._in(shard)}. Promote a node instead.")
         if leader.state != "up":
             refuse(f"{leader.name} is {leader.state} and can't hand over: resume it, or promote a node.")
-        if node.state != "up":
-            refuse(f"{node.name} is {node.state}: a leader must be running.")
-        if not node.is_voter:
-            refuse(f"{node.name} hasn't caught up yet: wait until it has.")
-        roles: list[Leader] = [replica.role for replica in leader.replicas]  # type: ignore[misc]
-        if any(role.successor is not None for role in roles):
-            refuse(f"{leader.name} is already handing over to {roles[0].successor}.")
-        self.simulation.accept(command)
-        for role in roles:
-            is_decreed = self.simulation.settings.failover == "manual"
-            role.hand_over(node.name, self.simulation.issue_term() if is_decreed else 0)
+        role = leader.replicas[shard].role
+        assert isinstance(role, Leader)
+        if role.successor is not None:
+            refuse(f"{leader.name} is already handing over to {role.successor}{self._in(shard)}.")
+        return role
 
     def rejoin(self, command: commands.Rejoin) -> None:
-        """Make a node that still believes it leads follow the leader of the highest term."""
+        """Make a node that still believes it leads follow the leader of the highest term, in each shard."""
         node = self._one(command.node)
-        leader = self.simulation.leader()
-        if leader is None:
+        leaders = [each.replicas[shard] for shard in node.replicas if (each := self.simulation.leader(shard))]
+        if not leaders:
             refuse("There's no leader to follow.")
         if node.state != "up":
             refuse(f"{node.name} is {node.state}: restart or resume it first.")
-        if node is leader:
+        others = [leader for leader in leaders if leader.machine is not node]
+        if not others:
             refuse(f"{node.name} is the leader: it has nobody to follow.")
-        if all(replica.follows(leader.name) for replica in node.replicas):
-            refuse(f"{node.name} already follows {leader.name}.")
+        ignored = [each for each in others if not node.replicas[each.shard].follows(each.machine.name)]
+        if not ignored:
+            refuse(f"{node.name} already follows {others[0].machine.name}.")
         self.simulation.accept(command)
-        for replica, followed in zip(node.replicas, leader.replicas, strict=True):
-            replica.rejoin(leader.name, followed.term)
+        for leader in ignored:
+            node.replicas[leader.shard].rejoin(leader.machine.name, leader.term)
 
     def rewind(self, command: commands.Rewind) -> None:
-        """Make a node's log a part of the newest leader's, so that it can follow."""
+        """Make each log of a node a part of the newest leader's, so that it can follow."""
         node = self._one(command.node)
-        leader = self.simulation.leader()
-        if leader is None or leader.state != "up":
+        leaders = [leader for each in node.replicas.values() if (leader := each.placement.leader())]
+        if not leaders:
             refuse("There's no running leader whose log could be compared.")
-        if node is leader:
+        others = [leader for leader in leaders if leader.machine is not node]
+        if not others:
             refuse(f"{node.name} is the leader: the others' logs are compared with its own.")
         if node.state != "up":
             refuse(f"{node.name} is {node.state}: restart or resume it first.")
-        replicas = [each for each in node.replicas if isinstance(each, PrimaryReplica)]
-        if not replicas:
-            refuse(f"{node.name} does that by itself as soon as it follows {leader.name}.")
+        if not isinstance(others[0], PrimaryReplica):
+            refuse(f"{node.name} does that by itself as soon as it follows {others[0].machine.name}.")
         self.simulation.accept(command)
-        for replica in replicas:
-            replica.rewind(leader.replicas[replica.shard].log)
+        for leader in others:
+            replica = node.replicas[leader.shard]
+            assert isinstance(replica, PrimaryReplica)
+            replica.rewind(leader.log)
 
     # --- settings and load --------------------------------------------------------------------------
 
@@ -409,7 +452,7 @@ class Controller:
             for name in str(command.value).split(","):
                 self._one(name)
         if command.node is None:
-            self.simulation.settings.changed(row.name, command.value)
+            self._refuse_if_keys_cannot_move(self.simulation.settings.changed(row.name, command.value))
             self.simulation.accept(command)
             self._use_setting(row.name, command.value)
             return
@@ -424,9 +467,23 @@ class Controller:
             self.simulation.record(SettingChanged(row.name, command.value, node.name))
             node.use_settings(self.simulation.settings)
 
+    def _refuse_if_keys_cannot_move(self, settings: Settings) -> None:
+        simulation = self.simulation
+        if settings.routing == simulation.router.routing:
+            return
+        if simulation.router.moves:
+            refuse("Keys are still moving between shards. Wait until they've all arrived.")
+        if settings.shards > len(simulation.placements):
+            self._refuse_if_changing(simulation.nodes.values())
+            needed = settings.replication_factor or len(simulation.nodes)
+            if sum(node.state == "up" for node in simulation.nodes.values()) < needed:
+                refuse(f"A new shard needs {needed} of the nodes to be running: restart or resume one first.")
+
     def _use_setting(self, name: str, value: str | int | bool) -> None:
         after = self.simulation.settings.changed(name, value)
         self.simulation.record(SettingChanged(name, value, None))
+        if name == "splits" and after.shards != self.simulation.settings.shards:
+            self.simulation.record(SettingChanged("shards", after.shards, None))
         for node in self.simulation.nodes.values():
             node.overrides.pop(SETTINGS[name].attribute, None)
         self.simulation.use_settings(after)
@@ -451,36 +508,51 @@ class Controller:
 
     # --- finding what a command names -----------------------------------------------------------------
 
-    def _nodes(self, selector: str) -> list[Node]:
-        """Return the nodes that `selector` names; at least one."""
+    def _nodes(self, selector: str, shard: int = 0) -> list[Node]:
+        """Return the nodes that `selector` names; at least one. A role is one in this shard."""
         nodes = self.simulation.nodes
         if selector in nodes:
             return [nodes[selector]]
-        leader = self.simulation.leader()
+        leader, placement = self.simulation.leader(shard), self.simulation.placements[shard]
         if selector == "leader":
             if leader is None:
                 refuse("There's no leader right now. Name a node instead.")
             return [leader]
-        others = [node for node in nodes.values() if node is not leader]
+        others = [nodes[name] for name in placement.nodes if nodes[name] is not leader]
         if selector == "followers":
-            return others
+            return others or refuse("With a replication factor of 1, there are no followers.")
         if selector in ("freshest", "stalest"):
-            running = [node for node in others if node.state == "up" and node.is_voter]
+            running = [node for node in others if node.name in placement.running_voters()]
             if not running:
                 refuse(f"No follower is running, so none is the {selector}.")
             choose = max if selector == "freshest" else min
-            return [choose(running, key=lambda node: node.replicas[0].log.last_id)]
+            return [choose(running, key=lambda node: node.replicas[shard].log.last_id)]
         refuse(self._no_such_node(selector))
 
     def _no_such_node(self, name: str) -> str:
         present = ", ".join(self.simulation.nodes)
         return f"There is no node {name} here. Nodes: {present}; or {', '.join(ROLE_WORDS)}."
 
-    def _one(self, selector: str) -> Node:
-        nodes = self._nodes(selector)
+    def _one(self, selector: str, shard: int = 0) -> Node:
+        nodes = self._nodes(selector, shard)
         if len(nodes) > 1:
             refuse(f"{selector} means several nodes ({self._names(nodes, verb='')}): name one.")
         return nodes[0]
+
+    def _replica(self, selector: str, shard: int) -> Replica:
+        node = self._one(selector, shard)
+        if shard not in node.replicas:
+            holders = self._names((each.machine for each in self.simulation.replicas(shard)), verb="")
+            refuse(f"{node.name} has no replica of shard {shard}, which is on {holders}.")
+        return node.replicas[shard]
+
+    def _holder(self, selector: str, key: str) -> str:
+        """Return the letter of the named node, if it holds a key's shard."""
+        return self._replica(selector, self.simulation.router.shard_of(key)).machine.name
+
+    def _in(self, shard: int) -> str:
+        """Return the words that name a shard, or none if there's only one."""
+        return f" in shard {shard}" if len(self.simulation.placements) > 1 else ""
 
     @staticmethod
     def _names(nodes: Iterable[Node], verb: str | None = None) -> str:
@@ -572,6 +644,8 @@ _ACTIONS: dict[type[Command], str] = {
     commands.DeliverMessage: "deliver_message",
     commands.Promote: "promote",
     commands.Switchover: "switchover",
+    commands.MoveShard: "move_shard",
+    commands.Rebalance: "rebalance",
     commands.Rejoin: "rejoin",
     commands.Rewind: "rewind",
     commands.SetSetting: "set_setting",

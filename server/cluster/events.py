@@ -96,6 +96,19 @@ class NodeAdded(Event):
     name = "node.added"
     node: NodeId
     is_voter: bool
+    shards: tuple[int, ...] = (0,)
+    """The shards that it has a replica of."""
+
+
+@dataclass(slots=True)
+class ReplicaAdded(Event):
+    """A machine got an empty replica: of a new shard or, without a vote at first, in place of a machine that
+    leaves."""
+
+    name = "replica.added"
+    node: NodeId
+    shard: int
+    is_voter: bool
 
 
 @dataclass(slots=True)
@@ -104,6 +117,7 @@ class NodeAdmitted(Event):
 
     name = "node.admitted"
     node: NodeId
+    shard: int
 
 
 @dataclass(slots=True)
@@ -112,6 +126,7 @@ class NodeDismissed(Event):
 
     name = "node.dismissed"
     node: NodeId
+    shard: int
     is_leaving: bool
     """True if the operator asked to remove it; false if the entry that admitted it was lost with its
     leader."""
@@ -538,6 +553,37 @@ class SnapshotInstalled(Event):
     term: int
 
 
+# --- resharding ----------------------------------------------------------------------------------
+
+
+@dataclass(slots=True)
+class ReshardingStarted(Event):
+    """The routing has changed. Keys that now belong to another shard take no writes until they're there."""
+
+    name = "resharding.started"
+    shards_before: int
+    shards: int
+
+
+@dataclass(slots=True)
+class KeysMoved(Event):
+    """A shard has committed the keys it got from another one, and serves them from now on."""
+
+    name = "keys.moved"
+    source_shard: int
+    target_shard: int
+    keys: tuple[str, ...]
+
+
+@dataclass(slots=True)
+class ReshardingEnded(Event):
+    """Every key is in its new shard, and only there."""
+
+    name = "resharding.ended"
+    shards: int
+    moved_count: int
+
+
 # --- operations ----------------------------------------------------------------------------------
 
 
@@ -555,6 +601,7 @@ class OperationStarted(Event):
     target: NodeId
     replication: str | None = None
     """The write's own acknowledge policy; `None` for the cluster's."""
+    shard: int = 0
 
 
 @dataclass(slots=True)
@@ -577,12 +624,14 @@ class LeaderLearned(Event):
 
     name = "client.learned"
     client: ClientId
+    shard: int
     leader: NodeId | None
 
 
 @dataclass(slots=True)
 class OperationRetried(Event):
-    """A client sent an operation again. `reason`: `redirected`, `no leader known`, `no answer`."""
+    """A client sent an operation again. `reason`: `redirected`, `no leader known`, `no answer`, `new
+    session`, `key moved`."""
 
     name = "operation.retried"
     operation: int
@@ -590,11 +639,13 @@ class OperationRetried(Event):
     attempt: int
     target: NodeId
     reason: str
+    shard: int = 0
 
 
 @dataclass(slots=True)
 class RequestRefused(Event):
-    """A node refused a request. `reason`: `not leader`, `handing over`, `log full`, `queue full`."""
+    """A node refused a request. `reason`: `not leader`, `handing over`, `log full`, `queue full`, `key
+    moved`."""
 
     name = "request.refused"
     node: NodeId

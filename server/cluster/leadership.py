@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from server.cluster.events import Event, LeaderStarted, LeaderStepped, NodeKilled, NodeRemoved
 from server.cluster.messages import NodeId
+from server.cluster.settings import LIMITS
 
 DECISIVE = frozenset({LeaderStarted, LeaderStepped, NodeKilled, NodeRemoved})
 """The kinds of event that can change who leads."""
@@ -20,9 +21,9 @@ class Leadership:
     an older leader that hasn't noticed yet doesn't take its place: nobody leads until a new term begins.
     """
 
-    def __init__(self, shard_count: int = 1) -> None:
-        self._terms = [0] * shard_count
-        self._leading: list[list[NodeId]] = [[] for _ in range(shard_count)]
+    def __init__(self) -> None:
+        self._terms = [0] * LIMITS.shards_max
+        self._leading: list[list[NodeId]] = [[] for _ in range(LIMITS.shards_max)]
         """By shard, oldest first. A term has two leaders only when a safety switch is off."""
 
     def leader(self, shard: int = 0) -> NodeId | None:

@@ -1,4 +1,4 @@
-"""A node: one machine with a disk, a clock and power, hosting one replica of each shard.
+"""A node: one machine with a disk, a clock and power, hosting the replicas that are placed on it.
 
 Killing the machine kills its replicas, but entries they had flushed stay on disk. Pausing it loses nothing:
 timers and messages that come due wait until it resumes.
@@ -14,28 +14,25 @@ from typing import TYPE_CHECKING
 from server.cluster.disk import Disk
 from server.cluster.events import NodeKilled, NodePaused, NodeRestarted, NodeResumed
 from server.cluster.inbox import Inbox
-from server.cluster.messages import Address, Members, Message, NodeId
+from server.cluster.messages import Address, Message, NodeId
 from server.cluster.network import Envelope
 from server.cluster.protocols import PROTOCOLS
 from server.cluster.settings import Settings
 
 if TYPE_CHECKING:
+    from server.cluster.replica import Replica
+    from server.cluster.shards.placement import Placement
     from server.cluster.simulation import Simulation, Timer
 
 
 class Node:
     """One machine of the cluster, with everything that its replicas need from it."""
 
-    def __init__(self, simulation: Simulation, name: NodeId, is_voter: bool) -> None:
+    def __init__(self, simulation: Simulation, name: NodeId) -> None:
         self.simulation = simulation
         self.record = simulation.record
         """Record an event in the trace and return its sequence number."""
         self.name = name
-        self.first_members = simulation.first_members
-        """The members before any log entry about them."""
-        self.is_voter = is_voter
-        """True if the newest leader counts this node towards majorities: what people see and commands check.
-        Replicas go by the members in their own log."""
         self.is_leaving = False
         """True once the operator has asked to remove this node."""
         self.state = "up"
@@ -54,9 +51,14 @@ class Node:
         """Timers and messages that wait because the node is busy; None if its capacity never had a limit."""
         self._election_stream = simulation.stream(f"election/{name}")
         self.disk = Disk(self)
-        make_replica = PROTOCOLS[simulation.settings.protocol]
-        self.replicas = [make_replica(self, shard) for shard in range(simulation.shard_count)]
+        self.replicas: dict[int, Replica] = {}
+        """By shard."""
         self._limit_capacity()
+
+    def host(self, shard: int) -> Replica:
+        """Add an empty replica of a shard, and return it."""
+        self.replicas[shard] = PROTOCOLS[self.settings.protocol](self, shard)
+        return self.replicas[shard]
 
     # --- services for replicas ------------------------------------------------------------------------
 
@@ -97,35 +99,9 @@ class Node:
         counted_us = shortest_us + int(self._election_stream.random() * (spread_us + 1))
         return counted_us * 100 // self.settings.clock_percent
 
-    def next_term(self, term: int) -> int:
-        """Return the lowest term above `term` that the operator's register hasn't issued."""
-        return self.simulation.next_term(term)
-
-    def issue_term(self) -> int:
-        """Issue a term above every term in the cluster."""
-        return self.simulation.issue_term()
-
-    def wanted_nodes(self) -> tuple[NodeId, ...] | None:
-        """Return the nodes that the operator wants in the cluster, or None: they tell only the newest
-        leader."""
-        return self.simulation.wanted_nodes() if self.simulation.leader() is self else None
-
-    def present_members(self) -> Members:
-        """Return all nodes of the cluster. Those that are still catching up are learners."""
-        nodes = self.simulation.nodes.items()
-        return Members(
-            tuple(name for name, node in nodes if node.is_voter),
-            tuple(name for name, node in nodes if not node.is_voter),
-        )
-
-    def show_members(self, members: Members) -> None:
-        """Show people whom this leader counts, if it's the newest one."""
-        if self.simulation.leader() is self:
-            self.simulation.show_members(members)
-
-    def release(self, members: Members) -> None:
-        """Let the operator take away the machines that have left, now that it's certain who stays."""
-        self.simulation.release(members)
+    def placement(self, shard: int) -> Placement:
+        """Return the operator's record of a shard."""
+        return self.simulation.placements[shard]
 
     # --- lifecycle ------------------------------------------------------------------------------------
 
@@ -160,7 +136,7 @@ class Node:
 
     def on_settings_changed(self) -> None:
         """Let every role react to changed settings."""
-        for replica in self.replicas:
+        for replica in self.replicas.values():
             replica.role.on_settings_changed()
             replica.apply()
 
@@ -173,7 +149,7 @@ class Node:
         self.backlog = []
         self.disk = Disk(self)  # What it had begun to flush is lost.
         self.record(NodeKilled(self.name))
-        for replica in self.replicas:
+        for replica in self.replicas.values():
             replica.crash()
         cause = self.simulation.cause
         for envelope in lost:
@@ -184,7 +160,7 @@ class Node:
         """Power on with the data on disk."""
         self._enter("up")
         self.record(NodeRestarted(self.name))
-        for replica in self.replicas:
+        for replica in self.replicas.values():
             replica.recover()
 
     def pause(self) -> None:

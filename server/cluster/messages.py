@@ -72,7 +72,8 @@ class LogEntry(NamedTuple):
     term: int
     """The term of the leader that created it."""
     kind: str
-    """`write`, `cas`, `delete`, `noop` (a new leader's first entry, Raft §8) or `members`."""
+    """`write`, `cas`, `delete`, `noop` (a new leader's first entry, Raft §8), `members`, or `import` and
+    `evict` (a key comes from or has gone to another shard)."""
     key: str | None
     value: str | None
     """The value that the key gets. For `members`: `+D` (joins), `✓D` (can vote) or `−D` (leaves)."""
@@ -86,11 +87,11 @@ class LogEntry(NamedTuple):
     @property
     def label(self) -> str:
         """A few characters that fit a log cell: `x=1`, `x:1→2`, `x✕`, `+D`, `–`."""
-        if self.kind == "write":
+        if self.kind in ("write", "import"):
             return f"{self.key}={self.value}"
         if self.kind == "cas":
             return f"{self.key}:{self.expected if self.expected is not None else '∅'}→{self.value}"
-        if self.kind == "delete":
+        if self.kind in ("delete", "evict"):
             return f"{self.key}✕"
         return self.value or "–"
 
@@ -255,6 +256,26 @@ class TimeoutNow(NamedTuple):
         return "take over"
 
 
+class ImportKeys(NamedTuple):
+    """The leader of one shard sends the leader of another the keys that move there."""
+
+    epoch: int
+    """The number of the resharding that it belongs to."""
+    source_shard: int
+    values: tuple[tuple[str, str], ...]
+    """(key, value), sorted by key."""
+
+    @property
+    def kind(self) -> str:
+        """The word for it in commands."""
+        return "keys"
+
+    @property
+    def label(self) -> str:
+        """How many keys it brings."""
+        return "1 key" if len(self.values) == 1 else f"{len(self.values)} keys"
+
+
 class ClientRequest(NamedTuple):
     """A client asks a node to write, read, compare-and-set or delete."""
 
@@ -300,8 +321,8 @@ class ClientReply(NamedTuple):
     attempt: int
     outcome: str
     """`ok`; `refused` (certainly not done here, so try elsewhere); `busy` (certainly not done here, so try
-    later); `gone` (another entry has taken the place of the one that the session relies on); `failed`
-    (certainly not done at all)."""
+    later); `gone` (another entry has taken the place of the one that the session relies on); `moved` (the
+    key is in another shard, or on its way there); `failed` (certainly not done at all)."""
     value: str | None
     """The value a read found, or the one a failed `cas` found instead."""
     version: int
@@ -327,6 +348,8 @@ class ClientReply(NamedTuple):
             return "too busy"
         if self.outcome == "gone":
             return "it's gone"
+        if self.outcome == "moved":
+            return "key moves"
         return "no: differs"
 
 
@@ -334,10 +357,10 @@ NodeMessage = (
     AppendEntries | InstallSnapshot | AppendEntriesReply | RequestVote | RequestVoteReply | TimeoutNow
 )
 """Messages between nodes."""
-Message = NodeMessage | ClientRequest | ClientReply
+Message = NodeMessage | ImportKeys | ClientRequest | ClientReply
 
 MESSAGE_KINDS = (
-    "append", "heartbeat", "reply", "vote-request", "vote", "hand-over",
+    "append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "keys",
     "write", "read", "cas", "delete", "ok", "refused",
 )  # fmt: skip
 """Every value that `kind` can take: the words that `drop next …` understands."""

@@ -4,7 +4,7 @@ The replica owns what all roles share: the durable state (term, vote, log), flus
 that a higher term is always adopted. Everything else is in the roles, in `protocols/votes/`. A role's state
 is lost with the role, as in the Raft paper.
 
-A replica knows the rest of the world only through its `Node`, so a test can drive it by hand.
+A replica knows the rest of the world only through its `Node` and `Placement`, so a test can drive it by hand.
 """
 
 from __future__ import annotations
@@ -34,6 +34,7 @@ from server.cluster.messages import (
     Address,
     ClientReply,
     ClientRequest,
+    ImportKeys,
     InstallSnapshot,
     LogEntry,
     Members,
@@ -54,6 +55,8 @@ if TYPE_CHECKING:
 Facts = TypeVarTuple("Facts")
 Store = tuple[dict[str, tuple[str, int, int]], dict[str, int]]
 """The contents of a store, and of the record of deleted keys."""
+_BULK = ("import", "evict")
+"""Keys that move between shards are applied in bulk, without the time that a single entry takes."""
 
 
 class Replica:
@@ -65,6 +68,7 @@ class Replica:
     def __init__(self, machine: Node, shard: int) -> None:
         self.machine = machine
         self.shard = shard
+        self.placement = machine.placement(shard)
         # Survives a crash: written to disk before any message that depends on it is sent (Raft figure 2).
         self.term = 1
         """Each new leader begins a new term; PostgreSQL calls it a timeline."""
@@ -77,7 +81,7 @@ class Replica:
         self.round = 0
         """Number of the last heartbeat round this replica sent as a leader. It keeps counting across crashes:
         an answer proves that it led when that round was sent, which a reused number couldn't."""
-        self.count_by(0, machine.first_members)
+        self.count_by(0, self.placement.first_members)
         self._snapshot: Store = {}, {}
         """The contents of `store` and `deleted` at the log's snapshot."""
         self._tries: dict[int, int] = {}
@@ -105,10 +109,10 @@ class Replica:
         if isinstance(message, ClientRequest):
             if self._is_first_copy(message):
                 self.role.on_client_request(source, message)
-            return
-        if isinstance(message, ClientReply):
-            return
-        self.on_message(source, message)
+        elif isinstance(message, ImportKeys):
+            self.machine.simulation.router.on_import(self, message)
+        elif not isinstance(message, ClientReply):
+            self.on_message(source, message)
 
     def on_message(self, source: NodeId, message: NodeMessage) -> None:
         """Handle a message from another node."""
@@ -131,7 +135,7 @@ class Replica:
         """Count majorities by the newest members in the log, committed or not (Raft thesis §4.1)."""
         could_vote = self.is_voter
         index, members = self.log.newest_members()
-        self.count_by(index, members or self.machine.first_members)
+        self.count_by(index, members or self.placement.first_members)
         if self.is_voter != could_vote:
             self.role.on_settings_changed()
 
@@ -261,7 +265,9 @@ class Replica:
             is_operation = capacity and self._is_new_work(self.applied_index + 1)
             # If the capacity is limited, the time for a write includes applying it. Were it to wait in the
             # queue once more for each entry, a busy leader would apply hardly any.
-            if is_operation or (delay_us and not capacity):
+            if is_operation or (
+                delay_us and not capacity and log.entry(self.applied_index + 1).kind not in _BULK
+            ):
                 self._apply = self.machine.set_timer(delay_us, self._on_apply_done)
                 if is_operation:
                     self._apply.is_operation = True
@@ -294,7 +300,7 @@ class Replica:
         if entry.key is None:
             return False
         held = self.store.get(entry.key)
-        if entry.kind == "delete":
+        if entry.kind in ("delete", "evict"):
             if held is not None:
                 del self.store[entry.key]
                 self.deleted[entry.key] = entry.index
@@ -434,6 +440,9 @@ class Replica:
     def answer_read(self, source: Address, request: ClientRequest, is_first_try: bool = True) -> None:
         """Answer from this replica's own store, however old, once it includes everything the session has seen
         and is as fresh as the session asks."""
+        if not self.placement.takes_reads(request.key):
+            self.refuse_moved(source, request)
+            return
         if self._has_replaced(request.token):
             self.send(source, ClientReply(request.operation, request.attempt, "gone", None, 0, None))
             return
@@ -459,6 +468,9 @@ class Replica:
         index = request.token.index
         if index > self.applied_index or self.log.term_at(index) != request.token.term:
             return "session", index
+        arrival = self.placement.arrival
+        if arrival.index and (self.log.term_at(self.applied_index), self.applied_index) < arrival:
+            return "apply", arrival.index
         policy = ACKNOWLEDGE_POLICIES[self.machine.settings.replication]
         if policy.readable == "committed" and self.applied_index > self.commit_index:
             return "commit", self.applied_index  # Applied under a policy that shows entries earlier.
@@ -490,6 +502,11 @@ class Replica:
         if self._is_first_copy(request):
             self.record(RequestRefused, request.operation, "queue full", None)
             self.send(source, ClientReply(request.operation, request.attempt, "busy", None, 0, None))
+
+    def refuse_moved(self, source: Address, request: ClientRequest) -> None:
+        """Refuse a request because its key is in another shard, or on its way there."""
+        self.record(RequestRefused, request.operation, "key moved", None)
+        self.send(source, ClientReply(request.operation, request.attempt, "moved", None, 0, None))
 
     def refuse(self, source: Address, request: ClientRequest, reason: str, leader: NodeId | None) -> None:
         """Tell a client that this node certainly hasn't accepted the request, and which node to try."""

@@ -6,10 +6,12 @@ of a setting's stored name is its unit (`heartbeat_us`); people leave it out (`s
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, fields, replace
 
 from server.cluster.commands import CommandRefused
+from server.cluster.shards.routing import Routing
 
 MILLISECOND = 1_000
 """Microseconds in a millisecond. Virtual time is counted in whole microseconds."""
@@ -27,6 +29,7 @@ class Limits:
     nodes_min: int = 2
     nodes_max: int = len(NODE_LETTERS)
     clients_max: int = 5
+    shards_max: int = 12
     log_entries_kept: int = 10_000
     """Committed entries that a log keeps behind its snapshot."""
     log_entries_max: int = 100_000
@@ -62,7 +65,8 @@ class Setting:
     attribute: str
     """The attribute of `Settings`: `election_timeout_min_us`."""
     kind: str
-    """`choice`, `switch`, `time`, `number`, `rate` (a number per second) or `nodes` (`B,C`, or `all`)."""
+    """`choice`, `switch`, `time`, `number`, `rate` (a number per second), `nodes` (`B,C`, or `all`) or `keys`
+    (`g,p`, or `even`)."""
     says: str
     """One sentence on what the setting does."""
     choices: tuple[str, ...] = ()
@@ -84,6 +88,10 @@ class Settings:
 
     nodes: int = 3
     clients: int = 2
+    shards: int = 1
+    replication_factor: int = 0
+    sharding: str = "hash"
+    splits: str = "even"
     protocol: str = "votes"
     replication: str = "async"
     level: str = "flushed"
@@ -125,6 +133,11 @@ class Settings:
     arrivals: str = "even"
     keys: int = 3
 
+    @property
+    def routing(self) -> Routing:
+        """The rule that gives each key its shard."""
+        return Routing(self.shards, self.sharding, self.splits)
+
     def value(self, name: str) -> str | int | bool:
         """Return the value of a setting by its public name. Raises `KeyError` if there's none."""
         stored: str | int | bool = getattr(self, SETTINGS[name].attribute)
@@ -134,10 +147,7 @@ class Settings:
         """Return a copy with one setting changed.
 
         Raises `CommandRefused` if the value isn't valid or conflicts with another setting."""
-        check_value(name, value)
-        after = replace(self, **{SETTINGS[name].attribute: value})  # type: ignore[arg-type]
-        after.check_together()
-        return after
+        return self.with_values({name: value})
 
     def with_values(self, values: Mapping[str, str | int | bool]) -> Settings:
         """Return a copy with several settings changed, checked one by one and then together."""
@@ -145,6 +155,8 @@ class Settings:
         for name, value in values.items():
             check_value(name, value)
             after = replace(after, **{SETTINGS[name].attribute: value})  # type: ignore[arg-type]
+        if values.get("splits", "even") != "even" and "shards" not in values:
+            after = replace(after, shards=len(after.routing.boundaries()) + 1)
         after.check_together()
         return after
 
@@ -159,6 +171,18 @@ class Settings:
             raise CommandRefused(
                 "With the protocol primary, nobody votes: failover must be manual, and leader-reads plain."
             )
+        if self.replication_factor > self.nodes:
+            raise CommandRefused(
+                f"A replication factor of {self.replication_factor} needs as many nodes, and there are only "
+                f"{self.nodes}."
+            )
+        if self.splits != "even" and self.sharding != "range":
+            raise CommandRefused("Splits only apply to ranges: set sharding to range, or splits to even.")
+        if (ranges := len(self.routing.boundaries()) + 1) != self.shards:
+            raise CommandRefused(
+                f"The splits {self.splits} make {ranges} shards, not {self.shards}: change the "
+                "splits instead."
+            )
         if self.reads not in READ_ROUTES and self.reads not in NODE_LETTERS[: LIMITS.nodes_max]:
             raise CommandRefused(f"Reads can't go to {self.reads}.")
 
@@ -171,6 +195,20 @@ _TABLE = (
             minimum=LIMITS.nodes_min, maximum=LIMITS.nodes_max, is_fixed=True),
     Setting("clients", "clients", "number", "Number of clients.",
             minimum=1, maximum=LIMITS.clients_max, is_fixed=True),
+    Setting("shards", "shards", "number",
+            "Number of shards. Each has some of the keys, and its own leader and log. Changing it "
+            "moves keys.",
+            minimum=1, maximum=LIMITS.shards_max),
+    Setting("replication-factor", "replication_factor", "number", "How many nodes hold each shard.",
+            minimum=1, maximum=LIMITS.nodes_max, zero="all", is_fixed=True),
+    Setting("sharding", "sharding", "choice",
+            "How a key finds its shard: its hash modulo the number of shards (hash), its hash's place on a "
+            "ring (consistent), or its place in the alphabet (range).",
+            choices=("hash", "consistent", "range")),
+    Setting("splits", "splits", "keys",
+            "The keys at which a new range begins: g,p makes three shards. With even, each shard "
+            "gets an equal "
+            "part of the alphabet."),
     Setting("protocol", "protocol", "choice",
             "Who decides which node leads: the nodes themselves, and all obey the newest leader (votes), or "
             "only people, and an old leader knows nothing of a new one (primary).",
@@ -322,6 +360,8 @@ def check_value(name: str, value: str | int | bool) -> None:
         names = str(value).split(",")
         if value != "all" and (len(set(names)) < len(names) or not set(names) <= set(NODE_LETTERS)):
             raise CommandRefused(f"{name} must be all, or the letters of some nodes, such as B,C.")
+    elif row.kind == "keys":
+        _check_splits(str(value).split(","))
     elif isinstance(value, bool) or not isinstance(value, int):
         raise CommandRefused(f"{name} must be a {row.kind}.")
     elif not row.minimum <= value <= row.maximum and not (row.zero and value == 0):
@@ -329,6 +369,17 @@ def check_value(name: str, value: str | int | bool) -> None:
         raise CommandRefused(
             f"{name} must be from {row.minimum:,}{unit} to {row.maximum:,}{unit}, not {value:,}{unit}."
         )
+
+
+def _check_splits(keys: list[str]) -> None:
+    if not all(
+        re.fullmatch(r"[a-z][a-z0-9_.-]*", key) and len(key) <= LIMITS.key_characters_max for key in keys
+    ):
+        raise CommandRefused("splits must be even, or some keys with commas between them, such as g,p.")
+    if len(keys) >= LIMITS.shards_max:
+        raise CommandRefused(f"That makes {len(keys) + 1} shards. The limit is {LIMITS.shards_max}.")
+    if keys != sorted(set(keys)):
+        raise CommandRefused("These ranges would overlap. Name each split once, in alphabetical order.")
 
 
 assert {item.attribute for item in _TABLE} == {item.name for item in fields(Settings)}

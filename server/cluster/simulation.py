@@ -20,17 +20,19 @@ from server.cluster.events import (
     CommandAccepted,
     Event,
     NodeAdded,
-    NodeAdmitted,
-    NodeDismissed,
     NodeRemoved,
+    ReplicaAdded,
     SettingChanged,
 )
 from server.cluster.leadership import DECISIVE, Leadership
 from server.cluster.machine import Node
-from server.cluster.messages import ClientId, Members, NodeId
+from server.cluster.messages import ClientId, NodeId
 from server.cluster.network import Network
 from server.cluster.replica import Replica
 from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings
+from server.cluster.shards.placement import Placement
+from server.cluster.shards.resharding import Router
+from server.cluster.shards.spreading import first_replicas, more_replicas
 
 FINGERPRINT_EVENTS = 500
 """How many events a fingerprint takes in between two pauses."""
@@ -83,7 +85,6 @@ class Simulation:
     def __init__(self, settings: Settings | None = None, seed: int = 1) -> None:
         self.settings = settings or Settings()
         self.seed = seed
-        self.shard_count = 1
         self.now_us = 0
         self.trace: list[Event] = []
         """All events so far, or the newest of them: see `forget`."""
@@ -91,20 +92,21 @@ class Simulation:
         """The sequence number of the first event in `trace`."""
         self.cause: int | None = None
         """The event that caused what is happening now; stamped on everything recorded."""
-        self.first_members = Members(tuple(NODE_LETTERS[: self.settings.nodes]))
+        self.placements: list[Placement] = []
+        """By shard."""
         self.nodes: dict[NodeId, Node] = {}
         """Nodes in the order they joined: A, B, C, …"""
         self.names_used: dict[NodeId, None] = {}
         """Every name a node has ever had. Names aren't reused: a vote or confirmation from the old node could
         still be in flight and would count for the new one."""
         self.clients: dict[ClientId, Client] = {}
-        self.leadership = Leadership(self.shard_count)
+        self.leadership = Leadership()
+        self.router = Router(self)
         self.network = Network(self)
         self.controller = Controller(self)
         self._queue: list[tuple[int, int, Due]] = []
         self._queued_count = 0
         self._streams: dict[str, Random] = {}
-        self._issued_terms: dict[int, None] = {}
         self.operation_count = 0
         self._load_value = 0
         self._begin()
@@ -112,19 +114,25 @@ class Simulation:
     def _begin(self) -> None:
         for name in SETTINGS:
             self.record(SettingChanged(name, self.settings.value(name), None))
-        for letter in self.first_members.voters:
-            self.nodes[letter] = Node(self, letter, is_voter=True)
-            self.names_used[letter] = None
-            self.record(NodeAdded(letter, is_voter=True))
-        first = next(iter(self.nodes.values()))
-        for number in range(1, self.settings.clients + 1):
-            self.clients[str(number)] = Client(self, str(number), first.name)
-        # The run opens on a settled cluster: everyone has voted for A in term 1 and knows that it's the
-        # leader.
-        for shard in range(self.shard_count):
-            for node in self.nodes.values():
-                node.replicas[shard].begin(first.name)
-            first.replicas[shard].lead(1, "initial", ())
+        settings = self.settings
+        names = NODE_LETTERS[: settings.nodes]
+        placed = first_replicas(settings.shards, names, settings.replication_factor or settings.nodes)
+        self.placements = [Placement(self, shard, nodes) for shard, nodes in enumerate(placed)]
+        for name in names:
+            self._power_on(name, is_voter=True)
+        for number in range(1, settings.clients + 1):
+            self.clients[str(number)] = Client(self, str(number))
+        for placement in self.placements:
+            placement.begin()
+
+    def _power_on(self, name: NodeId, is_voter: bool) -> Node:
+        node = self.nodes[name] = Node(self, name)
+        self.names_used[name] = None
+        for placement in self.placements:
+            if name in placement.nodes:
+                node.host(placement.shard)
+        self.record(NodeAdded(name, is_voter, tuple(node.replicas)))
+        return node
 
     # --- time ---------------------------------------------------------------------------------------
 
@@ -224,87 +232,81 @@ class Simulation:
 
     # --- the cluster as a whole ---------------------------------------------------------------------
 
-    def shard_of(self, key: str) -> int:
-        """Return the shard that holds a key."""
-        return 0
-
     def replicas(self, shard: int = 0) -> list[Replica]:
         """Return every replica of one shard, dead machines included."""
-        return [node.replicas[shard] for node in self.nodes.values()]
+        return self.placements[shard].replicas()
 
     def leader(self, shard: int = 0) -> Node | None:
         """Return the node that leads a shard, or None; what `leader` means in a command."""
         name = self.leadership.leader(shard)
         return None if name is None else self.nodes[name]
 
-    def next_term(self, term: int) -> int:
-        """Return the lowest term above `term` that the operator's register hasn't issued."""
-        term += 1
-        while term in self._issued_terms:
-            term += 1
-        return term
-
-    def issue_term(self) -> int:
-        """Issue a term above every term in the cluster. Operators take terms from one register, as from a
-        consensus store, and elections skip the issued ones, so no term ever has two leaders."""
-        highest = max(replica.term for node in self.nodes.values() for replica in node.replicas)
-        term = self.next_term(max(highest, *self._issued_terms) if self._issued_terms else highest)
-        self._issued_terms[term] = None
-        return term
-
     def use_settings(self, settings: Settings) -> None:
         """Apply changed settings everywhere."""
         self.settings = settings
         for node in self.nodes.values():
             node.use_settings(settings)
+        if settings.routing != self.router.routing:
+            self._add_shards()
+            self.router.begin(settings.routing)
+
+    def _add_shards(self) -> None:
+        """Open the shards that the settings ask for and that don't exist yet, on running machines."""
+        running = [name for name, node in self.nodes.items() if node.state == "up"]
+        placed = [each.nodes for each in self.placements]
+        leaders = [self.leadership.leader(each.shard) for each in self.placements]
+        factor = self.settings.replication_factor or len(running)
+        for nodes in more_replicas(self.settings.shards, running, factor, placed, leaders):
+            placement = Placement(self, len(self.placements), nodes)
+            self.placements.append(placement)
+            for name in placement.nodes:
+                self.nodes[name].host(placement.shard)
+                self.record(ReplicaAdded(name, placement.shard, is_voter=True))
+            placement.begin()
 
     # --- members: the operator asks, the leader puts it in the log ------------------------------------
 
     def add_node(self, name: NodeId) -> None:
-        """Power on a new, empty machine and ask the leader to add it; it can vote once it has caught up."""
-        node = self.nodes[name] = Node(self, name, is_voter=False)
-        self.names_used[name] = None
-        self.record(NodeAdded(name, is_voter=False))
-        for replica in node.replicas:
-            replica.join(self.leadership.leader(replica.shard))
-        self._ask_leader()
+        """Power on a new, empty machine. If every node holds every shard, ask their leaders to add it; it can
+        vote once it has caught up."""
+        if not self.settings.replication_factor:
+            for placement in self.placements:
+                placement.nodes[name] = False
+        for shard, replica in self._power_on(name, is_voter=False).replicas.items():
+            replica.join(self.leadership.leader(shard))
+            replica.placement.ask_leader()
 
     def remove_node(self, name: NodeId) -> None:
-        """Ask the leader to remove a node. Its machine runs until that's certain."""
-        self.nodes[name].is_leaving = True
-        self._ask_leader()
+        """Ask the leaders of a node's shards to remove it, and to add another machine if the replication
+        factor needs one. It runs until that's certain."""
+        node = self.nodes[name]
+        node.is_leaving = True
+        self.take_away_if_released(node)
+        for shard, replica in node.replicas.items():
+            if (spare := self.spare_node(shard)) is not None:
+                replica.placement.nodes[spare.name] = False
+                self.record(ReplicaAdded(spare.name, shard, is_voter=False))
+                spare.host(shard).join(self.leadership.leader(shard))
+            replica.placement.ask_leader()
 
-    def _ask_leader(self) -> None:
-        for shard in range(self.shard_count):
-            leader = self.leader(shard)
-            if leader is not None:
-                leader.replicas[shard].role.on_members_wanted()
+    def spare_node(self, shard: int) -> Node | None:
+        """Return the running machine with the fewest replicas among those that don't hold a shard."""
+        spare = [node for node in self.nodes.values() if node.state == "up" and shard not in node.replicas]
+        return min(spare, key=lambda node: len(node.replicas), default=None)
 
-    def wanted_nodes(self) -> tuple[NodeId, ...]:
-        """Return the nodes that the operator wants in the cluster. A change that's lost with its leader is
-        asked of the next one."""
-        return tuple(name for name, node in self.nodes.items() if not node.is_leaving)
-
-    def show_members(self, members: Members) -> None:
-        """Show who counts towards majorities now, according to the newest leader."""
-        for name, node in self.nodes.items():
-            is_voter = name in members.voters
-            if is_voter != node.is_voter:
-                node.is_voter = is_voter
-                self.record(NodeAdmitted(name) if is_voter else NodeDismissed(name, node.is_leaving))
-
-    def release(self, members: Members) -> None:
-        """Take away the machines that were asked to leave and are no longer members, with everything on
-        them."""
-        for name, node in list(self.nodes.items()):
-            if node.is_leaving and name not in members.voters and name not in members.learners:
-                if node.state != "dead":
-                    node.kill()
-                del self.nodes[name]
-                self.record(NodeRemoved(name))
-                cause = self.cause
-                self.network.forget(name)
-                self.cause = cause
+    def take_away_if_released(self, node: Node) -> None:
+        """Take away a machine with everything on it, if all its shards have let it go."""
+        if not all(node.name in replica.placement.released for replica in node.replicas.values()):
+            return
+        if node.state != "dead":
+            node.kill()
+        del self.nodes[node.name]
+        for replica in node.replicas.values():
+            del replica.placement.nodes[node.name]
+        self.record(NodeRemoved(node.name))
+        cause = self.cause
+        self.network.forget(node.name)
+        self.cause = cause
 
     # --- numbers --------------------------------------------------------------------------------------
 

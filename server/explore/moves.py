@@ -375,6 +375,6 @@ class Moves:
 
     def _remove_node(self, name: str | None = None) -> None:
         """Remove a node if enough followers remain for the policy to acknowledge writes at all."""
-        voters = [name for name, node in self.trial.simulation.nodes.items() if node.is_voter]
+        voters = self.trial.simulation.placements[0].present_members().voters
         if self.nodes_max > 3 and len(voters) > max(3, self.settings.semi_sync_followers + 1):
             self._do(commands.RemoveNode(name or self._any_node()))

@@ -27,8 +27,7 @@ class Storms(Moves):
 
     def _others(self, leader: str) -> list[str]:
         """Return the running voters other than the leader, in random order."""
-        nodes = self.trial.simulation.nodes
-        others = [name for name in self._names("up") if name != leader and nodes[name].is_voter]
+        others = [name for name in self.trial.simulation.placements[0].running_voters() if name != leader]
         self.random.shuffle(others)
         return others
 

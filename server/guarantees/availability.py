@@ -34,6 +34,9 @@ class Availability:
     def leaders_changed(self, at_us: int) -> None:
         """Update the leaders after a role or machine changed."""
         for number, shard in self.cluster.shards.items():
+            if number >= self.cluster.shard_count:
+                self.leaders.pop(number, None)
+                continue
             leader = self.cluster.live_leader(shard)
             had_one = self.leaders.get(number) is not None
             if leader is None and had_one:
@@ -71,8 +74,9 @@ class Availability:
         if self.unanswered is not None:
             says = f"{self.unanswered}, and nothing has succeeded since."
             return Verdict(_TITLE, False, says, self.unanswered.rpartition(" at ")[0])
-        names = [leader for leader in self.leaders.values() if leader is not None]
-        now = f"{' and '.join(dict.fromkeys(names))} leads and answers."
+        now = (
+            f"{self.leaders[0]} leads and answers." if len(self.leaders) == 1 else "Every shard has a leader."
+        )
         return Verdict(_TITLE, True, now + self._before())
 
     def _before(self) -> str:

@@ -160,6 +160,16 @@ class Judges:
     def _on_setting_changed(self, event: events.SettingChanged) -> None:
         if event.node is None:
             self.cluster.settings[event.setting] = event.value
+        if event.setting == "shards":
+            self.cluster.shard_count = max(self.cluster.shard_count, int(event.value))
+
+    def _on_keys_moved(self, event: events.KeysMoved) -> None:
+        source, target = self.cluster.shard(event.source_shard), self.cluster.shard(event.target_shard)
+        self.linearizability.keys_moved(source, target, event.keys)
+
+    def _on_resharding_ended(self, event: events.ReshardingEnded) -> None:
+        self.cluster.shard_count = event.shards
+        self._leaders_changed(event)
 
     def _on_node_added(self, event: events.NodeAdded) -> None:
         self.cluster.set_machine(event.node, "up", event.at_us)
@@ -279,12 +289,15 @@ class Judges:
             return
         life = self.ledger.lives[event.operation] = Life.begun_by(event)
         if event.operation_kind == "read":
-            life.is_on_leader_path = any(
-                event.target in shard.replicas and shard.replicas[event.target].is_leader
-                for shard in self.cluster.shards.values()
-            )
+            life.is_on_leader_path = self.cluster.shard(event.shard).replica(event.target).is_leader
         self.sessions.started(life)
         self.linearizability.started(life)
+
+    def _on_operation_retried(self, event: events.OperationRetried) -> None:
+        life = self.ledger.lives.get(event.operation)
+        if life is not None and life.shard != event.shard:
+            life.shard = event.shard
+            life.answers = life.own_write = life.last_shown = life.horizon = None  # They're in another log.
 
     def _on_write_acknowledged(self, event: events.WriteAcknowledged) -> None:
         shard = self.cluster.shard(event.shard)
@@ -299,7 +312,7 @@ class Judges:
 
     def _on_read_answered(self, event: events.ReadAnswered) -> None:
         life = self.ledger.lives.get(event.operation)
-        if life is not None and life.outcome == "pending":
+        if life is not None and life.outcome == "pending" and life.shard == event.shard:
             self.reads.answered(life, event)
 
     def _on_load_changed(self, event: events.LoadChanged) -> None:
@@ -344,6 +357,9 @@ _HANDLERS: dict[type[events.Event], Callable[[Judges, Any], None]] = {
     events.StoreRebuilt: Judges._on_store_rebuilt,
     events.LoadChanged: Judges._on_load_changed,
     events.OperationStarted: Judges._on_operation_started,
+    events.OperationRetried: Judges._on_operation_retried,
+    events.KeysMoved: Judges._on_keys_moved,
+    events.ReshardingEnded: Judges._on_resharding_ended,
     events.WriteAcknowledged: Judges._on_write_acknowledged,
     events.ReadAnswered: Judges._on_read_answered,
     events.OperationEnded: Judges._on_operation_ended,

@@ -97,7 +97,7 @@ class Life:
         """Return the operation that this event begins."""
         return cls(
             event.operation, event.client, event.operation_kind, event.key, event.value,
-            event.expected, event.at_us, event.sequence, replication=event.replication,
+            event.expected, event.at_us, event.sequence, shard=event.shard, replication=event.replication,
         )  # fmt: skip
 
     @property
@@ -151,7 +151,8 @@ class Ledger:
     acknowledged: int = 0
     lost: dict[int, str] = field(default_factory=dict)
     """Why each lost operation was lost. Empty again once the authoritative log has them all."""
-    keys: dict[str, AcknowledgedKey] = field(default_factory=dict)
+    keys: dict[tuple[int, str], AcknowledgedKey] = field(default_factory=dict)
+    """By shard and key: log indexes can only be compared within a shard."""
     open: dict[int, None] = field(default_factory=dict)
     """Acknowledged operations missing from the authoritative log but present in another: the next leader
     decides their fate."""
@@ -186,8 +187,8 @@ class Ledger:
                 self.forgotten.setdefault(life.shard, array("L")).append(settled.index)
         for shard in self.cluster.shards.values():
             for name in shard.writes:
-                if name in self.keys:
-                    self._forget_settled(self.keys[name], shard.settled_index, sequence)
+                if (shard.number, name) in self.keys:
+                    self._forget_settled(self.keys[shard.number, name], shard.settled_index, sequence)
         return forgotten
 
     def _forget_settled(self, key: AcknowledgedKey, settled_index: int, sequence: int) -> None:
@@ -343,14 +344,14 @@ class Ledger:
         index = min((record.index for record in life.records if shard.is_in_authority(record)), default=0)
         if index == 0 or life.returned_sequence is None:
             return
-        key = self.keys.get(life.key)
+        key = self.keys.get((life.shard, life.key))
         if key is None:
-            key = self.keys[life.key] = AcknowledgedKey()
+            key = self.keys[life.shard, life.key] = AcknowledgedKey()
         _insert(key.order, (index, life.operation))
         _insert(key.told, (life.returned_sequence, index))
 
     def _unlist(self, life: Life) -> None:
-        key = self.keys.get(life.key)
+        key = self.keys.get((life.shard, life.key))
         if key is None:
             return
         for record in life.records:
@@ -373,7 +374,7 @@ class Ledger:
         if life is None:
             return None
         return {
-            "operation": life.operation, "client": life.client, "label": life.label,
+            "operation": life.operation, "client": life.client, "label": life.label, "shard": life.shard,
             "called_us": life.called_us, "returned_us": life.returned_us, "outcome": life.outcome,
             "confirmed_us": life.confirmed_us, "confirmed_by": life.confirmed_by,
             "entries": [_entry_line(record) for record in life.records],

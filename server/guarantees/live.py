@@ -144,6 +144,18 @@ class LiveLinearizability:
         """Drop the key's proof: in the log's order, the operation takes effect twice."""
         self.key(life.key).is_proved = False
 
+    def keys_moved(self, source: ObservedShard, target: ObservedShard, names: tuple[str, ...]) -> None:
+        """Continue the proof of keys in another shard's log, if they've arrived there unchanged."""
+        for key in map(self.key, names):
+            value, _ = _stored(source, key.key)
+            arrived, record = _stored(target, key.key)
+            if record is None or arrived != value:
+                key.is_proved = False
+                continue
+            key.shard, key.floor = target.number, 2 * record.index
+            for life in key.operations:
+                life.floor = key.floor
+
     def leader_started(
         self, shard: ObservedShard, previous: ObservedReplica | None, replica: ObservedReplica
     ) -> None:
@@ -167,6 +179,8 @@ class LiveLinearizability:
         """Return whether an ended operation fits the log's order, given its times and answer."""
         if not _constrains(life):
             return life.outcome == "unknown" or not life.records
+        if life.shard != key.shard and key.floor > 1:
+            return False  # The key has moved, and positions in two logs can't be compared.
         if life.kind == "read":
             return self._read_fits(key, life)
         shard = self.cluster.shard(life.shard)
@@ -247,6 +261,11 @@ class LiveLinearizability:
             names = ", ".join(self.open)
             return Verdict(_TITLE, None, f"Not decided yet for {names}: too much to search at once.")
         return Verdict(_TITLE, True, "One order of all operations explains every answer.")
+
+
+def _stored(shard: ObservedShard, key: str) -> tuple[str | None, Record | None]:
+    """Return a key's value at the newest leader, and the entry that set it."""
+    return shard.authority.store.get(key, (None, None)) if shard.authority is not None else (None, None)
 
 
 def _brief(verdict: KeyVerdict) -> str:

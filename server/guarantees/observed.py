@@ -342,6 +342,8 @@ class ObservedCluster:
     """Directions that are cut, each with the time when that happened."""
     settings: dict[str, str | int | bool] = field(default_factory=dict)
     """The cluster's settings by public name."""
+    shard_count: int = 1
+    """How many shards are in use. Those beyond it have given away all their keys."""
 
     def shard(self, number: int) -> ObservedShard:
         """Return the shard with this number, creating it if necessary."""

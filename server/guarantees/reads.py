@@ -111,7 +111,6 @@ class Reads:
         replica = shard.replica(event.node)
         record = shown_record(shard, replica, event.key, event.version, event.applied_index)
         state = shard.last_applied(replica, event.applied_index)
-        life.shard = shard.number
         if state is not None or event.applied_index == 0:  # Otherwise nothing is known about it.
             if life.answers is None:
                 life.answers = []
@@ -171,7 +170,7 @@ class Reads:
             leader_value, held = leader.store.get(life.key, (None, None))
             leader_version = held.index if held is not None else 0
         position = _position(shard, replica, max(event.applied_index, event.version))
-        missed_count, missed = self._missed(life, position)
+        missed_count, missed = self._missed(life, shard.number, position)
         since_us = 0
         if missed is not None and missed.returned_us is not None:
             since_us = event.at_us - missed.returned_us
@@ -196,11 +195,11 @@ class Reads:
                 return lost.label if is_newer else None
         return None
 
-    def _missed(self, life: Life, position: int) -> tuple[int, Life | None]:
+    def _missed(self, life: Life, shard: int, position: int) -> tuple[int, Life | None]:
         """Return how many writes to the key, acknowledged before the call, are after `position` in the log,
         and the one whose client was told first. Costs a bisection, the writes acknowledged during the read,
         and a look at a few neighbours."""
-        key = self.ledger.keys.get(life.key)
+        key = self.ledger.keys.get((shard, life.key))
         if key is None or not key.order or key.order[-1][0] <= position:
             return 0, None
         start = bisect_right(key.order, (position + 1, -1))

@@ -38,10 +38,10 @@ _LATE_SEARCH_MAX = 200
 class ClientSession:
     """Everything one client has been told and shown."""
 
-    own_writes: dict[str, tuple[Record, int]] = field(default_factory=dict)
-    """The newest acknowledged write to each key, with its operation."""
-    shown: dict[str, Shown] = field(default_factory=dict)
-    """The newest entry of each key that a read has returned."""
+    own_writes: dict[tuple[int, str], tuple[Record, int]] = field(default_factory=dict)
+    """The newest acknowledged write to each key in each shard, with its operation."""
+    shown: dict[tuple[int, str], Shown] = field(default_factory=dict)
+    """The newest entry of each key in each shard that a read has returned."""
     horizon: dict[int, Shown] = field(default_factory=dict)
     """The newest entry of any key that a read has returned, by shard."""
     writes: list[int] = field(default_factory=list)
@@ -134,20 +134,11 @@ class Sessions:
                 self.writes_follow_reads.judge()
             session.writes.append(life.operation)
             return
-        own = session.own_writes.get(life.key)
+        own = session.own_writes.get((life.shard, life.key))
         if own is not None:
             life.own_write = own[0]
-        life.last_shown = session.shown.get(life.key)
-        if session.horizon:
-            shard = self._shard_of(life)
-            life.horizon = session.horizon.get(shard) if shard is not None else None
-
-    def _shard_of(self, life: Life) -> int | None:
-        """Return the shard of a key, known if the key has an entry or there's only one shard."""
-        for number, shard in self.cluster.shards.items():
-            if life.key in shard.writes or len(self.cluster.shards) == 1:
-                return number
-        return None
+        life.last_shown = session.shown.get((life.shard, life.key))
+        life.horizon = session.horizon.get(life.shard)
 
     def ended(self, life: Life) -> list[Finding]:
         """Judge an operation that ended, and remember what the client can rely on from now on."""
@@ -175,17 +166,17 @@ class Sessions:
         record = life.confirmed or (life.records[-1] if life.records else None)
         if record is None:
             return
-        known = session.own_writes.get(life.key)
+        known = session.own_writes.get((life.shard, life.key))
         if known is None or (known[0].term, known[0].index) < (record.term, record.index):
-            session.own_writes[life.key] = (record, life.operation)
+            session.own_writes[life.shard, life.key] = (record, life.operation)
 
     def _remember_read(self, session: ClientSession, life: Life, shown: Shown, shard: ObservedShard) -> None:
         record = shown.record
         if record is None:
             return
-        known = session.shown.get(life.key)
+        known = session.shown.get((life.shard, life.key))
         if known is None or known.record is None or _is_newer(record, known.record):
-            session.shown[life.key] = shown
+            session.shown[life.shard, life.key] = shown
         highest = session.horizon.get(shown.shard)
         if highest is None or highest.record is None or _is_newer(record, highest.record):
             session.horizon[shown.shard] = shown

@@ -370,15 +370,17 @@ class ExpressionReader(TokenReader):
         if token.text in ("throughput", "latency"):
             return self._traffic(token)
         known = (*_ASKED, *(name for name in CALLS if name not in ("all", "any")))
-        if token.text not in _ASKED:
+        fact = FACTS.get(token.text)
+        if fact is None or not (fact.takes or fact.per_shard):
             says = f"There is no function {token.text}(…).{suggestion(token.text, known)}"
             raise LanguageError(says, token.text, token.at, known)
-        fact = FACTS[token.text]
         parts: list[Part] = []
         for kind in fact.takes:
             if parts:
                 self._expect(",", f"{token.text}({parts[0].source}")
             parts.append(self._argument(token, kind))
+        if fact.per_shard and (not parts or (self._names_shard(fact.kind) and self._accept(","))):
+            parts.append(self._shard(token))
         source = f"{token.text}({', '.join(part.source for part in parts)})"
         run = evaluation.application(fact.read, tuple(part.run for part in parts))
         part = Part(fact.kind, run, token.at, source)
@@ -387,8 +389,20 @@ class ExpressionReader(TokenReader):
         self._expect(")", source[:-1])
         return part
 
+    def _names_shard(self, kind: Kind) -> bool:
+        """Return whether a further argument would be a shard. In `store(B, x)`, it's a key."""
+        ahead = self._tokens[self._next + 1 : self._next + 3]
+        return kind is not STORE or (len(ahead) == 2 and (ahead[0].sort == "number" or ahead[1].text == "("))
+
+    def _shard(self, token: Token) -> Part:
+        part = self._settled(self._sum())
+        if part.kind is not NUMBER:
+            says = f"{token.text}(…) takes a shard's number here, not {part.kind.says}."
+            raise LanguageError(says, part.source, part.at, ("0", "1"))
+        return part
+
     def _argument(self, token: Token, kind: Kind) -> Part:
-        if kind is not NUMBER:
+        if kind in (NODE, END):
             self._peek(*NODE_LETTERS[:3], *_ROLES)
         part = self._settled(self._sum(), NODE if kind is END else kind)
         if kind is END and part.kind is NUMBER and part.literal:
@@ -396,7 +410,7 @@ class ExpressionReader(TokenReader):
         if part.kind not in (NODE if kind is END else kind, NONE):
             example = FACTS[token.text].example
             says = f"{token.text}(…) takes {kind.says}, not {part.kind.says}. Example: {example}."
-            raise LanguageError(says, part.source, part.at, () if kind is NUMBER else _LETTERS)
+            raise LanguageError(says, part.source, part.at, _LETTERS if kind in (NODE, END) else ())
         return part
 
     def _stored_key(self, store: Part) -> Part:

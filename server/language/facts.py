@@ -14,10 +14,35 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import SECOND, SETTINGS
+from server.cluster.shards.routing import Routing, no_such_shard
 from server.guarantees import Judges
 
 Record = dict[str, Any]
 """One object of the state document."""
+
+
+def replicas_of(state: Mapping[str, Any], shard: int) -> dict[str, Record]:
+    """Return the replicas of one shard in the state document, by node."""
+    return {name: node["replicas"][shard] for name, node in state["nodes"].items() if node["replicas"][shard]}
+
+
+def key_count(state: Mapping[str, Any], shard: int) -> int:
+    """Return how many keys have a value in the most advanced replica of a shard."""
+    newest = max(replicas_of(state, shard).values(), key=lambda each: (each["term"], each["applied_index"]))
+    return len(newest["store"])
+
+
+class NodeInShard(str):
+    """A node's letter that remembers which shard it was named for, so that `leader(2).term` is about shard
+    2."""
+
+    shard = 0
+
+
+def _in_shard(letter: str, shard: int) -> NodeInShard:
+    named = NodeInShard(letter)
+    named.shard = shard
+    return named
 
 
 class Facts:
@@ -42,29 +67,29 @@ class Facts:
         """Return all nodes of the cluster, including dead ones."""
         return list(self.state["nodes"])
 
-    def leader(self) -> str | None:
-        """Return the node that leads, or None."""
-        leader: str | None = self.state["leaders"][0]
-        return leader
+    def leader(self, shard: int = 0) -> str | None:
+        """Return the node that leads a shard, or None."""
+        leader: str | None = self.state["leaders"][self._known(shard)]
+        return _in_shard(leader, int(shard)) if shard and leader is not None else leader
 
-    def leaders(self) -> int:
+    def leaders(self, shard: int = 0) -> int:
         """Return how many nodes believe they're the leader, including paused ones."""
         return sum(
-            node["state"] != "dead" and node["replicas"][0]["role"] == "leader"
-            for node in self.state["nodes"].values()
+            replica["role"] == "leader" and self.machine(letter)["state"] != "dead"
+            for letter, replica in self._replicas(shard).items()
         )
 
-    def followers(self) -> list[str]:
-        """Return all nodes except the live leader, including dead ones, as in `kill followers`."""
-        leader = self.leader()
-        return [letter for letter in self.state["nodes"] if letter != leader]
+    def followers(self, shard: int = 0) -> list[str]:
+        """Return all nodes of a shard except the live leader, including dead ones, as in `kill followers`."""
+        leader = self.leader(shard)
+        return [_in_shard(letter, int(shard)) for letter in self._replicas(shard) if letter != leader]
 
-    def term(self) -> int:
+    def term(self, shard: int = 0) -> int:
         """Return the live leader's term; without a leader, the highest term any node has seen."""
-        leader = self.leader()
+        leader = self.leader(shard)
         if leader is not None:
             return int(self.replica(leader)["term"])
-        return max((node["replicas"][0]["term"] for node in self.state["nodes"].values()), default=0)
+        return max((replica["term"] for replica in self._replicas(shard).values()), default=0)
 
     def freshest(self) -> str | None:
         """Return the running voter, other than the leader, with the most complete log.
@@ -82,16 +107,17 @@ class Facts:
         leader = self.leader()
         rivals = [
             letter
-            for letter, node in self.state["nodes"].items()
-            if node["state"] == "up" and node["voter"] and letter != leader
+            for letter, replica in self._replicas(0).items()
+            if self.machine(letter)["state"] == "up" and replica["voter"] and letter != leader
         ]
         return choose(rivals, key=self.last_id) if rivals else None
 
-    def node(self, letter: str | None) -> str | None:
-        """Return the letter. Raises `CommandRefused` if this run has no such node."""
-        if letter is not None:
-            self.machine(letter)
-        return letter
+    def node(self, letter: str | None, shard: int | None = None) -> str | None:
+        """Return the letter. Raises `CommandRefused` if this run has no such node or shard."""
+        if letter is None:
+            return None
+        self.machine(letter)
+        return letter if shard is None else _in_shard(letter, self._known(shard))
 
     def machine(self, letter: str) -> Record:
         """Return the node's record in the state document. Raises `CommandRefused` for an unknown letter."""
@@ -102,8 +128,12 @@ class Facts:
         return found
 
     def replica(self, letter: str) -> Record:
-        """Return the node's replica of the first shard."""
-        replica: Record = self.machine(letter)["replicas"][0]
+        """Return the node's replica of the shard it was named for, or of shard 0. Raises `CommandRefused` if
+        it has none."""
+        shard = getattr(letter, "shard", 0)
+        replica: Record | None = self.machine(letter)["replicas"][shard]
+        if replica is None:
+            raise CommandRefused(f"{letter} has no replica of shard {shard}.")
         return replica
 
     def last_id(self, letter: str) -> tuple[int, int]:
@@ -111,12 +141,13 @@ class Facts:
         log = self.replica(letter)["log"]
         return (log[-1]["term"], log[-1]["index"]) if log else (0, 0)
 
-    def lag(self, letter: str | None) -> int | None:
+    def lag(self, letter: str | None, shard: int | None = None) -> int | None:
         """Return how many entries of the live leader's log this node is missing; None without a leader.
 
         Entries match only if both index and term do, so conflicting entries don't count.
         """
-        leader = self.leader()
+        letter = letter if shard is None else self.node(letter, shard)
+        leader = self.leader(getattr(letter, "shard", 0))
         if leader is None or letter is None:
             return None
         ours, theirs = self.replica(leader)["log"], self.replica(letter)["log"]
@@ -157,8 +188,15 @@ class Facts:
         return {key: cell["value"] for key, cell in store.items() if cell["value"] is not None}
 
     def stored(self, letter: str | None, key: str) -> str | None:
-        """Return the value of a key in one node's store."""
-        return None if letter is None else self.values(letter).get(key)
+        """Return the value of a key in one node's store. Unless a shard was named, it's the key's."""
+        if letter is None:
+            return None
+        if not isinstance(letter, NodeInShard):
+            letter = _in_shard(letter, self.shard(key))
+            if self.machine(letter)["replicas"][letter.shard] is None:
+                return None
+        value: str | None = self.replica(letter)["store"].get(key, {}).get("value")
+        return value
 
     def link(self, source: str, target: str) -> tuple[str, str]:
         """Return one direction of a link. Raises `CommandRefused` if this run lacks one of the ends."""
@@ -187,6 +225,43 @@ class Facts:
         own = {} if letter is None else self.machine(letter)["settings"]
         value = own.get(name, self.state["settings"][name])
         return None if SETTINGS[name].zero and value == 0 else value
+
+    # --- shards ---
+
+    def _known(self, shard: int) -> int:
+        """Return a shard's number. Raises `CommandRefused` if this run has no such shard."""
+        if shard and shard not in range(len(self.state["shards"])):
+            raise CommandRefused(no_such_shard(shard, len(self.state["shards"]) or 1))
+        return int(shard)
+
+    def _replicas(self, shard: int) -> dict[str, Record]:
+        return replicas_of(self.state, self._known(shard))
+
+    def shard(self, key: str) -> int:
+        """Return the shard that a key is in, or is on its way to."""
+        return Routing.of(self.state["settings"]).shard_of(key)
+
+    def leads(self, letter: str) -> int:
+        """Return how many shards a node leads."""
+        self.machine(letter)
+        return int(self.state["leaders"][: len(self.state["shards"]) or 1].count(letter))
+
+    def leaderless(self) -> int:
+        """Return how many shards have no leader."""
+        return int(self.state["leaders"][: len(self.state["shards"]) or 1].count(None))
+
+    def keys(self, shard: int | None = None) -> int:
+        """Return how many keys have a value, in one shard or in all."""
+        shards = range(len(self.state["shards"]) or 1) if shard is None else [self._known(shard)]
+        return sum(key_count(self.state, each) for each in shards)
+
+    def moved(self) -> int:
+        """Return how many keys have changed their shard in the latest resharding."""
+        return int(self.state["resharding"]["moved"]) if self.state["resharding"] else 0
+
+    def is_resharding(self) -> bool:
+        """Return whether keys are still moving."""
+        return self.state["resharding"] is not None and not self.state["resharding"]["is_done"]
 
     # --- operations ---
 

@@ -208,6 +208,14 @@ def _read_client(cursor: Cursor) -> Values:
     return (word.text,)
 
 
+def _read_shard(cursor: Cursor) -> Values:
+    noun = f"a shard's number, 0 to {LIMITS.shards_max - 1}"
+    word = cursor.take(noun, ("0", "1"))
+    if word.text not in map(str, range(LIMITS.shards_max)):
+        raise wrong(word, noun, ("0", "1"))
+    return (int(word.text),)
+
+
 def read_end(cursor: Cursor) -> str:
     """Read one end of a link: a node's letter, a role that names nodes, or `client 1`."""
     noun = f"{_NODE_NOUN}, or a client, such as client 1"
@@ -352,6 +360,8 @@ def _fits_setting(row: Setting) -> tuple[str, ...]:
         return ("on", "off")
     if row.kind == "nodes":
         return ("all", "B,C")
+    if row.kind == "keys":
+        return ("even", "g,p")
     ends = (print_value(row.name, row.minimum), print_value(row.name, row.maximum))
     return row.choices or (*((row.zero,) if row.zero else ()), *ends)
 
@@ -370,9 +380,9 @@ def _read_value_of(row: Setting, cursor: Cursor) -> str | int | bool:
         raise LanguageError(says, *word, fits)
     try:
         check_value(row.name, value)
-    except CommandRefused:
+    except CommandRefused as problem:
         says = f"{shown(word.text)} is out of range. {row.name} goes from {noun}."
-        raise LanguageError(says, *word, fits) from None
+        raise LanguageError(str(problem) if row.kind == "keys" else says, *word, fits) from None
     return value
 
 
@@ -386,6 +396,8 @@ def _stored_value(row: Setting, word: Word) -> str | int | bool | None:
         return choices.get(text, choices.get(text.replace("_", "-")))
     if row.kind == "nodes":
         return text if text == "all" else _stored_nodes(text.upper())
+    if row.kind == "keys":
+        return text
     if row.zero and text == row.zero:
         return 0
     if row.kind == "time":
@@ -436,6 +448,7 @@ SLOTS: dict[str, Slot] = {
     "expected": Slot("<expected>", _read_expected, one(lambda value: "none" if value is None else value)),
     "replication": Slot("<policy>", _read_replication, _WORD),
     "client": Slot("<client>", _read_client, _WORD),
+    "shard": Slot("<shard>", _read_shard, _WORD),
     "letter": Slot("<letter>", _read_letter, _WORD),
     "node": Slot("<node>", _selector_reader(_ONE), _WORD),
     "nodes": Slot("<node>", _selector_reader(_SEVERAL), _WORD),

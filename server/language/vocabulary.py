@@ -50,7 +50,14 @@ ROLE = Kind("a role", choices=("leader", "follower", "candidate"))
 OUTCOME = Kind("an outcome", choices=("pending", "ok", "failed", "unknown"))
 OPERATION_KIND = Kind("a kind of operation", choices=("write", "read", "cas", "delete"))
 
-_SETTING_KINDS = {"switch": TRUTH, "time": TIME, "number": NUMBER, "rate": NUMBER, "nodes": TEXT}
+_SETTING_KINDS = {
+    "switch": TRUTH,
+    "time": TIME,
+    "number": NUMBER,
+    "rate": NUMBER,
+    "nodes": TEXT,
+    "keys": TEXT,
+}
 SETTING_KINDS: dict[str, Kind] = {
     name: Kind(f"a value of {name}", choices=row.choices) if row.choices else _SETTING_KINDS[row.kind]
     for name, row in SETTINGS.items()
@@ -73,6 +80,8 @@ class Fact:
     takes: tuple[Kind, ...] = ()
     """The kinds of its arguments, in order."""
     example: str = ""
+    per_shard: bool = False
+    """True if a shard's number may follow the arguments: `leader(2)`, `lag(C, 2)`."""
 
     @property
     def form(self) -> str:
@@ -115,12 +124,15 @@ FACTS: dict[str, Fact] = {
     row.name: row
     for row in (
         Fact("time", TIME, "Virtual time since the run began.", Facts.time, example="time > 2s"),
-        Fact("leader", NODE, "The live leader of the highest term, or none.", Facts.leader),
+        Fact("leader", NODE, "The live leader of the highest term, or none. In shard 2: leader(2).",
+             Facts.leader, per_shard=True),
         Fact("leaders", NUMBER, "How many nodes believe they're the leader (including paused ones).",
-             Facts.leaders),
-        Fact("term", NUMBER, "The leader's term; without a leader, the highest term.", Facts.term),
+             Facts.leaders, per_shard=True),
+        Fact("term", NUMBER, "The leader's term; without a leader, the highest term.", Facts.term,
+             per_shard=True),
         Fact("nodes", NODES, "All nodes, including dead ones.", Facts.nodes),
-        Fact("followers", NODES, "All nodes except the live leader, including dead ones.", Facts.followers),
+        Fact("followers", NODES, "All nodes except the live leader, including dead ones.", Facts.followers,
+             per_shard=True),
         Fact("freshest", NODE, "The live non-leader with the most complete log.", Facts.freshest),
         Fact("stalest", NODE, "The live non-leader with the least complete log.", Facts.stalest),
         Fact("acknowledged", NUMBER, "How many writes were acknowledged in the whole run.",
@@ -140,12 +152,20 @@ FACTS: dict[str, Fact] = {
              example="reads.where(stale)"),
         Fact("operations", OPERATIONS, "The last 200 operations.", Facts.operations),
         Fact("op", OPERATION, "One operation by its number.", Facts.op, (NUMBER,), "op(3)"),
-        Fact("node", NODE, "One node by its letter or role.", Facts.node, (NODE,), "node(B)"),
-        Fact("log", LOG, "A node's log; two logs can be compared.", Facts.node, (NODE,), "log(A) == log(B)"),
+        Fact("node", NODE, "One node by its letter or role.", Facts.node, (NODE,), "node(B)",
+             per_shard=True),
+        Fact("log", LOG, "A node's log; two logs can be compared.", Facts.node, (NODE,), "log(A) == log(B)",
+             per_shard=True),
         Fact("store", STORE, "The values clients can read from a node: store(B).x",
-             Facts.node, (NODE,), "store(B).x"),
+             Facts.node, (NODE,), "store(B).x", per_shard=True),
         Fact("lag", NUMBER, "How many entries of the leader's log a node is missing.", Facts.lag, (NODE,),
-             "lag(C) > 5"),
+             "lag(C) > 5", per_shard=True),
+        Fact("shard", NUMBER, "The shard that a key belongs to, counted from 0.", Facts.shard, (TEXT,),
+             "shard(x)"),
+        Fact("leaderless", NUMBER, "How many shards have no leader.", Facts.leaderless),
+        Fact("keys", NUMBER, "How many keys have a value. In shard 2: keys(2).", Facts.keys, per_shard=True),
+        Fact("resharding", TRUTH, "Whether keys are moving between shards.", Facts.is_resharding),
+        Fact("moved", NUMBER, "How many keys have moved in the latest resharding.", Facts.moved),
         Fact("link", LINK, "One direction of a link (clients by their number).", Facts.link,
              (END, END), "link(A, B)"),
     )
@@ -228,7 +248,8 @@ _ROWS: dict[Kind, tuple[Field, ...]] = {
         Field("log", LOG, "Its log.", lambda f, n: n),
         Field("store", STORE, "Its store.", lambda f, n: n),
         Field("lag", NUMBER, "Same as lag(X).", lambda f, n: f.lag(n)),
-        Field("voter", TRUTH, "Whether it can vote.", lambda f, n: f.machine(n)["voter"]),
+        Field("voter", TRUTH, "Whether it can vote.", _replica("voter")),
+        Field("leads", NUMBER, "How many shards it leads.", Facts.leads),
         Field("busy", NUMBER, "Share of its time in use over the last 2.5 s, from 0 to 1.",
               lambda f, n: f.machine(n)["busy_percent"] / 100),
         Field("queue", NUMBER, "How many messages wait for it.", lambda f, n: f.machine(n)["queue"]),
@@ -255,6 +276,7 @@ _ROWS: dict[Kind, tuple[Field, ...]] = {
         Field("result", TEXT, "The value returned by a read or found by a failed cas.",
               _operation("result")),
         Field("key", TEXT, "Its key.", _operation("key")),
+        Field("shard", NUMBER, "The shard that it was sent to.", _operation("shard")),
         Field("kind", OPERATION_KIND, "write, read, cas or delete.", _operation("kind")),
         _CLIENT, _also("by", _CLIENT),
         Field("id", NUMBER, "Its number.", _operation("id")),

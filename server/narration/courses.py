@@ -23,13 +23,17 @@ _WAITED_FOR = {
 }
 
 
-def course(trace: Iterable[Event], operation: int, end: int, is_lost: bool) -> list[tuple[int, str]]:
+def course(
+    trace: Iterable[Event], operation: int, shard: int, end: int, is_lost: bool
+) -> list[tuple[int, str]]:
     """Return the events that explain what happened to a write, up to the event `end`, in order.
 
     Each comes with a sentence about what it meant for the write, or an empty string.
     """
-    following = _Course(operation, is_lost)
+    following = _Course(operation, shard, is_lost)
     for event in trace:
+        if getattr(event, "shard", shard) != shard and getattr(event, "operation", None) != operation:
+            continue
         if event.sequence <= end:
             fold = _FOLDS.get(type(event))
             if fold is not None:
@@ -48,6 +52,7 @@ class _Course:
     """Everything known about the write so far."""
 
     operation: int
+    shard: int
     is_lost: bool
     links: dict[int, str] = field(default_factory=dict)
     """The sentence to add to each event, by sequence number."""
@@ -97,10 +102,11 @@ class _Course:
         if event.setting == "replication":
             self.policy = str(event.value)
 
-    def on_node(self, event: events.NodeAdded | events.NodeRemoved) -> None:
-        if isinstance(event, events.NodeAdded):
+    def on_added(self, event: events.NodeAdded | events.ReplicaAdded) -> None:
+        if isinstance(event, events.ReplicaAdded) or self.shard in event.shards:
             self.nodes[event.node] = None
-            return
+
+    def on_removed(self, event: events.NodeRemoved) -> None:
         self.nodes.pop(event.node, None)
         self.on_leader_gone(event)
 
@@ -214,7 +220,7 @@ class _Course:
 
     def on_leader(self, event: events.LeaderStarted) -> None:
         explains = self.is_lost or (self.has_ended and self.successor is None)
-        if not explains or (event.cause is None and event.how == "initial"):
+        if not explains or event.how == "initial":
             return
         self.successor = event.sequence
         self.standing = self.elections.get((event.node, event.term), [])
@@ -222,8 +228,9 @@ class _Course:
 
 _FOLDS: dict[type[Event], Any] = {
     events.SettingChanged: _Course.on_setting,
-    events.NodeAdded: _Course.on_node,
-    events.NodeRemoved: _Course.on_node,
+    events.NodeAdded: _Course.on_added,
+    events.ReplicaAdded: _Course.on_added,
+    events.NodeRemoved: _Course.on_removed,
     events.NetworkPartitioned: _Course.on_split,
     events.LinkCut: _Course.on_cut,
     events.LinkHealed: _Course.on_healed,

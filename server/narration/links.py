@@ -46,6 +46,7 @@ _CARRIED: dict[str, _Sentence] = {
     "vote": lambda message: (
         f"{'its vote' if message.granted else 'a refusal to vote'} in term {message.term}"
     ),
+    "keys": lambda message: f"{message.label} from shard {message.source_shard}",
     "hand-over": lambda message: "the order to take over",
     "ok": lambda message: "an OK" if message.value is None else f"an OK with {message.value}",
     "refused": lambda message: "a refusal",
@@ -86,6 +87,12 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     ),
     events.LimitReached: lambda event: event.says,
     events.NodeAdded: lambda event: f"{event.node} joins the cluster.",
+    events.ReplicaAdded: lambda event: f"{event.node} gets an empty replica of shard {event.shard}.",
+    events.ReshardingStarted: lambda event: "Keys begin to move between shards.",
+    events.KeysMoved: lambda event: (
+        f"Shard {event.target_shard} takes over keys from shard {event.source_shard}."
+    ),
+    events.ReshardingEnded: lambda event: "Every key is in its new shard.",
     events.NodeAdmitted: lambda event: f"{event.node} can vote from now on.",
     events.NodeDismissed: lambda event: f"{event.node} can't vote any more.",
     events.NodeRemoved: lambda event: f"{event.node} leaves the cluster.",

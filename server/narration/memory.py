@@ -6,6 +6,7 @@ messages in flight, votes, and what was already said.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from typing import Any
 
 from server.cluster import events
@@ -48,16 +49,20 @@ class Memory:
         self.delivered: MessageSent | None = None
         """The last message that arrived."""
         self.delivered_sequence = -1
-        self.voters: dict[NodeId, bool] = {}
-        """The nodes in the order they joined, each with whether it can vote."""
+        self.shard = 0
+        """The shard of the event being told."""
+        self.placed: defaultdict[int, dict[NodeId, bool]] = defaultdict(dict)
+        """By shard: its nodes in the order they joined, each with whether it can vote."""
+        self.leaving: set[NodeId] = set()
+        """The nodes that a leader has removed from its shard."""
         self.members: Members | None = None
         """The members according to the last entry about them, if there has been one."""
         self.votes: dict[tuple[NodeId, int], tuple[int, NodeId | None]] = {}
         """The term of each replica, by node and shard, and its vote in that term. Missing until the first
         one: a new replica is in term 1 and hasn't voted."""
         self.candidates: dict[tuple[NodeId, int], None] = {}
-        self.heard_us: dict[NodeId, int] = {}
-        """When each node last received an append or a heartbeat, if it has since it started."""
+        self.heard_us: dict[tuple[NodeId, int], int] = {}
+        """When each replica last received an append or a heartbeat, if it has since it started."""
         self.semi_sync: dict[tuple[NodeId, int], Condition | None] = {}
         """The followers that a leader's semi-sync waits for, by node and shard, unless its settings say
         it."""
@@ -74,6 +79,16 @@ class Memory:
     def replica(self, node: NodeId, shard: int = 0) -> ObservedReplica:
         """Return a node's replica of a shard."""
         return self.cluster.shard(shard).replica(node)
+
+    @property
+    def is_sharded(self) -> bool:
+        """True if there are several shards, or machines that may hold none."""
+        return len(self.placed) > 1 or bool(self.settings.get("replication-factor"))
+
+    @property
+    def voters(self) -> dict[NodeId, bool]:
+        """The nodes of the event's shard, each with whether it can vote."""
+        return self.placed[self.shard]
 
     @property
     def voter_count(self) -> int:
@@ -93,7 +108,7 @@ class Memory:
         """Return the voters that have an entry: on disk, or just in memory at level `received`."""
         is_memory_enough = self.settings.get("level") == "received"
         found = []
-        for node, is_voter in self.voters.items():
+        for node, is_voter in self.placed[shard].items():
             replica = self.replica(node, shard)
             end = replica.last_index if is_memory_enough else replica.flushed_index
             if is_voter and index <= end and replica.term_at(index) == term:
@@ -127,25 +142,19 @@ class Memory:
                 if self.delivered is not None and isinstance(
                     self.delivered.message, AppendEntries | InstallSnapshot
                 ):
-                    self.heard_us[event.target] = event.at_us
+                    self.heard_us[event.target, self.delivered.shard] = event.at_us
             case events.MessageDropped():
                 self.messages.pop(event.message_id, None)
             case events.CommandAccepted():
                 self.command, self.command_sequence = event.command, event.sequence
             case events.LoadChanged():
                 self.loads[event.client, event.operation_kind] = event.interval_us
-            case events.NodeAdded():
-                self.voters[event.node] = event.is_voter
-            case events.NodeAdmitted():
-                self.voters[event.node] = True
-            case events.NodeDismissed():
-                self.voters[event.node] = False
-            case events.NodeRemoved():
-                self.voters.pop(event.node, None)
             case events.EntryAppended():
                 self.members = event.entry.members or self.members
             case events.NodeRestarted():
-                self.heard_us.pop(event.node, None)
+                self.heard_us = {
+                    each: at_us for each, at_us in self.heard_us.items() if each[0] != event.node
+                }
                 self.candidates = {each: None for each in self.candidates if each[0] != event.node}
             case events.TermAdvanced():
                 self.votes[event.node, event.shard] = event.term, None
@@ -164,5 +173,24 @@ class Memory:
                 self.candidates.pop((event.node, event.shard), None)
             case events.LeaderStepped():
                 self.candidates.pop((event.node, event.shard), None)
+            case _:
+                self._note_members(event)
         if type(event) in DECISIVE:
             self._leadership.observe(event)
+
+    def _note_members(self, event: Event) -> None:
+        match event:
+            case events.NodeAdded():
+                for shard in event.shards:
+                    self.placed[shard][event.node] = event.is_voter
+            case events.ReplicaAdded():
+                self.placed[event.shard][event.node] = event.is_voter
+            case events.NodeAdmitted():
+                self.placed[event.shard][event.node] = True
+            case events.NodeDismissed():
+                self.placed[event.shard][event.node] = False
+                if event.is_leaving:
+                    self.leaving.add(event.node)
+            case events.NodeRemoved():
+                for nodes in self.placed.values():
+                    nodes.pop(event.node, None)

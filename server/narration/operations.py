@@ -52,7 +52,7 @@ def _retried(memory: Memory, event: events.OperationRetried) -> Telling | None:
         return None
     who = f"Client {event.client}"
     precise = f"Operation {event.operation}, attempt {event.attempt}, to {event.target} ({event.reason})."
-    if event.reason == "redirected":
+    if event.reason in ("redirected", "key moved"):
         return info(f"{who} sends {operation.noun} to {event.target} instead.", precise)
     if event.reason == "new session":
         return None  # The caption before says it.
@@ -88,6 +88,10 @@ def _refused(memory: Memory, event: events.RequestRefused) -> Telling | None:
     precise = f"{node} refuses operation {event.operation} ({event.reason}); {known}."
     if event.reason == "handing over":
         return info(f"{node} refuses {operation.noun}: it takes no new writes while it hands over.", precise)
+    if event.reason == "key moved":
+        return info(
+            f"{node} refuses {operation.noun}: {operation.key} belongs to another shard now.", precise
+        )
     if event.reason == "log full":
         return bad(f"{node} refuses {operation.noun}: its log is full.", precise)
     if event.reason == "queue full":

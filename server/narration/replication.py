@@ -41,12 +41,12 @@ def _election(memory: Memory, event: events.ElectionStarted) -> Telling:
         )
     if (node, event.shard) in memory.candidates:
         return vote(f"{node} didn't get a majority in time, so it tries again in term {term}.", precise)
-    if node not in memory.heard_us:
+    if (node, event.shard) not in memory.heard_us:
         return vote(
             f"{node} hasn't heard from a leader since it started, so it stands for election in term {term}.",
             precise,
         )
-    silence = spoken(event.at_us - memory.heard_us[node])
+    silence = spoken(event.at_us - memory.heard_us[node, event.shard])
     return vote(
         f"{node} hasn't heard from a leader for {silence}, so it stands for election in term {term}.", precise
     )
@@ -223,11 +223,16 @@ def _appended(memory: Memory, event: events.EntryAppended) -> Telling | None:
         )
     if entry.members is not None:
         return _members_changed(memory, event.node, entry, where)
-    if entry.operation in memory.quiet:
+    if _is_routine(memory, entry):
         return None
     plain = f"{event.node} adds {entry_text(entry)} to its log as entry {entry.index}."
     away = out_of_reach(memory, event.node, entry)
     return info(with_more(plain, f"The OK has to wait for {away}." if away else ""), where)
+
+
+def _is_routine(memory: Memory, entry: LogEntry) -> bool:
+    """Return whether an entry is one of many: background traffic, or a key that moves between shards."""
+    return entry.operation in memory.quiet or entry.kind in ("import", "evict")
 
 
 def _members_changed(memory: Memory, leader: str, entry: LogEntry, where: str) -> Telling | None:
@@ -254,7 +259,7 @@ def _committed(memory: Memory, event: events.CommitAdvanced) -> Telling | None:
         return None
     records = [replica.log.get(index) for index in range(replica.commit_index + 1, event.index + 1)]
     entries = [record.entry for record in records if record is not None]
-    if not entries or all(entry.operation in memory.quiet for entry in entries):
+    if not entries or all(_is_routine(memory, entry) for entry in entries):
         return None
     holders = memory.holders(event.index, entries[-1].term, event.shard)
     plain = f"{opening(labels(entries))} {_is(entries)} committed: {_held(memory, holders, _them(entries))}."
@@ -266,6 +271,8 @@ def _committed(memory: Memory, event: events.CommitAdvanced) -> Telling | None:
 def _held(memory: Memory, holders: list[str], them: str) -> str:
     if len(holders) < memory.majority:
         return f"a majority has confirmed {them}"  # Some of that majority have crashed since.
+    if memory.is_sharded and len(holders) == memory.voter_count:
+        return f"every replica has {them}"
     if len(holders) == memory.voter_count:
         return f"every node has {them}"
     return f"{listed(holders)} have {them}, a majority of {memory.voter_count}"

@@ -7,7 +7,7 @@ from typing import Any
 
 from server.cluster import commands, events
 from server.cluster.events import Event
-from server.cluster.messages import AppendEntries, AppendEntriesReply, LogEntry
+from server.cluster.messages import AppendEntries, LogEntry
 from server.cluster.settings import SETTINGS
 from server.narration.memory import Memory
 from server.narration.words import (
@@ -34,6 +34,8 @@ Teller = Callable[[Memory, Any], Telling | None]
 def _command(memory: Memory, event: events.CommandAccepted) -> Telling | None:
     """Tell of commands that cause no event of their own; the others are told by their effects."""
     command = event.command
+    if isinstance(command, commands.Rebalance):
+        return info("Rebalancing: any node that leads more than its share of shards hands some over.")
     if isinstance(command, commands.DropNext):
         what = "message" if command.message_kind == "message" else f"{command.message_kind} message"
         return info(f"The next {what} from {named(command.source)} to {named(command.target)} will be lost.")
@@ -262,9 +264,12 @@ def _message(sent: events.MessageSent) -> str:
     detail = f" {label}" if kind in ("append", "write", "cas", "delete") else ""
     detail = " of an empty entry" if kind == "append" and label == "–" else detail
     detail = f" of {label.removeprefix('read ')}" if kind == "read" else detail
-    name = {"ok": "OK", "vote-request": "request for a vote", "hand-over": "order to take over"}.get(
-        kind, kind
-    )
+    name = {
+        "ok": "OK",
+        "vote-request": "request for a vote",
+        "hand-over": "order to take over",
+        "keys": "batch of keys",
+    }.get(kind, kind)
     return f"the {name}{detail} from {named(sent.source)} to {named(sent.target)}"
 
 
@@ -274,7 +279,7 @@ def _dropped(memory: Memory, event: events.MessageDropped) -> Telling | None:
         return None
     if event.reason == "asked":
         return bad(f"{capital(_message(sent))} is dropped, as requested.")
-    is_routine = isinstance(sent.message, AppendEntriesReply) or sent.message.kind == "heartbeat"
+    is_routine = sent.message.kind in ("reply", "heartbeat", "keys")
     if is_routine or getattr(sent.message, "operation", None) in memory.quiet:
         return None
     if event.reason == "loss":

@@ -32,7 +32,7 @@ def awaited_for(memory: Memory, operation: Life) -> str:
 
 def out_of_reach(memory: Memory, leader: NodeId, entry: LogEntry) -> str:
     """Return the followers without which a new entry can't be acknowledged right now, or an empty text."""
-    condition = _condition(memory, leader, entry)
+    condition = _condition(memory, leader, entry, memory.shard)
     missing = condition.awaited([node for node in memory.voters if not trouble(memory, leader, node)])
     if missing is None:
         return ""
@@ -59,11 +59,11 @@ def _too_many(memory: Memory, condition: Condition) -> str:
     return f"{counted(condition.needed, 'follower')}, but there {are} only {count}{of}"
 
 
-def _condition(memory: Memory, leader: NodeId, entry: LogEntry, shard: int = 0) -> Condition:
+def _condition(memory: Memory, leader: NodeId, entry: LogEntry, shard: int) -> Condition:
     settings = memory.settings
     operation = None if entry.operation is None else memory.operations.get(entry.operation)
     rule = SemiSync(int(settings.get("semi-sync-followers", 1)), str(settings.get("semi-sync-nodes", "all")))
-    followers = tuple(node for node, is_voter in memory.voters.items() if is_voter and node != leader)
+    followers = tuple(node for node, is_voter in memory.placed[shard].items() if is_voter and node != leader)
     own = None if operation is None else operation.replication
     policy = own or str(settings.get("replication", "async"))
     return condition_of(policy, followers, rule, memory.semi_sync.get((leader, shard)))

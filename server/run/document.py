@@ -16,7 +16,7 @@ class EntryState(TypedDict):
 
     index: int
     term: int
-    kind: Literal["write", "cas", "delete", "noop", "members"]
+    kind: Literal["write", "cas", "delete", "noop", "members", "import", "evict"]
     key: str | None
     value: str | None
     expected: str | None
@@ -56,6 +56,13 @@ class ReplicaState(TypedDict):
     role: Literal["leader", "follower", "candidate"]
     term: int
     leader: str | None
+    voter: bool
+    """True if the leader counts it towards majorities."""
+    leaving: bool
+    """True from the leader's decision to remove it until that's certain."""
+    follower_number: int | None
+    """Its number as a follower, which it keeps. `None` for the first leader, and for one whose number went to
+    the leader it replaced."""
     lane: int | None
     """Its place on the diagram while it addresses all others, as a leader or candidate: 0 above the row of
     nodes, 1 below it, 2 above the first, and so on."""
@@ -93,13 +100,6 @@ class NodeState(TypedDict):
     """One machine."""
 
     state: Literal["up", "dead", "paused"]
-    voter: bool
-    """True if the leader counts it towards majorities."""
-    leaving: bool
-    """True from the leader's decision to remove it until that's certain."""
-    follower_number: int | None
-    """Its number as a follower, which it keeps. `None` for the first leader, and for one whose number went to
-    the leader it replaced."""
     settings: dict[str, Setting]
     """Only the settings that differ from the cluster's."""
     queue: int
@@ -114,8 +114,8 @@ class NodeState(TypedDict):
     """True if it's so busy that requests will soon have to wait long."""
     refused: int
     """Requests it has refused because too many were waiting."""
-    replicas: list[ReplicaState]
-    """One per shard."""
+    replicas: list[ReplicaState | None]
+    """By shard; `None` for a shard that isn't placed on this machine."""
 
 
 class LinkState(TypedDict):
@@ -136,8 +136,8 @@ class Load(TypedDict):
 class ClientState(TypedDict):
     """One client."""
 
-    knows: str | None
-    """The node it believes to be the leader."""
+    knows: list[str | None]
+    """By shard: the node it believes to be the leader."""
     load: Load
     last: int | None
     """Its newest operation."""
@@ -155,6 +155,7 @@ class Operation(TypedDict):
     """A client's write or read, and its outcome."""
 
     id: int
+    shard: int
     client: str
     kind: Literal["write", "read", "cas", "delete"]
     key: str
@@ -189,6 +190,7 @@ class MessageState(TypedDict):
     """A message in flight, or just dropped."""
 
     id: int
+    shard: int
     lane: int | None
     """The lane of the leader or candidate that sent it, or that it answers, when it was sent."""
     kind: Literal[
@@ -198,6 +200,7 @@ class MessageState(TypedDict):
         "vote-request",
         "vote",
         "hand-over",
+        "keys",
         "write",
         "read",
         "cas",
@@ -301,6 +304,8 @@ class MomentState(TypedDict):
 
     sequence: int
     """The event that it began with."""
+    shard: int | None
+    """The shard that it's about; `None` if it's about a whole machine."""
     text: str
     tone: Literal["info", "good", "bad", "vote"]
     place: list[str]
@@ -314,6 +319,32 @@ class MomentState(TypedDict):
     """The hop that follows, if it's already known."""
 
 
+class ShardState(TypedDict):
+    """The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s."""
+
+    rate: float
+    top_key: str | None
+    """The key that's asked for most."""
+    top_rate: float
+    is_hot: bool
+    """True if it gets clearly more than its share."""
+    keys: int
+    """How many keys have a value here."""
+    arrived: int
+    """How many keys came from other shards in the latest resharding."""
+    first_key: str | None
+    """The start of its range, if keys are sharded by range."""
+
+
+class ReshardingState(TypedDict):
+    """The latest change of the routing."""
+
+    shards_before: int
+    moved: int
+    """How many keys have arrived in another shard."""
+    is_done: bool
+
+
 class ClusterState(TypedDict):
     """The visible state at one moment."""
 
@@ -325,6 +356,9 @@ class ClusterState(TypedDict):
     leaders: list[str | None]
     """By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't
     noticed."""
+    shards: list[ShardState]
+    """The shards in use. Empty as long as the run has had only one."""
+    resharding: ReshardingState | None
     links: dict[str, LinkState]
     """By direction, `A>B`; only those that differ from the settings."""
     groups: list[list[str]] | None

@@ -26,6 +26,7 @@ from server.cluster.messages import (
     RequestVoteReply,
 )
 from server.guarantees import Finding
+from server.language.facts import replicas_of
 from server.narration.words import listed, opening, spoken
 
 Hop = dict[str, Any]
@@ -61,6 +62,8 @@ class Moments:
         self._state = state
         self.hop: Hop | None = None
         """The newest hop, with those that follow it under `then`. It may already be over."""
+        self._shard: int | None = None
+        """The shard of the event being followed; None if it's about a whole machine."""
         self._is_about_cluster = False
         """True if the hop is about the cluster rather than an operation."""
         self._command = -1
@@ -93,7 +96,9 @@ class Moments:
         before = self.hop
         follow = _FOLLOWERS.get(type(event))
         if follow is not None:
-            follow(self, event)
+            self._shard = getattr(event, "shard", None)
+            if not self._shard or self._shard < len(self._state["shards"]):
+                follow(self, event)
         if findings:
             self._on_findings(event, findings)
         return self.hop is not before
@@ -116,7 +121,7 @@ class Moments:
         if is_busy and not is_about_cluster:
             return
         self._is_about_cluster = is_about_cluster and not is_quiet
-        self.hop = _hop(event.sequence, text, place, event.at_us, until_us, tone, is_quiet)
+        self.hop = _hop(event.sequence, self._shard, text, place, event.at_us, until_us, tone, is_quiet)
 
     def _then(
         self, text: str, place: Iterable[str], until_us: int, *, tone: str = "info", is_quiet: bool = False
@@ -127,7 +132,9 @@ class Moments:
         while last["then"] is not None:
             last = last["then"]
         if until_us > last["until_us"]:
-            last["then"] = _hop(last["sequence"], text, place, last["until_us"], until_us, tone, is_quiet)
+            last["then"] = _hop(
+                last["sequence"], self._shard, text, place, last["until_us"], until_us, tone, is_quiet
+            )
 
     def _gather(self, topic: tuple[Any, ...], *names: str) -> list[str]:
         """Add names to those already told about the same topic, and return them all."""
@@ -139,7 +146,7 @@ class Moments:
     # --- what the state says ------------------------------------------------------------------------
 
     def _replica(self, node: str) -> Mapping[str, Any]:
-        replica: Mapping[str, Any] = self._state["nodes"][node]["replicas"][0]
+        replica: Mapping[str, Any] = self._state["nodes"][node]["replicas"][self._shard or 0]
         return replica
 
     def _flushed_us(self, event: Event, node: str) -> int:
@@ -152,23 +159,23 @@ class Moments:
         arrivals = [
             each["arrives_us"]
             for each in self._state["messages"].values()
-            if each["dropped_us"] is None and is_awaited(each)
+            if each["dropped_us"] is None and each["shard"] == self._shard and is_awaited(each)
         ]
         return min(arrivals, default=event.at_us + HOLD_US)
 
     @property
     def _voters(self) -> list[str]:
-        return [name for name, node in self._state["nodes"].items() if node["voter"]]
+        return [name for name, each in replicas_of(self._state, self._shard or 0).items() if each["voter"]]
 
     def _lacking(self, operation: Mapping[str, Any]) -> list[str]:
         """Return the running nodes that don't have a write yet."""
         return [
             name
-            for name, node in self._state["nodes"].items()
-            if node["state"] == "up"
+            for name, replica in replicas_of(self._state, operation["shard"]).items()
+            if self._state["nodes"][name]["state"] == "up"
             and not any(
                 entry["index"] == operation["index"] and entry["term"] == operation["term"]
-                for entry in node["replicas"][0]["log"]
+                for entry in replica["log"]
             )
         ]
 
@@ -237,7 +244,7 @@ class Moments:
             self._ended_us = event.at_us
         if operation is None:
             return
-        self._operation = None
+        self._operation, self._shard = None, operation["shard"]
         if operation["returned_us"] == operation["called_us"]:
             self.hop = None  # It only prepared the scene.
             return
@@ -300,6 +307,8 @@ class Moments:
         operation = self._followed(self._operation)
         if operation is None or operation["index"] is None or self._phase != CONFIRMING:
             return
+        if event.shard != operation["shard"]:
+            return
         if message.flushed_index < operation["index"] and self._state["settings"]["level"] != "received":
             return
         sources = self._gather(("confirmations", self._operation), event.source)
@@ -351,7 +360,7 @@ class Moments:
             text = f"{silent}, so the OK has to wait."
         else:
             return
-        self._phase = ANSWERING
+        self._phase, self._shard = ANSWERING, operation["shard"]
         until_us = operation["called_us"] + self._state["settings"]["operation-timeout"]
         self._show(event, text, place, until_us, tone="bad", is_quiet=True)
 
@@ -362,6 +371,8 @@ class Moments:
             if message.leader is None:
                 return f"{node} isn't the leader and doesn't know who is."
             return f"{node} isn't the leader. It sends the client to {message.leader}."
+        if message.outcome == "moved":
+            return f"{key} belongs to another shard now, so {node} refuses."
         if message.outcome == "busy":
             return f"Too many requests wait for {node}, so it refuses."
         if operation["kind"] == "read":
@@ -398,8 +409,8 @@ class Moments:
         self._show(event, text, [node], event.at_us + CRASH_US, tone="bad", is_about_cluster=True)
         if missed is not None:
             self._then(missed["text"], missed["place"], _end_us(missed) + CRASH_US, tone="bad")
-        if self._replica(node)["role"] != "leader":
-            return
+        if self._state["shards"] or (self._replica(node) or {}).get("role") != "leader":
+            return  # With several shards, each waits by itself.
         others = [
             name for name in self._voters if self._state["nodes"][name]["state"] == "up" and name != node
         ]
@@ -434,7 +445,7 @@ class Moments:
         if message.is_trial:
             return
         if message.granted:
-            votes = self._gather(("votes", candidate, message.term), voter)
+            votes = self._gather(("votes", event.shard, candidate, message.term), voter)
             text = f"{_some(votes, f'{len(votes)} nodes')} {_verb('vote', votes)} for {candidate}."
         elif self._topic[:1] == ("votes",) and self.hop is not None and self.hop["from_us"] == event.at_us:
             return  # A vote that's given at the same time matters more.
@@ -505,9 +516,10 @@ class Moments:
         lost = [
             self._state["operations"][str(each)] for each in numbers if str(each) in self._state["operations"]
         ]
-        leader = self._state["leaders"][0]
         if not lost:
             return
+        self._shard = lost[0]["shard"]
+        leader = self._state["leaders"][self._shard]
         names = [_noun(each) for each in lost]
         who, place = ("no running node", list[str]()) if leader is None else (leader, [leader])
         has = f"has {_them(names)}" if leader is None else f"doesn't have {_them(names)}"
@@ -519,11 +531,18 @@ class Moments:
 
 
 def _hop(
-    sequence: int, text: str, place: Iterable[str], from_us: int, until_us: int, tone: str, is_quiet: bool
+    sequence: int,
+    shard: int | None,
+    text: str,
+    place: Iterable[str],
+    from_us: int,
+    until_us: int,
+    tone: str,
+    is_quiet: bool,
 ) -> Hop:
     pace = (until_us - from_us) / 1000 / reading_ms(text)
     return {
-        "sequence": sequence, "text": text, "tone": tone, "place": list(place),
+        "sequence": sequence, "shard": shard, "text": text, "tone": tone, "place": list(place),
         "from_us": from_us, "until_us": until_us, "rate": min(PACE_MAX if is_quiet else 1.0, pace),
         "then": None,
     }  # fmt: skip

@@ -26,6 +26,7 @@ from server.cluster.events import (
     NodeAdded,
     NodeRemoved,
     ReadAnswered,
+    ReplicaAdded,
     SettingChanged,
 )
 from server.cluster.replica import Replica
@@ -62,7 +63,7 @@ with other rooms."""
 
 _LASTING = frozenset({
     CommandAccepted, SettingChanged, NodeAdded, NodeRemoved, NetworkPartitioned, LinkCut, LinkHealed,
-    LinkChanged,
+    LinkChanged, ReplicaAdded,
 })  # fmt: skip
 """Events that are kept for good: they're few, and they explain what happens much later."""
 
@@ -377,7 +378,7 @@ class Run:
         trace = chain(earlier, self.simulation.trace)
         lost_at = self._lost_at.get(operation)
         end = self.event_count - 1 if lost_at is None else lost_at
-        links = course(trace, operation, end, lost_at is not None)
+        links = course(trace, operation, lives[operation].shard, end, lost_at is not None)
         because = self.judges.lost.get(operation, "")
         asked = links[-1][0] if lost_at is None and links else lost_at
         told = []
@@ -518,7 +519,7 @@ class Run:
         Computing the trace's hash is slow for a long run, so you can pass it in.
         """
         simulation = self.simulation
-        leader = simulation.leader()
+        shards = [self._shard_document(shard) for shard in range(simulation.router.shard_count)]
         return {
             "title": self.scenario.title,
             "system": self.scenario.system,
@@ -527,20 +528,32 @@ class Run:
             "modified": list(self.picture.state["run"]["modified"]),
             "end_ms": _milliseconds(simulation.now_us),
             "trace_sha256": trace_sha256 or simulation.trace_sha256(),
-            "leader": leader.name if leader else None,
-            "term": max(replica.term for replica in simulation.replicas()),
-            "nodes": {
-                name: {"state": node.state, **_replica_document(node.replicas[0])}
-                | {"discarded": self._discarded(name)}
-                for name, node in simulation.nodes.items()
-            },
+            **shards[0],
+            "nodes": {name: {"state": node.state} for name, node in simulation.nodes.items()}
+            | shards[0]["nodes"],
+            **({"shards": shards} if len(shards) > 1 else {}),
             "operations": [_operation_document(each) for each in self.picture.state["operations"].values()],
             "guarantees": self.judges.summary(),
             "expectations": [{"text": each.text, "held": each.held} for each in self.script.expectations],
         }
 
-    def _discarded(self, name: str) -> list[dict[str, Any]]:
-        entries = self.picture.state["nodes"][name]["replicas"][0]["discarded"]
+    def _shard_document(self, shard: int) -> dict[str, Any]:
+        replicas = self.simulation.replicas(shard)
+        return {
+            "leader": self.simulation.leadership.leader(shard),
+            "term": max(replica.term for replica in replicas),
+            "nodes": {
+                replica.machine.name: {
+                    "state": replica.machine.state,
+                    **_replica_document(replica),
+                    "discarded": self._discarded(replica.machine.name, shard),
+                }
+                for replica in replicas
+            },
+        }
+
+    def _discarded(self, name: str, shard: int) -> list[dict[str, Any]]:
+        entries = self.picture.state["nodes"][name]["replicas"][shard]["discarded"]
         return [_entry_document(entry) for entry in entries]
 
 

@@ -10,7 +10,7 @@ list, `["<", path, n]` keeps a list's first n, `[">", path, n]` drops a list's f
 
 from __future__ import annotations
 
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
@@ -23,11 +23,14 @@ from server.cluster.messages import (
     AppendEntriesReply,
     ClientReply,
     ClientRequest,
+    ImportKeys,
     InstallSnapshot,
     LogEntry,
     RequestVoteReply,
 )
 from server.cluster.settings import NODE_LETTERS, SAFETY_SWITCHES
+from server.language.facts import replicas_of
+from server.run.shards import ShardSurvey
 
 Patch = list[Any]
 Document = dict[str, Any]
@@ -75,11 +78,15 @@ class Picture:
             "command": None,
             "next_node": NODE_LETTERS[0],
             "leaders": [None],
+            "shards": [],
+            "resharding": None,
             "moment": None,
         }
         self._leadership = Leadership()
-        self._follower_count = 0
-        self._asking: dict[str, int] = {}
+        self._survey = ShardSurvey(self.state)
+        self._is_sharded = False
+        self._follower_counts: Counter[int] = Counter()
+        self._asking: dict[tuple[str, int], int] = {}
         """When each follower that's asking for votes ahead of an election last began to (pre-vote)."""
         self._patches: list[Patch] = []
         self._dropped: deque[tuple[int, str]] = deque()
@@ -104,10 +111,13 @@ class Picture:
         if type(event) in DECISIVE:
             self._note_leaders(event)
         if type(event) in _CHANGE_ROLES:
-            self._number_followers()
-            self._note_lanes(event)
+            self._note_roles(event)
         if type(event) in _CHANGE_WAITING:
             self._note_waiting()
+        if self._is_sharded and self._survey.observe(event):
+            for name, value in (("shards", self._survey.shards()), ("resharding", self._survey.resharding)):
+                if value != self.state[name]:
+                    self._set([name], value)
         return self._patches
 
     def amend(self, path: list[Any], value: Any) -> Patch:
@@ -163,7 +173,7 @@ class Picture:
                 self._delete(["nodes", name, "settings", event.setting])
         if event.setting == "clients" and event.at_us == 0:
             for number in range(1, int(event.value) + 1):
-                client = {"knows": None, "load": {"write": None, "read": None}, "last": None}
+                client = {"knows": [None], "load": {"write": None, "read": None}, "last": None}
                 self._set(["clients", str(number)], client)
 
     def _on_load(self, event: events.LoadChanged) -> None:
@@ -172,58 +182,80 @@ class Picture:
     # --- machines -----------------------------------------------------------------------------------
 
     def _on_node_added(self, event: events.NodeAdded) -> None:
-        replica: Document = {
-            "role": "follower", "term": 1, "leader": None, "lane": None, "votes": [], "ballots": {},
-            "handing_over_to": None, "election_at_us": None, "election_set_us": None, "log": [],
-            "flushed_index": 0, "commit_index": 0, "applied_index": 0, "store": {}, "discarded": [],
-            "progress": {},
-            "semi_sync": None,
-        }  # fmt: skip
+        self._make_room_for(self.state["settings"]["shards"])
+        replicas = [
+            _empty_replica(event.is_voter) if shard in event.shards else None
+            for shard in range(len(self.state["leaders"]))
+        ]
         node = {
-            "state": "up", "voter": event.is_voter, "leaving": False, "follower_number": None, "settings": {},
+            "state": "up", "settings": {}, "queue": 0, "busy_percent": 0, "refused": 0, "replicas": replicas,
             "write_percent": 0, "requests_waiting": 0, "strained": False,
-            "queue": 0, "busy_percent": 0, "refused": 0, "replicas": [replica],
         }  # fmt: skip
         self._set(["nodes", event.node], node)
         later = NODE_LETTERS[NODE_LETTERS.index(event.node) + 1 :]
         if self.state["next_node"] is not None and event.node >= self.state["next_node"]:
             self._set(["next_node"], later[0] if later else None)
 
-    def _number_followers(self) -> None:
+    def _on_replica_added(self, event: events.ReplicaAdded) -> None:
+        self._make_room_for(event.shard + 1)
+        self._set(["nodes", event.node, "replicas", event.shard], _empty_replica(event.is_voter))
+
+    def _make_room_for(self, shard_count: int) -> None:
+        """Extend every list that has a place for each shard."""
+        for _ in range(len(self.state["leaders"]), shard_count):
+            self._is_sharded = True
+            self._append(["leaders"], None)
+            for name in self.state["nodes"]:
+                self._append(["nodes", name, "replicas"], None)
+            for name in self.state["clients"]:
+                self._append(["clients", name, "knows"], None)
+
+    def _shards_on(self, node: str) -> list[int]:
+        return [shard for shard, replica in enumerate(self.state["nodes"][node]["replicas"]) if replica]
+
+    def _note_roles(self, event: Any) -> None:
+        """Update follower numbers and lanes in the event's shard or, if it's about a machine, in all."""
+        for shard in [event.shard] if hasattr(event, "shard") else range(len(self.state["leaders"])):
+            if type(event) in _END_ASKING:
+                self._asking.pop((event.node, shard), None)
+            self._number_followers(shard)
+            self._note_lanes(shard)
+
+    def _number_followers(self, shard: int) -> None:
         """Give each new follower a number, once there's a leader. An old leader takes its successor's."""
-        leader = self.state["leaders"][0]
+        leader, replicas = self.state["leaders"][shard], replicas_of(self.state, shard)
         if leader is None:
             return
-        for name, node in self.state["nodes"].items():
-            if node["follower_number"] is not None or node["replicas"][0]["role"] == "leader":
+        for name, replica in replicas.items():
+            if replica["follower_number"] is not None or replica["role"] == "leader":
                 continue
-            number = self.state["nodes"][leader]["follower_number"]
+            number = replicas[leader]["follower_number"]
             if number is not None:
-                self._set(["nodes", leader, "follower_number"], None)
+                self._set_replica(leader, shard, "follower_number", None)
             else:
-                self._follower_count += 1
-                number = self._follower_count
-            self._set(["nodes", name, "follower_number"], number)
+                self._follower_counts[shard] += 1
+                number = self._follower_counts[shard]
+            self._set_replica(name, shard, "follower_number", number)
 
     def _on_node_admitted(self, event: events.NodeAdmitted) -> None:
-        self._set(["nodes", event.node, "voter"], True)
+        self._set_replica(event.node, event.shard, "voter", True)
 
     def _on_node_dismissed(self, event: events.NodeDismissed) -> None:
-        self._set(["nodes", event.node, "voter"], False)
-        self._set(["nodes", event.node, "leaving"], event.is_leaving)
+        self._set_replica(event.node, event.shard, "voter", False)
+        self._set_replica(event.node, event.shard, "leaving", event.is_leaving)
 
     def _on_node_removed(self, event: events.NodeRemoved) -> None:
         self._delete(["nodes", event.node])
 
     def _on_node_killed(self, event: events.NodeKilled) -> None:
         self._set(["nodes", event.node, "state"], "dead")
-        for shard, _ in enumerate(self.state["nodes"][event.node]["replicas"]):
+        for shard in self._shards_on(event.node):
             self._clear_timer(event.node, shard)
             self._set_replica(event.node, shard, "handing_over_to", None)
 
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
         self._set(["nodes", event.node, "state"], "up")
-        for shard, _ in enumerate(self.state["nodes"][event.node]["replicas"]):
+        for shard in self._shards_on(event.node):
             self._set_replica(event.node, shard, "role", "follower")
             self._set_replica(event.node, shard, "leader", None)
             self._set_replica(event.node, shard, "votes", [])
@@ -277,11 +309,11 @@ class Picture:
             "id": event.message_id, "kind": message.kind, "source": event.source, "target": event.target,
             "sent_us": event.at_us, "arrives_us": event.arrives_at_us, "label": message.label,
             "lane": None, "term": None, "count": 0, "operation": None, "success": None, "dropped_us": None,
-            "reason": None,
+            "reason": None, "shard": event.shard,
         }  # fmt: skip
         if isinstance(message, ClientRequest | ClientReply):
             shown["operation"] = message.operation
-        else:
+        elif not isinstance(message, ImportKeys):
             is_answer = isinstance(message, AppendEntriesReply | RequestVoteReply)
             speaker = self.state["nodes"].get(event.target if is_answer else event.source)
             shown["lane"] = speaker["replicas"][event.shard]["lane"] if speaker else None
@@ -418,9 +450,9 @@ class Picture:
         is_set = event.fires_at_us is not None
         self._set_replica(event.node, event.shard, "election_at_us", event.fires_at_us)
         self._set_replica(event.node, event.shard, "election_set_us", event.at_us if is_set else None)
-        if self._asking.get(event.node, event.at_us) < event.at_us:
-            del self._asking[event.node]
-            self._note_lanes(event)
+        if self._asking.get((event.node, event.shard), event.at_us) < event.at_us:
+            del self._asking[event.node, event.shard]
+            self._note_lanes(event.shard)
 
     def _on_election(self, event: events.ElectionStarted) -> None:
         self._set_replica(event.node, event.shard, "role", "candidate")
@@ -428,7 +460,7 @@ class Picture:
         self._set_replica(event.node, event.shard, "ballots", {})
 
     def _on_pre_vote(self, event: events.PreVoteStarted) -> None:
-        self._asking[event.node] = event.at_us
+        self._asking[event.node, event.shard] = event.at_us
         self._set_replica(event.node, event.shard, "ballots", {})
 
     def _on_ballot(self, event: events.VoteGranted | events.VoteRefused) -> None:
@@ -451,36 +483,33 @@ class Picture:
         self._clear_timer(event.node, event.shard)
         if event.how == "initial":
             for client in self.state["clients"]:
-                self._set(["clients", client, "knows"], event.node)
+                self._set(["clients", client, "knows", event.shard], event.node)
 
     def _on_semi_sync_adjusted(self, event: events.SemiSyncAdjusted) -> None:
         condition = event.condition
         shown = None if condition is None else {"needed": condition.needed, "nodes": list(condition.nodes)}
         self._set_replica(event.node, event.shard, "semi_sync", shown)
 
-    def _note_lanes(self, event: Event) -> None:
+    def _note_lanes(self, shard: int) -> None:
         """Give each leader and candidate a lane of its own, which it keeps while it speaks.
 
         A leader that's elected from another lane moves to the first once it's the only one to speak."""
-        if type(event) in _END_ASKING:
-            self._asking.pop(getattr(event, "node", ""), None)
-        nodes = self.state["nodes"]
-        for shard, _ in enumerate(self.state["leaders"]):
-            replicas = {name: node["replicas"][shard] for name, node in nodes.items()}
-            speaking = [
-                name
-                for name, replica in replicas.items()
-                if nodes[name]["state"] != "dead" and (replica["role"] != "follower" or name in self._asking)
-            ]
-            for name in [each for each in replicas if each not in speaking]:
-                self._set_replica(name, shard, "lane", None)
-            if len(speaking) == 1 and replicas[speaking[0]]["role"] == "leader":
-                self._set_replica(speaking[0], shard, "lane", 0)
-            for name in speaking:
-                if replicas[name]["lane"] is None:
-                    taken = {replicas[other]["lane"] for other in speaking}
-                    free = next(lane for lane in range(len(speaking)) if lane not in taken)
-                    self._set_replica(name, shard, "lane", free)
+        nodes, replicas = self.state["nodes"], replicas_of(self.state, shard)
+        speaking = [
+            name
+            for name, replica in replicas.items()
+            if nodes[name]["state"] != "dead"
+            and (replica["role"] != "follower" or (name, shard) in self._asking)
+        ]
+        for name in [each for each in replicas if each not in speaking]:
+            self._set_replica(name, shard, "lane", None)
+        if len(speaking) == 1 and replicas[speaking[0]]["role"] == "leader":
+            self._set_replica(speaking[0], shard, "lane", 0)
+        for name in speaking:
+            if replicas[name]["lane"] is None:
+                taken = {replicas[other]["lane"] for other in speaking}
+                free = next(lane for lane in range(len(speaking)) if lane not in taken)
+                self._set_replica(name, shard, "lane", free)
 
     def _note_leaders(self, event: Event) -> None:
         """Keep `leaders` up to date: by shard, the node that leads it."""
@@ -578,7 +607,7 @@ class Picture:
 
     def _awaited(self, operation: Document) -> Awaited | None:
         """Return what an appended write waits for; None if its entry has no leader any more."""
-        settings, nodes, shard = self.state["settings"], self.state["nodes"], 0
+        settings, nodes, shard = self.state["settings"], self.state["nodes"], operation["shard"]
         leader = self.state["leaders"][shard]
         mark = {"flushed": "flushed_index", "applied": "applied_index"}.get(settings["level"])
 
@@ -591,7 +620,9 @@ class Picture:
 
         if leader is None or not holds(leader):
             return None
-        followers = tuple(name for name, node in nodes.items() if node["voter"] and name != leader)
+        followers = tuple(
+            name for name, each in replicas_of(self.state, shard).items() if each["voter"] and name != leader
+        )
         rule = SemiSync(settings["semi-sync-followers"], settings["semi-sync-nodes"])
         shown = nodes[leader]["replicas"][shard]["semi_sync"]
         adjusted = None if shown is None else Condition(shown["needed"], tuple(shown["nodes"]))
@@ -611,18 +642,20 @@ class Picture:
             "called_us": event.at_us, "returned_us": None, "outcome": "pending", "result": None,
             "version": 0, "node": None, "index": None, "term": None, "acknowledged_us": None,
             "lost": False, "lost_because": None, "stale": None, "staleness": None, "waits_for": None,
+            "shard": event.shard,
         }  # fmt: skip
         self._set(["operations", name], operation)
         self._set(["clients", event.client, "last"], event.operation)
 
     def _on_learned(self, event: events.LeaderLearned) -> None:
-        self._set(["clients", event.client, "knows"], event.leader)
+        self._set(["clients", event.client, "knows", event.shard], event.leader)
 
     def _on_retried(self, event: events.OperationRetried) -> None:
         name = str(event.operation)
         if name in self.state["operations"]:
             self._set(["operations", name, "attempts"], event.attempt)
             self._set(["operations", name, "target"], event.target)
+            self._set(["operations", name, "shard"], event.shard)
 
     def _on_refused(self, event: events.RequestRefused) -> None:
         if event.reason == "queue full":
@@ -642,6 +675,15 @@ class Picture:
             self._set(["operations", name, "acknowledged_us"], event.at_us)
 
 
+def _empty_replica(is_voter: bool) -> Document:
+    return {
+        "role": "follower", "term": 1, "leader": None, "voter": is_voter, "leaving": False,
+        "follower_number": None, "lane": None, "votes": [], "ballots": {}, "handing_over_to": None,
+        "election_at_us": None, "election_set_us": None, "log": [], "flushed_index": 0, "commit_index": 0,
+        "applied_index": 0, "store": {}, "discarded": [], "progress": {}, "semi_sync": None,
+    }  # fmt: skip
+
+
 def _shown(entry: LogEntry) -> Document:
     shown = {**entry._asdict(), "label": entry.label}
     del shown["members"]  # The nodes show who belongs to the cluster.
@@ -653,6 +695,7 @@ _FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
     events.SettingChanged: Picture._on_setting,
     events.LoadChanged: Picture._on_load,
     events.NodeAdded: Picture._on_node_added,
+    events.ReplicaAdded: Picture._on_replica_added,
     events.NodeAdmitted: Picture._on_node_admitted,
     events.NodeDismissed: Picture._on_node_dismissed,
     events.NodeRemoved: Picture._on_node_removed,
@@ -708,6 +751,7 @@ _END_ASKING = frozenset({events.ElectionStarted, events.LeaderStarted, events.No
 _CHANGE_ROLES = frozenset(
     {
         events.NodeAdded,
+        events.ReplicaAdded,
         events.NodeRemoved,
         events.NodeKilled,
         events.NodeRestarted,

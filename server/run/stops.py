@@ -16,6 +16,7 @@ from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import Address, NodeId
 from server.guarantees import Life
+from server.language.facts import replicas_of
 from server.narration.words import listed
 from server.run.frames import StepFrame
 from server.run.run import Run
@@ -184,11 +185,16 @@ def _has(life: Life, step: StepFrame, index: int) -> bool:
 def _applied(run: Run, life: Life) -> Iterator[_Fact]:
     """Tell when the last follower applies the write, if all that run have."""
     times = applied_us(life)
-    is_done = all(name in times or node["state"] != "up" for name, node in run.state["nodes"].items())
+    is_done = times.keys() >= set(running_holders(run, life))
     others = [name for name in times if name != life.records[-1].created_by]
     if is_done and others:
         at_us = max(times[name] for name in others)
         yield _Fact(at_us, "Followers apply it", f"{life.noun} is applied on {listed(sorted(others))}.")
+
+
+def running_holders(run: Run, life: Life) -> list[NodeId]:
+    """Return the running nodes that have a replica of a write's shard."""
+    return [name for name in replicas_of(run.state, life.shard) if run.state["nodes"][name]["state"] == "up"]
 
 
 def applied_us(life: Life) -> dict[NodeId, int]:

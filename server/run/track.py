@@ -22,7 +22,7 @@ from server.run.comparison import AnyRun
 from server.run.frames import State, StepFrame
 from server.run.replay import give
 from server.run.run import Run
-from server.run.stops import StopFrame, applied_us, deciding, stops
+from server.run.stops import StopFrame, applied_us, deciding, running_holders, stops
 
 EVENTS_BEFORE_MAX = 30_000
 """The most events that may come before a write: they're replayed for each policy."""
@@ -207,7 +207,7 @@ class _Trial:
         """Return whether every running node has applied the write and its leader knows, or none has it any
         more."""
         life, nodes = self.life, self.run.state["nodes"]
-        running = [name for name, node in nodes.items() if node["state"] == "up"]
+        running = running_holders(self.run, life)
         copies = [record.copies[name] for record in life.records for name in running if name in record.copies]
         if copies and all(copy.gone_us is not None for copy in copies):
             return True

@@ -11,7 +11,7 @@ from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
-from server.cluster.messages import Address, Message
+from server.cluster.messages import Address
 from server.run.run import Run
 
 LINES_MAX = 400
@@ -34,7 +34,7 @@ def write_mermaid(run: Run) -> Iterator[str]:
     yield "".join(f"  participant {_actor(client)} as Client {client}\n" for client in clients)
     yield "".join(f"  participant {node}\n" for node in nodes)
     everybody = f"{_actor(clients[0]) if clients else nodes[0]},{nodes[-1]}"
-    drawing = _Drawing(everybody)
+    drawing = _Drawing(everybody, len(run.simulation.placements) > 1)
     drawn = left_out = left_at_us = 0
     for start in range(0, count, _EVENTS_PER_PIECE):
         lines: list[str] = []
@@ -59,9 +59,10 @@ def write_mermaid(run: Run) -> Iterator[str]:
 class _Drawing:
     """Turns events into lines of the diagram, and remembers the messages in flight."""
 
-    def __init__(self, everybody: str) -> None:
+    def __init__(self, everybody: str, is_sharded: bool) -> None:
+        self._is_sharded = is_sharded
         self.everybody = everybody
-        self._carried: dict[int, Message] = {}
+        self._carried: dict[int, events.MessageSent] = {}
         """Messages in flight that will be drawn."""
         self._heartbeats: dict[int, None] = {}
         self._beats_heard: dict[int, None] = {}
@@ -74,6 +75,10 @@ class _Drawing:
         draw = _LINES.get(type(event))
         return draw(self, event) if draw is not None else None
 
+    def shard_of(self, event: Event) -> str:
+        """Return the words that name an event's shard, if there are several."""
+        return f" [shard {event.shard}]" if self._is_sharded and hasattr(event, "shard") else ""
+
     def started(self, event: events.OperationStarted) -> None:
         """Remember an operation's description. Its request is drawn as a message."""
         value = f"={event.value}" if event.value is not None else ""
@@ -85,7 +90,7 @@ class _Drawing:
         if kind == "heartbeat":
             self._heartbeats[event.message_id] = None
         elif kind != "reply" or event.cause not in self._beats_heard:
-            self._carried[event.message_id] = event.message
+            self._carried[event.message_id] = event
 
     def delivered(self, event: events.MessageDelivered) -> str | None:
         """Draw an arrow."""
@@ -102,17 +107,20 @@ class _Drawing:
     def _arrow(
         self, event: events.MessageDelivered | events.MessageDropped, ask: str, answer: str, more: str
     ) -> str | None:
-        message = self._carried.pop(event.message_id, None)
-        if message is None:
+        sent = self._carried.pop(event.message_id, None)
+        if sent is None:
             return None
+        message = sent.message
         label = message.label
         text = label if label.split()[0].rstrip("?") in (message.kind, "vote", "would") else (
             f"{message.kind} {label}"
         )  # fmt: skip
-        if message.kind in ("ok", "refused"):
+        if message.kind in ("ok", "refused", "keys"):
             text = label
         head = answer if message.kind in _ANSWERS else ask
-        return f"{_actor(event.source)}{head}{_actor(event.target)}: {_safe(text + more)}"
+        return (
+            f"{_actor(event.source)}{head}{_actor(event.target)}: {_safe(text + self.shard_of(sent) + more)}"
+        )
 
     def ended(self, event: events.OperationEnded) -> str | None:
         """Draw a note if the operation failed. A success is already visible as an answer."""
@@ -128,7 +136,7 @@ def _note(over: str, event: Event, text: str) -> str:
 
 
 def _of_node(words: Callable[[Any], str]) -> Callable[[_Drawing, Any], str | None]:
-    return lambda drawing, event: _note(event.node, event, words(event))
+    return lambda drawing, event: _note(event.node, event, words(event) + drawing.shard_of(event))
 
 
 def _of_all(words: Callable[[Any], str]) -> Callable[[_Drawing, Any], str | None]:

@@ -110,7 +110,7 @@ def _words(event: Event, messages: dict[int, Message]) -> str:
         facts = " ".join(
             f"{name}={_short(value)}"
             for name, value in event.facts().items()
-            if name not in ("node", "client", "shard") and value is not None
+            if name not in ("node", "client") and value is not None and (name, value) != ("shard", 0)
         )
         what = f"{event.name} {facts}".rstrip()
     return f"{event.at_us / 1e6:.3f} s {what}"

@@ -643,7 +643,7 @@ export function duration(us) {
 
 /** @param {ClusterState} state @param {string} node */
 export function replicaOf(state, node) {
-  return state.nodes[node].replicas[0];
+  return /** @type {Replica} */ (state.nodes[node].replicas[0]);
 }
 
 /** Return the index of a log's last entry, or 0 if it's empty. @param {Replica} replica */
@@ -683,12 +683,12 @@ export function roleLabels(state) {
   const labels = {};
   const [leader] = state.leaders;
   for (const node in state.nodes) {
-    const { role } = replicaOf(state, node);
+    const { role, voter, leaving, follower_number } = replicaOf(state, node);
     if (state.nodes[node].state === "dead") labels[node] = role === "leader" ? "dead, was Leader" : "dead";
     else if (role === "leader") labels[node] = node === leader ? "Leader" : "Old leader";
     else if (role === "candidate") labels[node] = "Candidate";
-    else if (!state.nodes[node].voter) labels[node] = state.nodes[node].leaving ? "Leaving" : "Joining";
-    else labels[node] = ["Follower", state.nodes[node].follower_number ?? []].flat().join(" ");
+    else if (!voter) labels[node] = leaving ? "Leaving" : "Joining";
+    else labels[node] = ["Follower", follower_number ?? []].flat().join(" ");
   }
   return labels;
 }
@@ -703,7 +703,7 @@ export const hasMixedElections = (state) =>
 
 /** Return how many votes elect a leader, and how many voters there are. @param {ClusterState} state */
 export function majority(state) {
-  const voters = Object.values(state.nodes).filter((node) => node.voter).length;
+  const voters = Object.values(state.nodes).filter((node) => node.replicas[0]?.voter).length;
   return { voters, needed: Math.floor(voters / 2) + 1 };
 }
 

@@ -10,19 +10,7 @@ type SettingValue = string | number | boolean;
 type LessonAnswer = string | string[] | number;
 type Tone = "info" | "good" | "bad" | "vote";
 
-type MessageKind =
-  | "append"
-  | "heartbeat"
-  | "reply"
-  | "vote-request"
-  | "vote"
-  | "hand-over"
-  | "write"
-  | "read"
-  | "cas"
-  | "delete"
-  | "ok"
-  | "refused";
+type MessageKind = MessageState["kind"];
 
 /** Identifies an entry: two logs hold the same one if index and term match. */
 interface LogPlace {

@@ -4,7 +4,7 @@
 interface Entry {
   index: number;
   term: number;
-  kind: "write" | "cas" | "delete" | "noop" | "members";
+  kind: "write" | "cas" | "delete" | "noop" | "members" | "import" | "evict";
   key: string | null;
   value: string | null;
   expected: string | null;
@@ -17,7 +17,7 @@ interface Entry {
 interface DiscardedEntry {
   index: number;
   term: number;
-  kind: "write" | "cas" | "delete" | "noop" | "members";
+  kind: "write" | "cas" | "delete" | "noop" | "members" | "import" | "evict";
   key: string | null;
   value: string | null;
   expected: string | null;
@@ -48,6 +48,12 @@ interface Replica {
   role: "leader" | "follower" | "candidate";
   term: number;
   leader: string | null;
+  /** True if the leader counts it towards majorities. */
+  voter: boolean;
+  /** True from the leader's decision to remove it until that's certain. */
+  leaving: boolean;
+  /** Its number as a follower, which it keeps. `None` for the first leader, and for one whose number went to the leader it replaced. */
+  follower_number: number | null;
   /** Its place on the diagram while it addresses all others, as a leader or candidate: 0 above the row of nodes, 1 below it, 2 above the first, and so on. */
   lane: number | null;
   /** The votes it has counted in its term, its own included. */
@@ -82,12 +88,6 @@ interface ConditionState {
 /** One machine. */
 interface NodeState {
   state: "up" | "dead" | "paused";
-  /** True if the leader counts it towards majorities. */
-  voter: boolean;
-  /** True from the leader's decision to remove it until that's certain. */
-  leaving: boolean;
-  /** Its number as a follower, which it keeps. `None` for the first leader, and for one whose number went to the leader it replaced. */
-  follower_number: number | null;
   /** Only the settings that differ from the cluster's. */
   settings: Record<string, string | number | boolean>;
   /** Messages that have arrived and wait because the machine is busy. */
@@ -102,8 +102,8 @@ interface NodeState {
   strained: boolean;
   /** Requests it has refused because too many were waiting. */
   refused: number;
-  /** One per shard. */
-  replicas: Replica[];
+  /** By shard; `None` for a shard that isn't placed on this machine. */
+  replicas: (Replica | null)[];
 }
 
 /** One direction between two addresses. */
@@ -121,8 +121,8 @@ interface Load {
 
 /** One client. */
 interface ClientState {
-  /** The node it believes to be the leader. */
-  knows: string | null;
+  /** By shard: the node it believes to be the leader. */
+  knows: (string | null)[];
   load: Load;
   /** Its newest operation. */
   last: number | null;
@@ -138,6 +138,7 @@ interface AwaitedFollowers {
 /** A client's write or read, and its outcome. */
 interface Operation {
   id: number;
+  shard: number;
   client: string;
   kind: "write" | "read" | "cas" | "delete";
   key: string;
@@ -171,9 +172,10 @@ interface Operation {
 /** A message in flight, or just dropped. */
 interface MessageState {
   id: number;
+  shard: number;
   /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
   lane: number | null;
-  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "write" | "read" | "cas" | "delete" | "ok" | "refused";
+  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "keys" | "write" | "read" | "cas" | "delete" | "ok" | "refused";
   source: string;
   target: string;
   sent_us: number;
@@ -260,6 +262,8 @@ interface RunFacts {
 interface MomentState {
   /** The event that it began with. */
   sequence: number;
+  /** The shard that it's about; `None` if it's about a whole machine. */
+  shard: number | null;
   text: string;
   tone: "info" | "good" | "bad" | "vote";
   /** Nodes and clients: one for what happens there, two or more for the messages between them. */
@@ -273,6 +277,30 @@ interface MomentState {
   then: MomentState | null;
 }
 
+/** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */
+interface ShardState {
+  rate: number;
+  /** The key that's asked for most. */
+  top_key: string | null;
+  top_rate: number;
+  /** True if it gets clearly more than its share. */
+  is_hot: boolean;
+  /** How many keys have a value here. */
+  keys: number;
+  /** How many keys came from other shards in the latest resharding. */
+  arrived: number;
+  /** The start of its range, if keys are sharded by range. */
+  first_key: string | null;
+}
+
+/** The latest change of the routing. */
+interface ReshardingState {
+  shards_before: number;
+  /** How many keys have arrived in another shard. */
+  moved: number;
+  is_done: boolean;
+}
+
 /** The visible state at one moment. */
 interface ClusterState {
   run: RunFacts;
@@ -282,6 +310,9 @@ interface ClusterState {
   next_node: string | null;
   /** By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't noticed. */
   leaders: (string | null)[];
+  /** The shards in use. Empty as long as the run has had only one. */
+  shards: ShardState[];
+  resharding: ReshardingState | null;
   /** By direction, `A>B`; only those that differ from the settings. */
   links: Record<string, LinkState>;
   /** The groups of a partitioned network. */

@@ -9,10 +9,10 @@ const ENTRY = { index: 1, term: 1, kind: "write", label: "x=1", operation: 1 };
 /** A node with one replica. */
 const node = (state, replica) => ({
   state,
-  voter: true,
   replicas: [
     {
       role: "follower",
+      voter: true,
       term: 1,
       lane: null,
       votes: [],

@@ -128,7 +128,7 @@ class Leader(Role):
         commit those of earlier ones (Raft §5.4.2, §8). A run's first term has none before it."""
         replica = self.replica
         replica.record(LeaderStarted, replica.term, how, votes)
-        self.machine.show_members(replica.members)
+        self.replica.placement.show_members(self.machine.name, replica.members)
         if replica.log.last_term != replica.term > 1:
             self.own_index += 1
             self._append(LogEntry(self.own_index, replica.term, "noop", None, None, None, None))
@@ -150,6 +150,8 @@ class Leader(Role):
         log = self.replica.log
         if self.machine.settings.idempotent_retries and request.operation in log.index_of_operation:
             self._on_retry(source, request, log.index_of_operation[request.operation])
+        elif not self.replica.placement.takes_writes(request.key):
+            self.replica.refuse_moved(source, request)
         elif self.successor is not None:
             self.replica.refuse(source, request, "handing over", None)
         elif len(log.entries) >= LIMITS.log_entries_max:
@@ -349,6 +351,13 @@ class Leader(Role):
     def _append(self, entry: LogEntry) -> None:
         self.replica.log.append(entry)
         self.replica.record(EntryAppended, entry)
+
+    def append_moved(self, kind: str, values: tuple[tuple[str, str | None], ...]) -> None:
+        """Append an `import` or `evict` entry for each key that moves between shards."""
+        replica = self.replica
+        for key, value in values:
+            self._append(LogEntry(replica.log.last_index + 1, replica.term, kind, key, value, None, None))
+        replica.flush()
 
     def replicate_to(self, peer: NodeId, progress: Progress) -> bool:
         """Send a follower the entries it lacks, as far as the window allows. Return whether anything was

@@ -41,7 +41,10 @@ export class Clients {
 
 /** Return a client's link to the node it's asking, or else to the one it believes to lead. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink | null} */
 export function linkOf(state, layout, client) {
-  const { knows, last } = state.clients[client];
+  const {
+    knows: [knows],
+    last,
+  } = state.clients[client];
   if (last === null) return null; // A client without operations has no link yet.
   const operation = state.operations[last];
   if (operation?.background && isFlow(state, client, operation.kind === "read" ? "read" : "write"))
@@ -143,7 +146,10 @@ function drawClient(figure, id, state, layout) {
 
 /** Describe a client's outdated belief about who leads. @param {ClusterState} state @param {string} id */
 function belief(state, id) {
-  const { knows, last } = state.clients[id];
+  const {
+    knows: [knows],
+    last,
+  } = state.clients[id];
   return last === null || knows === null || knows === state.leaders[0]
     ? ""
     : `, still believes ${knows} leads`;

@@ -387,10 +387,10 @@ function regionsOf(state, layout) {
     const newest = regions[regions.length - 1];
     if (newest && newest.group === group) newest.width = x + layout.column / 2 - 4 - newest.x;
     else {
-      const voters = (groups[group] ?? []).filter((member) => state.nodes[member]?.voter);
+      const voters = (groups[group] ?? []).filter((member) => state.nodes[member]?.replicas[0]?.voter);
       const isAlive = voters.filter((member) => state.nodes[member].state === "up").length >= needed;
       const others = (groups[group] ?? [])
-        .filter((member) => !state.nodes[member])
+        .filter((member) => member in state.clients)
         .map((member) => `client ${member}`);
       const words = [
         `side ${sides.indexOf(group) + 1}`,

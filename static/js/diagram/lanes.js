@@ -367,7 +367,7 @@ export function tallyOf(state, speaker) {
     marks[node] = mark === "open" && state.nodes[node].state === "dead" ? "gone" : mark;
   }
   const count = Object.keys(marks).filter(
-    (node) => marks[node] === "counted" && state.nodes[node].voter,
+    (node) => marks[node] === "counted" && replicaOf(state, node).voter,
   ).length;
   const operation = entry?.operation ?? null;
   const isMet =

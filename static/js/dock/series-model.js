@@ -72,7 +72,7 @@ export class Series {
 
   /** @param {string} id @param {NodeState} node */
   #addNode(id, node) {
-    const [replica] = node.replicas;
+    const replica = /** @type {Replica} */ (node.replicas[0]);
     this.#logs.set(id, {
       places: [...replica.log],
       applied: replica.applied_index,

@@ -94,7 +94,8 @@ export class SpaceTime {
   begin(state, us) {
     [this.leader] = state.leaders;
     for (const id in state.clients) this.#addLane(id, true, us);
-    for (const id in state.nodes) this.#addNode(id, state.nodes[id].replicas[0], state.nodes[id].state, us);
+    for (const id in state.nodes)
+      this.#addNode(id, /** @type {Replica} */ (state.nodes[id].replicas[0]), state.nodes[id].state, us);
     for (const id in state.operations) this.#addCourse(state.operations[id], { ...state.operations[id] }, -1);
     for (const id in state.messages) {
       const message = state.messages[id];

@@ -239,6 +239,7 @@ const MESSAGES = {
   heartbeat: ["leader", 1, [1, 3]],
   reply: ["ok", 1, [4, 3]],
   "vote-request": ["candidate", 1.5, []],
+  keys: ["leader", 1.5, []],
   "hand-over": ["candidate", 1.5, []],
   vote: ["candidate", 1.5, []],
   read: ["follower", 1.5, []],

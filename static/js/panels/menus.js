@@ -85,7 +85,7 @@ function why(page, path, isTold) {
 
 /** Describe a client's outdated belief about who leads. @param {ClusterState} state @param {string} client */
 function beliefOf(state, client) {
-  const { knows = null, last = null } = state.clients[client] ?? {};
+  const { knows: [knows] = [null], last = null } = state.clients[client] ?? {};
   return last === null || knows === null || knows === state.leaders[0]
     ? ""
     : ` · still believes ${knows} leads`;
@@ -93,7 +93,7 @@ function beliefOf(state, client) {
 
 /** @param {string} client @param {ClusterState} state @returns {Action[]} */
 function clientActions(client, state) {
-  const node = state.clients[client].knows;
+  const node = state.clients[client].knows[0];
   const rest = [
     ...Object.keys(state.nodes).filter((other) => other !== node),
     ...Object.keys(state.clients)

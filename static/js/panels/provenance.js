@@ -62,7 +62,7 @@ function awaiting(operation, state) {
   const { client, target } = operation;
   if (state.nodes[target]?.state === "dead") {
     const why =
-      state.clients[client]?.knows === target
+      state.clients[client]?.knows[0] === target
         ? `Client ${client} still believes ${target} leads`
         : `Client ${client} asked ${target}`;
     return [

@@ -11,7 +11,7 @@ class Primary(Leader):
 
     def on_members_wanted(self) -> None:
         """Send new standbys a copy of the log, and forget those that leave. Nobody has to agree."""
-        wanted = self.machine.wanted_nodes()
+        wanted = self.replica.placement.wanted_nodes(self.machine.name)
         if wanted is None:
             return
         replica = self.replica
@@ -21,7 +21,7 @@ class Primary(Leader):
         for name in [each for each in self.progress if each not in wanted]:
             del self.progress[name]
         self._count_standbys()
-        self.machine.release(replica.members)
+        self.replica.placement.release(replica.members)
 
     def on_progress(self) -> None:
         """Count a new standby as soon as it has caught up (PostgreSQL: as soon as it's `streaming`)."""
@@ -39,6 +39,6 @@ class Primary(Leader):
         ]
         learners = tuple(name for name in self.progress if name not in level)
         replica.count_by(0, Members((self.machine.name, *level), learners))
-        self.machine.show_members(replica.members)
+        self.replica.placement.show_members(self.machine.name, replica.members)
         self.standbys.review()
         self._advance()

@@ -65,7 +65,7 @@ class PrimaryReplica(Replica):
     def lead(self, term: int, how: str, votes: tuple[NodeId, ...]) -> None:
         """Become a primary. All other nodes may connect to it as standbys."""
         self.upstream = None
-        self.count_by(0, self.machine.present_members())
+        self.count_by(0, self.placement.present_members())
         super().lead(term, how, votes)
 
     def resume(self) -> None:

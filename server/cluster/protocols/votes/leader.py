@@ -40,7 +40,7 @@ class RaftLeader(Leader):
     def begin_proof(self) -> int:
         """Send a round if the `leader-reads` setting asks for proof, and return its number (Raft thesis
         §6.4)."""
-        if self._may_answer_unproven():
+        if self._may_answer_unproven() or not self.replica.voting_peers:
             return 0
         self.send_round()
         return self.replica.round
@@ -61,7 +61,7 @@ class RaftLeader(Leader):
         settings don't change what was promised. A promise counts from when its round was sent, and a tenth
         less, because clocks differ. One change of the members leaves the lease valid: any new majority
         includes a node that has promised."""
-        if message.round not in self.rounds_sent:
+        if message.round not in self.rounds_sent or not self.replica.voting_peers:
             return
         sent_us, _ = self.rounds_sent[message.round]
         length_us = message.promise_us * 90 // self.machine.settings.clock_percent
@@ -80,6 +80,8 @@ class RaftLeader(Leader):
         """Send every follower a heartbeat, and note how far entries have been acknowledged by now."""
         self.rounds_sent[self.replica.round + 1] = (self.machine.now_us, self.safe_index())
         super().send_round()
+        if not self.replica.voting_peers:
+            self._count_answers()  # It's a majority by itself.
 
     def on_round_answered(self, progress: Progress, message: AppendEntriesReply) -> None:
         """Extend the lease, and learn what a majority has confirmed."""
@@ -92,6 +94,9 @@ class RaftLeader(Leader):
         if answered_round <= progress.round:
             return
         progress.round = answered_round
+        self._count_answers()
+
+    def _count_answers(self) -> None:
         replica = self.replica
         answered = [replica.round] if replica.is_voter else []
         answered += [self.progress[peer].round for peer in replica.voting_peers]
@@ -149,12 +154,12 @@ class RaftLeader(Leader):
         members = replica.members
         if not replica.is_voter:
             replica.follow(None, "removed")  # It led until then, without counting itself (§4.2.2).
-            self.machine.release(members)
+            self.replica.placement.release(members)
             return
-        self.machine.release(members)
+        self.replica.placement.release(members)
         for peer in [peer for peer in self.progress if peer not in (*members.voters, *members.learners)]:
             del self.progress[peer]  # Until now it was told, so it knows that it needn't stand for election.
-        wanted = self.machine.wanted_nodes()
+        wanted = self.replica.placement.wanted_nodes(self.machine.name)
         level = [peer for peer in self.progress if self.has_caught_up(peer)]
         change = members.towards(wanted, level) if wanted is not None else None
         if change is None:
@@ -169,7 +174,7 @@ class RaftLeader(Leader):
         replica.use_members()
         for learner in members.learners:
             self.progress.setdefault(learner, Progress(index))
-        self.machine.show_members(members)
+        self.replica.placement.show_members(self.machine.name, members)
         self.standbys.review()
         replica.flush()
         self._advance()

@@ -179,7 +179,7 @@ class RaftReplica(Replica):
 
     def start_election(self, is_transfer: bool = False) -> None:
         """Start an election in a new term; `is_transfer` means that the leader asked for it."""
-        self.advance_term(self.machine.next_term(self.term))
+        self.advance_term(self.placement.next_term(self.term))
         self.voted_for = self.machine.name
         self.recognise(None)
         candidate = Candidate(self, is_transfer)

@@ -1,0 +1,125 @@
+"""The operator's record of one shard: which machines hold it, which terms were issued, which keys it takes.
+
+The operator only asks for a change of the members. The shard's leader puts it in the log.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from server.cluster.events import NodeAdmitted, NodeDismissed
+from server.cluster.messages import Members, NodeId, Seen
+
+if TYPE_CHECKING:
+    from server.cluster.replica import Replica
+    from server.cluster.simulation import Simulation
+
+
+class Placement:
+    """One shard, as the operator knows it."""
+
+    def __init__(self, simulation: Simulation, shard: int, nodes: tuple[NodeId, ...]) -> None:
+        self.simulation = simulation
+        self.shard = shard
+        self.first_leader = nodes[0]
+        self.first_members = Members(tuple(sorted(nodes)))
+        """The members before any log entry about them."""
+        self.nodes = dict.fromkeys(self.first_members.voters, True)
+        """The machines that have a replica. True for those that the newest leader counts towards majorities:
+        what people see and commands check. Replicas go by the members in their own log."""
+        self.released: set[NodeId] = set()
+        """The machines that this shard has let go. They stay until their other shards have, too."""
+        self.arrival = Seen()
+        """The last entry that brought keys from another shard. A replica without it answers no reads."""
+        self._issued_terms: dict[int, None] = {}
+
+    def replicas(self) -> list[Replica]:
+        """Return every replica, those on dead machines included."""
+        return [self.simulation.nodes[name].replicas[self.shard] for name in self.nodes]
+
+    def leader(self) -> Replica | None:
+        """Return the replica that leads, if its machine is running."""
+        node = self.simulation.leader(self.shard)
+        return node.replicas[self.shard] if node is not None and node.state == "up" else None
+
+    def running_voters(self) -> list[NodeId]:
+        """Return the machines that could lead now."""
+        machines = self.simulation.nodes
+        return [name for name, is_voter in self.nodes.items() if is_voter and machines[name].state == "up"]
+
+    def begin(self) -> None:
+        """Open the shard as if everyone had voted for its first leader in term 1 and knew the result."""
+        for replica in self.replicas():
+            replica.begin(self.first_leader)
+        for client in self.simulation.clients.values():
+            client.known_leaders.append(self.first_leader)
+        self.simulation.nodes[self.first_leader].replicas[self.shard].lead(1, "initial", ())
+
+    # --- keys -----------------------------------------------------------------------------------------
+
+    def takes_reads(self, key: str) -> bool:
+        """Return whether a key is in this shard."""
+        return self.simulation.router.shard_of(key) == self.shard
+
+    def takes_writes(self, key: str) -> bool:
+        """Return whether a key is in this shard and isn't about to move."""
+        router = self.simulation.router
+        return router.routing.shard_of(key) == self.shard and (not router.moves or self.takes_reads(key))
+
+    # --- terms ----------------------------------------------------------------------------------------
+
+    def next_term(self, term: int) -> int:
+        """Return the lowest term above `term` that the operator's register hasn't issued."""
+        term += 1
+        while term in self._issued_terms:
+            term += 1
+        return term
+
+    def issue_term(self) -> int:
+        """Issue a term above every term of this shard. Operators take terms from one register, as from a
+        consensus store, and elections skip the issued ones, so no term ever has two leaders."""
+        term = max([*(replica.term for replica in self.replicas()), *self._issued_terms]) + 1
+        self._issued_terms[term] = None
+        return term
+
+    # --- members --------------------------------------------------------------------------------------
+
+    def ask_leader(self) -> None:
+        """Tell the leader that the operator wants other members."""
+        leader = self.leader()
+        if leader is not None:
+            leader.role.on_members_wanted()
+
+    def wanted_nodes(self, leader: NodeId) -> tuple[NodeId, ...] | None:
+        """Return the nodes that the operator wants, or None: only the newest leader is told. A change that's
+        lost with its leader is asked of the next one."""
+        if leader != self.simulation.leadership.leader(self.shard):
+            return None
+        return tuple(name for name in self.nodes if not self.simulation.nodes[name].is_leaving)
+
+    def present_members(self) -> Members:
+        """Return all nodes of the shard. Those that are still catching up are learners."""
+        return Members(
+            tuple(name for name, is_voter in self.nodes.items() if is_voter),
+            tuple(name for name, is_voter in self.nodes.items() if not is_voter),
+        )
+
+    def show_members(self, leader: NodeId, members: Members) -> None:
+        """Show people which nodes this leader counts, if it's the newest one."""
+        simulation = self.simulation
+        if leader != simulation.leadership.leader(self.shard):
+            return
+        for name, was_voter in self.nodes.items():
+            self.nodes[name] = is_voter = name in members.voters
+            if is_voter and not was_voter:
+                simulation.record(NodeAdmitted(name, self.shard))
+            elif was_voter and not is_voter:
+                simulation.record(NodeDismissed(name, self.shard, simulation.nodes[name].is_leaving))
+
+    def release(self, members: Members) -> None:
+        """Let the operator take away the machines that have left, now that it's certain who stays."""
+        for name in list(self.nodes):
+            node = self.simulation.nodes[name]
+            if node.is_leaving and name not in members.voters and name not in members.learners:
+                self.released.add(name)
+                self.simulation.take_away_if_released(node)

@@ -1,0 +1,67 @@
+"""The three ways to find a key's shard: by hash, on a ring (consistent hashing), or by range."""
+
+from __future__ import annotations
+
+import hashlib
+from bisect import bisect_right
+from collections.abc import Mapping
+from functools import cache, lru_cache
+from string import ascii_lowercase
+from typing import Any, NamedTuple
+
+RING_POINTS = 200
+"""Points of each shard on the ring. With one point each, some shards would get three times their share."""
+_SALT = 73
+"""Any number would do. This one puts x, y and z into shards 0, 1 and 2 of 3, 4, 6 or 12."""
+
+
+class Routing(NamedTuple):
+    """The rule that gives each key its shard. The fields are the settings with these names."""
+
+    shards: int = 1
+    sharding: str = "hash"
+    splits: str = "even"
+
+    @classmethod
+    def of(cls, settings: Mapping[str, Any]) -> Routing:
+        """Return the routing that settings describe, given by their public names."""
+        return cls(*(settings[name] for name in cls._fields))
+
+    def shard_of(self, key: str) -> int:
+        """Return the number of a key's shard."""
+        if self.shards == 1:
+            return 0
+        if self.sharding == "hash":
+            return _hash(key) % self.shards
+        if self.sharding == "range":
+            return bisect_right(self.boundaries(), key.lower())
+        # A key belongs to the next point on the ring, so a new shard's points take keys only from their
+        # neighbours (Karger et al. 1997).
+        ring = _ring(self.shards)
+        return ring[bisect_right(ring, (_hash(key),)) % len(ring)][1]
+
+    def boundaries(self) -> list[str]:
+        """Return the first key of each range except the first."""
+        if self.splits != "even":
+            return self.splits.split(",")
+        letters = len(ascii_lowercase)
+        return [ascii_lowercase[letters * shard // self.shards] for shard in range(1, self.shards)]
+
+
+def no_such_shard(shard: object, count: int) -> str:
+    """Return the refusal of a shard's number."""
+    present = "This run has only shard 0." if count == 1 else f"Shards go from 0 to {count - 1}."
+    return f"There is no shard {shard}. {present}"
+
+
+@lru_cache(maxsize=4096)
+def _hash(text: str) -> int:
+    return int.from_bytes(hashlib.sha256(f"{_SALT}/{text}".encode()).digest()[:8])
+
+
+@cache
+def _ring(shards: int) -> list[tuple[int, int]]:
+    """Return the place and shard of every point, in order."""
+    return sorted(
+        (_hash(f"{shard}#{point}"), shard) for shard in range(shards) for point in range(RING_POINTS)
+    )

@@ -1,0 +1,69 @@
+"""Chooses machines for replicas, and leaders for shards, so that each machine gets about the same share."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+
+from server.cluster.messages import NodeId
+
+
+def first_replicas(shards: int, nodes: Sequence[NodeId], factor: int) -> list[tuple[NodeId, ...]]:
+    """Return the machines of each shard at the start of a run, its leader first: A, B, C, then B, C, D …"""
+    placed = [_beginning_at(nodes, shard)[:factor] for shard in range(min(shards, len(nodes)))]
+    return placed + more_replicas(shards, nodes, factor, placed, [each[0] for each in placed])
+
+
+def more_replicas(
+    shards: int,
+    nodes: Sequence[NodeId],
+    factor: int,
+    placed: Sequence[Iterable[NodeId]],
+    leaders: Iterable[NodeId | None],
+) -> list[tuple[NodeId, ...]]:
+    """Return the machines of the shards after those that are `placed`, each with its leader first."""
+    leads, holds = Counter(leaders), Counter(node for each in placed for node in each)
+    new_leaders = []
+    for shard in range(len(placed), shards):
+        leader = min(_beginning_at(nodes, shard), key=lambda node: (leads[node], holds[node]))
+        leads[leader] += 1
+        holds[leader] += 1
+        new_leaders.append(leader)
+    added = []
+    for leader in new_leaders:
+        # Skip the next machine, which follows this one in its first shard: then a dead machine's shards go to
+        # different ones.
+        others = [node for node in _beginning_at(nodes, nodes.index(leader) + 2) if node != leader]
+        followers = sorted(others, key=holds.__getitem__)[: factor - 1]
+        holds.update(followers)
+        added.append((leader, *followers))
+    return added
+
+
+def _beginning_at(nodes: Sequence[NodeId], place: int) -> tuple[NodeId, ...]:
+    place %= len(nodes)
+    return (*nodes[place:], *nodes[:place])
+
+
+def even_leaders(leaders: Mapping[int, NodeId], able: Mapping[int, Sequence[NodeId]]) -> dict[int, NodeId]:
+    """Return a leader for each shard, out of those `able` to lead it, as evenly as possible."""
+    chosen = dict(leaders)
+    while chain := _relief(chosen, able):
+        chosen |= chain
+    return chosen
+
+
+def _relief(leaders: Mapping[int, NodeId], able: Mapping[int, Sequence[NodeId]]) -> dict[int, NodeId]:
+    """Return the shortest chain of hand-overs from a machine to one that leads at least two shards fewer."""
+    leads = Counter(leaders.values())
+    for start, count in leads.most_common():
+        chains: dict[NodeId, dict[int, NodeId]] = {start: {}}
+        reached = [start]
+        for node in reached:
+            if leads[node] <= count - 2:
+                return chains[node]
+            for shard in (shard for shard, leader in leaders.items() if leader == node):
+                for successor in (each for each in able[shard] if each not in chains):
+                    chains[successor] = chains[node] | {shard: successor}
+                    reached.append(successor)
+    return {}

@@ -1,0 +1,69 @@
+"""Captions for a cluster with several shards: what happens to a machine concerns every shard on it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from server.cluster import events
+from server.cluster.events import Event
+from server.narration.memory import Memory
+from server.narration.words import Telling, bad, counted, good, info, listed
+
+
+def _shards(numbers: Sequence[int]) -> str:
+    return f"shard{'' if len(numbers) == 1 else 's'} {listed([str(number) for number in numbers])}"
+
+
+def _silent(memory: Memory, event: events.NodeKilled | events.NodePaused) -> Telling | None:
+    if event.node in memory.leaving:
+        return None
+    what = f"{event.node} is {'dead' if isinstance(event, events.NodeKilled) else 'frozen'}."
+    led = [shard for shard in range(memory.cluster.shard_count) if memory.leader(shard) == event.node]
+    if not led:
+        return bad(f"{what} It wasn't the leader of any shard.")
+    return bad(f"{what} It led {_shards(led)}, which can't take writes for now.")
+
+
+def _added(memory: Memory, event: events.NodeAdded) -> Telling | None:
+    if event.cause is None:
+        return None
+    if event.shards:
+        return info(
+            f"{event.node} joins and copies every shard. It gets a vote in each once it has caught up."
+        )
+    return info(f"{event.node} joins as a spare. It gets replicas when you add a shard or remove a node.")
+
+
+def _replica_added(memory: Memory, event: events.ReplicaAdded) -> Telling | None:
+    return None if event.is_voter else info(f"{event.node} gets a replica in place of the node that leaves.")
+
+
+def _started(memory: Memory, event: events.ReshardingStarted) -> Telling:
+    change = f"{event.shards_before} to {counted(event.shards, 'shard')}"
+    start = "The routing changes" if event.shards == event.shards_before else f"Going from {change}"
+    return info(f"{start}. A key that has to move takes no writes until it has arrived.")
+
+
+def _moved(memory: Memory, event: events.KeysMoved) -> Telling:
+    keys = f"The key {event.keys[0]} has" if len(event.keys) == 1 else f"{len(event.keys):,} keys have"
+    return info(f"{keys} moved from shard {event.source_shard} to shard {event.target_shard}.")
+
+
+def _ended(memory: Memory, event: events.ReshardingEnded) -> Telling:
+    moved = counted(event.moved_count, "key") if event.moved_count else "no key"
+    return good(f"Resharding is complete: {moved} had to move.")
+
+
+TELLERS: dict[type[Event], Callable[[Memory, Any], Telling | None]] = {
+    events.NodeKilled: _silent,
+    events.NodePaused: _silent,
+    events.NodeRestarted: lambda memory, event: info(f"{event.node} is back up with what was on its disk."),
+    events.NodeResumed: lambda memory, event: info(f"{event.node} is running again."),
+    events.NodeRemoved: lambda memory, event: info(f"{event.node} has left the cluster."),
+    events.NodeAdded: _added,
+    events.ReplicaAdded: _replica_added,
+    events.ReshardingStarted: _started,
+    events.KeysMoved: _moved,
+    events.ReshardingEnded: _ended,
+}

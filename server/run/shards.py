@@ -1,0 +1,92 @@
+"""The shards in the visible state: which are in use, how much is asked of each, and which keys have moved."""
+
+from __future__ import annotations
+
+from collections import Counter, deque
+from collections.abc import Mapping
+from typing import Any
+
+from server.cluster import events
+from server.cluster.events import Event
+from server.cluster.settings import MILLISECOND, SECOND
+from server.cluster.shards.routing import Routing
+from server.language.facts import key_count
+from server.run.document import ReshardingState, ShardState
+
+MEASURE_US = 500 * MILLISECOND
+MEASURES = 5
+"""Rates are the average of this many measures: 2.5 s."""
+HOT_FACTOR = 1.3
+"""A shard is hot if it gets this many times the average …"""
+HOT_DEVIATIONS = 4
+"""… and is this many standard deviations above it, so that chance doesn't make it hot."""
+
+
+class ShardSurvey:
+    """Works out `shards` and `resharding` of the visible state. It must see each event after the rest has."""
+
+    def __init__(self, state: Mapping[str, Any]) -> None:
+        self._state = state
+        self.resharding: ReshardingState | None = None
+        self._requests: deque[Counter[tuple[int, str]]] = deque(maxlen=MEASURES)
+        """The operations of each measure, by shard and key."""
+        self._newest: Counter[tuple[int, str]] = Counter()
+        self._measure_at_us = MEASURE_US
+        self._arrived: Counter[int] = Counter()
+
+    def observe(self, event: Event) -> bool:
+        """Take in an event. Return whether it's time to show the shards anew."""
+        is_due = event.at_us >= self._measure_at_us
+        while event.at_us >= self._measure_at_us:
+            self._requests.append(self._newest)
+            self._newest = Counter()
+            self._measure_at_us += MEASURE_US
+        if type(event) is events.OperationStarted:
+            self._newest[event.shard, event.key] += 1
+        elif type(event) in _SHOWN_AT_ONCE:
+            self._note_moves(event)
+            return True
+        return is_due
+
+    def _note_moves(self, event: Event) -> None:
+        if isinstance(event, events.ReshardingStarted):
+            self._arrived.clear()
+            self.resharding = {"shards_before": event.shards_before, "moved": 0, "is_done": False}
+        elif self.resharding is not None and isinstance(event, events.KeysMoved):
+            self._arrived[event.target_shard] += len(event.keys)
+            self.resharding = {**self.resharding, "moved": self._arrived.total()}
+        elif self.resharding is not None and isinstance(event, events.ReshardingEnded):
+            self.resharding = {**self.resharding, "is_done": True}
+
+    def shards(self) -> list[ShardState]:
+        """Return the shards that are in use."""
+        settings, resharding = self._state["settings"], self.resharding
+        before = resharding["shards_before"] if resharding is not None and not resharding["is_done"] else 0
+        count = min(max(settings["shards"], before), len(self._state["leaders"]))
+        requests: list[Counter[str]] = [Counter() for _ in self._state["leaders"]]
+        for measure in self._requests:
+            for (shard, key), times in measure.items():
+                requests[shard][key] += times
+        mean = sum(each.total() for each in requests) / count
+        hot_from = max(HOT_FACTOR * mean, mean + HOT_DEVIATIONS * mean**0.5)
+        return [self._shard(shard, requests[shard], hot_from) for shard in range(count)]
+
+    def _shard(self, shard: int, requests: Counter[str], hot_from: float) -> ShardState:
+        seconds = MEASURES * MEASURE_US / SECOND
+        top_key, top_count = requests.most_common(1)[0] if requests else (None, 0)
+        routing = Routing.of(self._state["settings"])
+        starts = ["a", *routing.boundaries()] if routing.sharding == "range" else []
+        return {
+            "rate": requests.total() / seconds,
+            "top_key": top_key,
+            "top_rate": top_count / seconds,
+            "is_hot": requests.total() > hot_from,
+            "keys": key_count(self._state, shard),
+            "arrived": self._arrived[shard],
+            "first_key": starts[shard] if shard < len(starts) else None,
+        }
+
+
+_SHOWN_AT_ONCE = frozenset(
+    {events.LeaderStarted, events.ReshardingStarted, events.KeysMoved, events.ReshardingEnded}
+)
