@@ -423,13 +423,22 @@ def test_a_read_that_names_the_leader_is_proved_too() -> None:
 def test_a_leader_that_hears_nobody_steps_down() -> None:
     """A's heartbeats arrive, so nobody stands for election, but no answer reaches A. With the quorum check,
     it steps down, and another node takes the write (Raft thesis §6.2)."""
-    stage = Staged(quorum_check=True, pre_vote=True, retries=10)
+    stage = Staged(retries=10)
     stage.wait(2)
     stage.do("cut B -> A", "cut C -> A", "write x 1")
     stepped = stage.until_event(lambda event: isinstance(event, events.LeaderStepped))
     assert (stepped.node, stepped.reason) == ("A", "no majority")
     stage.until("last_write.ok")
     assert not stage.holds("leader == A")
+
+
+def test_slow_answers_depose_no_leader() -> None:
+    """Answers that take longer than an election timeout still count, as long as they keep coming."""
+    stage = Staged()
+    for seconds in (4, 8):
+        stage.do(f"latency followers -> A {seconds}s")
+        stage.wait(15)
+    assert stage.holds("leader == A and term == 1")
 
 
 def test_pre_vote_protects_a_leader_after_a_failed_hand_over() -> None:

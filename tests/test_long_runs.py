@@ -55,6 +55,7 @@ def stormy_trace(seed: int) -> list[Event]:
     values = {
         "replication": ("async", "quorum", "sync", "semi-sync")[seed % 4],
         "reads": chance.choice(["any", "leader", "round-robin"]),
+        "quorum-check": False,
     }
     simulation = Simulation(Settings().with_values(values), seed)
     for line in ("load writes 8/s", "load reads 10/s", "write z 1"):

@@ -86,7 +86,7 @@ def test_a_lost_write_is_told_when_its_loss_is_certain() -> None:
     ("settings", "script", "says"),
     [
         (
-            "quorum-check: on, pre-vote: on",
+            "pre-vote: on",
             "cut B -> A, cut C -> A",
             "A stops leading: no majority answers it.",
         ),

@@ -381,7 +381,7 @@ def test_new_partition_replaces_the_old_one() -> None:
 
 def test_majority_side_elects_and_the_minority_side_cannot_commit() -> None:
     """In a split cluster, the majority elects a leader and accepts writes; the old leader can't commit."""
-    run = start(nodes=5, replication="quorum")
+    run = start(nodes=5, replication="quorum", quorum_check=False)
     run.execute(commands.Partition((("A", "B", "1"), ("C", "D", "E", "2"))))
     elected = run_to(run, LeaderStarted)
     assert elected.node in "CDE"

@@ -28,9 +28,8 @@ def play(run: Run, *lines: str) -> Run:
 
 def deposed(seed: int, *before: str, **settings: str | int | bool) -> Run:
     """Return a run in which A is cut off with client 1 and a new leader has acknowledged x=2."""
-    run = Run(
-        seed, {"replication": "quorum", **{key.replace("_", "-"): value for key, value in settings.items()}}
-    )
+    given = {key.replace("_", "-"): value for key, value in settings.items()}
+    run = Run(seed, {"replication": "quorum", "quorum-check": False, **given})
     return play(
         run,
         *before,

@@ -1,9 +1,10 @@
 title: A leader that keeps an expired lease returns old values
 about: >-
   A was cut off, together with client 1. The others elected a new leader, which acknowledged x=2. A's
-  lease has expired, but A still relies on it and answers x=1.
+  lease has expired, but A still relies on it and answers x=1. The quorum check is off, too, so A never
+  steps down.
 seed: 1
-settings: { replication: quorum, leader-reads: lease, lease-step-down: off }
+settings: { replication: quorum, leader-reads: lease, lease-step-down: off, quorum-check: off }
 script:
   - write x 1
   - wait until last_write.outcome == ok

@@ -127,7 +127,7 @@ class Settings:
     lease_step_down: bool = True
     idempotent_retries: bool = True
     pre_vote: bool = False
-    quorum_check: bool = False
+    quorum_check: bool = True
     clock_percent: int = 100
     outstanding: int = 10
     arrivals: str = "even"
@@ -324,8 +324,8 @@ _TABLE = (
             "(Raft thesis §9.6). Basic Raft doesn't do this.",
             defends="a returning node doesn't depose a working leader"),
     Setting("quorum-check", "quorum_check", "switch",
-            "A leader steps down when no majority has answered it for an election timeout "
-            "(Raft thesis §6.2). Basic Raft doesn't do this."),
+            "With automatic failover, a leader steps down when no majority has answered it for the longest "
+            "election timeout (Raft thesis §6.2). Turn it off to see basic Raft, where it keeps leading."),
     Setting("outstanding", "outstanding", "number",
             "The most unfinished background operations a client has at once. With none, it never waits for "
             "answers before it asks again.",

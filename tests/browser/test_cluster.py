@@ -154,6 +154,7 @@ def test_a_lost_write_is_red_and_explained(visitor: Visitor) -> None:
 
 def test_a_partition_has_two_sides(quiet: Visitor) -> None:
     """A partition shows which side has a majority, and disappears when it's healed."""
+    quiet.say("set quorum-check off")
     quiet.press("Isolate")
     regions = quiet.page.locator(".region:visible")
     expect(regions).to_have_text([re.compile("side 1 · no majority"), re.compile("side 2 · majority")])
@@ -287,7 +288,7 @@ def test_what_a_log_lacks_is_told_by_index_and_term(page: Page) -> None:
 
 def test_who_was_superseded_leads_no_more(quiet: Visitor) -> None:
     """A replaced leader is still shown as an old leader after its successor dies."""
-    quiet.say("write x 1")
+    quiet.say("set quorum-check off", "write x 1")
     quiet.play()
     expect(quiet.cell("C", "x=1")).to_be_visible()
     quiet.say("partition A client 1 | B C client 2", "write x 2")

@@ -215,7 +215,7 @@ def test_the_tables_agree_with_the_state(lost: Visitor) -> None:
 
 def test_logs_that_differ_are_marked(quiet: Visitor) -> None:
     """The Logs tab marks an isolated leader's entry that the new leader doesn't have."""
-    quiet.say("partition A | B C", "write x 1")
+    quiet.say("set quorum-check off", "partition A | B C", "write x 1")
     quiet.play()
     expect(quiet.page.locator(".node.leader")).to_have_count(2)
     quiet.hold()

@@ -41,8 +41,8 @@ class Progress:
     """The leader's knowledge of one follower. Invariant: received_index < next_index."""
 
     __slots__ = (
-        "applied_index", "awaited_index", "flushed_index", "goal_index", "goal_set_us", "is_probing",
-        "next_index", "promised_until_us", "received_index", "round",
+        "applied_index", "awaited_index", "flushed_index", "goal_index", "goal_set_us", "heard_us",
+        "is_probing", "next_index", "promised_until_us", "received_index", "round",
     )  # fmt: skip
 
     def __init__(self, next_index: int) -> None:
@@ -61,6 +61,8 @@ class Progress:
         """While probing: the last entry of the batch that awaits an answer; 0 when none does."""
         self.round = 0
         """The latest of this leader's rounds that the follower has answered."""
+        self.heard_us = 0
+        """When its latest answer arrived."""
         self.promised_until_us = 0
         """Until then, the follower helps nobody replace this leader."""
         self.goal_index = 0

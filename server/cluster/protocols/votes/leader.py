@@ -85,6 +85,7 @@ class RaftLeader(Leader):
 
     def on_round_answered(self, progress: Progress, message: AppendEntriesReply) -> None:
         """Extend the lease, and learn what a majority has confirmed."""
+        progress.heard_us = self.machine.now_us
         if message.promise_us:
             self._extend_lease(progress, message)
         self._confirm(progress, message.round)
@@ -118,13 +119,21 @@ class RaftLeader(Leader):
         empty text. Its heartbeats may still arrive and keep the others from electing one that hears them
         (Raft thesis §6.2)."""
         settings = self.machine.settings
-        is_lease = settings.leader_reads == "lease" and settings.lease_step_down
-        if settings.failover != "automatic" or not (is_lease or settings.quorum_check):
+        if settings.failover != "automatic":
             return ""
-        since_us = self.started_us if self.confirmed_us is None else self.confirmed_us
-        if self.machine.elapsed_us(since_us) < settings.election_timeout_min_us:
-            return ""
-        return "lease expired" if is_lease else "no majority"
+        if settings.leader_reads == "lease" and settings.lease_step_down:
+            since_us = self.started_us if self.confirmed_us is None else self.confirmed_us
+            if self.machine.elapsed_us(since_us) >= settings.election_timeout_min_us:
+                return "lease expired"
+        return "no majority" if settings.quorum_check and not self._hears_majority() else ""
+
+    def _hears_majority(self) -> bool:
+        """Return whether a majority has answered within the longest election timeout. As in etcd, an answer
+        counts from when it arrives, so slow links depose nobody while answers keep coming."""
+        replica, machine = self.replica, self.machine
+        heard_us = (max(self.started_us, self.progress[peer].heard_us) for peer in replica.voting_peers)
+        count = sum(machine.elapsed_us(each) < machine.settings.election_timeout_max_us for each in heard_us)
+        return count + replica.is_voter >= replica.majority
 
     # --- members ------------------------------------------------------------------------------------
 
