@@ -84,6 +84,11 @@ def parser() -> argparse.ArgumentParser:
     running = choices.add_parser("run", help="run a scenario file without a browser")
     running.add_argument("file", metavar="FILE", type=Path)
     running.add_argument("--json", action="store_true", help="print the full result as JSON")
+    sweeping = choices.add_parser("sweep", help="run a scenario for several values and seeds, and measure it")
+    sweeping.add_argument("file", metavar="FILE", type=Path)
+    forms = sweeping.add_mutually_exclusive_group()
+    forms.add_argument("--json", action="store_true", help="print the summary and every run as JSON")
+    forms.add_argument("--csv", action="store_true", help="print every run as a line of CSV")
     checking = choices.add_parser("check", help="check whether a recorded history is linearizable")
     checking.add_argument("file", metavar="FILE", type=Path)
     checking.add_argument(
@@ -100,7 +105,12 @@ def parser() -> argparse.ArgumentParser:
         "--off", action="append", default=[], metavar="SWITCH", help="a switch to turn off"
     )
     exploring.add_argument("--out", default=".", metavar="DIR", help="where to save runs with violations")
-    teaching = choices.add_parser("lessons", help="check, create or translate lessons")
+    add_lesson_actions(choices.add_parser("lessons", help="check, create or translate lessons"))
+    return top
+
+
+def add_lesson_actions(teaching: argparse.ArgumentParser) -> None:
+    """Add the actions of the subcommand `lessons`, and their flags."""
     actions = teaching.add_subparsers(dest="action", required=True, metavar="ACTION")
     action = actions.add_parser("check", help="run lessons and check every claim they make")
     action.add_argument("files", metavar="FILE", nargs="*", type=Path)
@@ -123,7 +133,6 @@ def parser() -> argparse.ArgumentParser:
     action.add_argument("language", metavar="LOCALE", help="for example de or pt-BR")
     action.add_argument("files", metavar="FILE", nargs="+", type=Path)
     action.set_defaults(lessons=None)
-    return top
 
 
 def port_number(text: str) -> int:
@@ -331,6 +340,10 @@ def delegate(flags: argparse.Namespace) -> int:
         from server.run import run
 
         return run.run_file(flags.file, as_json=flags.json)
+    if flags.subcommand == "sweep":
+        from server.explore.sweeps import command as sweeping
+
+        return sweeping.main(flags.file, as_json=flags.json, as_csv=flags.csv)
     if flags.subcommand == "check":
         from server import guarantees
 

@@ -7,6 +7,8 @@
 - `case.py`: the run of one seed, and a run replayed from its commands.
 - `shrink.py`: reduces a run to the few commands that matter. `story.py`: writes them as a scenario file.
 - `report.py`: prints the results for each policy.
+
+`sweeps/` also plays many runs, but measures them instead of looking for broken promises.
 """
 
 from server.explore.case import Case, Played, play_seed, replay

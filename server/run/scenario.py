@@ -10,7 +10,7 @@ from collections.abc import Generator, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import yaml
 
@@ -31,6 +31,8 @@ from server.language import (
 
 if TYPE_CHECKING:
     from server.run.run import Run
+
+Result = TypeVar("Result")
 
 FILE_BYTES_MAX = 256 * 1024
 """The largest scenario file accepted."""
@@ -80,6 +82,11 @@ class Scenario:
 
 def load_scenario(path: Path) -> Scenario:
     """Read a scenario file. Raises `CommandRefused` with the file's name, the field and the reason."""
+    return read_scenario(load_text(path), path.name)
+
+
+def load_text(path: Path) -> str:
+    """Return the text of a scenario file. Raises `CommandRefused` with the file's name and the reason."""
     try:
         with path.open("rb") as file:  # Some files have no size and no end.
             content = file.read(FILE_BYTES_MAX + 1)
@@ -87,23 +94,26 @@ def load_scenario(path: Path) -> Scenario:
             raise CommandRefused(
                 f"{path.name}: the file is too large. The limit is {FILE_BYTES_MAX // 1024} KiB."
             )
-        text = content.decode("utf-8")
+        return content.decode("utf-8")
     except OSError as problem:
         raise CommandRefused(f"{path}: {problem.strerror}.") from None
     except UnicodeDecodeError:
         raise CommandRefused(f"{path.name}: this isn't a UTF-8 text file.") from None
-    return read_scenario(text, path.name)
 
 
 def read_scenario(text: str, name: str) -> Scenario:
     """Read a scenario from YAML text. Errors refer to it as `name`."""
-    reading = reading_scenario(text, name)
+    return finish(reading_scenario(text, name))
+
+
+def finish(work: Generator[None, None, Result]) -> Result:
+    """Do work to its end without pausing, and return its result."""
     while True:
         try:
-            next(reading)
+            next(work)
         except StopIteration as end:
-            scenario: Scenario = end.value
-            return scenario
+            result: Result = end.value
+            return result
 
 
 def reading_scenario(text: str, name: str) -> Generator[None, None, Scenario]:
@@ -111,6 +121,15 @@ def reading_scenario(text: str, name: str) -> Generator[None, None, Scenario]:
 
     A large file takes a while, and other work can run in between.
     """
+    document = yield from reading_fields(text, name)
+    try:
+        return (yield from building_scenario(document))
+    except CommandRefused as problem:
+        raise CommandRefused(f"{name}: {problem}") from None
+
+
+def reading_fields(text: str, name: str) -> Generator[None, None, dict[Any, Any]]:
+    """Read the fields of a YAML text without checking them. Raises `CommandRefused`."""
     try:
         document = yield from _values(text)
     except CommandRefused as problem:
@@ -124,10 +143,7 @@ def reading_scenario(text: str, name: str) -> Generator[None, None, Scenario]:
         ) from None
     if not isinstance(document, dict):
         raise CommandRefused(f"{name}: a scenario is a mapping with title, seed, settings and script.")
-    try:
-        return (yield from _scenario(document))
-    except CommandRefused as problem:
-        raise CommandRefused(f"{name}: {problem}") from None
+    return document
 
 
 def _values(text: str) -> Generator[None, None, Any]:
@@ -195,7 +211,7 @@ def _shown(value: Any) -> str:
     return names.get(type(value)) or f"a {type(value).__name__}"
 
 
-def _word(value: Any, name: str) -> str:
+def read_word(value: Any, name: str) -> str:
     """Return a single value as text for the language to judge. Raises `CommandRefused` for anything else."""
     if isinstance(value, bool):  # YAML reads `off` as false.
         return "on" if value else "off"
@@ -204,8 +220,11 @@ def _word(value: Any, name: str) -> str:
     return str(value)
 
 
-def _scenario(document: Mapping[Any, Any]) -> Generator[None, None, Scenario]:
-    known = ("title", "about", "system", "seed", "settings", "script")
+def building_scenario(
+    document: Mapping[Any, Any], others: tuple[str, ...] = ()
+) -> Generator[None, None, Scenario]:
+    """Make a scenario of a file's fields. The caller reads those in `others`. Raises `CommandRefused`."""
+    known = ("title", "about", "system", "seed", "settings", "script", *others)
     for key in document:
         if key not in known:
             raise CommandRefused(f"there is no field {_shown(key)}. Fields: {', '.join(known)}.")
@@ -230,8 +249,8 @@ def _scenario(document: Mapping[Any, Any]) -> Generator[None, None, Scenario]:
                 "through operations. Remove some."
             )
     return Scenario(
-        title=_text(document, "title", "Untitled"),
-        about=_text(document, "about", ""),
+        title=read_text(document, "title", "Untitled"),
+        about=read_text(document, "about", ""),
         system=system,
         seed=check_seed(document.get("seed", 1)),
         settings=read_settings(document.get("settings", {})),
@@ -263,7 +282,8 @@ def write_scenario(scenario: Scenario, comment: str = "") -> str:
     )
 
 
-def _text(document: Mapping[Any, Any], name: str, default: str) -> str:
+def read_text(document: Mapping[Any, Any], name: str, default: str) -> str:
+    """Return a field that holds text. Raises `CommandRefused` for anything else."""
     value = document.get(name, default)
     if not isinstance(value, str) or len(value) > 2_000:
         raise CommandRefused(f"{name}: this must be a text of at most 2,000 characters.")
@@ -283,7 +303,9 @@ def read_settings(mapping: Any) -> dict[str, str | int | bool]:
         raise CommandRefused("settings: this must be a mapping from setting to value.")
     values: dict[str, str | int | bool] = {}
     for name, value in mapping.items():
-        spoken, stored = read_setting(_word(name, "settings"), _word(value, f"settings: {_shown(name)}"))
+        spoken, stored = read_setting(
+            read_word(name, "settings"), read_word(value, f"settings: {_shown(name)}")
+        )
         values[spoken] = stored
     Settings().with_values(values)
     return values
@@ -299,7 +321,7 @@ def _lines(number: int, entry: Any, lines_max: int) -> Generator[None, None, lis
         after = entry.get("after")
         if "after" in entry and (isinstance(after, bool) or not isinstance(after, int) or after < 0):
             raise CommandRefused(f"script, entry {number}: after takes the number of an event.")
-        at_us = read_time(_word(entry["at"], f"script, entry {number}: at"))
+        at_us = read_time(read_word(entry["at"], f"script, entry {number}: at"))
         if at_us is None or at_us > LIMITS.time_us_max:
             raise CommandRefused(f"script, entry {number}: at takes a time such as 1500ms, at most a day.")
         texts = entry["do"] if isinstance(entry["do"], list) else [entry["do"]]

@@ -7,6 +7,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `checking.py`: how long the linearizability checker takes.
 - `browser.py`: time from click to paint and frames per second, compared with the bare pages of `echo.py`.
 - `crowd.py`: how late events are when many rooms are open.
+- `sweeping.py`: how long a sweep takes on two cores.
 - `measure.py`, `report.py`: alternate the measurements and format the table.
 """
 
@@ -15,7 +16,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Sequence
 
-from tests.bench import browser, checking, core, crowd
+from tests.bench import browser, checking, core, crowd, sweeping
 from tests.bench.report import Row, format_table
 
 PARTS: dict[str, Callable[[], list[Row]]] = {
@@ -25,6 +26,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "check": checking.check,
     "page": browser.page,
     "rooms": crowd.rooms,
+    "sweep": sweeping.sweep,
 }
 """The parts of the benchmark, by name."""
 

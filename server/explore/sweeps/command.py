@@ -1,0 +1,84 @@
+"""`python -m server sweep FILE`: plays a sweep on all cores and prints its results."""
+
+from __future__ import annotations
+
+import gc
+import json
+import multiprocessing
+import signal
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from server.cluster.commands import CommandRefused
+from server.explore.sweeps import results
+from server.explore.sweeps.metrics import MeasuredRun, Sample
+from server.explore.sweeps.sweep import Sweep, load_sweep
+from server.run.scenario import Scenario, finish
+
+HELD, FAILED, BAD_FILE, INTERRUPTED = 0, 1, 2, 130
+"""Exit statuses: every `expect` held, one failed, the file or a command in it is invalid, Ctrl-C."""
+FAILURES_SHOWN = 10
+OBJECTS_PER_COLLECTION = 500_000
+"""A run makes little garbage until it ends, so a worker rarely looks for any."""
+
+
+def main(path: Path, *, as_json: bool = False, as_csv: bool = False) -> int:
+    """Play a sweep file, print its results and return the exit status."""
+    try:
+        sweep = load_sweep(path)
+        samples = _collect(sweep, path.name)
+    except CommandRefused as problem:
+        print(problem, file=sys.stderr)
+        return BAD_FILE
+    except KeyboardInterrupt:
+        print("Sweep cancelled.", file=sys.stderr)
+        return INTERRUPTED
+    if as_json:
+        points, runs = results.summarize(sweep, samples), results.list_runs(sweep, samples)
+        document = {"title": sweep.title, "seeds": sweep.seeds, "points": points, "runs": runs}
+        print(json.dumps(document, ensure_ascii=False, indent=1))
+    else:
+        print((results.write_csv if as_csv else results.write_table)(sweep, samples), end="")
+    failures = [(number, text) for number, sample in enumerate(samples) for text in sample.failed]
+    for number, text in failures[:FAILURES_SHOWN]:
+        print(f"✗ {text} (with {sweep.describe(number)})", file=sys.stderr)
+    if len(failures) > FAILURES_SHOWN:
+        print(f"… and {len(failures) - FAILURES_SHOWN:,} more.", file=sys.stderr)
+    return FAILED if failures else HELD
+
+
+def play_all(sweep: Sweep, cores: int | None = None) -> Iterator[Sample]:
+    """Yield the result of every run in order, using all cores by default. Raises `CommandRefused`."""
+    workers = min(cores or multiprocessing.cpu_count(), sweep.run_count)
+    # Spawning works the same on every platform, and it's safe if this process has threads.
+    with multiprocessing.get_context("spawn").Pool(workers, _prepare_worker) as pool:
+        yield from pool.imap(play_one, map(sweep.scenario, range(sweep.run_count)))
+
+
+def play_one(scenario: Scenario) -> Sample:
+    """Play one run to its end. Raises `CommandRefused`."""
+    return finish(MeasuredRun(scenario).measure())
+
+
+def _prepare_worker() -> None:
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # On Ctrl-C, the main process stops its workers.
+    gc.set_threshold(OBJECTS_PER_COLLECTION, 1, 1)
+
+
+def _collect(sweep: Sweep, name: str) -> list[Sample]:
+    samples: list[Sample] = []
+    try:
+        for sample in play_all(sweep):
+            samples.append(sample)
+            _show_progress(f"{len(samples):,} of {sweep.run_count:,} runs")
+    except CommandRefused as problem:
+        raise CommandRefused(f"{name}: with {sweep.describe(len(samples))}: {problem}") from None
+    finally:
+        _show_progress("")
+    return samples
+
+
+def _show_progress(text: str) -> None:
+    if sys.stderr.isatty():
+        print(f"\r{text:30}\r", end="", file=sys.stderr, flush=True)
