@@ -26,6 +26,12 @@ HEAVY_AT_ONCE = 2
 """How many visitors' long work runs at the same time."""
 HEAVY_WAITING_MAX = 4
 """Long work that one visitor can have waiting. Tabs that open together all ask at once."""
+SPARE_SLICE_SECONDS = 0.002
+"""How long work that can wait may go on before others get a turn."""
+GIVE_WAY = 10
+"""If others use that turn, such work rests this many times as long as they took."""
+REST_SECONDS_MAX = 0.1
+"""Its longest rest, so that it still ends on a busy server."""
 PATIENCE_SECONDS = 20.0
 """How long a request waits in line before it's refused."""
 RETRY_SECONDS = 5
@@ -65,6 +71,7 @@ class Turns:
         """When the last message of each visitor was dealt with; not for long."""
         self._heavy = Queue(HEAVY_AT_ONCE)
         self._heavy_of: dict[object, Queue] = {}
+        self._spare = Queue(1)
 
     def wait_for_turn(self, visitor: str = "") -> None:
         """Yield to others, then return. Requests that arrive together start one at a time."""
@@ -101,6 +108,23 @@ class Turns:
         finally:
             if own.is_idle:
                 self._heavy_of.pop(visitor, None)
+
+    def in_spare_time(self, work: Iterable[None]) -> None:
+        """Do work that can wait: one job at a time on the whole server, and slowly while others are busy.
+
+        Raises `Busy` if its turn doesn't come."""
+        with self._spare.place(PATIENCE_SECONDS) as is_next:
+            if not is_next:
+                raise Busy
+            began_at = self.clock()
+            for _ in work:
+                paused_at = self.clock()
+                if abs(paused_at - began_at) >= SPARE_SLICE_SECONDS:
+                    self.sleep(0)
+                    rest = min(REST_SECONDS_MAX, GIVE_WAY * abs(self.clock() - paused_at))
+                    if rest >= SPARE_SLICE_SECONDS:
+                        self.sleep(rest)
+                    began_at = self.clock()
 
     def _sliced(self, work: Generator[None, None, Result]) -> Result:
         began_at = self.clock()

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import MakeContext
 from tests.browser.test_looks import NOT_THERE, sideways
 
-READ = ["/lessons", "/interview", "/challenges", "/glossary", "/lessons/lag/print"]
+READ = ["/lessons", "/interview", "/challenges", "/experiments", "/glossary", "/lessons/lag/print"]
 PLAYED = ["/", "/play", "/compare", "/lessons/lag", "/interview/write-heavy"]
 TOP = """() => {
   const top = document.querySelector('.top');

@@ -37,6 +37,14 @@ const CAPTION_HEIGHT = 64;
 /** @param {Page} page @returns {SVGElement} */
 export function drawing(page) {
   const layers = /** @type {SVGSVGElement[]} */ ([...document.querySelectorAll("#diagram > svg")]);
+  return standalone(layers, `A replication cluster at ${seconds(page.store.shownUs)}`, captions(page));
+}
+
+/**
+ * Copy drawings of one size into a single picture, with two lines of caption below.
+ * @param {SVGSVGElement[]} layers @param {string} title @param {[string, string]} caption @returns {SVGElement}
+ */
+export function standalone(layers, title, [sentence, origin]) {
   const { width, height } = layers[0].viewBox.baseVal;
   const style = getComputedStyle(document.documentElement);
   const colour = (/** @type {string} */ name) => style.getPropertyValue(name).trim();
@@ -45,11 +53,7 @@ export function drawing(page) {
     height: height + CAPTION_HEIGHT,
     viewBox: `0 0 ${width} ${height + CAPTION_HEIGHT}`,
   });
-  const [sentence, origin] = captions(page);
-  root.append(
-    make("title", {}, `A replication cluster at ${seconds(page.store.shownUs)}`),
-    make("desc", {}, `${sentence} ${origin}`),
-  );
+  root.append(make("title", {}, title), make("desc", {}, `${sentence} ${origin}`));
   root.append(make("rect", { width, height: height + CAPTION_HEIGHT, fill: colour("--paper") }));
   for (const layer of layers) {
     const own = getComputedStyle(layer);
@@ -151,10 +155,13 @@ export function svgText(page) {
   return new XMLSerializer().serializeToString(drawing(page));
 }
 
-/** Return the picture as a PNG, at twice the screen's resolution. @param {Page} page @returns {Promise<Blob>} */
-export async function pngBlob(page) {
+/** Return the picture as a PNG. @param {Page} page */
+export const pngBlob = (page) => rasterize(drawing(page));
+
+/** Turn a standalone picture into a PNG, at twice the screen's resolution. @param {SVGElement} picture @returns {Promise<Blob>} */
+export async function rasterize(picture) {
   const image = new Image();
-  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svgText(page))}`;
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(new XMLSerializer().serializeToString(picture))}`;
   await image.decode();
   const canvas = document.createElement("canvas");
   canvas.width = image.naturalWidth * PNG_SCALE;

@@ -1,0 +1,169 @@
+"""Routes for experiments: the sweep files in `lessons/experiments/`.
+
+The page asks for one more run at a time, so cancelling just means that it stops asking. A run always gives
+the same result, so each is played only once, however many visitors ask for it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Generator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import flask
+from werkzeug.exceptions import NotFound
+
+from server.cluster.commands import CommandRefused
+from server.explore.sweeps import results
+from server.explore.sweeps.metrics import METRICS, MeasuredRun, Sample
+from server.explore.sweeps.sweep import Sweep, read_sweep
+from server.lessons.library import Library, scene_id
+from server.run.scenario import load_text
+from server.sharing.links import shared_run, write_link
+from server.web import pages
+from server.web.turns import Busy
+from server.web.visitors import Visitors
+
+STEPS_PER_PAUSE = 30
+"""How many steps are played before other work can have a turn: about a millisecond."""
+EVENTS_FREED_PER_PAUSE = 1_000
+
+
+@dataclass(slots=True)
+class Experiment:
+    """A sweep that the page can plot, and the runs that have been played so far."""
+
+    text: str
+    sweep: Sweep
+    samples: list[Sample] = field(default_factory=list)
+    links: list[str | None] = field(default_factory=list)
+    """The query that opens each point's first run in the playground, or None if it's too long for a link."""
+
+    def play(self, number: int) -> Generator[None, None, None]:
+        """Play the next run, unless another visitor already has. Raises `CommandRefused`."""
+        if number != len(self.samples):
+            return
+        run = MeasuredRun(self.sweep.scenario(number))
+        sample = yield from run.measure(STEPS_PER_PAUSE)
+        if sample.failed:
+            raise CommandRefused(f"With {self.sweep.describe(number)}, this didn't hold: {sample.failed[0]}.")
+        self.samples.append(sample)
+        if number < len(self.sweep.points):
+            try:
+                self.links.append(write_link(shared_run(run)))
+            except CommandRefused:
+                self.links.append(None)
+        # The garbage collector would free all this much later, and all at once.
+        for sequence in range(0, run.event_count, EVENTS_FREED_PER_PAUSE):
+            run.judges.forget_before(sequence)
+            yield
+
+    def report(self, count: int) -> dict[str, Any]:
+        """Return the results of the first runs."""
+        samples = self.samples[:count]
+        points = results.summarize(self.sweep, samples)
+        return {"ok": True, "runs": len(samples), "points": points, "links": self.links[:count]}
+
+    def outline(self) -> dict[str, Any]:
+        """Return what the page needs to draw the empty chart."""
+        sweep = self.sweep
+        metrics = {name: METRICS[name] for name in sweep.metrics}
+        return {
+            "title": sweep.title,
+            "axis": sweep.texts["axis"] or sweep.varied[0],
+            "label": sweep.texts["label"] or "{x}",
+            "values": [point.values[sweep.varied[0]] for point in sweep.points],
+            "top": sweep.top,
+            "runs": sweep.run_count,
+            "metrics": [
+                {"name": name, "title": each.title, "unit": each.unit, "says": each.says}
+                for name, each in metrics.items()
+            ],
+        }
+
+
+class Experiments:
+    """The experiments of all lessons folders. A file that has changed starts over."""
+
+    def __init__(self, folders: list[Path]) -> None:
+        self.folders = folders
+        self._known: dict[str, Experiment] = {}
+
+    def files(self) -> dict[str, Path]:
+        """Return every experiment's file by its id. If two folders have the same id, the later one wins."""
+        return {
+            scene_id(path): path
+            for each in self.folders
+            for path in sorted(each.glob("experiments/[!._]*.yaml"))
+        }
+
+    def find(self, name: str) -> Experiment:
+        """Return an experiment. Raises `NotFound`, or `LeftOut` if its file has an error."""
+        path = self.files().get(name)
+        if path is None:
+            raise NotFound(f"There's no experiment called {name[:60]} here.")
+        try:
+            return self._read(name, path)
+        except CommandRefused as problem:
+            raise pages.LeftOut("This experiment's file has an error.", str(problem)) from None
+
+    def titles(self) -> dict[str, str]:
+        """Return every experiment's title by its id. One whose file has an error goes by the file's name."""
+        titles = {}
+        for name, path in self.files().items():
+            try:
+                titles[name] = self._read(name, path).sweep.title
+            except CommandRefused:
+                titles[name] = path.name
+        return titles
+
+    def _read(self, name: str, path: Path) -> Experiment:
+        text = load_text(path)
+        if name not in self._known or self._known[name].text != text:
+            sweep = read_sweep(text, path.name)
+            if len(sweep.varied) > 1 or len(sweep.points) < 2 or not (sweep.top and sweep.texts["ask"]):
+                raise CommandRefused(
+                    f"{path.name}: an experiment needs ask, top, and one varied name with two or more values."
+                )
+            self._known[name] = Experiment(text, sweep)
+        return self._known[name]
+
+
+def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
+    """Add these routes to the application."""
+    experiments = Experiments(library.folders)
+
+    def asked_runs(experiment: Experiment) -> int:
+        most = experiment.sweep.run_count
+        return max(0, min(most, flask.request.args.get("runs", most, int)))
+
+    def page(name: str | None = None) -> flask.Response:
+        titles = experiments.titles()
+        name = name or next(iter(titles), "")
+        return pages.page(
+            visitors, "experiments.html", name=name, titles=titles, experiment=experiments.find(name)
+        )
+
+    def report(name: str) -> flask.Response:
+        """Return the results of the first `?runs=`, playing at most one more."""
+        experiment = experiments.find(name)
+        count, played = asked_runs(experiment), len(experiment.samples)
+        try:
+            if count > played:
+                visitors.turns.in_spare_time(experiment.play(played))
+        except Busy:
+            pass  # The page gets what there is, and asks again.
+        except CommandRefused as problem:
+            return pages.refusal(str(problem))
+        return pages.data(experiment.report(count))
+
+    def table(name: str) -> flask.Response:
+        experiment = experiments.find(name)
+        text = results.write_csv(experiment.sweep, experiment.samples[: asked_runs(experiment)])
+        return flask.Response(text, mimetype="text/csv")
+
+    app.add_url_rule("/experiments", "experiments", page)
+    app.add_url_rule("/experiments/<name>", "experiments", page)
+    app.add_url_rule("/experiments/<name>/results.json", "experiment_report", report)
+    app.add_url_rule("/experiments/<name>/results.csv", "experiment_table", table)
