@@ -94,7 +94,14 @@ export function offerTheme(changed) {
   show();
 }
 
-/** Set an element's text, but only if it changed: each change costs a layout. @param {Element | null} element @param {string} text */
+/**
+ * Set an element's text, but only if it changed: each change costs a layout. The text node is kept, because a
+ * new one makes the browser check every `:has()` rule above it.
+ * @param {Element | null} element @param {string} text
+ */
 export function setText(element, text) {
-  if (element !== null && element.textContent !== text) element.textContent = text;
+  if (element === null || element.textContent === text) return;
+  const { firstChild, lastChild } = element;
+  if (firstChild instanceof Text && firstChild === lastChild) firstChild.data = text;
+  else element.textContent = text;
 }

@@ -28,7 +28,7 @@ OVERLAPS = """async (moments) => {
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     const texts = [...document.querySelectorAll('#diagram text:not(.bubble text), #diagram .bubble .box')].filter(
       (text) => (text.textContent !== '' || text.matches('.box')) && text.checkVisibility({ opacityProperty: true })
-        && !text.closest('.dropped')).map((text) => [text, box(text)]);
+        && text.getBoundingClientRect().width > 0 && !text.closest('.dropped')).map((text) => [text, box(text)]);
     for (const [position, [one, a]] of texts.entries()) for (const [other, b] of texts.slice(position + 1)) {
       const kinds = [one, other].map((text) => text.parentElement.closest('.message, .hub')?.classList[0]);
       if (kinds.includes('message') && kinds.includes('hub')) continue;  // Messages come out from behind a hub.
@@ -147,6 +147,6 @@ def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Vi
     expect(page.locator(".message.read:visible")).to_have_count(0)
     visitor.hold()
     visitor.write("x", "7")
-    expect(page.locator(".message.write")).to_contain_text("x=7")
+    expect(page.locator(".message.write:visible")).to_contain_text("x=7")
     visitor.say("set outstanding 5")
     expect(visitor.client("2")).to_contain_text("up to 100 reads/s")

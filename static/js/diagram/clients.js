@@ -133,6 +133,7 @@ function drawClient(figure, id, state, layout) {
   const size = { x: -width / 2, y: -height / 2, width, height };
   set(figure.box, size);
   set(figure.grip, {
+    rx: 9,
     ...size,
     "data-id": id,
     "data-operation": last ?? "",

@@ -183,11 +183,6 @@ export class Diagram {
     this.#refresh();
   }
 
-  /** Return whether anything moves between state changes. */
-  get isLively() {
-    return this.messages.count > 0 || (this.#flows?.count ?? 0) > 0 || this.rings.used.size > 0;
-  }
-
   /**
    * @param {ClusterState} state @param {string | null} selected @param {number} timeUs
    * @param {MomentState | null} [hop] the part of a key moment to tell about

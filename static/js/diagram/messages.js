@@ -16,13 +16,15 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
  * @typedef {object} Token a message as it's drawn
  * @property {SVGElement} root
  * @property {SVGElement} inner
- * @property {SVGElement} pill
+ * @property {SVGElement} pill without words, it shrinks to a dot
  * @property {SVGElement} text
- * @property {SVGElement} dot
  * @property {SVGElement} cross
  * @property {MessageState | null} message
  * @property {Point[] | null} path
+ * @property {Layout | null} layout
+ * @property {string} setting its lane and its number when it was last drawn
  * @property {string} words empty for a message that's only a dot
+ * @property {number} wordsWidth
  * @property {string} font
  * @property {string} name for screen readers
  * @property {string} way messages with the same text on the same way can travel as one
@@ -31,9 +33,9 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
  * @property {number} height
  * @property {number} size 1, or less while it comes out of its sender or goes into its target
  * @property {number} strength 1 fresh, 0 faded
- * @property {number} count how many copies it stands for; 0 if another one stands for it
+ * @property {number} count how many copies it stands for; 0 if another one stands for it or covers it
  * @property {boolean} isDot
- * @property {string} drawn what was drawn last, to skip what hasn't changed
+ * @property {string | null} drawn the words drawn last, to skip what hasn't changed
  */
 
 /** How long a lost message stays visible, in virtual time. One that reached a dead node fades sooner. */
@@ -46,6 +48,9 @@ const ELECTION_KINDS = new Set(["vote-request", "vote", "hand-over"]);
 /** With reduced motion, messages stay at these points of their path, before the middle so that answers stay apart. */
 const STILL_PARTS = [0.4, 0.22, 0.31, 0.13, 0.48];
 const GAP = 3;
+const DOT_SIZE = 9;
+/** The most answers that queue: one from each other node. More would be pushed out of the picture. */
+const QUEUE_MAX = 8;
 
 export class Messages {
   /** @param {Element} layer @param {(node: string) => void} onGone called with the target of a focused message that has disappeared */
@@ -54,10 +59,9 @@ export class Messages {
     this.tokens = new Keyed(() => makeToken(layer));
     this.onGone = onGone;
     this.isStill = false;
-  }
-
-  get count() {
-    return this.tokens.used.size;
+    // In Chromium, an SVG element that listens for the focus becomes a tab stop itself.
+    for (const kind of ["focusin", "focusout"])
+      layer.closest("div")?.addEventListener(kind, () => this.tokens.used.forEach(place));
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place */
@@ -66,15 +70,19 @@ export class Messages {
     const single = Object.values(state.messages).filter((message) => !isInFlow(state, message));
     const messages = withoutClutter(single);
     const { activeElement } = document;
-    const focused = activeElement?.getAttribute("data-kind") === "message" ? activeElement : null;
+    const focused = [...this.tokens.used.values()].find(({ root }) => root === activeElement)?.message;
     /** @type {Map<string, number>} */
     const turns = new Map();
     let order = 0;
     this.tokens.update(
       messages,
       (message) => String(message.id),
-      (token, message) => {
-        drawToken(token, message, pathFor(state, layout, message), layout, isStill ? ++order : 0);
+      (token, message, isNew) => {
+        const lane = laneOf(state, message);
+        const setting = `${lane} ${isStill ? ++order : 0}`;
+        if (isNew || message !== token.message || layout !== token.layout || setting !== token.setting)
+          drawToken(token, message, pathFor(layout, message, lane), layout, order);
+        token.setting = setting;
         if (!isStill) return;
         const way = `${message.source}>${message.target}`;
         const turn = turns.get(way) ?? 0;
@@ -83,8 +91,8 @@ export class Messages {
       },
     );
     if (isStill) this.#place();
-    if (focused && focused.getAttribute("display") === "none")
-      this.onGone(focused.getAttribute("data-target") ?? "");
+    if (focused && !this.tokens.used.get(String(focused.id))?.path)
+      this.onGone(isClient(focused.target) ? focused.source : focused.target);
   }
 
   /** Move every message to its position at `timeUs`. @param {number} timeUs */
@@ -149,15 +157,23 @@ function withoutClutter(messages) {
 /** @param {MessageState} message */
 const isAnswer = ({ kind }) => ANSWERS.has(kind);
 
-/** Return a message's path, or null if either end has left. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
-function pathFor(state, layout, message) {
+/**
+ * Return the lane of a message between nodes. A speaker that has moved takes its messages along. One that has
+ * fallen silent leaves them where they were.
+ * @param {ClusterState} state @param {MessageState} message
+ */
+function laneOf(state, message) {
+  const speaker = isAnswer(message) ? message.target : message.source;
+  return (state.nodes[speaker] && replicaOf(state, speaker).lane) ?? message.lane ?? 0;
+}
+
+/** Return a message's path, or null if either end has left. @param {Layout} layout @param {MessageState} message @param {number} lane */
+function pathFor(layout, message, lane) {
   const { source, target } = message;
   if (isClient(source)) return layout.nodes[target] ? clientPath(layout, source, target) : null;
   if (isClient(target)) return layout.nodes[source] ? clientPath(layout, target, source).reverse() : null;
   if (!layout.nodes[source] || !layout.nodes[target]) return null;
   const [speaker, listener] = isAnswer(message) ? [target, source] : [source, target];
-  // A speaker that has moved takes its messages along. One that has fallen silent leaves them where they were.
-  const lane = replicaOf(state, speaker).lane ?? message.lane ?? 0;
   return lanePath(layout, lane, speaker, listener, isAnswer(message));
 }
 
@@ -177,11 +193,13 @@ function makeToken(layer) {
     inner,
     pill: shape("rect", { class: "pill" }, inner),
     text: shape("text", {}, inner),
-    dot: shape("circle", { class: "dot", r: 4.5 }, inner),
     cross: shape("path", { class: "cross", d: "M-6,-6L6,6M6,-6L-6,6" }, inner),
     message: null,
     path: null,
+    layout: null,
+    setting: "",
     words: "",
+    wordsWidth: 0,
     font: "",
     name: "",
     way: "",
@@ -192,7 +210,7 @@ function makeToken(layer) {
     strength: 1,
     count: 1,
     isDot: false,
-    drawn: "",
+    drawn: null,
   };
 }
 
@@ -221,10 +239,12 @@ function drawToken(token, message, path, layout, order) {
   const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
   const words = fitLabel(wordsOf(message), layout.isNarrow ? 64 : 92, font);
   token.path = path;
+  token.layout = layout;
   token.message = message;
-  token.drawn = "";
+  token.drawn = null;
   token.font = font;
   token.words = words === "" || order === 0 || path === null ? words : `${order} ${words} ${heading(path)}`;
+  token.wordsWidth = textWidth(token.words, font);
   token.height = size + (layout.isCompact ? 6 : 9);
   const direction = path === null ? 0 : Math.sign(path[1].x - path[0].x);
   // Answers name their sender, so only questions can travel as one.
@@ -233,7 +253,6 @@ function drawToken(token, message, path, layout, order) {
   set(token.root, {
     class: `message ${message.kind}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${/ \+\d+$/.test(message.label) ? " more" : ""}`,
     "data-id": message.id,
-    "data-target": isClient(message.target) ? message.source : message.target,
     "data-operation": message.operation ?? "",
   });
   token.name = nameOf(message, order);
@@ -269,7 +288,9 @@ function locate(token, part, strength) {
   token.strength = strength;
   token.count = 1;
   token.isDot = token.words === "";
-  token.width = token.isDot ? 9 : textWidth(token.words, token.font) + 14;
+  token.width = token.isDot ? DOT_SIZE : token.wordsWidth + 14;
+  const half = (token.width * token.size) / 2; // On a path along the picture's edge, it mustn't be cut off.
+  token.at.x = clamp(half, token.at.x, (token.layout?.width ?? Infinity) - half);
 }
 
 // --- making room -----------------------------------------------------------------------------------
@@ -321,31 +342,37 @@ function queue(tokens) {
     else ways.set(way, [token]);
   }
   for (const answers of ways.values()) {
+    if (answers.length > QUEUE_MAX) continue;
     const home = /** @type {Point[]} */ (answers[0].path).at(-1)?.x ?? 0;
     answers.sort((a, b) => Math.abs(a.at.x - home) - Math.abs(b.at.x - home));
-    for (let position = 1; position < answers.length; position++) {
-      const [ahead, own] = [answers[position - 1], answers[position]];
+    let [ahead] = answers;
+    for (const own of answers.slice(1)) {
       const least = Math.abs(ahead.at.x - home) + (ahead.width * ahead.size + own.width * own.size) / 2 + GAP;
       if (Math.abs(own.at.x - home) < least)
         own.at = { x: home + Math.sign(own.at.x - home) * least, y: own.at.y };
+      ahead = own;
     }
   }
 }
 
-/** Turn each message that would cover the words on an earlier one into a dot. @param {Token[]} tokens */
+/** Turn each message that would cover the words on an earlier one into a dot. Dots pass behind words. @param {Token[]} tokens */
 function separate(tokens) {
   /** @type {Token[]} */
   const worded = [];
+  /** @param {Point} at @param {number} width @param {number} height */
+  const covers = ({ x, y }, width, height) =>
+    worded.some(
+      (other) =>
+        Math.abs(other.at.x - x) < (other.width * other.size + width) / 2 &&
+        Math.abs(other.at.y - y) < (other.height * other.size + height) / 2,
+    );
   for (const token of tokens) {
     if (token.isDot || token.count === 0) continue;
-    const isCovering = worded.some(
-      (other) =>
-        Math.abs(other.at.x - token.at.x) < (other.width * other.size + token.width * token.size) / 2 &&
-        Math.abs(other.at.y - token.at.y) < (other.height * other.size + token.height * token.size) / 2,
-    );
-    if (isCovering) token.isDot = true;
-    else worded.push(token);
+    token.isDot = covers(token.at, token.width * token.size, token.height * token.size);
+    if (!token.isDot) worded.push(token);
   }
+  for (const token of tokens)
+    if (token.isDot && token.message?.dropped_us === null && covers(token.at, 0, 0)) token.count = 0;
 }
 
 /** @param {Token} token */
@@ -353,28 +380,27 @@ const textOf = ({ words, count }) => (count > 1 ? `${words} ×${count}` : words)
 
 /** @param {Token} token */
 function place(token) {
-  const { root, inner, pill, text, dot, at, size, strength, width, height, count, isDot } = token;
+  const { root, inner, pill, text, at, size, strength, count, isDot } = token;
+  // The keyboard still reaches a hidden message. Unlike a class, a scale of 0 doesn't restyle its parts.
+  const isHidden = count === 0 && root !== document.activeElement;
   const words = isDot ? "" : textOf(token);
-  const look = `${count > 0} ${isDot} ${words} ${height}`;
-  if (look !== token.drawn) {
-    token.drawn = look;
-    root.classList.toggle("joined", count === 0);
-    show(pill, !isDot);
-    show(text, !isDot);
-    show(dot, isDot);
-    write(text, words);
-    set(root, { "aria-label": count > 1 ? token.name.replace(token.words, words) : token.name });
-    set(pill, {
-      x: (-width / 2).toFixed(1),
-      y: -height / 2,
-      width: width.toFixed(1),
-      height,
-      rx: height / 2,
-    });
-  }
   set(root, {
-    transform: `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`,
+    transform: isHidden ? "scale(0)" : `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`,
     opacity: strength >= 1 ? "1" : Math.max(0, strength).toFixed(2),
+    "aria-label": count > 1 && !isDot ? token.name.replace(token.words, words) : token.name,
   });
+  if (isHidden && token.drawn !== null) return;
   set(inner, { transform: size === 1 ? "" : `scale(${size.toFixed(2)})` });
+  if (words === token.drawn) return;
+  token.drawn = words;
+  write(text, words);
+  const [width, height] = isDot ? [DOT_SIZE, DOT_SIZE] : [token.width, token.height];
+  set(pill, {
+    class: isDot ? "dot" : "pill",
+    x: (-width / 2).toFixed(1),
+    y: -height / 2,
+    width: width.toFixed(1),
+    height,
+    rx: height / 2,
+  });
 }

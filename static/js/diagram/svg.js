@@ -1,5 +1,6 @@
 // @ts-check
 /** Helpers for drawing with SVG: creating, updating and reusing elements, and fitting text. */
+export { setText as write } from "../dom.js";
 
 /** @param {number} low @param {number} value @param {number} high */
 export const clamp = (low, value, high) => Math.max(low, Math.min(high, value));
@@ -38,11 +39,6 @@ export function set(element, attributes) {
   }
 }
 
-/** @param {Element} element @param {string} text */
-export function write(element, text) {
-  if (element.textContent !== text) element.textContent = text;
-}
-
 /** @param {Element} element @param {boolean} isShown */
 export function show(element, isShown) {
   if (isShown) element.removeAttribute("display");
@@ -73,8 +69,11 @@ export function textWidth(text, font) {
 /** Shorten a text with `…` to fit. @param {string} text @param {number} room @param {string} font */
 export function fit(text, room, font) {
   if (textWidth(text, font) <= room) return text;
-  let length = text.length;
-  while (length > 1 && textWidth(`${text.slice(0, length)}…`, font) > room) length--;
+  // Letters are about equally wide, so start near the answer.
+  let length = Math.max(1, Math.floor((text.length * room) / textWidth(text, font)));
+  const fits = (/** @type {number} */ end) => textWidth(`${text.slice(0, end)}…`, font) <= room;
+  while (fits(length + 1)) length++;
+  while (length > 1 && !fits(length)) length--;
   return `${text.slice(0, length)}…`;
 }
 
@@ -94,11 +93,10 @@ export class Keyed {
   /** @param {() => F & { root: SVGElement }} make */
   constructor(make) {
     this.make = make;
-    /** @type {Map<string, F & { root: SVGElement, round: number }>} */
+    /** @type {Map<string, F & { root: SVGElement }>} */
     this.used = new Map();
-    /** @type {(F & { root: SVGElement, round: number })[]} */
+    /** @type {(F & { root: SVGElement })[]} */
     this.spare = [];
-    this.round = 0;
   }
 
   /**
@@ -108,24 +106,24 @@ export class Keyed {
    * @param {(figure: F & { root: SVGElement }, item: I, isNew: boolean) => void} draw
    */
   update(items, keyOf, draw) {
-    this.round++;
-    for (const item of items) {
-      const key = keyOf(item);
+    const wanted = new Map([...items].map((item) => [keyOf(item), item]));
+    const hidden = this.spare.length;
+    for (const [key, figure] of this.used) {
+      if (wanted.has(key)) continue;
+      this.used.delete(key);
+      this.spare.push(figure);
+    }
+    for (const [key, item] of wanted) {
       let figure = this.used.get(key);
       const isNew = figure === undefined;
       if (figure === undefined) {
-        figure = this.spare.pop() ?? Object.assign(this.make(), { round: 0 });
+        // Figures that are still shown are reused first: that's cheaper than hiding one and showing another.
+        figure = this.spare.pop() ?? this.make();
         this.used.set(key, figure);
         show(figure.root, true);
       }
-      figure.round = this.round;
       draw(figure, item, isNew);
     }
-    for (const [key, figure] of this.used) {
-      if (figure.round === this.round) continue;
-      this.used.delete(key);
-      this.spare.push(figure);
-      show(figure.root, false);
-    }
+    for (const { root } of this.spare.slice(hidden)) show(root, false);
   }
 }

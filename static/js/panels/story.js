@@ -1,5 +1,6 @@
 // @ts-check
 /** The run as a story: the transport bar, the narration, and the verdicts on the cluster's guarantees. */
+import { set } from "../diagram/svg.js";
 import { byId, make, makeButton, setText } from "../dom.js";
 import { firstAfter, seconds } from "../store.js";
 
@@ -79,6 +80,12 @@ export class Story {
     byId("narration-why").addEventListener("click", () => page.why(this.#told));
     byId("narration-replay").addEventListener("click", () => page.replayMoment());
     document.getElementById("show-ledger")?.addEventListener("click", () => page.open("ledger"));
+    new ResizeObserver(() =>
+      requestAnimationFrame(() => {
+        this.#fitted = "";
+        if (this.#verdicts) this.#drawVerdicts(this.#verdicts);
+      }),
+    ).observe(byId("diagram"));
   }
 
   /** Update after every change of the run. */
@@ -236,7 +243,12 @@ export class Story {
    * @param {HTMLElement} host @param {Record<string, Verdict>} verdicts
    */
   #fitVerdicts(host, verdicts) {
-    const fitted = `${innerWidth} ${this.#allVerdicts} ${JSON.stringify(verdicts)}`;
+    // Measuring costs a layout, so do it only if the words on the chips have changed.
+    const words = Object.values(verdicts).map(({ held, title, brief }) => [
+      title,
+      held === false ? brief : held,
+    ]);
+    const fitted = `${this.#allVerdicts} ${words}`;
     if (fitted === this.#fitted) return;
     this.#fitted = fitted;
     host.classList.remove("short", "terse");
@@ -301,8 +313,8 @@ export class Story {
 /** Show the state of playback in the transport bar. @param {import("../store.js").Store} store @param {boolean} isPlaying */
 export function showTransport(store, isPlaying) {
   setText(byId("play-words"), isPlaying ? "Pause" : "Play");
-  byId("play").setAttribute("aria-label", isPlaying ? "Pause playback" : "Play");
-  byId("play-sign").setAttribute("d", isPlaying ? PAUSE_SIGN : PLAY_SIGN);
+  set(byId("play"), { "aria-label": isPlaying ? "Pause playback" : "Play" });
+  set(byId("play-sign"), { d: isPlaying ? PAUSE_SIGN : PLAY_SIGN });
   byId("follow").setAttribute("aria-pressed", String(store.follows));
   setText(byId("count"), `${(store.sequence + 1).toLocaleString("en")} events`);
   const select = /** @type {HTMLSelectElement} */ (byId("speed"));

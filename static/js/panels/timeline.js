@@ -31,6 +31,8 @@ const PAINTED = [
 const BANDS_MAX = 400;
 /** Number of colours that terms cycle through. */
 const TERM_COLOURS = 6;
+/** How often the picture of a live run is painted: it only creeps. */
+const LIVE_EVERY_MS = 200;
 
 export class Timeline {
   /** @type {{ from: number, term: number }[]} the start of each term's leadership; term 0 means no leader */
@@ -40,6 +42,9 @@ export class Timeline {
   #source = "";
   #isDragged = false;
   #drawn = "";
+  #paintedAtMs = -Infinity;
+  /** The size of the picture, remembered because asking for it costs a layout. */
+  #size = { width: 0, height: 0 };
 
   /** @param {Page} page */
   constructor(page) {
@@ -71,7 +76,12 @@ export class Timeline {
       "change",
       () => void page.connection.enter(Number(branches.value)).then(page.report),
     );
-    new ResizeObserver(() => this.change()).observe(byId("scrub-line"));
+    new ResizeObserver(() => {
+      const { clientWidth: width, clientHeight: height } = byId("scrub-picture");
+      this.#size = { width, height };
+      this.#paintedAtMs = -Infinity;
+      this.change();
+    }).observe(byId("scrub-line"));
     this.change();
   }
 
@@ -169,7 +179,9 @@ export class Timeline {
   #paint(shownUs) {
     const { store } = this.page;
     const canvas = /** @type {HTMLCanvasElement} */ (byId("scrub-picture"));
-    const { clientWidth: width, clientHeight: height } = canvas;
+    const { width, height } = this.#size;
+    const isLive = store.isPlaying && store.viewUs === null;
+    if (isLive && performance.now() - this.#paintedAtMs < LIVE_EVERY_MS) return;
     const drawn = [
       width,
       height,
@@ -181,6 +193,7 @@ export class Timeline {
     ].join();
     if (drawn === this.#drawn || width === 0) return;
     this.#drawn = drawn;
+    this.#paintedAtMs = performance.now();
     this.#foldBands();
     const scale = devicePixelRatio;
     canvas.width = width * scale;
