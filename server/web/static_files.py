@@ -41,22 +41,26 @@ class StaticFiles:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        self._seen: list[tuple[str, int, int]] = []
+        self._seen: dict[str, tuple[int, int]] = {}
         self._version = ""
 
     def version(self) -> str:
         """Return `v-<digest>` for the folder's content. It's recomputed when a file changes."""
-        seen = [
-            (path.relative_to(self.folder).as_posix(), path.stat().st_mtime_ns, path.stat().st_size)
+        seen = {
+            path.relative_to(self.folder).as_posix(): _stamp(path)
             for path in sorted(self.folder.rglob("*"))
             if path.is_file()
-        ]
+        }
         if seen != self._seen:
             digest = hashlib.sha256()
-            for name, _, size in seen:
+            for name, (_, size) in seen.items():
                 digest.update(f"{name} {size}\n".encode() + (self.folder / name).read_bytes())
             self._seen, self._version = seen, f"v-{digest.hexdigest()[:16]}"
         return self._version
+
+    def _version_with(self, name: str) -> str:
+        """Return the version that a file belongs to, without checking the others if it hasn't changed."""
+        return self._version if self._seen.get(name) == _stamp(self.folder / name) else self.version()
 
     def response(self, filename: str) -> flask.Response:
         """Return one file. Browsers can cache it for a year if its address has the current version."""
@@ -71,7 +75,7 @@ class StaticFiles:
         if kind == "text/javascript":
             content = _without_documentation(content)
         response = flask.Response(content, mimetype=kind)
-        if is_versioned and version == self.version():
+        if is_versioned and version == self._version_with(name):
             response.cache_control.public = True
             response.cache_control.immutable = True
             response.cache_control.max_age = YEAR_SECONDS
@@ -83,6 +87,11 @@ class StaticFiles:
 def _without_documentation(module: bytes) -> bytes:
     """Leave out comments that browsers don't need: a third of what they'd load. Lines keep their numbers."""
     return _DOCUMENTATION.sub(lambda comment: b"\n" * comment[0].count(b"\n"), module)
+
+
+def _stamp(path: Path) -> tuple[int, int]:
+    found = path.stat()
+    return found.st_mtime_ns, found.st_size
 
 
 def _is_file(path: str) -> bool:
