@@ -296,11 +296,30 @@ _Loader.yaml_implicit_resolvers = {
 _Loader.add_implicit_resolver("tag:yaml.org,2002:bool", re.compile("(true|false)$"), list("tf"))
 
 
+class _QuickLoader(_Loader):
+    """The same loader with libyaml's parser, which is ten times as fast but says less about mistakes.
+
+    Nodes are still composed in Python, where deep nesting raises an error instead of crashing."""
+
+    def __init__(self, text: str) -> None:
+        super().__init__("")
+        parser = getattr(yaml, "CSafeLoader", yaml.SafeLoader)(text)
+        for name in ("check_event", "peek_event", "get_event"):
+            setattr(self, name, getattr(parser, name))
+
+
 def load(text: str, file: str, first_line: int, called: str) -> Fields:
     """Read a YAML mapping that begins at a line of a file. Raises `LessonError`."""
+    try:
+        return _load(_QuickLoader, text, file, first_line, called)
+    except (LessonError, UnicodeError):
+        return _load(_Loader, text, file, first_line, called)
+
+
+def _load(kind: type[_Loader], text: str, file: str, first_line: int, called: str) -> Fields:
     place = Place(file, first_line)
     try:
-        loader = _Loader(text)
+        loader = kind(text)
         node = loader.get_single_node()
     except (yaml.YAMLError, RecursionError) as problem:
         fault = fault_of(problem, text)
