@@ -42,16 +42,17 @@ with sync_playwright() as playwright:
 """A program that succeeds if Playwright has a Chromium of its own."""
 
 
-BROWSER_WORKERS = ["-n", str(1 + (os.cpu_count() or 1))]
+WORKERS = ["-n", "auto", "--dist=worksteal"]
+BROWSER_WORKERS = ["-n", str(1 + (os.cpu_count() or 1)), "--dist=worksteal"]
 """Browser tests spend part of their time waiting, so one more can run than there are processors."""
 QUICK = "not browser and not slow and not night"
 SUITES = {
-    "fast": [["-n", "auto", "-m", QUICK]],
+    "fast": [[*WORKERS, "--ignore=tests/browser", "-m", QUICK]],
     "": [
-        ["-n", "auto", "-m", "not browser and not night"],
+        [*WORKERS, "-m", "not browser and not night"],
         [*BROWSER_WORKERS, "-m", "browser and not night"],
     ],
-    "night": [["-n", "auto", "-m", "not browser"], [*BROWSER_WORKERS, "-m", "browser"]],
+    "night": [[*WORKERS, "-m", "not browser"], [*BROWSER_WORKERS, "-m", "browser"]],
 }
 """The arguments of each pytest call, by suite."""
 
@@ -73,6 +74,7 @@ def main() -> int:
     else:
         calls = [["pytest", *options, *rest] for options in SUITES.get(word, [[word]])]
     environment = {**os.environ, CHROMIUM: "" if word == "fast" else browser()}
+    environment.pop("PYTHONDONTWRITEBYTECODE", None)  # Each worker and server would compile everything again.
     for call in calls:
         code = subprocess.run([str(PYTHON), "-m", *call], cwd=ROOT, env=environment, check=False).returncode
         if code:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 from collections.abc import Callable, Generator
 from dataclasses import dataclass, field
 from typing import Any
@@ -20,6 +21,9 @@ from server.web.store import Store
 hypothesis.settings.register_profile("here", deadline=None, print_blob=True)
 hypothesis.settings.load_profile("here")
 
+# Runs make millions of small objects, which Python's default thresholds would scan again and again.
+gc.set_threshold(200_000, 5, 5)
+
 BEAT_US = 100_000
 
 
@@ -27,6 +31,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     """Add this project's own pytest options."""
     parser.addoption("--rewrite", action="store_true", help="put what scenes tell today on record")
     parser.addoption("--slow-browser", type=float, metavar="TIMES", help="slow down the browser's pages")
+
+
+def pytest_collection_finish() -> None:
+    """Hide the modules, lessons and tests from the garbage collector: they stay until the end."""
+    gc.freeze()
 
 
 class FakeRun:

@@ -12,6 +12,7 @@ from server.cluster import events
 from server.explore import row_of
 from server.guarantees import as_history, check_history
 from server.run.run import Run
+from tests import tiers
 
 QUICK: dict[str, Any] = {"latency": 50_000, "client-latency": 50_000, "jitter": 0}
 
@@ -512,7 +513,7 @@ def test_a_candidate_that_is_cut_off_asks_before_it_takes_another_term() -> None
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [7, 8, 9])
+@pytest.mark.parametrize("seed", tiers.cases([7, 8, 9], by_day=[7]))
 @pytest.mark.parametrize("rate", [4, 8, 10])
 def test_a_slow_link_makes_entries_late_not_fewer(seed: int, rate: int) -> None:
     """A follower behind a slow link lags by a constant amount instead of falling further behind. The link is

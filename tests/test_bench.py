@@ -12,7 +12,7 @@ from server.cluster import Settings
 from server.cluster.events import MessageSent
 from server.cluster.settings import SECOND
 from server.guarantees import check_history
-from tests import bench
+from tests import bench, tiers
 from tests.bench import browser, checking, core
 from tests.bench.measure import percentile, take_turns
 from tests.bench.peer import Cluster
@@ -43,7 +43,7 @@ def test_the_peer_commits_as_many_writes_with_as_many_messages_of_each_kind(peer
     )
 
 
-@pytest.mark.parametrize("nodes", [3, 4, 9])
+@pytest.mark.parametrize("nodes", tiers.cases([3, 4, 9], by_day=[3, 4]))
 def test_the_peer_records_the_same_events_at_the_same_times(nodes: int) -> None:
     """The peer records the same events at the same times as our simulator.
 
@@ -159,7 +159,7 @@ def test_parts_are_measured_in_their_order_and_a_missed_target_is_told(
 def test_without_simpy_the_core_is_measured_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     """Without SimPy, the core is measured alone and the row says why there's no comparison."""
     monkeypatch.setitem(sys.modules, "tests.bench.peer", None)
-    monkeypatch.setattr(core, "RUN_US", 2 * SECOND)
+    monkeypatch.setattr(core, "RUN_US", SECOND // 2)
     (row,) = core.core()
     assert "SimPy is not installed" in row.peer
     assert (row.ratio, row.is_met) == (None, None)

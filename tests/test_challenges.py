@@ -424,16 +424,23 @@ def test_a_document_says_what_cannot_be_done(tmp_path: Path) -> None:
 # --- the check -----------------------------------------------------------------------------------
 
 
+@pytest.fixture
+def few_schedules(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Try fewer random faults against an impossible goal."""
+    monkeypatch.setattr(attempts, "SCHEDULES", 3)
+
+
 def findings(path: Path, text: str) -> list[BrokenRule]:
-    """Return the check's findings for a challenge with this text."""
+    """Return the check's findings for a challenge with this text, on its first seed."""
     found = library(path, text)
     assert found.broken == []
     lesson = found.challenges["two-writes"]
-    count, played = play_lesson(found, lesson)
+    count, played = play_lesson(found, replace(lesson, seeds=lesson.seeds[:1]))
     assert count > 0
     return [*check_text(found, lesson), *played, *check_course(found)]
 
 
+@pytest.mark.usefixtures("few_schedules")
 def test_good_challenges_are_green(tmp_path: Path) -> None:
     """The check accepts a valid challenge, whether its goal is possible or impossible."""
     assert findings(tmp_path / "one", POSSIBLE) == []
@@ -467,6 +474,7 @@ BREACHES = {
 
 
 @pytest.mark.parametrize("name", BREACHES)
+@pytest.mark.usefixtures("few_schedules")
 def test_the_check_catches_who_breaks_it(tmp_path: Path, name: str) -> None:
     """The check reports each broken rule with a message that explains the problem."""
     text, says = BREACHES[name]

@@ -16,14 +16,16 @@ from server.explore.case import Case
 from server.explore.report import BAD_USE, BROKEN
 from server.explore.trial import STILL_MAX, Move, Trial
 from server.run.run import run_file
+from tests import tiers
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("policy", POLICIES)
-def test_every_policy_keeps_what_it_promises(policy: str) -> None:
+@tiers.seeds(by_day=30, at_night=80)
+def test_every_policy_keeps_what_it_promises(policy: str, seeds: range) -> None:
     """Every policy keeps its promises under random settings, load and faults."""
-    for seed in range(80):
+    for seed in seeds:
         played = play_seed(policy, seed)
         assert [(breach.promise, breach.says) for breach in played.broken] == [], f"seed {seed}"
 
@@ -37,8 +39,7 @@ def test_people_who_decide_who_leads_break_only_what_nobody_promised() -> None:
 
 def test_asynchronous_replication_is_seen_to_lose_writes() -> None:
     """Exploration finds lost writes under async, which doesn't promise durability."""
-    losses = [seed for seed in range(80) if "durable" in play_seed("async", seed).trial.breaches]
-    assert losses
+    assert any("durable" in play_seed("async", seed).trial.breaches for seed in range(80))
 
 
 def test_the_same_seed_is_the_same_run() -> None:
@@ -90,9 +91,10 @@ def test_a_broken_rule_is_found_and_shrunk_to_a_few_lines(
 
 
 @pytest.mark.parametrize("switch", SAFETY_SWITCHES)
-def test_without_a_safety_rule_promises_may_fall_but_not_the_program(switch: str) -> None:
+@tiers.seeds(by_day=6, at_night=40)
+def test_without_a_safety_rule_promises_may_fall_but_not_the_program(switch: str, seeds: range) -> None:
     """Turning off a safety switch never makes the simulation raise an exception."""
-    for seed in range(40):
+    for seed in seeds:
         played = play_seed("quorum", seed, (switch,))
         assert [breach.says for breach in played.broken if breach.promise == "runs_on"] == [], f"seed {seed}"
 

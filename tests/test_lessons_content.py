@@ -1,22 +1,24 @@
-"""Check that every lesson, interview question and challenge does what it claims, on all its seeds.
+"""Check that every lesson, interview question and challenge does what it claims.
 
 These are the checks of `python -m server lessons check`, plus a minimum number of assertions.
 """
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
-from server import paths
 from server.lessons.check.player import play_lesson
 from server.lessons.check.rules import check_course, check_text
-from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson
 from server.lessons.requests import start_of
+from server.rooms.catalogue import ours
 from server.run.start import Start
+from tests import tiers
 
-LIBRARY = Library([paths.folder("lessons")])
+LIBRARY = ours().library
 READY = [lesson for lesson in LIBRARY.everything() if lesson.status == "ready"]
 ASSERTIONS_MIN = {"lesson": 50, "interview": 50, "challenge": 35}
 """The fewest assertions that each kind must have; with fewer, it claims next to nothing."""
@@ -39,11 +41,13 @@ def test_split_brain_asks_what_is_kept_before_the_diagram_marks_a_write_as_lost(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lesson", READY, ids=lambda lesson: f"{lesson.kind}-{lesson.id}")
-def test_what_it_claims_is_measured(lesson: Lesson) -> None:
-    """A lesson's goals, nudges, predictions and claims pass their checks on every seed."""
-    assertions, played = play_lesson(LIBRARY, lesson)
+@pytest.mark.parametrize("seeds", tiers.cases(["first", "all"], by_day=["first"]))
+def test_what_it_claims_is_measured(lesson: Lesson, seeds: str) -> None:
+    """A lesson's goals, nudges, predictions and claims pass their checks. Learners get the first seed."""
+    chosen = lesson.seeds if seeds == "all" else lesson.seeds[:1]
+    assertions, played = play_lesson(LIBRARY, replace(lesson, seeds=chosen))
     assert [str(each) for each in [*check_text(LIBRARY, lesson), *played]] == []
-    assert assertions >= ASSERTIONS_MIN[lesson.kind]
+    assert assertions >= ASSERTIONS_MIN[lesson.kind] * len(chosen) // len(lesson.seeds)
 
 
 def test_the_course_holds_together() -> None:
@@ -51,6 +55,7 @@ def test_the_course_holds_together() -> None:
     assert [str(each) for each in check_course(LIBRARY)] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("node", ["B", "C"])
 def test_a_stale_read_without_a_crash_takes_no_luck(node: str) -> None:
     """Reading from a follower up to 4 s after the OK always solves the no-crash challenge."""

@@ -96,11 +96,11 @@ def test_no_text_of_a_page_is_forgotten(path: Path) -> None:
     base = load_lesson(path, kind)
     told = spoken(base, lambda key, text: Said(f"<{key}>", "de"))
     assert set(texts_of(told).values()) == {f"<{key}>" for key in texts_of(base)}
-    found = Library([OURS])
+    found = ours().library
     shown = documents.document(found, told, with_notes=True)
     neighbours = [each["title"] for each in (shown["previous"], shown["next"]) if each]
-    ours = {key: value for key, value in shown.items() if key in ("title", "goal", "question", "steps")}
-    assert [each for each in plain_texts(ours) if each not in neighbours] == []
+    own = {key: value for key, value in shown.items() if key in ("title", "goal", "question", "steps")}
+    assert [each for each in plain_texts(own) if each not in neighbours] == []
 
 
 def test_an_overlay_is_laid_text_by_text(library: Library) -> None:
@@ -288,7 +288,7 @@ def test_what_a_translation_measures_must_be_the_same(place: Path, monkeypatch: 
 
 def test_ours_can_be_read_in_german() -> None:
     """At least 80% of the first lesson is translated into German, with inline code unchanged."""
-    library = Library([OURS])
+    library = ours().library
     overlay = library.overlays["one-writer"]["de"]
     base = library.find("one-writer")
     found = gaps(base, overlay)

@@ -15,6 +15,7 @@ from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.run.start import Start
 from server.web.store import Store
+from tests import tiers
 from tests.conftest import FakeClock, FakeTimer, House
 
 END_US = 60_000_000
@@ -31,7 +32,7 @@ def play_in_pieces(play: Run, until_us: int, seed: int) -> None:
     play.advance(until_us)  # A single step may leave events at the last instant.
 
 
-@pytest.mark.parametrize("name", sorted(ours().scenarios))
+@pytest.mark.parametrize("name", tiers.scenes())
 def test_a_scenario_goes_the_same_way_however_time_is_cut(name: str) -> None:
     """A scenario produces the same trace in one go as in uneven ticks and single steps."""
     whole = Run(scenario=ours().scenarios[name])
@@ -130,7 +131,7 @@ def real_house(store: Store, timer: FakeTimer | None = None) -> House:
     return House(Rooms(ours(), store, clock, timer=timer), clock)
 
 
-@pytest.mark.parametrize("scenario", [None, *sorted(ours().scenarios)])
+@pytest.mark.parametrize("scenario", [None, *tiers.scenes()])
 def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) -> None:
     """A restored room replays its scenario and the visitor's commands to the same trace and state."""
     store = Store(tmp_path)

@@ -18,6 +18,7 @@ from server.cluster.events import Event
 from server.language import print_command
 from server.run.run import Run
 from server.run.scenario import Scenario, load_scenario
+from tests import tiers
 
 HERE = Path(__file__).resolve().parent
 TRACES = HERE / "traces"
@@ -43,8 +44,7 @@ def named(path: Path) -> str:
 
 
 every_scene = pytest.mark.parametrize("path", SCENES, ids=named)
-BUSY = ("17-more-followers", "18-one-slow-node", "19-retries")
-"""Scenes with so much traffic that playing them on many seeds takes a while."""
+BUSY = [path for path in SCENES if tiers.is_busy(load_scenario(path))]
 
 
 def played(scenario: Scenario) -> Run:
@@ -64,14 +64,6 @@ def test_there_are_scenes_and_no_record_is_left_over() -> None:
 
 
 @every_scene
-def test_scene_comes_true(path: Path) -> None:
-    """Every expectation holds on the scene's own seed, and the script runs to its end."""
-    run = played(load_scenario(path))
-    assert broken(run) == []
-    assert run.script.is_done
-
-
-@every_scene
 def test_scene_has_a_title_and_says_what_it_is_about(path: Path) -> None:
     """Every scene has a title and a description, which the index of scenarios shows."""
     scenario = load_scenario(path)
@@ -79,11 +71,8 @@ def test_scene_has_a_title_and_says_what_it_is_about(path: Path) -> None:
     assert scenario.about.rstrip().endswith(".")
 
 
-@pytest.mark.parametrize(
-    "path",
-    [pytest.param(path, marks=pytest.mark.slow if path.stem in BUSY else ()) for path in SCENES],
-    ids=named,
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("path", tiers.cases(SCENES, by_day={*SCENES} - {*BUSY}), ids=named)
 def test_scene_comes_true_on_other_seeds(path: Path) -> None:
     """Expectations hold on other seeds too, except for those in `ONLY_ON_SOME_SEEDS`."""
     scenario = load_scenario(path)
@@ -92,20 +81,20 @@ def test_scene_comes_true_on_other_seeds(path: Path) -> None:
     assert {seed: texts for seed, texts in failed.items() if not set(texts) <= allowed} == {}
 
 
-@every_scene
-def test_scene_happens_as_on_record(path: Path, pytestconfig: pytest.Config) -> None:
-    """The run's notable events match the reviewed record, line by line."""
+@pytest.mark.parametrize(
+    "path", [pytest.param(path, marks=pytest.mark.slow if path in BUSY else ()) for path in SCENES], ids=named
+)
+def test_scene_comes_true_as_on_record(path: Path, pytestconfig: pytest.Config) -> None:
+    """Every expectation holds on the scene's own seed, and the notable events match the reviewed record."""
     record = TRACES / f"{path.stem}.txt"
-    happened = told(played(load_scenario(path)))
+    run = played(load_scenario(path))
+    assert broken(run) == []
+    assert run.script.is_done
+    happened = told(run)
     if pytestconfig.getoption("--rewrite"):
         record.write_text(happened, encoding="utf-8")
     assert record.is_file(), "no record yet: python3 -m tests tests/test_scenarios.py --rewrite"
     assert happened == record.read_text(encoding="utf-8")
-
-
-def test_every_record_is_of_a_scene() -> None:
-    """Every record belongs to a scene."""
-    assert {record.stem for record in TRACES.glob("*.txt")} == {path.stem for path in SCENES}
 
 
 # --- notable events of a run ---------------------------------------------------------------------

@@ -28,7 +28,7 @@ from server.run.scenario import (
 )
 from server.sharing import links as sharing
 from server.sharing.links import SharedRun, read_link, write_link
-from tests import random_runs
+from tests import random_runs, tiers
 from tests.serving import ROOT
 
 HAND_WRITTEN = "v=1&seed=7&set=nodes:5,replication:quorum&do=1000:write+x+1;2500:kill+A&end=4000"
@@ -280,7 +280,7 @@ def test_a_shared_run_goes_the_same_way(cluster: Settings, script: list, seed: i
     assert linked.simulation.trace_sha256() == run.simulation.trace_sha256()
 
 
-@pytest.mark.parametrize("name", sorted(ours().scenarios))
+@pytest.mark.parametrize("name", tiers.scenes())
 def test_a_scenario_that_waits_is_shared_as_what_it_did(name: str) -> None:
     """A shared scenario that contains waits replays with the same trace."""
     run = Run(scenario=ours().scenarios[name])

@@ -58,8 +58,7 @@ def test_off_breaks_the_promise_for_some_seed(switch: str) -> None:
     told, promise = story(switch, False, 0)
     own_seed = load_scenario(SCENES / f"{DISASTERS[switch][0]}.yaml").seed
     assert not outcome(replace(told, seed=own_seed), promise)
-    broken = [seed for seed in SEEDS if not outcome(*story(switch, False, seed))]
-    assert broken
+    assert not all(outcome(*story(switch, False, seed)) for seed in SEEDS)
 
 
 @pytest.mark.parametrize("switch", [switch for switch in DISASTERS if switch != "pre-vote"])

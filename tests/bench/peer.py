@@ -434,7 +434,7 @@ class Client(Actor):
     def _write(self, key: str, value: str) -> ProcessGenerator:
         self.cluster.operation_count += 1
         operation, record = self.cluster.operation_count, self.cluster.record
-        record("operation.started", operation, self.name, "write", key, value, None, self.leader, None)
+        record("operation.started", operation, self.name, "write", key, value, None, self.leader, None, 0)
         answer = self.answers[operation] = self.env.event()
         self.send(self.leader, ClientRequest(operation, 1, "write", key, value, None, True))
         yield answer | self.env.timeout(self.settings.operation_timeout_us)

@@ -28,6 +28,29 @@ FLAGS = [
     "--use-fake-device-for-media-stream",
 ]
 
+FEWER_FRAMES = """{
+  const ask = requestAnimationFrame.bind(window);
+  let running, held, timer;
+  const run = (paint) => ask((at) => {
+    running = paint;
+    try { paint(at); } finally { running = null; }
+  });
+  const release = () => {
+    clearTimeout(timer);
+    if (held) run(held);
+    held = null;
+  };
+  const playback = new MutationObserver(release);
+  window.requestAnimationFrame = (paint) => {
+    const button = document.getElementById('play');
+    if (paint !== running || held || !button) return release(), run(paint);
+    playback.observe(button, { attributes: true });
+    [held, timer] = [paint, setTimeout(release, 70)];
+  };
+}"""
+"""JavaScript that slows a playing page to about 12 frames a second, because drawing is most of what a test costs.
+The next frame comes at once if playback stops or anything else asks for one, as `Visitor.see` does."""
+
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Mark each test in this folder as a browser test."""
@@ -97,6 +120,7 @@ def make_context(chromium: Browser, server: Server, request: pytest.FixtureReque
     def make(**options: object) -> BrowserContext:
         context = chromium.new_context(base_url=server.url, **options)  # type: ignore[arg-type]
         context.set_default_timeout(10_000)
+        context.add_init_script(FEWER_FRAMES)
         context.on("page", watcher.watch)
         if times := request.config.getoption("--slow-browser"):
             context.on("page", lambda page: slow_down(page, times))

@@ -7,6 +7,8 @@ import re
 import pytest
 from playwright.sync_api import Locator, expect
 
+from tests import tiers
+from tests.browser.test_looks import VIOLATIONS
 from tests.browser.visitor import QUICKLY, WHOLE, Visitor
 
 LOSS = "The write that was acknowledged and then vanished"
@@ -178,7 +180,7 @@ def test_rules_for_reads_and_the_speed_of_clocks(quiet: Visitor) -> None:
     assert state["nodes"]["A"]["settings"]["clock"] == 80
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("scheme", tiers.cases(["light", "dark"], by_day=["dark"]))
 @pytest.mark.parametrize("title", [LOSS, UNFENCED])
 def test_everybody_can_read_it(visitor: Visitor, axe: str, title: str, scheme: str) -> None:
     """The accessibility checker finds no problems in the evidence, the ledger or the safety switches."""
@@ -190,4 +192,4 @@ def test_everybody_can_read_it(visitor: Visitor, axe: str, title: str, scheme: s
     for opener in (chip(visitor, "Durable"), visitor.button("Ledger"), visitor.tab("Events")):
         opener.click()
         visitor.page.wait_for_timeout(200)
-        assert visitor.page.evaluate("axe.run().then((found) => found.violations)") == []
+        assert visitor.page.evaluate(VIOLATIONS) == []

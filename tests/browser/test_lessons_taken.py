@@ -11,13 +11,13 @@ import pytest
 from playwright.sync_api import Browser, FrameLocator, Locator, Page, expect
 
 from server.lessons.blocks.block import Said
-from server.lessons.library import Library
 from server.lessons.records import Lesson
+from server.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.browser.test_lessons import LONG_MS
 from tests.browser.test_looks import VIOLATIONS, sideways
 from tests.browser.visitor import until
-from tests.serving import ROOT, Server
+from tests.serving import Server
 
 
 def step(done: bool, at: int, tries: int = 0) -> dict[str, Any]:
@@ -227,8 +227,8 @@ def test_the_page_of_a_lesson_has_the_frame_to_copy(page: Page) -> None:
 # --- a lesson in another language ----------------------------------------------------------------
 
 
-GERMAN = Library([ROOT / "lessons"]).find("one-writer", "de")
-ENGLISH = Library([ROOT / "lessons"]).find("one-writer")
+GERMAN = ours().library.find("one-writer", "de")
+ENGLISH = ours().library.find("one-writer")
 """The same lesson in English. Texts changed since the translation are in English in both."""
 
 

@@ -14,7 +14,7 @@ from tests.browser.visitor import EACH_LOOK, QUICKLY, Visitor
 
 VIOLATIONS = """async () => {
   await Promise.allSettled(document.getAnimations().map((animation) => animation.finished));
-  const { violations } = await axe.run();
+  const { violations } = await axe.run({ resultTypes: ['violations'] });
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target} ${node.failureSummary}`));
 }"""
 

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
 from tests.browser.test_looks import sideways
-from tests.browser.visitor import WHOLE, until
+from tests.browser.visitor import WHOLE, hurry, until
 
 LONG_MS = 120_000
 RIGHT = "x=6, x=7 and x=8. They haven't reached B."
@@ -33,6 +33,7 @@ def place_bet(page: Page, number: int) -> None:
     expect(page.locator("body[data-connection=open]")).to_be_attached()
     page.locator(".step:not([hidden]) .option label").nth(number - 1).click()
     page.get_by_role("button", name="Cut the power").click()
+    hurry(page)
     expect(page.locator(".outcome")).to_be_visible(timeout=LONG_MS)
 
 
@@ -67,6 +68,7 @@ def test_a_wrong_answer_is_shown_before_it_is_explained(page: Page) -> None:
     expect(page.locator(".outcome .belief")).to_have_text("None. The last three are already on their way.")
     expect(says).to_have_count(0)
     end = page.locator("#time").text_content()
+    hurry(page, "1")
     page.get_by_role("button", name="Show me why").click()
     expect(page.locator("#time")).not_to_have_text(str(end))
     expect(page.locator(".proof path")).to_have_count(0)
@@ -87,6 +89,7 @@ def test_settings_to_try_keep_their_results(page: Page) -> None:
     ):
         expect(following).to_be_hidden()
         page.get_by_role("button", name=name).click()
+        hurry(page)
         expect(page.get_by_role("button", name=name)).to_contain_text(found, timeout=LONG_MS)
         expect(page.locator(".try-says")).to_contain_text(says)
     expect(page.get_by_role("button", name="A alone")).to_contain_text("3 lost")
@@ -151,6 +154,7 @@ def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:
     page.get_by_role("button", name="Cut the power").tap()
     expect(page.locator("#lesson")).to_be_hidden()
     expect(page.locator("#narration")).to_be_in_viewport(ratio=WHOLE)
+    hurry(page)
     expect(page.locator(".outcome")).to_be_in_viewport(timeout=LONG_MS)
     expect(logs).to_be_in_viewport(ratio=0.9)
     expect(page.locator(".proof path")).to_have_count(0)

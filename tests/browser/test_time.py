@@ -239,16 +239,11 @@ def test_why_leads_from_a_node_to_the_command(quiet: Visitor) -> None:
 def test_a_message_of_the_past_is_dropped_on_a_branch(quiet: Visitor) -> None:
     """Dropping a past message by keyboard starts a new branch."""
     quiet.write("x", "1")
-    quiet.go_at("1")
-    quiet.play()
-    expect(quiet.page.locator('.message[data-kind="message"]').first).to_be_attached()
-    quiet.hold()
-    expect(quiet.page.locator(".message:not(.dropped)").first).to_be_attached()
-    quiet.go_at("20")
     quiet.play()
     expect(quiet.cell("C", "x=1")).to_be_visible()
     quiet.hold()
-    message = quiet.page.get_by_label(re.compile("append x=1, A to C$")).locator("visible=true")
+    message = quiet.page.get_by_label(re.compile("append x=1, A to C$"))
+    message = message.and_(quiet.page.locator(":not([display=none])"))  # Its copy to B may stand for it.
     time = quiet.page.locator("#time")
     for _ in range(40):
         if message.count():

@@ -228,19 +228,24 @@ def walk(page: Page, lesson: Lesson) -> tuple[list[str], list[str]]:
     raise AssertionError(f"{lesson.id} has no end.")
 
 
+LIBRARY = ours().library
+SHOWN = [*LIBRARY.lessons.values(), *list(LIBRARY.interview.values())[::9]]
+"""Interview questions all have the same layout, so only every ninth is tested."""
+BY_DAY = ("lost-after-ok", "explain-leader-follower")
+
+
 @pytest.mark.parametrize(
     "size",
     [pytest.param((1920, 1080), marks=pytest.mark.night, id="1080p"), pytest.param((1280, 720), id="720p")],
 )
-def test_everything_fits_on_the_wall(make_context: MakeContext, size: tuple[int, int]) -> None:
-    """Every question, run, result and explanation fits on the screen, and no question is skipped. Interview
-    questions all have the same layout, so only every ninth is tested."""
-    library = ours().library
-    faults = []
-    for lesson in [*library.lessons.values(), *list(library.interview.values())[::9]]:
-        page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()
-        found, asked = walk(page, lesson)
-        missed = {question.id for question in lesson.questions()} - set(asked)
-        faults += [*found, *(f"{lesson.id}: the question {name} is never asked" for name in sorted(missed))]
-        page.close()
+@pytest.mark.parametrize(
+    "lesson",
+    [pytest.param(each, id=each.id, marks=() if each.id in BY_DAY else pytest.mark.night) for each in SHOWN],
+)
+def test_everything_fits_on_the_wall(
+    make_context: MakeContext, lesson: Lesson, size: tuple[int, int]
+) -> None:
+    """Every question, run, result and explanation fits on the screen, and no question is skipped."""
+    faults, asked = walk(make_context(viewport={"width": size[0], "height": size[1]}).new_page(), lesson)
     assert faults == []
+    assert {question.id for question in lesson.questions()} <= set(asked)

@@ -213,6 +213,11 @@ class Visitor:
         return state
 
 
+def hurry(page: Page, speed: str = QUICKLY) -> None:
+    """Speed up playback, also on a page that hides the control."""
+    page.locator("#speed").select_option(speed, force=True)
+
+
 def until(page: Page, is_so: Callable[[], object]) -> None:
     """Wait until `is_so` returns true, for conditions that no locator can express.
 

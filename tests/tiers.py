@@ -1,0 +1,45 @@
+"""Helpers for tests with many similar cases: a few run with every change, and all of them at night."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+
+import pytest
+
+from server.cluster.commands import StartLoad
+from server.rooms.catalogue import ours
+from server.run.scenario import Scenario
+
+BUSY_BELOW_US = 50_000
+"""A scene is busy if a client's requests are closer together than this."""
+
+
+def cases(every: Iterable[object], *, by_day: Collection[object]) -> list[object]:
+    """Return parameters for `parametrize`. Those that aren't in `by_day` run only at night."""
+    every = list(every)
+    assert all(each in every for each in by_day), "one of the cases for the day no longer exists"
+    return [pytest.param(each, marks=() if each in by_day else pytest.mark.night) for each in every]
+
+
+def seeds(*, by_day: int, at_night: int) -> pytest.MarkDecorator:
+    """Give a test the argument `seeds`: the first few by day, and the rest at night."""
+    parts = [range(by_day), range(by_day, at_night)]
+    return pytest.mark.parametrize("seeds", cases(parts, by_day=parts[:1]), ids=["few", "many"])
+
+
+def is_busy(scenario: Scenario) -> bool:
+    """Return whether a scene has so much traffic that playing it takes a while."""
+    loads = [line.action for line in scenario.script if isinstance(line.action, StartLoad)]
+    return any(load.interval_us < BUSY_BELOW_US for load in loads)
+
+
+def scenes() -> list[object]:
+    """Return the scenes' names, for a test of something other than the scenes themselves.
+
+    Three run after every save. The busy ones wait for the night."""
+    marks = {
+        name: [pytest.mark.night if is_busy(each) else pytest.mark.slow]
+        for name, each in ours().scenarios.items()
+    }
+    marks |= {"living-cluster": [], "async-loss": [], "partition-heal": []}
+    return [pytest.param(name, marks=marks[name]) for name in sorted(marks)]
