@@ -111,7 +111,9 @@ def told(run: Run) -> str:
         if text:
             lines.append(f"{event.at_us / 1e6:8.3f}  {text}")
     if is_busy:
-        lines.append(f"{run.event_count:>8}  events in all")
+        # A run begins with an event for each setting, and a new setting shouldn't change the record.
+        count = sum(not isinstance(event, events.SettingChanged) for event in run.simulation.trace)
+        lines.append(f"{count:>8}  events in all")
     lines += [f"{'held' if each.held else 'BROKEN':>8}  {each.text}" for each in run.script.expectations]
     return "\n".join(lines) + "\n"
 
