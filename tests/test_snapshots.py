@@ -11,22 +11,23 @@ from server.cluster.events import LogTruncated, SnapshotInstalled
 from server.cluster.log import ReplicatedLog
 from server.cluster.messages import Members
 from server.cluster.settings import LIMITS
-from server.explore import POLICIES, play_seed
+from server.explore import POLICIES, case, play_seed
 from server.run.run import Run
 from tests.driving import entry
+from tests.test_awkward_runs import Staged
 
 KEPT = 40
 
 
 @pytest.fixture
 def short_logs(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let logs keep only a few entries."""
-    monkeypatch.setattr(replica, "LIMITS", replace(LIMITS, log_entries_kept=KEPT))
+    """Let logs recognise retries of only a few entries."""
+    monkeypatch.setattr(replica, "LIMITS", replace(LIMITS, log_entries_kept_max=KEPT))
 
 
 def busy(seconds: int, **settings: str) -> Run:
     """Return a run that has had background writes for a while."""
-    run = Run(settings=settings)
+    run = Run(settings={"keep-log": KEPT, **settings})
     run.command("load writes 10/s")
     pass_time(run, seconds)
     return run
@@ -129,11 +130,27 @@ def test_nodes_follow_a_leader_that_was_promoted_without_their_snapshot() -> Non
     check_alike(run)
 
 
-@pytest.mark.usefixtures("short_logs")
+@pytest.mark.parametrize("is_installed", [False, True])
+@pytest.mark.parametrize(("expected", "outcome"), [("none", "ok"), ("9", "failed")])
+def test_a_retry_is_recognised_behind_the_snapshot(expected: str, outcome: str, is_installed: bool) -> None:
+    """A retry gets the first attempt's result, even from a leader that only ever had the snapshot."""
+    stage = Staged(keep_log=1, retries=3, operation_timeout=15_000_000)
+    stage.do("kill C", "cut A -> client 1", f"cas x {expected} 1")
+    for _ in range(4):
+        stage.wait(1)
+        stage.do("write x 9 by 2")
+    stage.do("heal", "restart C")
+    stage.wait(4)
+    if is_installed:
+        stage.do("switchover C")
+    stage.until("not op(1).pending")
+    assert stage.holds(f"op(1).{outcome} and op(1).attempts > 1 and store(leader).x == 9 and linearizable")
+
+
 @pytest.mark.parametrize("policy", POLICIES)
 def test_no_fault_makes_a_snapshot_break_a_promise(policy: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Random faults break no promise even if logs keep almost nothing."""
-    monkeypatch.setattr(replica, "LIMITS", replace(LIMITS, log_entries_kept=3))
+    monkeypatch.setattr(case, "draw_capacity", lambda random: {"keep-log": 3})
     snapshots = 0
     for seed in range(8):
         played = play_seed(policy, seed)

@@ -9,6 +9,7 @@ A long log keeps only its newest entries. The others are behind a snapshot: the 
 from __future__ import annotations
 
 from bisect import bisect_left
+from itertools import takewhile
 
 from server.cluster.messages import LogEntry, Members
 
@@ -29,7 +30,8 @@ class ReplicatedLog:
         self.flushed_index = 0
         """Invariant: snapshot_index <= flushed_index <= last_index."""
         self.index_of_operation: dict[int, int] = {}
-        """The first entry of each client operation, which lets a leader recognise a retry."""
+        """The first entry of each client operation, which lets a leader recognise a retry. In log order;
+        it includes recent entries behind the snapshot."""
         self.snapshot_index = 0
         """The last entry behind the snapshot; 0 if there's none. All of these are committed."""
         self.snapshot_terms: list[tuple[int, int]] = []
@@ -105,8 +107,11 @@ class ReplicatedLog:
                 self.snapshot_terms.append((entry.index, entry.term))
         self.snapshot_index = index
         del self.entries[:count]
-        self._forget_operations(replaced)
         return replaced
+
+    def operations_up_to(self, index: int) -> tuple[tuple[int, int], ...]:
+        """Return the known operations up to an index, each with its own index, oldest first."""
+        return tuple(takewhile(lambda pair: pair[1] <= index, self.index_of_operation.items()))
 
     def begin_after(
         self, index: int, terms: tuple[tuple[int, int], ...], members: tuple[int, Members | None]

@@ -147,6 +147,10 @@ class InstallSnapshot(NamedTuple):
     members: Members | None
     """The members at that point, and the entry that made them the members; `None` for the first ones."""
     round: int
+    operations: tuple[tuple[int, int], ...] = ()
+    """(operation, index) of its recent entries, so that retries are still recognised (Raft thesis §6.3)."""
+    refused_cas: tuple[tuple[int, str | None], ...] = ()
+    """(index, value found) of each `cas` among them that changed nothing."""
 
     @property
     def last_term(self) -> int:

@@ -252,7 +252,7 @@ class Replica:
             self.record(CommitAdvanced, index)
             self.apply()
             self.retry_reads()
-            if len(self.log.entries) > LIMITS.log_entries_kept:
+            if len(self.log.entries) > self.machine.settings.keep_log:
                 self._shorten_log()
 
     def apply(self) -> None:
@@ -331,7 +331,8 @@ class Replica:
         """Replay the log from the snapshot up to `applied_index`, as a recovering machine does."""
         self.applied_index = applied_index
         store, deleted = self._snapshot
-        self.store, self.deleted, self.refused_cas = dict(store), dict(deleted), {}
+        self.store, self.deleted = dict(store), dict(deleted)
+        self.refused_cas = dict(self._refused_cas_in_snapshot())
         for entry in self.log.entries[: applied_index - self.log.snapshot_index]:
             self._take_effect(entry)
         rows = tuple((key, *self.store[key]) for key in sorted(self.store))
@@ -341,18 +342,22 @@ class Replica:
 
     def _shorten_log(self) -> None:
         """Once the log is a tenth too long, put its oldest entries behind the snapshot."""
-        log, kept = self.log, LIMITS.log_entries_kept
+        log, kept = self.log, self.machine.settings.keep_log
         index = min(self.applied_index, self.commit_index, log.last_index - kept)
         if index - log.snapshot_index <= kept // 10:
             return
-        store, deleted, refused_cas = self.store, self.deleted, self.refused_cas
+        store, deleted = self.store, self.deleted
         self.store, self.deleted = self._snapshot
         for entry in log.take_snapshot(index):
             self._take_effect(entry)
-            if entry.operation is not None:
-                self._tries.pop(entry.operation, None)
         self.store, self.deleted = store, deleted
-        self.refused_cas = {at: found for at, found in refused_cas.items() if at > index}
+        for operation, at in log.operations_up_to(min(index, log.last_index - LIMITS.log_entries_kept_max)):
+            del log.index_of_operation[operation]
+            self._tries.pop(operation, None)
+            self.refused_cas.pop(at, None)
+
+    def _refused_cas_in_snapshot(self) -> tuple[tuple[int, str | None], ...]:
+        return tuple(pair for pair in self.refused_cas.items() if pair[0] <= self.log.snapshot_index)
 
     def snapshot(self) -> InstallSnapshot:
         """Return the snapshot as a message to a follower that needs entries behind it."""
@@ -361,6 +366,7 @@ class Replica:
         return InstallSnapshot(
             self.term, log.snapshot_index, tuple(log.snapshot_terms), rows, tuple(sorted(deleted.items())),
             *log.snapshot_members, self.round,
+            log.operations_up_to(log.snapshot_index), self._refused_cas_in_snapshot(),
         )  # fmt: skip
 
     def install(self, leader: NodeId, message: InstallSnapshot) -> None:
@@ -368,6 +374,8 @@ class Replica:
         self._replace_log(message.last_index, message.terms, (message.members_index, message.members))
         store = {key: (value, index, term) for key, value, index, term in message.store}
         self._snapshot = store, dict(message.deleted)
+        self.log.index_of_operation.update(message.operations)
+        self.refused_cas = dict(message.refused_cas)
         self.commit_index = message.last_index
         self.record(SnapshotInstalled, leader, message.last_index, message.last_term)
         self.use_members()

@@ -30,8 +30,8 @@ class Limits:
     nodes_max: int = len(NODE_LETTERS)
     clients_max: int = 5
     shards_max: int = 12
-    log_entries_kept: int = 10_000
-    """Committed entries that a log keeps behind its snapshot."""
+    log_entries_kept_max: int = 10_000
+    """The highest `keep-log`. However few a log keeps, it recognises retries of this many entries."""
     log_entries_max: int = 100_000
     """Entries in one log that no snapshot can replace, because they aren't committed; further writes are
     refused as `log full`."""
@@ -114,6 +114,7 @@ class Settings:
     apply_us: int = 20 * MILLISECOND
     batch: int = 16
     window: int = 128
+    keep_log: int = LIMITS.log_entries_kept_max
     capacity: int = 0
     service: str = "constant"
     queue: int = 0
@@ -277,6 +278,10 @@ _TABLE = (
     Setting("window", "window", "number",
             "The most entries the leader sends one follower before it waits for an answer.",
             minimum=1, maximum=10_000),
+    Setting("keep-log", "keep_log", "number",
+            "How many of its newest entries a log keeps. A snapshot replaces older ones, and a follower that "
+            "needs them gets the snapshot.",
+            minimum=1, maximum=LIMITS.log_entries_kept_max),
     Setting("capacity", "capacity", "rate",
             "How many reads and writes a node can handle per second. A write counts on every node. Other "
             "messages take no time, but wait in the same queue.",
