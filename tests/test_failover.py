@@ -97,10 +97,11 @@ def test_lost_order_to_take_over_costs_an_election_timeout_where_nodes_elect() -
     assert run_to(run, OperationEnded, operation=write(run)).outcome == "ok"
 
 
-def test_lost_order_to_take_over_is_repeated_where_people_decide() -> None:
+@pytest.mark.parametrize("protocol", ["votes", "primary"])
+def test_lost_order_to_take_over_is_repeated_where_people_decide(protocol: str) -> None:
     """With manual failover, the old leader has stepped down so that there are never two. It repeats a lost
     order, because nobody else would notice."""
-    run = after(start(failover="manual"), 1 * SECOND)
+    run = after(start(failover="manual", protocol=protocol), 1 * SECOND)
     for _ in range(2):
         run.execute(commands.DropNext("hand-over", "A", "B"))
     run.execute(commands.Switchover("B"))

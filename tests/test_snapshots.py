@@ -175,3 +175,17 @@ def test_an_old_primary_that_is_rewound_begins_with_a_snapshot() -> None:
     pass_time(run, 20)
     assert run.simulation.nodes["A"].replicas[0].log.snapshot_index > 0
     check_alike(run)
+
+
+def test_a_snapshot_is_no_way_around_a_rewind() -> None:
+    """An old primary keeps its extra entry until a person rewinds it, even if it's sent a snapshot."""
+    stage = Staged(protocol="primary", failover="manual", replication="async", keep_log=1)
+    stage.do("partition A | B C", "write w 1", "promote B", "rejoin C")
+    for value in range(4):
+        stage.do(f"write x {value} by 2 to B")
+        stage.wait(1)
+    stage.do("heal", "rejoin A")
+    stage.wait(5)
+    assert stage.holds("store(A).w == 1")
+    stage.do("rewind A")
+    stage.until("store(A).x == 3 and store(A).w == none")

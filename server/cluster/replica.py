@@ -146,7 +146,7 @@ class Replica:
         self.machine.set_timer(self.machine.settings.election_timeout_min_us, action)
 
     def _repeat_order(self, successor: NodeId, order: TimeoutNow) -> None:
-        if self.term == order.term and self.leader is None:
+        if self.term == order.term and self.leader in (None, successor):
             self.send(successor, order)
             self.repeat_order(successor, order)
 

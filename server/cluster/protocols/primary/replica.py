@@ -43,7 +43,7 @@ class PrimaryReplica(Replica):
         elif isinstance(message, AppendEntriesReply):
             if message.term == self.term:
                 self.role.on_append_entries_reply(source, message)
-        elif isinstance(message, TimeoutNow) and source == self.upstream:
+        elif isinstance(message, TimeoutNow) and source == self.upstream and message.term >= self.term:
             self.lead(message.successor_term, "handed over", ())
 
     # --- roles --------------------------------------------------------------------------------------
@@ -105,5 +105,6 @@ class PrimaryReplica(Replica):
         return self.upstream == leader
 
     def make_way(self, successor: NodeId, order: TimeoutNow) -> None:
-        """Become the successor's standby."""
+        """Become the successor's standby, and make sure that it gets its order."""
         self.follow(successor, "hand-over")
+        self.repeat_order(successor, order)

@@ -25,23 +25,27 @@ class Standby(Follower):
 
     def on_append_entries(self, source: NodeId, message: AppendEntries) -> None:
         """Copy entries, unless the two logs differ before them."""
-        index = self._first_difference(message)
-        if index is None:
-            self.has_diverged = False
-            if message.term > self.replica.term:
-                self.replica.advance_term(message.term)  # The primary's new timeline.
+        if self._may_copy(source, message.term, self._first_difference(message)):
             super().on_append_entries(source, message)
-        elif not self.has_diverged:
-            self.has_diverged = True
-            self.replica.recognise(source)
-            self.replica.record(StandbyDiverged, source, index)
 
     def on_install_snapshot(self, source: NodeId, message: InstallSnapshot) -> None:
-        """Begin again with a copy of the primary's store (PostgreSQL: a new base backup)."""
-        self.has_diverged = False
-        if message.term > self.replica.term:
-            self.replica.advance_term(message.term)
-        super().on_install_snapshot(source, message)
+        """Begin again with a copy of the primary's store (PostgreSQL: a new base backup), unless that would
+        discard entries."""
+        index = min(self.replica.log.last_index, message.last_index)
+        term = max((term for first_index, term in message.terms if first_index <= index), default=0)
+        if self._may_copy(source, message.term, None if self.replica.log.term_at(index) == term else index):
+            super().on_install_snapshot(source, message)
+
+    def _may_copy(self, primary: NodeId, term: int, different_index: int | None) -> bool:
+        """Return whether the logs agree. If so, enter the primary's timeline; if not, say so once."""
+        if different_index is None:
+            if term > self.replica.term:
+                self.replica.advance_term(term)
+        elif not self.has_diverged:
+            self.replica.recognise(primary)
+            self.replica.record(StandbyDiverged, primary, different_index)
+        self.has_diverged = different_index is not None
+        return not self.has_diverged
 
     def _first_difference(self, message: AppendEntries) -> int | None:
         """Return the index of an entry that this log has and the primary's doesn't, as far as the message
