@@ -58,6 +58,7 @@ class FakeRun:
         self.notice: str | None = None
         self.lesson: dict[str, Any] | None = None
         self.results = 0
+        self.awaits_delivery = False
         self.moment: dict[str, Any] | None = None
         self.now_us = 0
         self.steps: list[StepFrame] = []

@@ -80,6 +80,8 @@ MEANINGS = [
     ("move shard 2 to C", commands.MoveShard(2, "C")),
     ("rebalance", commands.Rebalance()),
     ("rejoin A", commands.Rejoin("A")),
+    ("fence A", commands.Fence("A")),
+    ("cancel operation 3", commands.CancelOperation(3)),
     ("rewind A", commands.Rewind("A")),
     ("write x 1 by 2 as sync", commands.Write("x", "1", "2", replication="sync")),
     ("set semi-sync-nodes B,C", commands.SetSetting("semi-sync-nodes", "B,C")),
@@ -327,6 +329,7 @@ COMMANDS: st.SearchStrategy[Any] = st.one_of(
             commands.Switchover,
             commands.Rejoin,
             commands.Rewind,
+            commands.Fence,
         )
     ),
     st.builds(commands.Promote, ONE, st.integers(0, 11)),
@@ -347,6 +350,7 @@ COMMANDS: st.SearchStrategy[Any] = st.one_of(
         st.builds(make, MESSAGES)
         for make in (commands.DropMessage, commands.DuplicateMessage, commands.DeliverMessage)
     ),
+    st.builds(commands.CancelOperation, MESSAGES),
     st.builds(commands.DelayMessage, MESSAGES, TIMES),
     settings_commands(),
     st.builds(commands.StartLoad, st.sampled_from(["write", "read"]), INTERVALS, CLIENTS),

@@ -73,7 +73,9 @@ def test_completion_never_offers_what_the_parser_refuses() -> None:
             for count in range(len(words)):
                 stem = " ".join([*words[:count], ""])
                 offered = complete(stem).words
-                assert count == 0 or offered or row.make in (Expect, WaitUntil) or "message" in stem, stem
+                assert count == 0 or offered or row.make in (Expect, WaitUntil) or "<number>" in row.form, (
+                    stem
+                )
                 for word in offered:
                     check_leads_on(stem, word)
 

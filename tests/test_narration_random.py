@@ -103,6 +103,7 @@ def test_every_sentence_is_short_and_whole(random_stories: list[Story]) -> None:
         events.RequestDeduplicated,
         events.VoteCounted,
         events.NodeDismissed,
+        events.NodeFenced,
         events.NodeRemoved,
     }
     assert set(SURROUNDINGS) - seldom <= told

@@ -65,7 +65,7 @@ def test_a_log_finds_everything_after_its_snapshot() -> None:
     assert [each.index for each in log.slice(8, 9)] == [8, 9]
     assert log.first_index_of_term_at(10) == 8
     assert log.newest_members() == (3, members)
-    assert list(log.index_of_operation.values()) == [8, 9, 10]
+    assert list(log.index_of_operation.values()) == list(range(1, 11)), "retries are still recognised"
     assert [each.index for each in log.truncate_from(9)] == [9, 10]
     assert (log.last_index, log.flushed_index) == (8, 8)
 

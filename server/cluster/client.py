@@ -281,7 +281,11 @@ class Client:
             self._wait_for_answer(pending)
             self._resend(pending, self._leader(pending.shard), "no answer")
         else:
-            self._end(pending, "unknown" if pending.unanswered else "failed", None, 0, None)
+            self.give_up(pending)
+
+    def give_up(self, pending: Pending) -> None:
+        """End an operation without an answer. An attempt that wasn't refused may still take effect."""
+        self._end(pending, "unknown" if pending.unanswered else "failed", None, 0, None)
 
     def _take_for_leader(self, shard: int, node: NodeId | None) -> None:
         if node != self.known_leaders[shard]:

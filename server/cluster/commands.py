@@ -72,6 +72,13 @@ CHANGES = (Write, CompareAndSet, Delete)
 
 
 @dataclass(frozen=True, slots=True)
+class CancelOperation(Command):
+    """`cancel operation 3`: make its client stop waiting. Nothing that a node has done is undone."""
+
+    operation: int
+
+
+@dataclass(frozen=True, slots=True)
 class Kill(Command):
     """`kill leader`: cut the power; anything not flushed is lost."""
 
@@ -231,6 +238,13 @@ class Rebalance(Command):
 @dataclass(frozen=True, slots=True)
 class Rejoin(Command):
     """`rejoin A`: make a node that still believes it leads follow the real leader."""
+
+    node: Selector
+
+
+@dataclass(frozen=True, slots=True)
+class Fence(Command):
+    """`fence A`: let nobody accept anything from a node until it's restarted."""
 
     node: Selector
 

@@ -95,6 +95,17 @@ class Controller:
         else:
             client.read(command.key, command.source or self.simulation.settings.reads)
 
+    def cancel_operation(self, command: commands.CancelOperation) -> None:
+        """Make a client stop waiting for an operation."""
+        number = command.operation
+        if not 0 < number <= self.simulation.operation_count:
+            refuse(f"There is no operation {number} yet.")
+        client = next((each for each in self.simulation.clients.values() if number in each.pending), None)
+        if client is None:
+            refuse(f"Operation {number} has already ended.")
+        self.simulation.accept(command)
+        client.give_up(client.pending[number])
+
     # --- machines -----------------------------------------------------------------------------------
 
     def kill(self, command: commands.Kill) -> None:
@@ -107,13 +118,17 @@ class Controller:
             node.kill()
 
     def restart(self, command: commands.Restart) -> None:
-        """Power on the named nodes that are dead."""
+        """Power on the named nodes that are dead, and reboot those that are fenced."""
         named = self._nodes(command.node)
-        nodes = [node for node in named if node.state == "dead"]
+        fenced = self.simulation.network.fenced
+        nodes = [node for node in named if node.state == "dead" or node.name in fenced]
         if not nodes:
             refuse(f"{self._names(named)} not dead: only a dead node can be restarted.")
         self.simulation.accept(command)
         for node in nodes:
+            if node.state != "dead":
+                node.kill()
+            fenced.discard(node.name)
             node.restart()
 
     def pause(self, command: commands.Pause) -> None:
@@ -326,7 +341,7 @@ class Controller:
         if self.simulation.nodes.get(envelope.link.target) in self._paused():
             refuse(f"{envelope.link.target} is paused: resume it to deliver its messages.")
         self.simulation.accept(command)
-        self.simulation.network.move(envelope, self.simulation.now_us)
+        self.simulation.network.release(envelope)
 
     # --- failover -----------------------------------------------------------------------------------
 
@@ -347,6 +362,8 @@ class Controller:
         node = replica.machine
         if node.state != "up":
             refuse(f"{node.name} is {node.state}: a leader must be running.")
+        if node.name in self.simulation.network.fenced:
+            refuse(f"{node.name} is fenced, so nobody would follow it: restart it first.")
         if not replica.placement.nodes[node.name]:
             refuse(f"{node.name} hasn't caught up yet: wait until it has.")
         if node is self.simulation.leader(shard):
@@ -417,6 +434,14 @@ class Controller:
         self.simulation.accept(command)
         for leader in ignored:
             node.replicas[leader.shard].rejoin(leader.machine.name, leader.term)
+
+    def fence(self, command: commands.Fence) -> None:
+        """Let nobody accept anything from a node until it's restarted."""
+        node = self._one(command.node)
+        if node.name in self.simulation.network.fenced:
+            refuse(f"{node.name} is already fenced.")
+        self.simulation.accept(command)
+        self.simulation.network.fence(node.name)
 
     def rewind(self, command: commands.Rewind) -> None:
         """Make each log of a node a part of the newest leader's, so that it can follow."""
@@ -626,6 +651,7 @@ _ACTIONS: dict[type[Command], str] = {
     commands.Read: "read",
     commands.CompareAndSet: "cas",
     commands.Delete: "delete",
+    commands.CancelOperation: "cancel_operation",
     commands.Kill: "kill",
     commands.Restart: "restart",
     commands.Pause: "pause",
@@ -647,6 +673,7 @@ _ACTIONS: dict[type[Command], str] = {
     commands.MoveShard: "move_shard",
     commands.Rebalance: "rebalance",
     commands.Rejoin: "rejoin",
+    commands.Fence: "fence",
     commands.Rewind: "rewind",
     commands.SetSetting: "set_setting",
     commands.StartLoad: "start_load",

@@ -158,6 +158,14 @@ class NodeRestarted(Event):
 
 
 @dataclass(slots=True)
+class NodeFenced(Event):
+    """Nobody accepts this machine's messages until it's restarted. It doesn't notice."""
+
+    name = "node.fenced"
+    node: NodeId
+
+
+@dataclass(slots=True)
 class NodePaused(Event):
     """A machine froze (long garbage collection, stalled VM): it loses nothing and notices nothing."""
 
@@ -272,7 +280,7 @@ class MessageDelivered(Event):
 
 @dataclass(slots=True)
 class MessageDropped(Event):
-    """A message will never arrive. `reason`: `loss`, `cut`, `dead`, `asked` (by a person)."""
+    """A message will never arrive. `reason`: `loss`, `cut`, `dead`, `fenced`, `asked` (by a person)."""
 
     name = "message.dropped"
     message_id: int

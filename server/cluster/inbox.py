@@ -56,6 +56,11 @@ class Inbox:
 
     # --- the queue ----------------------------------------------------------------------------------
 
+    @property
+    def is_serving(self) -> bool:
+        """True while an operation is in progress."""
+        return self._action is not None
+
     def take(self, item: Envelope | Timer) -> None:
         """Handle a message or a timer: now or, if the machine is busy, in its turn."""
         if self._action is None:

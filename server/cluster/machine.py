@@ -120,6 +120,12 @@ class Node:
         self.state = state
         self.is_deferring = state == "paused" or (state == "up" and self.inbox is not None)
 
+    @property
+    def is_working(self) -> bool:
+        """True while this machine is serving a request, flushing or applying."""
+        is_serving = self.inbox is not None and self.inbox.is_serving
+        return self.state == "up" and (is_serving or any(each.is_storing for each in self.replicas.values()))
+
     def defer(self, item: Timer | Envelope) -> None:
         """Handle something that has come due as soon as this node can."""
         if self.state == "paused" or self.inbox is None:

@@ -7,6 +7,7 @@ change to one link never affects another. Links keep messages in order unless a 
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Callable
 from random import Random
 from typing import TYPE_CHECKING
 
@@ -21,6 +22,7 @@ from server.cluster.events import (
     MessageQueued,
     MessageSent,
     NetworkHealed,
+    NodeFenced,
 )
 from server.cluster.messages import Address, Message
 from server.cluster.settings import LIMITS
@@ -80,10 +82,14 @@ class Envelope:
         """True if it's waiting at a paused machine, where no cut can reach it."""
 
     def happen(self, due_us: int) -> None:
-        """Arrive, unless this message was rescheduled, is already at its target, or is gone."""
+        """Arrive, unless this message was rescheduled, is already at its target, is gone, or has to be
+        delivered by hand."""
         is_due = due_us == self.arrives_at_us and not self.has_arrived
-        if is_due and self.message_id in self.network.in_flight:
-            self.network.finish(self)
+        network = self.network
+        if is_due and self.message_id in network.in_flight:
+            if network.is_by_hand and self.message_id not in network.released and self.fate is None:
+                return
+            network.finish(self)
 
 
 class Network:
@@ -96,6 +102,11 @@ class Network:
         """Messages by number, in the order they were sent."""
         self.drop_rules: list[tuple[str, Address, Address]] = []
         """(kind or `message`, source, target) of messages that people asked to drop, oldest first."""
+        self.fenced: set[Address] = set()
+        """The nodes whose messages nobody accepts."""
+        self.is_by_hand = simulation.settings.delivery == "by-hand"
+        self.released: set[int] = set()
+        """The messages that a person has delivered by hand."""
         self._next_message_id = 1
         self._is_full = False
 
@@ -124,7 +135,7 @@ class Network:
         envelope.sent = simulation.record(
             MessageSent(envelope.message_id, source, target, shard, arrives_at_us, message)
         )
-        if self.drop_rules or link.is_cut or link.loss_percent:
+        if self.drop_rules or link.is_cut or link.loss_percent or self.fenced:
             envelope.fate = self._fate(link, message)
         if envelope.fate is not None:
             # It disappears halfway, where people can see it.
@@ -157,6 +168,8 @@ class Network:
                 if rule in self.drop_rules:
                     self.drop_rules.remove(rule)
                     return "asked"
+        if link.source in self.fenced:
+            return "fenced"
         if link.is_cut:
             return "cut"
         if link.loss_percent and link.loss_stream.random() * 100 < link.loss_percent:
@@ -225,6 +238,21 @@ class Network:
         envelope.sent = self.simulation.record(MessageDelayed(envelope.message_id, arrives_at_us))
         self.simulation.schedule(arrives_at_us, envelope)
 
+    def release(self, envelope: Envelope) -> None:
+        """Make a message arrive now."""
+        self.released.add(envelope.message_id)
+        self.move(envelope, self.simulation.now_us)
+
+    def on_settings_changed(self) -> None:
+        """Follow the `delivery` setting. When it becomes automatic, overdue messages arrive, in order."""
+        simulation = self.simulation
+        was_by_hand, self.is_by_hand = self.is_by_hand, simulation.settings.delivery == "by-hand"
+        if was_by_hand and not self.is_by_hand:
+            for envelope in self.in_flight.values():
+                if envelope.arrives_at_us <= simulation.now_us:
+                    envelope.arrives_at_us = simulation.now_us
+                    simulation.schedule(simulation.now_us, envelope)
+
     def duplicate(self, original: Envelope) -> None:
         """Send a duplicate of a message, to arrive right after the original."""
         link = original.link
@@ -270,21 +298,29 @@ class Network:
             link.latency_us, link.loss_percent = latency_us, loss_percent
             self.simulation.record(LinkChanged(source, target, latency_us, loss_percent))
 
-    def forget(self, name: Address) -> None:
-        """Drop a removed node's messages to and from other nodes, and reset its links."""
+    def fence(self, name: Address) -> None:
+        """Let nobody accept a node's messages, including those that it has already sent."""
+        self.fenced.add(name)
+        self.simulation.record(NodeFenced(name))
+        self._drop_unhandled(lambda link: link.source == name, "fenced")
+
+    def _drop_unhandled(self, is_on: Callable[[Link], bool], reason: str) -> None:
+        """Drop the messages of some links, whether they're in flight or waiting at their target."""
         inboxes = [node.inbox for node in self.simulation.nodes.values() if node.inbox is not None]
         queued = [each for inbox in inboxes for each in inbox.waiting if isinstance(each, Envelope)]
-        lost = [
-            each
-            for each in (*self.in_flight.values(), *queued)
-            if name in (each.link.source, each.link.target) and not each.link.is_to_client
-        ]
+        lost = [each for each in (*self.in_flight.values(), *queued) if is_on(each.link)]
         for node in self.simulation.nodes.values():
             node.backlog = [each for each in node.backlog if each not in lost]
         for inbox in inboxes:
             inbox.waiting = deque(each for each in inbox.waiting if each not in lost)
         for envelope in lost:
-            self.drop(envelope, "dead")
+            self.drop(envelope, reason)
+
+    def forget(self, name: Address) -> None:
+        """Drop a removed node's messages to and from other nodes, and reset its links."""
+        self._drop_unhandled(
+            lambda link: name in (link.source, link.target) and not link.is_to_client, "dead"
+        )
         for link in self.links.values():
             if name in (link.source, link.target):
                 self.heal(link.source, link.target)

@@ -235,6 +235,11 @@ class Replica:
 
     # --- storage: received → flushed → applied ----------------------------------------------------
 
+    @property
+    def is_storing(self) -> bool:
+        """True while an entry is being flushed or applied."""
+        return self.log.flushed_index < self.log.last_index or self._apply is not None
+
     def flush(self) -> None:
         """Ask the disk to make received entries durable."""
         self.machine.disk.flush(self)

@@ -110,6 +110,7 @@ class Settings:
     latency_us: int = 300 * MILLISECOND
     client_latency_us: int = 300 * MILLISECOND
     jitter_percent: int = 10
+    delivery: str = "automatic"
     flush_us: int = 50 * MILLISECOND
     apply_us: int = 20 * MILLISECOND
     batch: int = 16
@@ -269,6 +270,10 @@ _TABLE = (
     Setting("jitter", "jitter_percent", "number",
             "How much the latency of each message varies, up or down, in percent.",
             minimum=0, maximum=90),
+    Setting("delivery", "delivery", "choice",
+            "How messages arrive: by themselves (automatic), or only when you deliver them (by-hand). By "
+            "hand, time stands still once the nodes have done their work, unless you step or wait.",
+            choices=("automatic", "by-hand")),
     Setting("flush", "flush_us", "time", "How long a flush to disk takes.",
             minimum=0, maximum=60 * SECOND, per_node=True),
     Setting("apply", "apply_us", "time", "How long it takes to apply an entry, which makes it readable.",

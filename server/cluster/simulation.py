@@ -140,6 +140,13 @@ class Simulation:
         """Return when the next item is due, or `None` if the queue is empty."""
         return self._queue[0][0] if self._queue else None
 
+    @property
+    def awaits_delivery(self) -> bool:
+        """True if messages are delivered by hand, and the nodes have finished what the last one began."""
+        if not self.network.is_by_hand or self.next_at_us() == self.now_us:
+            return False
+        return not any(node.is_working for node in self.nodes.values())
+
     def step(self) -> bool:
         """Handle the next item in the queue. Return `False` if there is none."""
         if not self._queue:
@@ -244,6 +251,7 @@ class Simulation:
     def use_settings(self, settings: Settings) -> None:
         """Apply changed settings everywhere."""
         self.settings = settings
+        self.network.on_settings_changed()
         for node in self.nodes.values():
             node.use_settings(settings)
         if settings.routing != self.router.routing:

@@ -92,8 +92,7 @@ def _read_expected(cursor: Cursor) -> Values:
     return (None if word.text.lower() == "none" else word.text,)
 
 
-def _read_message_id(cursor: Cursor) -> Values:
-    noun = "a message's number, such as 17"
+def _read_serial(cursor: Cursor, noun: str) -> Values:
     word = cursor.take(noun, ())
     if not re.fullmatch(r"\d{1,9}", word.text, re.ASCII):
         raise wrong(word, noun, ())
@@ -460,7 +459,9 @@ SLOTS: dict[str, Slot] = {
                   ("source", "target", "one_way")),
     "groups": Slot("<ends> | <ends>", _read_groups, _show_groups),
     "kind": Slot("<kind>", _read_message_kind, _WORD),
-    "message": Slot("<number>", _read_message_id, _WORD),
+    "message": Slot("<number>", lambda cursor: _read_serial(cursor, "a message's number, such as 17"), _WORD),
+    "operation": Slot("<number>", lambda cursor: _read_serial(cursor, "an operation's number, such as 3"),
+                      _WORD),
     "percent": Slot("<percent>", _read_percent, one(lambda percent: f"{percent}%")),
     "time": Slot("<time>", _time_reader(LIMITS.time_us_max), _TIME),
     "latency": Slot("<time>", _time_reader(SETTINGS["latency"].maximum), _TIME),

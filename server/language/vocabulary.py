@@ -248,6 +248,7 @@ _ROWS: dict[Kind, tuple[Field, ...]] = {
         Field("log", LOG, "Its log.", lambda f, n: n),
         Field("store", STORE, "Its store.", lambda f, n: n),
         Field("lag", NUMBER, "Same as lag(X).", lambda f, n: f.lag(n)),
+        Field("fenced", TRUTH, "Whether everybody ignores it.", lambda f, n: f.machine(n)["fenced"]),
         Field("voter", TRUTH, "Whether it can vote.", _replica("voter")),
         Field("leads", NUMBER, "How many shards it leads.", Facts.leads),
         Field("busy", NUMBER, "Share of its time in use over the last 2.5 s, from 0 to 1.",

@@ -53,7 +53,7 @@ _CARRIED: dict[str, _Sentence] = {
 }
 _WHY_LOST = {
     "loss": "the network lost it", "cut": "the link is cut", "dead": "the receiver is dead",
-    "asked": "it was dropped on request",
+    "asked": "it was dropped on request", "fenced": "the sender is fenced",
 }  # fmt: skip
 _WHY_STEPPED = {
     "higher term": "it saw a higher term", "lost election": "it lost the election",
@@ -98,6 +98,7 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     events.NodeRemoved: lambda event: f"{event.node} leaves the cluster.",
     events.NodeKilled: lambda event: f"{event.node} dies.",
     events.NodeRestarted: lambda event: f"{event.node} comes back with what was on its disk.",
+    events.NodeFenced: lambda event: f"{event.node} is fenced.",
     events.NodePaused: lambda event: f"{event.node} freezes.",
     events.NodeResumed: lambda event: f"{event.node} runs again.",
     events.NodeMeasured: lambda event: f"{event.node} is {event.busy_percent}% busy.",

@@ -176,6 +176,10 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
     precise = (
         f"Operation {event.operation} ({what}): {event.outcome} after {after}, from {event.node or 'nobody'}."
     )
+    if memory.caused_by_command(event, commands.CancelOperation):
+        is_in_doubt = event.outcome == "unknown" and operation.is_mutation
+        doubt = "That undoes nothing, so it may still take effect." if is_in_doubt else ""
+        return info(with_more(f"{who} stops waiting for {what}.", doubt), precise)
     if event.outcome == "unknown":
         doubt = "no answer came" if operation.kind == "read" else "it may or may not have happened"
         missing = awaited_for(memory, operation)

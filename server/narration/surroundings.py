@@ -55,6 +55,8 @@ _REPLICATION = {
 _PLAIN_SETTINGS: dict[tuple[str, str | int | bool], str] = {
     ("failover", "manual"): "Failover is now manual: only the operator can replace a dead leader.",
     ("failover", "automatic"): "Failover is now automatic: followers replace a leader that goes silent.",
+    ("delivery", "by-hand"): "Time stands still. A message now arrives only when you deliver it.",
+    ("delivery", "automatic"): "Messages arrive by themselves again.",
     ("level", "received"): "A follower now confirms a write as soon as it's in memory.",
     ("level", "flushed"): "A follower now confirms a write once it's on disk.",
     ("level", "applied"): "A follower now confirms a write once clients can read it there.",
@@ -190,6 +192,10 @@ def _restarted(memory: Memory, event: events.NodeRestarted) -> Telling:
     )
 
 
+def _fenced(memory: Memory, event: events.NodeFenced) -> Telling:
+    return info(f"{event.node} is fenced: no node or client accepts anything from it until it's restarted.")
+
+
 def _paused(memory: Memory, event: events.NodePaused) -> Telling:
     if memory.replica(event.node).is_leader:
         return bad(f"{event.node} is frozen and doesn't notice: it still thinks it's the leader.")
@@ -284,6 +290,9 @@ def _dropped(memory: Memory, event: events.MessageDropped) -> Telling | None:
         return None
     if event.reason == "loss":
         return bad(f"{capital(_message(sent))} got lost on the way.")
+    if event.reason == "fenced":
+        says = f"{capital(_message(sent))} is ignored: {event.source} is fenced."
+        return info(says) if event.target.isdigit() else None
     cut_us = memory.cuts.get((event.source, event.target))
     if isinstance(sent.message, AppendEntries):
         # A leader retries at every heartbeat; one caption is enough.
@@ -319,6 +328,7 @@ TELLERS: dict[type[Event], Teller] = {
     events.NodeRemoved: _removed,
     events.NodeKilled: _killed,
     events.NodeRestarted: _restarted,
+    events.NodeFenced: _fenced,
     events.NodePaused: _paused,
     events.NodeResumed: _resumed,
     events.LinkCut: _link_cut,

@@ -278,8 +278,9 @@ class Room:
         return has_stepped
 
     def _has_stopped(self, results: int) -> bool:
-        """Stop if the run has come to another result since it had this many. Return whether it has."""
-        if self.run.results == results:
+        """Stop if the run has come to another result since it had this many, or waits for a person to deliver
+        a message. Return whether it has stopped."""
+        if self.run.results == results and not (self.playing and self.run.awaits_delivery):
             return False
         self.hold()
         self.target_us = float(self.run.now_us)
@@ -301,6 +302,8 @@ class Room:
         """Play everything due by `until_us`, as far as the slice allows. Stop where a key moment begins
         and at a lesson's results."""
         moment, results = self.run.moment, self.run.results
+        if self._has_stopped(results):
+            return
         while (next_us := self.run.next_at_us()) is not None and next_us <= until_us:
             self.run.step()
             if self._slows and self.run.moment is not moment:

@@ -222,6 +222,11 @@ class Lanes:
         steps, self._steps = self._steps, []
         return steps
 
+    @property
+    def awaits_delivery(self) -> bool:
+        """True if every run waits for a person to deliver a message."""
+        return all(lane.run.awaits_delivery for lane in self.lanes)
+
     def next_at_us(self) -> int | None:
         """Return when the next thing is due in any lane."""
         due = [lane.run.next_at_us() for lane in self.lanes]

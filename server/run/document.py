@@ -100,6 +100,8 @@ class NodeState(TypedDict):
     """One machine."""
 
     state: Literal["up", "dead", "paused"]
+    fenced: bool
+    """True if nobody accepts its messages."""
     settings: dict[str, Setting]
     """Only the settings that differ from the cluster's."""
     queue: int
@@ -220,7 +222,7 @@ class MessageState(TypedDict):
     operation: int | None
     success: bool | None
     dropped_us: int | None
-    reason: Literal["loss", "cut", "dead", "asked"] | None
+    reason: Literal["loss", "cut", "dead", "fenced", "asked"] | None
 
 
 class OutcomeRates(TypedDict):

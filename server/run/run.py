@@ -138,6 +138,11 @@ class Run:
         """How many events the run has had."""
         return self.simulation.event_count
 
+    @property
+    def awaits_delivery(self) -> bool:
+        """True if time should stand still until a person delivers a message."""
+        return self.simulation.awaits_delivery and self.script.is_done
+
     def next_at_us(self) -> int | None:
         """Return when the next thing is due, in the cluster or in the script."""
         due = [self.simulation.next_at_us(), self.script.next_at_us()]

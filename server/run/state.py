@@ -189,7 +189,7 @@ class Picture:
         ]
         node = {
             "state": "up", "settings": {}, "queue": 0, "busy_percent": 0, "refused": 0, "replicas": replicas,
-            "write_percent": 0, "requests_waiting": 0, "strained": False,
+            "write_percent": 0, "requests_waiting": 0, "strained": False, "fenced": False,
         }  # fmt: skip
         self._set(["nodes", event.node], node)
         later = NODE_LETTERS[NODE_LETTERS.index(event.node) + 1 :]
@@ -254,12 +254,16 @@ class Picture:
             self._set_replica(event.node, shard, "handing_over_to", None)
 
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
+        self._set(["nodes", event.node, "fenced"], False)
         self._set(["nodes", event.node, "state"], "up")
         for shard in self._shards_on(event.node):
             self._set_replica(event.node, shard, "role", "follower")
             self._set_replica(event.node, shard, "leader", None)
             self._set_replica(event.node, shard, "votes", [])
             self._set_replica(event.node, shard, "progress", {})
+
+    def _on_node_fenced(self, event: events.NodeFenced) -> None:
+        self._set(["nodes", event.node, "fenced"], True)
 
     def _on_node_paused(self, event: events.NodePaused) -> None:
         self._set(["nodes", event.node, "state"], "paused")
@@ -701,6 +705,7 @@ _FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
     events.NodeRemoved: Picture._on_node_removed,
     events.NodeKilled: Picture._on_node_killed,
     events.NodeRestarted: Picture._on_node_restarted,
+    events.NodeFenced: Picture._on_node_fenced,
     events.NodePaused: Picture._on_node_paused,
     events.NodeResumed: Picture._on_node_resumed,
     events.LinkCut: Picture._on_link_cut,

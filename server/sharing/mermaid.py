@@ -165,6 +165,7 @@ _LINES: dict[type[Event], Callable[[_Drawing, Any], str | None]] = {
     events.OperationEnded: _Drawing.ended,
     events.NodeKilled: _of_node(lambda event: "crashes"),
     events.NodeRestarted: _of_node(lambda event: "restarts"),
+    events.NodeFenced: _of_node(lambda event: "is fenced"),
     events.NodePaused: _of_node(lambda event: "pauses"),
     events.NodeResumed: _of_node(lambda event: "resumes"),
     events.NodeAdmitted: _of_node(lambda event: "is admitted"),

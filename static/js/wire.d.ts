@@ -88,6 +88,8 @@ interface ConditionState {
 /** One machine. */
 interface NodeState {
   state: "up" | "dead" | "paused";
+  /** True if nobody accepts its messages. */
+  fenced: boolean;
   /** Only the settings that differ from the cluster's. */
   settings: Record<string, string | number | boolean>;
   /** Messages that have arrived and wait because the machine is busy. */
@@ -187,7 +189,7 @@ interface MessageState {
   operation: number | null;
   success: boolean | null;
   dropped_us: number | null;
-  reason: "loss" | "cut" | "dead" | "asked" | null;
+  reason: "loss" | "cut" | "dead" | "fenced" | "asked" | null;
 }
 
 /** Operations of one kind per second, as their clients saw them over the last 2.5 s. */

@@ -44,8 +44,9 @@ class Placement:
 
     def running_voters(self) -> list[NodeId]:
         """Return the machines that could lead now."""
-        machines = self.simulation.nodes
-        return [name for name, is_voter in self.nodes.items() if is_voter and machines[name].state == "up"]
+        machines, fenced = self.simulation.nodes, self.simulation.network.fenced
+        voters = (name for name, is_voter in self.nodes.items() if is_voter)
+        return [name for name in voters if machines[name].state == "up" and name not in fenced]
 
     def begin(self) -> None:
         """Open the shard as if everyone had voted for its first leader in term 1 and knew the result."""

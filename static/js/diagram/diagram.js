@@ -188,7 +188,7 @@ export class Diagram {
    * @param {MomentState | null} [hop] the part of a key moment to tell about
    */
   draw(state, selected, timeUs, hop = null) {
-    const isStill = stillness.matches && hop === null;
+    const isStill = (stillness.matches && hop === null) || state.settings.delivery === "by-hand";
     const isOther = state !== this.#state || this.#isStale || isStill !== this.#isStill;
     this.#isStill = isStill;
     if (this.#size.width > 0 && (isOther || selected !== this.#selected)) this.#drawState(state, selected);

@@ -147,6 +147,7 @@ const cross = (arm) => `M${-arm},${-arm}L${arm},${arm}M${arm},${-arm}L${-arm},${
 /** @param {ClusterState} state @param {string} node @param {Layout} layout */
 function termLine(state, node, layout) {
   const replica = replicaOf(state, node);
+  if (state.nodes[node].fenced) return "⊘ fenced";
   if (replica.handing_over_to) return `to ${replica.handing_over_to}, term ${replica.term}`;
   if (replica.role !== "candidate" && isLimited(state, node)) {
     const busy = state.nodes[node].busy_percent;
@@ -168,5 +169,5 @@ function nodeName(state, node, label) {
   const { busy_percent: busy, queue } = state.nodes[node];
   const work = isLimited(state, node) && condition !== "dead" ? `, ${busy}% busy, ${queue} waiting` : "";
   const votes = replica.role === "candidate" ? `, ${replica.votes.length} votes` : "";
-  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}, term ${replica.term}${votes}, ${lastIndex(replica)} entries${late === "" ? "" : `, ${late}`}${work}`;
+  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}, term ${replica.term}${votes}, ${lastIndex(replica)} entries${late === "" ? "" : `, ${late}`}${work}`;
 }

@@ -412,6 +412,7 @@ const FATES = {
   loss: "lost in transit",
   cut: "blocked by the cut link",
   dead: "arrived at a dead node",
+  fenced: "ignored, because its sender is fenced",
   asked: "dropped by a command",
 };
 /** Kinds of messages that aren't called by their own name. @type {Partial<Record<MessageKind, string>>} */
