@@ -5,11 +5,14 @@ The expected numbers are those of queueing theory: Little's law, M/M/1, and the 
 from __future__ import annotations
 
 from collections import Counter
+from statistics import fmean
+from typing import Any
 
 import pytest
 
 from server.cluster.commands import CommandRefused
 from server.cluster.events import OperationStarted
+from server.language import compile_expression
 from server.run.run import Run
 
 NEAR = {"client-latency": 0, "latency": 1_000, "flush": 0, "apply": 0, "outstanding": 0}
@@ -103,6 +106,45 @@ def test_a_dead_node_costs_least_busy_a_few_reads_at_a_time() -> None:
 # --- numbers that must come out ------------------------------------------------------------------
 
 
+ONE_QUEUE: dict[str, Any] = {"nodes": 2, "capacity": 100, "arrivals": "poisson", "failover": "manual"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("rate", "expected_us", "tolerance"), [(50, 20_000, 0.06), (80, 50_000, 0.19)])
+def test_latency_rises_with_load_as_theory_says(rate: int, expected_us: int, tolerance: float) -> None:
+    """With 20,000 reads, the mean time is 1 / (capacity - rate). The number of reads at the node is their
+    rate times that time (Little's law)."""
+    run = played(f"load reads {rate}/s", service="exponential", **ONE_QUEUE)
+    at_node, counts = compile_expression("node(A).queue + node(A).busy"), []
+    for at_us in range(0, 20_000 * 1_000_000 // rate, 47_000):
+        run.advance(at_us)
+        run.take_steps()
+        counts.append(at_node.evaluate(run.facts()))
+    mean_us = run.evaluate("latency(reads, mean)")
+    assert mean_us == pytest.approx(expected_us, rel=tolerance)
+    assert fmean(counts) == pytest.approx(run.evaluate("throughput(reads)") * mean_us / 1e6, rel=0.05)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("nodes", "total"), [(2, 182), (5, 357), (9, 500)])
+def test_each_follower_adds_less_than_the_one_before(nodes: int, total: int) -> None:
+    """With 10 % writes, nodes that can do 100 a second are full at 100 / (0.1 + 0.9 / nodes) in all."""
+    lines = (f"load writes {total / 10}/s", f"load reads {total * 9 / 10}/s by 2", "wait 3s")
+    run = played(*lines, nodes=nodes, capacity=100, reads="round-robin")
+    assert run.evaluate("throughput(reads) + throughput(writes)") == pytest.approx(total, rel=0.05)
+    assert run.evaluate("all n in nodes: n.busy >= 0.95")
+
+
+@pytest.mark.slow
+def test_three_retries_ask_for_four_times_as_much() -> None:
+    """Long after a burst of one second, 80 writes a second still arrive as 320, and few are answered."""
+    lines = ("load writes 80/s", "load writes 400/s for 1s", "wait 9s")
+    run = played(*lines, retries=3, operation_timeout=1_000_000, **ONE_QUEUE)
+    flows = {each["source"] + each["target"]: each["rate"] for each in run.state["traffic"]["flows"]}
+    assert flows["1A"] == pytest.approx(320, rel=0.15)
+    assert run.evaluate("throughput(writes) < 20 and node(A).busy > 0.95")
+
+
 def _busy(nodes: int) -> float:
     run = played(
         "load writes 50/s", "load reads 200/s by 2", "load reads 200/s by 1", "wait 6s",
@@ -112,7 +154,7 @@ def _busy(nodes: int) -> float:
     return float(run.evaluate("node(B).busy"))
 
 
-@pytest.mark.parametrize(("nodes", "expected"), [(5, 0.87), (6, 0.78)])
+@pytest.mark.parametrize(("nodes", "expected"), [(4, 1.0), (5, 0.87), (6, 0.78)])
 def test_replicas_share_the_reads_but_all_do_the_writes(nodes: int, expected: float) -> None:
     """Each node is busy with all writes and its share of the reads: (50 + 400 / nodes) / 150."""
     assert _busy(nodes) == pytest.approx(expected, abs=0.04)

@@ -71,15 +71,6 @@ def mean_ms(run: Simulation) -> float:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("per_second", "expected_ms", "tolerance"), [(50, 20, 0.06), (80, 50, 0.19)])
-def test_latency_rises_with_load_as_theory_says(per_second: int, expected_ms: int, tolerance: float) -> None:
-    """With 20,000 reads, the mean time is 1 / (capacity - rate)."""
-    run = played(per_second, 20_000 // per_second, service="exponential")
-    assert len(times_us(run)) > 19_500
-    assert mean_ms(run) == pytest.approx(expected_ms, rel=tolerance)
-
-
-@pytest.mark.slow
 def test_constant_service_halves_the_wait() -> None:
     """At the same load, requests wait half as long if each takes the same time (Pollaczek and Khinchine)."""
     waits_ms = [
