@@ -58,6 +58,17 @@ def test_the_warning_comes_before_any_refusal_and_does_not_flicker() -> None:
         warnings.append(run.state["nodes"]["A"]["strained"])
     assert warnings == [False, True, True, False]
     assert run.evaluate("refused") == 0
+    told = [each["text"] for each in run.take_steps() if each["name"] == "node.measured" and each["text"]]
+    assert told == ["A is running out of capacity.", "A has time to spare again."]
+
+
+def test_endless_trouble_gets_a_caption_now_and_then() -> None:
+    """Dozens of reads are stale or refused, and each kind is told once in 2.5 s."""
+    lines = ("cut A B", "write x 1", "wait 1s", "load reads 60/s on x from B by 2", "wait 4s")
+    told = [
+        each["text"] or "" for each in played(*lines, capacity=30, queue=5, failover="manual").take_steps()
+    ]
+    assert [sum(words in each for each in told) for words in ("and missed", "too much to do")] == [2, 2]
 
 
 def test_a_distant_node_shows_as_a_second_band_and_as_stale_reads() -> None:

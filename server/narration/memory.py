@@ -25,6 +25,10 @@ _ROUTINE = frozenset({
 })  # fmt: skip
 """Frequent events with nothing to remember, which `observe` skips to save time."""
 
+HEAVY_PAUSE_US = 2_500_000
+"""Under heavy traffic, the same trouble happens all the time. It gets one caption in this long."""
+_HEAVY_BELOW_US = SECOND // 20
+
 
 class Memory:
     """The state of the run before the event being told. `observe` brings it up to date afterwards."""
@@ -36,8 +40,10 @@ class Memory:
         self.operations = judges.ledger.lives
         self.quiet: dict[int, None] = {}
         """The operations that belong to dense background traffic."""
-        self.trouble_us = -SECOND
+        self.trouble_us = -HEAVY_PAUSE_US
         """When a caption last told of trouble with one of them."""
+        self.strained: dict[str, bool] = {}
+        """By node: true if the last caption about its workload was a warning."""
         self.loads: dict[tuple[str, str], int | None] = {}
         """The interval of background traffic, by client and kind."""
         self.command: Command | None = None
@@ -128,6 +134,11 @@ class Memory:
         return self.members is not None and node not in (*self.members.voters, *self.members.learners)
 
     # --- the fold ---
+
+    @property
+    def is_traffic_heavy(self) -> bool:
+        """True if a client sends more than an eye can follow."""
+        return any(each is not None and each < _HEAVY_BELOW_US for each in self.loads.values())
 
     def observe(self, event: Event) -> None:
         """Remember what the judges don't."""

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from server.cluster.events import Event
-from server.guarantees import Judges
+from server.cluster.events import Event, OperationEnded
+from server.guarantees import Finding, Judges
 from server.narration import operations, replication, shards, surroundings
-from server.narration.memory import Memory
+from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.words import Telling
 
 _TELLERS = {**surroundings.TELLERS, **replication.TELLERS, **operations.TELLERS}
@@ -26,6 +26,8 @@ class Narrator:
 
     def __init__(self, judges: Judges) -> None:
         self.memory = Memory(judges)
+        self._silent_until_us: dict[str, int] = {}
+        """By promise: when heavy traffic that breaks it is worth a caption again."""
 
     def forget(self, operations: Iterable[int]) -> None:
         """Forget operations that the judges have forgotten."""
@@ -49,3 +51,13 @@ class Narrator:
         if telling is None or shard is None or count == 1:
             return telling
         return Telling(f"Shard {shard}: {telling.plain}", f"Shard {shard}: {telling.precise}", telling.tone)
+
+    def worth_telling(self, event: Event, findings: list[Finding]) -> list[Finding]:
+        """Return an event's findings, without those that heavy background traffic keeps repeating."""
+        if not findings or not isinstance(event, OperationEnded):
+            return findings
+        if event.operation not in self.memory.quiet or not self.memory.is_traffic_heavy:
+            return findings
+        news = [each for each in findings if event.at_us >= self._silent_until_us.get(each.promise, 0)]
+        self._silent_until_us |= {each.promise: event.at_us + HEAVY_PAUSE_US for each in news}
+        return news

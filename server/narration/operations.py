@@ -8,7 +8,7 @@ from typing import Any
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.guarantees import Life
-from server.narration.memory import Memory
+from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.waiting import awaited_for
 from server.narration.words import Telling, bad, good, info, listed, spoken, with_more
 
@@ -73,7 +73,8 @@ def _is_one_of_many(memory: Memory, event: events.OperationRetried | events.Oper
     """Return whether a caption has just told of trouble with the same background traffic."""
     if event.operation not in memory.quiet:
         return False
-    is_one_of_many = event.at_us - memory.trouble_us < _TROUBLE_INTERVAL_US
+    pause_us = HEAVY_PAUSE_US if memory.is_traffic_heavy else _TROUBLE_INTERVAL_US
+    is_one_of_many = event.at_us - memory.trouble_us < pause_us
     if not is_one_of_many:
         memory.trouble_us = event.at_us
     return is_one_of_many

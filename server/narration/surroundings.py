@@ -116,6 +116,15 @@ def _limit(memory: Memory, event: events.LimitReached) -> Telling:
 # --- machines ------------------------------------------------------------------------------------
 
 
+def _measured(memory: Memory, event: events.NodeMeasured) -> Telling | None:
+    if event.strained == memory.strained.get(event.node, False):
+        return None
+    memory.strained[event.node] = event.strained
+    if event.strained:
+        return info(f"{event.node} is running out of capacity.")
+    return info(f"{event.node} has time to spare again.") if memory.state(event.node) == "up" else None
+
+
 def _added(memory: Memory, event: events.NodeAdded) -> Telling | None:
     if event.cause is None:
         return None
@@ -321,6 +330,7 @@ TELLERS: dict[type[Event], Teller] = {
     events.CommandAccepted: _command,
     events.SettingChanged: _setting,
     events.LoadChanged: _load,
+    events.NodeMeasured: _measured,
     events.LimitReached: _limit,
     events.NodeAdded: _added,
     events.NodeAdmitted: _admitted,

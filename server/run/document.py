@@ -141,6 +141,8 @@ class ClientState(TypedDict):
     knows: list[str | None]
     """By shard: the node it believes to be the leader."""
     load: Load
+    load_commands: dict[str, str]
+    """By kind: the command that last gave it steady background traffic."""
     last: int | None
     """Its newest operation."""
 
@@ -245,6 +247,8 @@ class TrafficSample(TypedDict):
     """The traffic at one moment."""
 
     at_us: int
+    nodes: int
+    """How many were running."""
     write: OutcomeRates
     read: OutcomeRates
     stale: float

@@ -121,6 +121,7 @@ class Meter:
         staleness_us = list(chain.from_iterable(each.staleness_us for each in self._recent))
         return {
             "at_us": at_us,
+            "nodes": sum(node["state"] == "up" for node in self._picture.state["nodes"].values()),
             "write": self._outcomes("write"),
             "read": self._outcomes("read"),
             "stale": self._per_second(len(staleness_us)),

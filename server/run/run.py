@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any, Protocol, TextIO
 
 from server.cluster import Settings, Simulation
-from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting
+from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting, StartLoad
 from server.cluster.events import (
     CommandAccepted,
     Event,
@@ -455,7 +455,7 @@ class Run:
                 self._note_loss(finding, event.sequence)
         text = telling.plain if telling else None
         tone = telling.tone if telling else None
-        said = _broken(findings, self.judges.lost_count)
+        said = _broken(self.narrator.worth_telling(event, findings), self.judges.lost_count)
         if said:
             text, tone = f"{text} {said}" if text else said, "bad"
         if text is not None:
@@ -491,6 +491,9 @@ class Run:
         patches = []
         if isinstance(event, CommandAccepted):
             patches.append(self.picture.amend(["command"], print_command(event.command)))
+            if isinstance(load := event.command, StartLoad) and load.burst_us is None:
+                path = ["clients", load.client, "load_commands", load.operation_kind]
+                patches.append(self.picture.amend(path, print_command(load)))
         operations = self.picture.state["operations"]
         for number in (
             each for finding in findings if finding.promise == "durable" for each in finding.operations

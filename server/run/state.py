@@ -174,7 +174,7 @@ class Picture:
         if event.setting == "clients" and event.at_us == 0:
             for number in range(1, int(event.value) + 1):
                 client = {"knows": [None], "load": {"write": None, "read": None}, "last": None}
-                self._set(["clients", str(number)], client)
+                self._set(["clients", str(number)], {**client, "load_commands": {}})
 
     def _on_load(self, event: events.LoadChanged) -> None:
         self._set(["clients", event.client, "load", event.operation_kind], event.interval_us)

@@ -126,6 +126,8 @@ interface ClientState {
   /** By shard: the node it believes to be the leader. */
   knows: (string | null)[];
   load: Load;
+  /** By kind: the command that last gave it steady background traffic. */
+  load_commands: Record<string, string>;
   /** Its newest operation. */
   last: number | null;
 }
@@ -209,6 +211,8 @@ interface OutcomeRates {
 /** The traffic at one moment. */
 interface TrafficSample {
   at_us: number;
+  /** How many were running. */
+  nodes: number;
   write: OutcomeRates;
   read: OutcomeRates;
   /** Stale reads per second. */

@@ -18,7 +18,7 @@ VIOLATIONS = """async () => {
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target} ${node.failureSummary}`));
 }"""
 
-DOCK = ["Space-time", "Operations", "Logs", "Charts", "Events"]
+DOCK = ["Space-time", "Operations", "Logs", "Charts", "Load", "Events"]
 
 SURFACES: dict[str, Callable[[Visitor], object]] = {
     "playground": lambda visitor: None,

@@ -106,3 +106,13 @@ test("a client's link passes the leader's hub on its left", () => {
       if (layout.column >= 100) assert.ok(atHub.x < layout.nodes.B.x - hubWidth(layout, 0) / 2, name);
     }
 });
+
+test("a tray stands between lane and circle, and the clients' links end in it", () => {
+  for (const { name, room, cast } of pictures()) {
+    const layout = layOut(room.width, room.height, { ...cast, hasTrays: true }, room.canGrow);
+    const top = landingY(layout, 0);
+    assert.ok(laneY(layout, 0) + 20 < top && top + 35 < layout.y - layout.radius, name);
+    assert.ok((layout.sharesY ?? 0) + 30 <= layout.logY && layout.logY <= layout.height, name);
+    for (const client in layout.clients) assert.equal(clientPath(layout, client, "B").at(-1)?.y, top, name);
+  }
+});

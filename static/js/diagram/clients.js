@@ -47,7 +47,7 @@ export function linkOf(state, layout, client) {
   } = state.clients[client];
   if (last === null) return null; // A client without operations has no link yet.
   const operation = state.operations[last];
-  if (operation?.background && isFlow(state, client, operation.kind === "read" ? "read" : "write"))
+  if (trafficWords(state, client, operation) !== null && !troubleBetween(state, client, knows ?? "").isCut)
     return null;
   const isPending = operation?.outcome === "pending";
   const node = isPending ? operation.target : knows;
@@ -165,12 +165,12 @@ function awaitedWords(state, operation) {
 
 /** Describe a client's traffic if it's too fast to name each request; otherwise, return null. @param {ClusterState} state @param {string} id @param {Operation | undefined} operation */
 function trafficWords(state, id, operation) {
-  if (!operation?.background) return null;
+  if (operation?.background === false) return null;
   const kinds = /** @type {const} */ (["write", "read"]).filter((kind) => isFlow(state, id, kind));
   if (kinds.length === 0) return null;
   const rates = kinds.map((kind) => {
     const rate = 1e6 / Number(state.clients[id].load[kind]);
-    return { kind, rate: rate.toLocaleString("en", { maximumFractionDigits: rate < 20 ? 1 : 0 }) };
+    return { kind, rate: rate.toLocaleString("en", { maximumSignificantDigits: 3 }) };
   });
   // A client that waits for answers may not reach the rate it's set to.
   const limit = Number(state.settings.outstanding) > 0 ? "up to " : "";

@@ -4,13 +4,13 @@
  * upper one holds everything that moves with time (messages, election rings), so that a frame repaints only
  * that. The diagram knows nothing about the socket, the panels or the rules of replication.
  */
-import { isFlow, majority, replicaOf } from "../store.js";
+import { majority, replicaOf } from "../store.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
 import { layOut, SIDE_NAME_HEIGHT } from "./layout.js";
 import { Logs } from "./logs.js";
 import { Messages } from "./messages.js";
-import { Nodes } from "./nodes.js";
+import { isLimited, Nodes } from "./nodes.js";
 import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
@@ -48,6 +48,8 @@ export class Diagram {
   #pointer = null;
   /** Draws traffic that's too fast to follow; loaded for the first client that has any. @type {import("./flows.js").Flows | null} */
   #flows = null;
+  /** @type {import("./work.js").Work | null} */
+  #work = null;
   /** @type {LogStyle} */
   #logStyle = "columns";
   /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
@@ -232,13 +234,12 @@ export class Diagram {
 
   /** @param {ClusterState} state @param {Layout} layout */
   #drawFlows(state, layout) {
+    this.#work?.draw(state, layout);
     if (this.#flows !== null) return this.#flows.draw(state, layout);
-    const isNeeded = Object.keys(state.clients).some(
-      (client) => isFlow(state, client, "read") || isFlow(state, client, "write"),
-    );
-    if (!isNeeded) return;
-    void import("./flows.js").then(({ Flows }) => {
+    if (!state.traffic && layout.tray === 0) return;
+    void Promise.all([import("./flows.js"), import("./work.js")]).then(([{ Flows }, { Work }]) => {
       this.#flows ??= new Flows(this.flowLayer);
+      this.#work ??= new Work(shape("g", {}, this.below), this.nodes);
       this.#refresh();
     });
   }
@@ -263,6 +264,7 @@ export class Diagram {
       nodes: Object.keys(state.nodes),
       clients: Object.keys(state.clients),
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
+      hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
       isSplit: state.groups !== null,
       logs: /** @type {LogStyle} */ (
         this.logs === NO_LOGS ? "none" : this.logs instanceof Logs ? "columns" : "rows"

@@ -3,49 +3,27 @@
  * Background traffic that's too fast to follow: one ribbon per route, and the more traffic, the wider.
  * Operations that a visitor starts are still drawn message by message.
  */
+import { loadStyles } from "../dom.js";
 import { isFlow, replicaOf } from "../store.js";
 import { clientPath, isClient, landingY, laneY, pathOf, portOf } from "./layout.js";
-import { clamp, Keyed, set, shape } from "./svg.js";
+import { Keyed, set, shape } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
-/**
- * @typedef {object} Flow
- * @property {string} source
- * @property {string} target
- * @property {"read" | "write"} kind
- * @property {number} rate requests or entries per second
- */
 /** @typedef {{ root: SVGElement, ribbon: SVGElement, bands: SVGElement }} FlowFigure */
 
-/** Rates are averages over this time, or less if there's no room for so many operations in the document. */
-const AVERAGE_US = 2_500_000;
 /** How far the bands move each second, whatever the rate: nothing flickers. */
 const PIXELS_PER_SECOND = 46;
 
-/** Return the flows from clients to nodes, and from the leader to its followers. @param {ClusterState} state @returns {Flow[]} */
-export function flowsOf(state) {
-  const operations = Object.values(state.operations);
-  const untilUs = operations.at(-1)?.called_us ?? 0;
-  const sinceUs = Math.max(operations[0]?.called_us ?? 0, untilUs - AVERAGE_US);
-  const seconds = Math.max(0.1, (untilUs - sinceUs) / 1e6);
-  /** @type {Map<string, Flow>} */
-  const flows = new Map();
-  let writes = 0;
-  for (const { client, kind: exact, target, called_us, background } of operations) {
-    const kind = exact === "read" ? "read" : "write";
-    if (!background || called_us < sinceUs || !isFlow(state, client, kind) || !state.nodes[target]) continue;
-    if (kind === "write") writes += 1 / seconds;
-    const key = `${client} ${target} ${kind}`;
-    const flow = flows.get(key) ?? { source: client, target, kind, rate: 0 };
-    flow.rate += 1 / seconds;
-    flows.set(key, flow);
-  }
-  const [leader] = state.leaders;
-  if (leader !== null && writes > 0)
-    for (const node of Object.keys(state.nodes))
-      if (node !== leader && state.nodes[node].state !== "dead" && !state.links[`${leader}>${node}`]?.cut)
-        flows.set(`${leader} ${node}`, { source: leader, target: node, kind: "write", rate: writes });
-  return [...flows.values()];
+await loadStyles(new URL("../../css/load.css", import.meta.url));
+
+/** Return the flows that stand in for single messages. @param {ClusterState} state */
+function flowsOf(state) {
+  const areCopiesFast = Object.keys(state.clients).some((client) => isFlow(state, client, "write"));
+  return (state.traffic?.flows ?? []).filter(({ source, target, kind }) => {
+    if (!state.nodes[target] || state.links[`${source}>${target}`]?.cut) return false;
+    if (!state.nodes[source]) return isFlow(state, source, kind);
+    return areCopiesFast && replicaOf(state, source).lane !== null && state.nodes[target].state !== "dead";
+  });
 }
 
 export class Flows {
@@ -63,10 +41,14 @@ export class Flows {
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
+    const flows = flowsOf(state);
+    // Rates go from 20 to 5,000 a second. If the width grew as fast, ribbons would be invisible or huge.
+    const most = Math.max(...flows.map(({ rate }) => rate));
+    const scale = Math.min(1.3, Math.min(18, layout.column / 8) / Math.sqrt(most));
     this.figures.update(
-      flowsOf(state),
+      flows,
       ({ source, target, kind }) => `${source} ${target} ${kind}`,
-      (figure, flow) => drawFlow(figure, flow, state, layout),
+      (figure, flow) => drawFlow(figure, flow, state, layout, scale),
     );
   }
 
@@ -89,13 +71,12 @@ function makeFlow(layer) {
   };
 }
 
-/** @param {FlowFigure} figure @param {Flow} flow @param {ClusterState} state @param {Layout} layout */
-function drawFlow({ root, ribbon, bands }, { source, target, kind, rate }, state, layout) {
+/** @param {FlowFigure} figure @param {FlowState} flow @param {ClusterState} state @param {Layout} layout @param {number} scale */
+function drawFlow({ root, ribbon, bands }, { source, target, kind, rate }, state, layout, scale) {
   const path = isClient(source)
     ? clientPath(layout, source, target)
     : laneLine(layout, replicaOf(state, source).lane ?? 0, source, target);
-  // Rates go from 20 to 5,000 a second. If the width grew as fast, ribbons would be invisible or huge.
-  const width = clamp(2.5, 1.3 * Math.sqrt(rate), 18).toFixed(1);
+  const width = Math.max(2, scale * Math.sqrt(rate)).toFixed(1);
   set(root, { class: `flow ${kind}` });
   for (const part of [ribbon, bands]) set(part, { d: pathOf(path), "stroke-width": width });
 }

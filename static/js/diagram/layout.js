@@ -24,6 +24,8 @@ import { clamp } from "./svg.js";
  * @property {number} box size of the box that a node has on each lane
  * @property {Side} above measures of the lanes above the row
  * @property {Side} below measures of those below it, which are used rarely and get less space
+ * @property {number} tray height of the queues above the circles; 0 if no node has one
+ * @property {number | null} sharesY top of the lines that say what a node is busy with, if there's room
  * @property {number} busY the height at which the first client's link turns towards its node
  * @property {number} busPitch from one client's link to the next
  * @property {number} logY top of the logs
@@ -60,6 +62,8 @@ const LABELS_INSIDE_FROM = 39;
 export const LABELS_BELOW_FROM = 64;
 const LABELS_HEIGHT = 32;
 const LABELS_GAP = 8;
+export const TRAY_HEIGHT = 38;
+const SHARES_HEIGHT = 34;
 const RADIUS_MAX = 64;
 /** Between whatever is below the circles and the logs. */
 const LOG_GAP = 10;
@@ -112,6 +116,7 @@ const BEND = 14;
  * @property {string[]} clients digits in order
  * @property {number} lanes how many lanes there have to be room for
  * @property {boolean} isSplit whether a partition's sides have to be named
+ * @property {boolean} [hasTrays] whether a node has a limited capacity
  * @property {LogStyle} [logs]
  * @property {number} [columns] entries to show of each log, for logs drawn as rows
  */
@@ -126,6 +131,7 @@ const BEND = 14;
  */
 export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   const { nodes, clients, lanes, isSplit, logs = "columns", columns = COLUMNS } = cast;
+  const [tray, shares] = cast.hasTrays ? [TRAY_HEIGHT, SHARES_HEIGHT] : [0, 0];
   const isNarrow = roomWidth < 620;
   const hasRows = logs === "rows";
   const hasColumns = logs === "columns";
@@ -148,7 +154,10 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
       2 * edge + size.client + size.approach + crowd + stripOf(size) + laneHeight(size, size.above);
     // A page that grows makes room for the lanes below the row when they're needed. Others keep it free.
     const isLater = canGrow && lanes < 2;
-    return above + (isLater ? gapBelow(widest, column) : laneHeight(size, size.below)) + LOG_GAP + logHeight;
+    const below = isLater
+      ? gapBelow(widest, column) + shares
+      : Math.max(laneHeight(size, size.below), LABELS_HEIGHT + shares);
+    return above + tray + below + LOG_GAP + logHeight;
   };
   const least = Math.min(RADIUS_MIN, widest);
   const size =
@@ -169,13 +178,13 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
 
   // Spare height goes to the clients' links, to the drops and above everything.
   const slack = whole - needed;
-  const above = { ...size.above, drop: size.above.drop + Math.min(18, slack * 0.1) };
+  const above = { ...size.above, drop: size.above.drop + tray + Math.min(18, slack * 0.1) };
   const strip = stripOf(size);
   const approach = size.approach + crowd + strip + Math.min(80, slack * 0.8);
   const top = edge + Math.min(40, slack * 0.1);
   const y = Math.round(top + size.client + approach + laneHeight(size, above) + radius);
   // The logs move down while somebody speaks from below the row.
-  const below = lanes > 1 ? laneHeight(size, size.below) : gapBelow(radius, column);
+  const below = lanes > 1 ? laneHeight(size, size.below) : gapBelow(radius, column) + shares;
   const columnEnd = y + radius + below + LOG_GAP + (lanes > 3 ? outerStep(size.box, size.below) : 0);
   const logY = Math.round(columnEnd + (hasRows ? namesHeight : 0));
 
@@ -194,6 +203,8 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
     box: size.box,
     above,
     below: size.below,
+    tray,
+    sharesY: lanes > 1 ? null : y + radius + gapBelow(radius, column) + 6,
     busY: top + size.client + 18,
     busPitch: Math.min(9, (approach - strip - 30) / Math.max(1, clients.length)),
     logY,
@@ -262,9 +273,10 @@ export function laneY(layout, lane) {
 export const portOf = ({ column, radius }, lane) =>
   isOuter(lane) ? Math.min(radius * 0.6, column * 0.3) : 0;
 
-/** Return where a lane's drop ends: just outside the circle. @param {Layout} layout @param {number} lane */
+/** Return where a lane's drop ends: just outside the circle, or at its tray. @param {Layout} layout @param {number} lane */
 export function landingY(layout, lane) {
   const reach = layout.radius + 7;
+  if (layout.tray > 0 && sideOf(lane) < 0) return layout.y - reach - layout.tray;
   return layout.y + sideOf(lane) * Math.sqrt(reach ** 2 - portOf(layout, lane) ** 2);
 }
 
@@ -304,8 +316,9 @@ export function lanePath(layout, lane, speaker, node, isAnswer) {
 
 // --- clients -------------------------------------------------------------------------------------
 
-/** How far left of a node's centre the clients' links pass its hub. @param {{ column: number }} layout */
-const asideOf = ({ column }) => Math.min(56, column * 0.5 - 2);
+/** How far left of a node's centre the clients' links pass its hub. @param {Layout} layout */
+const asideOf = ({ column, tray }) =>
+  tray > 0 ? Math.min(36, column * 0.36) : Math.min(56, column * 0.5 - 2);
 
 /**
  * Return the path from a client to a node: down, across at a height of its own, and past the hub on its left.
@@ -316,10 +329,18 @@ export function clientPath(layout, client, node) {
   const from = layout.clients[client];
   const { x: centre, y } = layout.nodes[node];
   const position = Object.keys(layout.clients).indexOf(client);
-  const x = centre - asideOf(layout) - position * Math.min(9, layout.column * 0.06);
+  // Links go straight into a tray, side by side.
+  const pitch =
+    layout.tray > 0
+      ? asideOf(layout) / Object.keys(layout.clients).length
+      : -Math.min(9, layout.column * 0.06);
+  const x = centre - asideOf(layout) + position * pitch;
   const reach = layout.radius + 7;
-  const port = Math.min(centre - x, reach * 0.88);
-  const end = { x: centre - port, y: y - Math.sqrt(reach ** 2 - port ** 2) };
+  const port = Math.min(centre - x, layout.tray > 0 ? Infinity : reach * 0.88);
+  const end = {
+    x: centre - port,
+    y: layout.tray > 0 ? landingY(layout, 0) : y - Math.sqrt(reach ** 2 - port ** 2),
+  };
   const busY = layout.busY + position * layout.busPitch;
   const path = [{ x: from.x, y: from.y + from.height / 2 + 3 }];
   if (Math.abs(from.x - x) > 1) path.push({ x: from.x, y: busY }, { x, y: busY });

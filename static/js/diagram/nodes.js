@@ -6,14 +6,9 @@ import { LABELS_BELOW_FROM } from "./layout.js";
 import { clamp, Keyed, makeGrip, set, shape, show, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
-/** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "level" | "waiting" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
+/** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "readLevel" | "writeLevel" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
 
 const CROWN = "M-15,0l3,-13l7,7l5,-10l5,10l7,-7l3,13z";
-
-/** A machine that's busier than this, in percent, gets a warning: soon its requests will wait. */
-const BUSY_FROM = 85;
-/** Beside a circle, for the number of messages that wait. */
-const WAITING_WIDTH = 110;
 
 export class Nodes {
   /** @param {Element} layer */
@@ -46,7 +41,8 @@ function makeNode(layer) {
     chosen: shape("circle", { class: "chosen" }, root),
     halo: shape("circle", { class: "halo" }, root),
     body: shape("circle", { class: "body" }, root),
-    level: shape("path", { class: "level" }, root),
+    readLevel: shape("path", { class: "level reads", display: "none" }, root), // Drawn by work.js.
+    writeLevel: shape("path", { class: "level writes", display: "none" }, root),
     stripes: shape("circle", { class: "stripes" }, root),
     cross: shape("path", { class: "cross" }, root),
     bars: shape("path", { class: "bars" }, root),
@@ -54,24 +50,24 @@ function makeNode(layer) {
     letter: shape("text", { class: "letter" }, root),
     role: shape("text", { class: "role" }, root),
     term: shape("text", { class: "term" }, root),
-    waiting: shape("text", { class: "waiting" }, root),
     grip: makeGrip("circle", root, "node"),
   };
 }
 
 /** @param {NodeFigure} figure @param {string} node @param {ClusterState} state @param {string} label @param {Layout} layout @param {string | null} selected */
 function drawNode(figure, node, state, label, layout, selected) {
-  const { state: condition } = state.nodes[node];
+  const { state: condition, strained } = state.nodes[node];
   const replica = replicaOf(state, node);
   const { radius, hasLabelsInside } = layout;
   const isDead = condition === "dead";
   const isLeading = !isDead && replica.role === "leader";
   const isInside = hasLabelsInside && !isDead; // A dead node's cross would cover a label inside the circle.
+  const work = isDead || !isLimited(state, node) ? "" : strained ? " limited busy" : " limited";
   const { x, y } = layout.nodes[node];
   set(figure.root, {
     "data-kind": "node",
     "data-id": node, // So that the label outside the circle is clickable too.
-    class: `node ${isDead ? "dead" : replica.role} ${condition}${label === "Old leader" ? " old" : ""}${node === selected ? " selected" : ""}`,
+    class: `node ${isDead ? "dead" : replica.role} ${condition}${work}${label === "Old leader" ? " old" : ""}${node === selected ? " selected" : ""}`,
     transform: `translate(${x},${y})`,
   });
   set(figure.grip, { r: radius, "data-id": node, "aria-label": nodeName(state, node, label) });
@@ -113,33 +109,11 @@ function drawNode(figure, node, state, label, layout, selected) {
     });
     write(figure.term, termLine(state, node, layout));
   }
-  drawWork(figure, node, state, layout);
-}
-
-/** Show how busy a machine of limited capacity is, and what waits for it. @param {NodeFigure} figure @param {string} node @param {ClusterState} state @param {Layout} layout */
-function drawWork({ root, level, waiting }, node, state, { radius, column, hasLabelsInside }) {
-  const { state: condition, busy_percent: busy, queue, settings, refused } = state.nodes[node];
-  const isWorking = condition !== "dead" && isLimited(state, node);
-  show(level, isWorking && busy > 0);
-  if (isWorking) set(level, { d: levelPath(radius - 2, Math.min(busy, 99) / 100) });
-  root.classList.toggle("busy", isWorking && busy >= BUSY_FROM);
-  const hasRoom = hasLabelsInside && column - 1.8 * radius > WAITING_WIDTH;
-  show(waiting, isWorking && hasRoom && queue > 0);
-  const places = Number(settings.queue ?? state.settings.queue);
-  const isFull = places > 0 && queue >= places;
-  write(waiting, `${queue.toLocaleString("en")} waiting${isFull && refused > 0 ? ", full" : ""}`);
-  set(waiting, { x: radius * 0.72, y: radius + 4 });
-}
-
-/** Return the outline of a circle's lower part, up to a share of its height. @param {number} radius @param {number} share */
-function levelPath(radius, share) {
-  const y = radius * (1 - 2 * share);
-  const x = Math.sqrt(radius ** 2 - y ** 2);
-  return `M${(-x).toFixed(1)},${y.toFixed(1)}A${radius},${radius} 0 ${share > 0.5 ? 1 : 0} 0 ${x.toFixed(1)},${y.toFixed(1)}Z`;
 }
 
 /** @param {ClusterState} state @param {string} node */
-const isLimited = (state, node) => Number(state.nodes[node].settings.capacity ?? state.settings.capacity) > 0;
+export const isLimited = (state, node) =>
+  Number(state.nodes[node].settings.capacity ?? state.settings.capacity) > 0;
 
 /** @param {number} arm */
 const cross = (arm) => `M${-arm},${-arm}L${arm},${arm}M${arm},${-arm}L${-arm},${arm}`;
@@ -150,8 +124,9 @@ function termLine(state, node, layout) {
   if (state.nodes[node].fenced) return "⊘ fenced";
   if (replica.handing_over_to) return `to ${replica.handing_over_to}, term ${replica.term}`;
   if (replica.role !== "candidate" && isLimited(state, node)) {
-    const busy = state.nodes[node].busy_percent;
-    return `${busy >= BUSY_FROM ? "▲ " : ""}${busy}%${layout.isNarrow ? "" : " busy"}`;
+    const { busy_percent: busy, strained } = state.nodes[node];
+    const isTight = layout.hasLabelsInside ? layout.radius < 52 : layout.isNarrow;
+    return `${strained ? "▲ " : ""}${busy}%${isTight ? "" : " busy"}`;
   }
   if (replica.role !== "candidate") return `term ${replica.term}`;
   const { needed, voters } = majority(state);
@@ -166,7 +141,7 @@ function nodeName(state, node, label) {
   const replica = replicaOf(state, node);
   const condition = state.nodes[node].state;
   const late = apartWords(state, node);
-  const { busy_percent: busy, queue } = state.nodes[node];
+  const { busy_percent: busy, requests_waiting: queue } = state.nodes[node];
   const work = isLimited(state, node) && condition !== "dead" ? `, ${busy}% busy, ${queue} waiting` : "";
   const votes = replica.role === "candidate" ? `, ${replica.votes.length} votes` : "";
   return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}, term ${replica.term}${votes}, ${lastIndex(replica)} entries${late === "" ? "" : `, ${late}`}${work}`;

@@ -22,6 +22,11 @@ export function boxOf(spot, state, layout, logs) {
   if ("lost" in spot) return logs.boxOf(spot);
   if (layout.nodes[spot.node] === undefined) return null;
   if (spot.index !== undefined) return logs.boxOf(spot);
+  if (layout.tray > 0 && layout.sharesY !== null) {
+    // A machine at work is about what it spends its time on.
+    const width = Math.min(104, layout.column - 12);
+    return { x: layout.nodes[spot.node].x - width / 2, y: layout.sharesY + 3, width, height: 27 };
+  }
   return around({ ...layout.nodes[spot.node], width: 2 * layout.radius, height: 2 * layout.radius });
 }
 
@@ -63,7 +68,11 @@ export class Pointer {
   draw(state, layout, logs, emphasised) {
     this.boxOf = (spot) => boxOf(spot, state, layout, logs);
     const box = emphasised && this.boxOf(emphasised);
-    const isRound = emphasised !== null && "node" in emphasised && emphasised.index === undefined;
+    const isRound =
+      emphasised !== null &&
+      "node" in emphasised &&
+      emphasised.index === undefined &&
+      box?.width === box?.height;
     for (const line of this.lines) show(line, box !== null);
     if (box === null) return;
     const spread = isRound ? SPREAD.node : SPREAD.other;

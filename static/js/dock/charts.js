@@ -5,7 +5,8 @@
  * value can be read with the pointer or the arrow keys.
  */
 import { isShortcut, make, setText } from "../dom.js";
-import { seconds } from "../store.js";
+import { isFlow, seconds } from "../store.js";
+import { KINDS } from "../traffic.js";
 import { blank, coloursNow, SANS } from "./canvas.js";
 import { SHARE_WINDOW_US } from "./series-model.js";
 import { steer, ticks, viewButtons } from "./view.js";
@@ -215,6 +216,7 @@ export class ChartsTab {
       { className: "dock-tab charts" },
       make("div", { className: "dock-tools" }, ...buttons),
       make("div", { className: "chart-grid" }, ...CHARTS.map((chart) => this.#make(chart))),
+      make("p", { className: "hint" }, "At this rate, throughput and latency are in the Load tab."),
     );
   }
 
@@ -301,6 +303,12 @@ export class ChartsTab {
     view.isGrowing = document.body.hasAttribute("data-plain");
     view.follow(timeUs, page.store.viewUs === null, page.store.earliestUs, page.store.nowUs);
     this.follow.setAttribute("aria-pressed", String(view.isFollowing));
+    // The state lists too few of a flow's operations for the charts that count them.
+    const { state } = page.store;
+    const isHeavy =
+      state !== null &&
+      Object.keys(state.clients).some((client) => KINDS.some((kind) => isFlow(state, client, kind)));
+    this.element.classList.toggle("heavy", isHeavy);
     const colours = coloursNow();
     const sizes = this.#figures.map(({ width, height }) => `${width} ${height}`).join();
     const drawn = [
@@ -370,7 +378,7 @@ export class ChartsTab {
 }
 
 /** Return a round maximum for an axis, and its label. @param {number} most */
-function axisOf(most) {
+export function axisOf(most) {
   let unit = 1;
   for (let factor = 0; most / unit > 3; factor++) unit *= [2, 2.5, 2][factor % 3];
   const top = Math.ceil(most / unit) * unit;

@@ -8,6 +8,7 @@ import { closeDrawer } from "../panels/drawer.js";
 import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";
 import { Feed } from "./feed.js";
+import { LoadTab } from "./load.js";
 import { LogsTab } from "./logs.js";
 import { OperationsTab } from "./operations.js";
 import { SpaceTimeTab } from "./spacetime.js";
@@ -109,7 +110,7 @@ export class Dock {
       // Descriptions of a selection don't apply to another run or branch.
       for (const { says } of this.#made.values()) says?.replaceChildren();
     }
-    const isUpToDate = this.feed.update();
+    const isUpToDate = shown === "load" || this.feed.update(); // The load tab needs no single events.
     const timeUs = page.store.viewUs === null ? page.clock.read(atMs) : page.store.shownUs;
     this.#made.get(shown)?.frame({ timeUs, atMs });
     if (page.isPlaying || !isUpToDate) this.change();
@@ -126,6 +127,8 @@ export class Dock {
         return new LogsTab(page, redraw);
       case "charts":
         return new ChartsTab(page, feed, view, redraw);
+      case "load":
+        return new LoadTab(page, redraw);
       case "events":
         return new EventsTab(page, feed, redraw);
       default:
@@ -137,6 +140,9 @@ export class Dock {
 
   #markTabs() {
     const { activeElement } = document;
+    // Under load, the circles need the room, and nobody can read the logs. A lesson decides for itself.
+    if (document.body.dataset.page === "play")
+      void this.page.diagram.showLogs(this.shown === "load" ? "none" : "columns");
     for (const tab of this.tabs) {
       const isShown = tab.dataset.tab === this.shown;
       tab.setAttribute("aria-selected", String(isShown));

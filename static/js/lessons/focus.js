@@ -48,7 +48,9 @@ export function point(focus, diagram) {
 
 /** Open the charts that a step refers to. On a narrow screen, wait until the cluster is shown. */
 function openCharts() {
-  const tab = document.getElementById("tab-charts");
+  const tab = document.getElementById(
+    document.body.dataset.charts?.startsWith("load") ? "tab-load" : "tab-charts",
+  );
   if (
     document.body.dataset.charts !== undefined &&
     tab?.checkVisibility() &&

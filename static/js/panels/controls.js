@@ -46,7 +46,7 @@ export function isConfirmed(press, question) {
 /** Return whether a scenario is a story. A story checks its outcome several times; a plain cluster checks at most that it's ready. @param {Scenario} scenario */
 const isStory = ({ expects }) => expects > 1;
 /** The key used by background traffic, so that the visitor's own keys stay untouched. */
-const LOAD_KEY = "y";
+export const LOAD_KEY = "y";
 
 export class Panel {
   /** @type {string} */
@@ -100,6 +100,8 @@ export class Panel {
     field("key").addEventListener("input", () => this.#nameKey());
     onChange("clients", (client) => (this.#client = client));
     onChange("load", (level) => void this.#load(level));
+    const showMore = () => void import("./load.js").then(({ showLoad }) => showLoad(this.page));
+    byId("load-more").addEventListener("toggle", showMore, { once: true });
   }
 
   #listenToCluster() {
@@ -415,7 +417,7 @@ function onChange(id, action) {
 }
 
 /** Update a list's options without disturbing it while it's open. @param {HTMLSelectElement} select @param {string[][]} options @param {string} value */
-function fill(select, options, value) {
+export function fill(select, options, value) {
   const isKnown = options.some(([candidate]) => candidate === value);
   const all = isKnown ? options : [[value, value], ...options];
   if (

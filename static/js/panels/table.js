@@ -2,6 +2,7 @@
 /** The diagram as tables: the same facts, for people who prefer reading them. */
 import { byId, make } from "../dom.js";
 import { apart, lastIndex, operationWords, replicaOf, roleLabels, seconds } from "../store.js";
+import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../traffic.js";
 
 const REFRESH_MS = 400;
 const OPERATIONS_SHOWN = 12;
@@ -24,13 +25,15 @@ export function toggleTable(page) {
   const draw = () => {
     if (page.store.state === drawn || page.store.state === null) return;
     drawn = page.store.state;
-    const tables = [nodeTable(drawn), messageTable(drawn), operationTable(drawn)];
+    const tables = [nodeTable(drawn), ...loadTables(drawn), messageTable(drawn), operationTable(drawn)];
     tables.forEach((fresh, position) => {
       const old = host.children[position];
       // Keep the scroll containers, so that a reader keeps their scroll position and focus.
-      if (old) old.replaceChildren(...fresh.children);
-      else host.append(fresh);
+      if (!old) return host.append(fresh);
+      old.replaceChildren(...fresh.children);
+      old.ariaLabel = fresh.ariaLabel;
     });
+    while (host.children.length > tables.length) host.lastElementChild?.remove();
   };
   draw();
   timer = setInterval(draw, REFRESH_MS);
@@ -41,14 +44,9 @@ export function toggleTable(page) {
 /** @param {ClusterState} state */
 function nodeTable(state) {
   const labels = roleLabels(state);
-  const isLimited = [state, ...Object.values(state.nodes)].some(({ settings }) => settings.capacity);
   return table(
     "Nodes",
-    [
-      ...["Node", "Role", "Term", "Log", "On disk", "Committed", "Applied", "Behind"],
-      ...(isLimited ? ["Busy", "Waiting"] : []),
-      "Store",
-    ],
+    ["Node", "Role", "Term", "Log", "On disk", "Committed", "Applied", "Behind", "Store"],
     Object.keys(state.nodes).map((node) => {
       const replica = replicaOf(state, node);
       const isPaused = state.nodes[node].state === "paused";
@@ -66,13 +64,54 @@ function nodeTable(state) {
         replica.commit_index,
         replica.applied_index,
         apart(state, node).missing,
-        ...(isLimited ? [`${state.nodes[node].busy_percent}%`, state.nodes[node].queue] : []),
         Object.entries(replica.store)
           .map(([key, { value }]) => `${key}=${value}`)
           .join(" ") || "empty",
       ];
     }),
   );
+}
+
+/** Return the tables about heavy traffic, if there has been any. @param {ClusterState} state */
+function loadTables(state) {
+  const { traffic } = state;
+  const sample = samplesOf(state).at(-1);
+  if (!traffic || !sample) return [];
+  const work = Object.entries(state.nodes).map(([name, node]) => {
+    const refusal = traffic.refusals[name];
+    const arriving = traffic.flows.filter(({ target }) => target === name);
+    return [
+      name,
+      ...KINDS.map((kind) =>
+        perSecond(arriving.reduce((sum, flow) => sum + (flow.kind === kind ? flow.rate : 0), 0)),
+      ),
+      `${node.busy_percent}%${node.strained ? ", near its limit" : ""}`,
+      `${node.write_percent}%`,
+      node.requests_waiting,
+      refusal ? `${perSecond(refusal.rate)}: ${reasonWords(refusal)[0]}` : "none",
+    ];
+  });
+  const outcomes = KINDS.map((kind) => {
+    const { started, answered, refused, unanswered, p50_us, p99_us } = sample[kind];
+    return [
+      `${kind}s`,
+      ...[started, answered, refused, unanswered].map(perSecond),
+      ...[p50_us, p99_us].map(roughly),
+      kind === "read" ? stalenessWords(sample) : "–",
+    ];
+  });
+  return [
+    table(
+      "Work over the last 2.5 s",
+      ["Node", "Writes sent to it", "Reads sent to it", "Busy", "Busy with writes", "Waiting", "Refused"],
+      work,
+    ),
+    table(
+      "Traffic over the last 2.5 s",
+      ["Kind", "Sent", "Answered", "Refused", "Timed out", "Half within", "99% within", "Stale"],
+      outcomes,
+    ),
+  ];
 }
 
 /** @param {ClusterState} state */

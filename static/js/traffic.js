@@ -1,0 +1,43 @@
+// @ts-check
+/** The server's measurements of heavy traffic, in the words that the diagram, the charts and the tables share. */
+
+export const KINDS = /** @type {const} */ (["write", "read"]);
+
+/** Why a node refuses requests, in full and for a narrow place. @type {Record<string, string[]>} */
+const REASONS = {
+  "queue full": ["Queue is full", "Full"],
+  "not leader": ["Not the leader", "Follower"],
+  "no leader": ["No leader now", "No leader"],
+  "handing over": ["Handing over"],
+  "log full": ["Log is full"],
+};
+
+/** Return a refusal's reason, longest version first. @param {RefusalState} refusal */
+export const reasonWords = ({ reason }) => REASONS[reason] ?? [reason[0].toUpperCase() + reason.slice(1)];
+
+/** Return the samples, oldest first. @param {ClusterState} state */
+export const samplesOf = ({ traffic }) =>
+  Object.values(traffic?.samples ?? {}).sort((a, b) => a.at_us - b.at_us);
+
+/** @param {number} rate */
+export const perSecond = (rate) =>
+  `${rate.toLocaleString("en", { maximumFractionDigits: rate < 3 ? 1 : 0 })}/s`;
+
+/** Return a measured time to two digits. @param {number | null} us */
+export function roughly(us) {
+  if (us === null) return "–";
+  const rounded = Number(us.toPrecision(2));
+  return rounded < 1e6 ? `${rounded / 1e3} ms` : `${rounded / 1e6} s`;
+}
+
+/** Describe how many reads were stale, and by how much. @param {TrafficSample} sample */
+export function stalenessWords({ read, stale, staleness_us }) {
+  if (stale === 0) return "none";
+  return `${Math.ceil((100 * stale) / read.answered)}%, by up to ${roughly(staleness_us)}`;
+}
+
+/** Return how many places a tray has, and how many requests each stands for. @param {number} limit 0 for none @param {number} longest the longest queue in the picture */
+export function trayScale(limit, longest) {
+  const each = limit > 0 ? Math.ceil(limit / 50) : ([1, 10].find((size) => longest <= 50 * size) ?? 200);
+  return { each, places: limit > 0 ? Math.ceil(limit / each) : 50 };
+}

@@ -1,0 +1,66 @@
+"""Heavy traffic in the browser: the diagram, the load tab, the tables and the controls."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.test_looks import VIOLATIONS
+from tests.browser.visitor import Visitor
+
+OVERLOADED = (
+    "/play?v=1&set=capacity:20/s,queue:10,outstanding:none,apply:0ms,reads:B,client-latency:1ms"
+    "&do=0:load+writes+5/s;0:load+reads+10/s+from+A;0:load+reads+40/s+by+2&end=4100&look=4100"
+)
+"""A spends a quarter of its time on writes and half on reads. B gets twice the reads that it can answer."""
+
+
+def test_an_overload_is_seen_on_the_diagram_in_the_charts_and_in_the_tables(page: Page, axe: str) -> None:
+    """The fill is as high as the work, only B refuses, and all three places have the same numbers."""
+    visitor = Visitor(page).open(OVERLOADED)
+    expect(page.locator("#time")).to_have_text("4.10 s")
+    lid = page.locator(".lid:visible")
+    expect(lid).to_have_text(re.compile(r"Queue is full2\d/s refused"))
+    expect(page.locator(".work[data-node=B] .tray .length")).to_have_text(re.compile("^(9|10)$"))
+    parts = visitor.node("A").locator(".body, .level")
+    body, reads, writes = parts.evaluate_all("all => all.map(each => each.getBBox().height)")
+    assert (writes / body, reads / body) == pytest.approx((0.25, 0.5), abs=0.07)
+    refused = str(lid.locator(".rate").text_content())
+    visitor.dock("Load")
+    expect(page.locator("[data-chart=reads] [data-part=refused]")).to_have_text(refused)
+    expect(page.locator("[data-chart=reads] path.refused")).to_be_visible()
+    expect(page.locator("[data-chart=writes] path.refused")).to_be_hidden()
+    expect(page.locator("[data-chart=read-latency] .heat:visible").first).to_be_visible()
+    page.get_by_text("Rates, capacity and balancing").click()
+    expect(page.get_by_label("room in its queue")).to_have_value("10")
+    page.evaluate(axe)
+    assert page.evaluate(VIOLATIONS) == []
+    visitor.press("Table")
+    work = page.get_by_role("table", name="Work over the last 2.5 s")
+    expect(work.get_by_role("row").nth(2)).to_contain_text(refused.replace(" refused", ": Queue is full"))
+
+
+def test_the_controls_change_one_thing_and_keep_the_rest(quiet: Visitor) -> None:
+    """A slider keeps the traffic's client and its keys. Every control shows what the run says."""
+    page = quiet.page
+    quiet.say("load writes 30/s hot x 90%")
+    page.get_by_text("Rates, capacity and balancing").click()
+    panel = page.locator("#load-more")
+    writes = panel.get_by_role("slider", name="writes")
+    expect(writes).to_have_attribute("aria-valuetext", "30 a second")
+    writes.press("ArrowRight")
+    expect(quiet.client("1")).to_contain_text("50 writes/s")
+    expect(panel.get_by_label("keys")).to_have_value(" hot x 90%")
+    expect(panel).to_contain_text("Followers fall behind")
+    quiet.press("Use fast machines and clients")
+    expect(panel.get_by_label("open requests per client")).to_have_value("none")
+    panel.get_by_label("capacity of a node").select_option("100/s")
+    expect(page.locator(".diagram .tray:visible")).to_have_count(3)
+    quiet.press("Slow C down")
+    expect(quiet.button("Speed C up")).to_be_visible()
+    quiet.press("Burst")
+    expect(quiet.client("1")).to_contain_text("150 writes/s")
+    writes.press("Home")
+    expect(quiet.button("Burst")).to_be_disabled()
