@@ -108,6 +108,18 @@ session token:
   says: "A version that the client sends with each read: the newest one it has written or read. A node that's behind makes the read wait."
 round-robin:
   says: One node after another, in turn.
+load balancing:
+  says: Choosing a node for each request, so that none gets more than it can handle.
+capacity:
+  says: The most reads and writes that a node can handle in a second.
+utilisation:
+  says: The share of its time that a node is busy. Close to 100%, even a small burst makes requests wait.
+throughput:
+  says: How many operations succeed in a second.
+percentile:
+  says: The time within which a given share of requests is answered. At the 99th percentile, or p99, only one in a hundred takes longer.
+load shedding:
+  says: Refusing some requests right away, so that the others are still answered in time.
 linearizability:
   says: Every operation takes effect at a single moment between its start and its end, and everyone agrees on the order.
   aliases: { mongodb: linearizable read concern }

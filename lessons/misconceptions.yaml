@@ -65,6 +65,21 @@ M-FREE-READS:
   tempting: It doesn't change anything, and followers can take reads off the leader.
   lesson: fresh-reads
   step: index
+M-COPIES-ARE-FREE:
+  belief: Writes are work only for the leader.
+  tempting: No client ever writes to a follower.
+  lesson: scaling-reads
+  step: share
+M-EQUAL-IS-BALANCED:
+  belief: If every node gets the same number of requests, none is overloaded.
+  tempting: It works while all nodes are equally fast and have room to spare.
+  lesson: scaling-reads
+  step: slow
+M-QUEUE-ADDS-CAPACITY:
+  belief: A longer queue lets a node handle more.
+  tempting: The errors stop for a while, and a queue does absorb a short burst.
+  lesson: scaling-reads
+  step: slow
 M-TIMEOUT-IS-DEATH:
   belief: No heartbeat means that the node is dead.
   tempting: When a node dies, missing heartbeats are the only sign you get.
