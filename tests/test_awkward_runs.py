@@ -254,7 +254,7 @@ def test_an_answer_to_an_earlier_life_proves_nothing() -> None:
     stage.until("last_write.ok")
     stage.do("cut A -> B", "cut A -> C", "cut C -> A", "latency B -> A 30s", "restart A")
     stage.wait(0.5)
-    stage.run.simulation.clients["1"].known_leaders[0] = "A"
+    stage.run.simulation.clients["1"].discovery.leaders[0] = "A"
     stage.do("read x by 1")
     stage.wait(0.45)
     for number in old:

@@ -404,7 +404,7 @@ def test_whom_clients_take_for_the_leader_is_what_they_believe() -> None:
         run.command(line)
         run.advance(run.now_us + seconds * 1_000_000)
         believed.append(run.picture.state["clients"]["1"]["knows"][0])
-        assert believed[-1] == run.simulation.clients["1"].known_leaders[0]
+        assert believed[-1] == run.simulation.clients["1"].discovery.leaders[0]
     leader = run.simulation.leader()
     assert leader is not None
     assert believed == ["A", "A", None, leader.name]

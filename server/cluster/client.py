@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 
 from server.cluster.balancing import Balancer
 from server.cluster.commands import CommandRefused
+from server.cluster.discovery import Discovery
 from server.cluster.events import (
-    LeaderLearned,
     OperationEnded,
     OperationRetried,
     OperationStarted,
@@ -70,8 +70,7 @@ class Client:
     def __init__(self, simulation: Simulation, name: ClientId) -> None:
         self.simulation = simulation
         self.name = name
-        self.known_leaders: list[NodeId | None] = []
-        """By shard: the node this client believes to be the leader. Writes go there first."""
+        self.discovery = Discovery(self)
         self.pending: dict[int, Pending] = {}
         self.written: dict[int, Seen] = {}
         """The newest entry this client was told it wrote, by shard."""
@@ -90,19 +89,16 @@ class Client:
 
         `replication` is its own acknowledge policy, if it has one."""
         pending = self._open(kind, key, value, expected, leader_only=True, replication=replication)
-        self._start(pending, target or self._leader(pending.shard))
+        self._start(pending, target or self.discovery.leader(pending.shard))
 
     def read(self, key: str, route: str) -> None:
         """Start a read. `route` is one of `READ_ROUTES` or a node's letter."""
         pending = self._open("read", key, None, None, leader_only=route == "leader")
         shard = pending.shard
         self._start(
-            pending, self._leader(shard) if pending.leader_only else self.balancer.choose(route, shard)
+            pending,
+            self.discovery.leader(shard) if pending.leader_only else self.balancer.choose(route, shard),
         )
-
-    def _leader(self, shard: int) -> NodeId:
-        """Return the believed leader of a shard or, without one, the next node to ask."""
-        return self.known_leaders[shard] or self.balancer.next_in_turn(shard)
 
     def read_from(self, key: str, node: NodeId, leader_only: bool = False) -> None:
         """Start a read at one node; with `leader_only`, a node that isn't the leader refuses it."""
@@ -197,7 +193,7 @@ class Client:
             self._on_lost_session(pending, source, message)
             return
         if pending.leader_only:
-            self._take_for_leader(pending.shard, source)
+            self.discovery.on_answer(pending.shard, source)
         if message.outcome == "ok":
             entries = self.read_entry if pending.kind == "read" else self.written
             shard = pending.shard
@@ -209,14 +205,15 @@ class Client:
         if message.attempt not in pending.unanswered:
             return  # A duplicate of a refusal that was already handled.
         self._answered(pending, message)
-        self._take_for_leader(pending.shard, message.leader)
+        self.discovery.on_answer(pending.shard, message.leader)
         if message.attempt != pending.attempt:
             return
-        if message.leader is not None and pending.redirect_count < REDIRECTS_MAX:
+        may_follow = self.discovery.follows_redirects and pending.redirect_count < REDIRECTS_MAX
+        if message.leader is not None and may_follow:
             pending.redirect_count += 1
             self._resend(pending, message.leader, "redirected")
         else:
-            # That node knows no leader: ask another one after half a heartbeat.
+            # There's no redirect to follow: ask again after half a heartbeat.
             action = partial(self.ask_again, pending.operation)
             self.simulation.set_timer(self.simulation.settings.heartbeat_us // 2, action, None)
 
@@ -238,7 +235,7 @@ class Client:
             simulation.set_timer(simulation.settings.heartbeat_us // 2, action, None)
         else:
             pending.shard, pending.first_attempt = shard, attempt + 1
-            self._resend(pending, self._leader(shard), "key moved")
+            self._resend(pending, self.discovery.leader(shard), "key moved")
 
     def _on_lost_session(self, pending: Pending, source: NodeId, message: ClientReply) -> None:
         """Begin a new session, because what the old one relied on is gone, and ask again."""
@@ -268,29 +265,31 @@ class Client:
         """Send the request again after a wait: by now a node may know the leader."""
         pending = self.pending.get(operation)
         if pending is not None:
-            self._resend(pending, self._leader(pending.shard), "no leader known")
+            self._resend(pending, self.discovery.leader(pending.shard), "no leader known")
 
     def on_timeout(self, operation: int) -> None:
         """Retry an operation that got no answer in time, or end it if no retries are left."""
         pending = self.pending[operation]
-        if self.known_leaders[pending.shard] == pending.target:
-            self._take_for_leader(pending.shard, None)
+        self.discovery.on_silence(pending.shard, pending.target)
         self.balancer.timed_out(pending.target, pending.shard)
         if pending.retries_left and pending.unanswered:
             pending.retries_left -= 1
             self._wait_for_answer(pending)
-            self._resend(pending, self._leader(pending.shard), "no answer")
+            self._resend(pending, self.discovery.leader(pending.shard), "no answer")
         else:
             self.give_up(pending)
+
+    def on_disconnected(self, shard: int, node: NodeId | None) -> None:
+        """Stop waiting for answers from a shard's former leader, as if their time were up."""
+        for pending in list(self.pending.values()):
+            is_there = pending.shard == shard and pending.target == node and pending.leader_only
+            if is_there and pending.attempt in pending.unanswered and pending.timer is not None:
+                pending.timer.cancel()
+                self.on_timeout(pending.operation)
 
     def give_up(self, pending: Pending) -> None:
         """End an operation without an answer. An attempt that wasn't refused may still take effect."""
         self._end(pending, "unknown" if pending.unanswered else "failed", None, 0, None)
-
-    def _take_for_leader(self, shard: int, node: NodeId | None) -> None:
-        if node != self.known_leaders[shard]:
-            self.known_leaders[shard] = node
-            self.simulation.record(LeaderLearned(self.name, shard, node))
 
     def _wait_for_answer(self, pending: Pending) -> None:
         pending.timer = self.simulation.set_timer(

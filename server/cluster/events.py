@@ -634,6 +634,10 @@ class LeaderLearned(Event):
     client: ClientId
     shard: int
     leader: NodeId | None
+    after_us: int | None = None
+    """If the client has just changed to the newest leader: how long ago that one took over."""
+    cached_until_us: int | None = None
+    """If the client has looked up a name: when that answer expires."""
 
 
 @dataclass(slots=True)

@@ -25,6 +25,8 @@ class Leadership:
         self._terms = [0] * LIMITS.shards_max
         self._leading: list[list[NodeId]] = [[] for _ in range(LIMITS.shards_max)]
         """By shard, oldest first. A term has two leaders only when a safety switch is off."""
+        self.newest: dict[int, tuple[NodeId, int]] = {}
+        """By shard: the last node that became its leader, even if it's gone by now, and when it did."""
 
     def leader(self, shard: int = 0) -> NodeId | None:
         """Return the node that leads a shard, or None."""
@@ -41,6 +43,7 @@ class Leadership:
                 leading = self._leading[event.shard]
                 if event.term == self._terms[event.shard] and event.node not in leading:
                     leading.append(event.node)
+                    self.newest[event.shard] = leading[0], event.at_us
             case LeaderStepped():
                 self._end(event.node, event.shard)
             case NodeKilled() | NodeRemoved():

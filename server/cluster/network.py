@@ -118,6 +118,10 @@ class Network:
             link = self.links[pair] = Link(source, target, self.simulation.seed)
         return link
 
+    def both_ways(self, one: Address, other: Address) -> tuple[Link, Link]:
+        """Return the link from one actor to another, and the one back."""
+        return self.link(one, other), self.link(other, one)
+
     # --- the life of a message --------------------------------------------------------------------
 
     def send(self, source: Address, target: Address, shard: int, message: Message) -> None:

@@ -121,6 +121,8 @@ class Settings:
     queue: int = 0
     operation_timeout_us: int = 5 * SECOND
     retries: int = 0
+    discovery: str = "redirects"
+    name_cache_us: int = 30 * SECOND
     fencing: bool = True
     vote_check: bool = True
     majority: bool = True
@@ -305,6 +307,13 @@ _TABLE = (
             "How often a client retries an unanswered write, waiting for the full timeout each time. Reads "
             "are always retried at least twice, because they change nothing.",
             minimum=0, maximum=10),
+    Setting("discovery", "discovery", "choice",
+            "How clients find a new leader: they ask the nodes (redirects), look up a name and cache the "
+            "answer (names), or use a proxy that checks the nodes once per heartbeat (proxy).",
+            choices=("redirects", "names", "proxy")),
+    Setting("name-cache", "name_cache_us", "time",
+            "How long a client keeps the answer when it looks up the leader's name, like a TTL in DNS.",
+            minimum=0, maximum=600 * SECOND),
     Setting("clock", "clock_percent", "number",
             "Speed of a node's clock, in percent of true time. It affects all timers of the node.",
             minimum=25, maximum=400, per_node=True),

@@ -252,6 +252,8 @@ class Simulation:
         """Apply changed settings everywhere."""
         self.settings = settings
         self.network.on_settings_changed()
+        for client in self.clients.values():
+            client.discovery.on_settings_changed()
         for node in self.nodes.values():
             node.use_settings(settings)
         if settings.routing != self.router.routing:

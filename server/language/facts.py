@@ -269,6 +269,22 @@ class Facts:
         """Return how many requests today's nodes have refused because too many were waiting."""
         return sum(node["refused"] for node in self.state["nodes"].values())
 
+    def believes(self, client: int, shard: int = 0) -> str | None:
+        """Return the node that a client believes to be the leader, or None."""
+        letter = self._client(client)["knows"][self._known(shard)]
+        return None if letter is None else _in_shard(letter, shard)
+
+    def noticed(self, client: int, shard: int = 0) -> int | None:
+        """Return how many microseconds a client took to find the newest leader; None until it has."""
+        time_us: int | None = self._client(client)["noticed_us"][self._known(shard)]
+        return time_us
+
+    def _client(self, number: int) -> Record:
+        clients: dict[str, Record] = self.state["clients"]
+        if str(number) not in clients:
+            raise CommandRefused(f"There is no client {number} here. Clients: {', '.join(clients)}.")
+        return clients[str(number)]
+
     def op(self, number: int) -> Record:
         """Return an operation by its number. Raises `CommandRefused` if the document doesn't have it."""
         found: Record | None = self.state["operations"].get(str(number))

@@ -56,9 +56,33 @@ def _retried(memory: Memory, event: events.OperationRetried) -> Telling | None:
         return info(f"{who} sends {operation.noun} to {event.target} instead.", precise)
     if event.reason == "new session":
         return None  # The caption before says it.
+    if operation.is_on_leader_path and (stale := _stale_address(memory, event.target)):
+        return bad(f"{who} sends {operation.noun} again, but its {stale}.", precise)
+    if event.reason == "no leader known" and _discovery(memory) != "redirects":
+        return info(f"{who} sends {operation.noun} again, to {event.target}.", precise)
     if event.reason == "no answer":
         return bad(f"{who} got no answer, so it sends {operation.noun} again, to {event.target}.", precise)
     return info(f"{who} doesn't know the leader, so it tries {operation.noun} on {event.target}.", precise)
+
+
+def _discovery(memory: Memory) -> str:
+    return str(memory.settings.get("discovery", "redirects"))
+
+
+def _stale_address(memory: Memory, target: str) -> str:
+    """Say what still points to a replaced leader, or return an empty text."""
+    address = {"names": "cached name", "proxy": "proxy"}.get(_discovery(memory))
+    return f"{address} still points to {target}" if address and memory.leader() not in (None, target) else ""
+
+
+def _learned(memory: Memory, event: events.LeaderLearned) -> Telling | None:
+    """Tell how a name or a proxy leads to the new leader. Redirects have captions of their own."""
+    if event.after_us is None or _discovery(memory) == "redirects":
+        return None
+    found = f"{event.leader}, which took over {spoken(event.after_us)} ago"
+    if _discovery(memory) == "proxy":
+        return good(f"Client {event.client}'s proxy switches to {found}.")
+    return good(f"Client {event.client} looks up the leader's name again and finds {found}.")
 
 
 def _session_broken(memory: Memory, event: events.SessionBroken) -> Telling:
@@ -97,6 +121,8 @@ def _refused(memory: Memory, event: events.RequestRefused) -> Telling | None:
         return bad(f"{node} refuses {operation.noun}: its log is full.", precise)
     if event.reason == "queue full":
         return bad(f"{node} refuses {operation.noun}: too many requests are waiting for it already.", precise)
+    if event.reason == "not leader" and _discovery(memory) != "redirects":
+        return info(f"{node} isn't the leader, so it refuses {operation.noun}.", precise)
     if event.leader is None:
         return info(f"{node} isn't the leader and doesn't know who is. {who} has to try another.", precise)
     return info(f"{node} isn't the leader, so it redirects {who} to {event.leader}.", precise)
@@ -214,6 +240,7 @@ def _failed(event: events.OperationEnded, who: str, operation: Life, precise: st
 TELLERS: dict[type[Event], Teller] = {
     events.OperationStarted: _started,
     events.OperationRetried: _retried,
+    events.LeaderLearned: _learned,
     events.SessionBroken: _session_broken,
     events.RequestRefused: _refused,
     events.RequestDeduplicated: _deduplicated,

@@ -140,6 +140,10 @@ class ClientState(TypedDict):
 
     knows: list[str | None]
     """By shard: the node it believes to be the leader."""
+    noticed_us: list[int | None]
+    """By shard: how long it took to find the newest leader; `None` until it has."""
+    cached_until_us: list[int | None]
+    """By shard: when its last lookup of the leader's name expires."""
     load: Load
     load_commands: dict[str, str]
     """By kind: the command that last gave it steady background traffic."""

@@ -55,6 +55,14 @@ def reading_ms(text: str) -> int:
     return max(1200, 600 + 200 * len(text.split()))
 
 
+_ASKS_AGAIN = {
+    "redirects": ", too",
+    "names": ", where its cached name points",
+    "proxy": ", through its proxy",
+}
+"""The end of the caption for another attempt, by the `discovery` setting."""
+
+
 class Moments:
     """Follows a run and keeps the caption to show next. It must see every event after `Picture` has."""
 
@@ -274,7 +282,8 @@ class Moments:
             case ClientRequest(operation=number):
                 operation = self._followed(number)
                 if operation is not None:
-                    what = f" to {_request(operation)}" if operation["attempts"] == 1 else ", too"
+                    again = _ASKS_AGAIN[self._state["settings"]["discovery"]]
+                    what = f" to {_request(operation)}" if operation["attempts"] == 1 else again
                     text = f"Client {event.source} asks {event.target}{what}."
                     self._phase = ASKING
                     self._show(event, text, [event.source, event.target], event.arrives_at_us)

@@ -173,7 +173,13 @@ class Picture:
                 self._delete(["nodes", name, "settings", event.setting])
         if event.setting == "clients" and event.at_us == 0:
             for number in range(1, int(event.value) + 1):
-                client = {"knows": [None], "load": {"write": None, "read": None}, "last": None}
+                client = {
+                    "knows": [None],
+                    "noticed_us": [None],
+                    "cached_until_us": [None],
+                    "load": {"write": None, "read": None},
+                    "last": None,
+                }
                 self._set(["clients", str(number)], {**client, "load_commands": {}})
 
     def _on_load(self, event: events.LoadChanged) -> None:
@@ -208,7 +214,8 @@ class Picture:
             for name in self.state["nodes"]:
                 self._append(["nodes", name, "replicas"], None)
             for name in self.state["clients"]:
-                self._append(["clients", name, "knows"], None)
+                for field in ("knows", "noticed_us", "cached_until_us"):
+                    self._append(["clients", name, field], None)
 
     def _shards_on(self, node: str) -> list[int]:
         return [shard for shard, replica in enumerate(self.state["nodes"][node]["replicas"]) if replica]
@@ -522,6 +529,9 @@ class Picture:
             leader = self._leadership.leader(shard)
             if leader != known:
                 self._set(["leaders", shard], leader)
+                for name, client in self.state["clients"].items() if leader else ():
+                    noticed_us = 0 if client["knows"][shard] == leader else None
+                    self._set(["clients", name, "noticed_us", shard], noticed_us)
 
     def _on_stepped_down(self, event: events.LeaderStepped) -> None:
         self._set_replica(event.node, event.shard, "role", "follower")
@@ -653,6 +663,11 @@ class Picture:
 
     def _on_learned(self, event: events.LeaderLearned) -> None:
         self._set(["clients", event.client, "knows", event.shard], event.leader)
+        if event.cached_until_us is not None:
+            self._set(["clients", event.client, "cached_until_us", event.shard], event.cached_until_us)
+        path = ["clients", event.client, "noticed_us", event.shard]
+        if event.after_us is not None and self._at(path) is None:
+            self._set(path, event.after_us)
 
     def _on_retried(self, event: events.OperationRetried) -> None:
         name = str(event.operation)

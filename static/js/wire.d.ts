@@ -125,6 +125,10 @@ interface Load {
 interface ClientState {
   /** By shard: the node it believes to be the leader. */
   knows: (string | null)[];
+  /** By shard: how long it took to find the newest leader; `None` until it has. */
+  noticed_us: (number | null)[];
+  /** By shard: when its last lookup of the leader's name expires. */
+  cached_until_us: (number | null)[];
   load: Load;
   /** By kind: the command that last gave it steady background traffic. */
   load_commands: Record<string, string>;

@@ -299,3 +299,13 @@ def test_who_was_superseded_leads_no_more(quiet: Visitor) -> None:
     quiet.hold()
     expect(quiet.page.locator(".node", has_text="Old leader")).to_have_count(1)
     expect(quiet.page.locator(".node:not(.dead)", has_text=re.compile(r"\bLeader"))).to_have_count(0)
+
+
+def test_a_client_shows_its_cached_name_and_a_node_its_fence(quiet: Visitor) -> None:
+    """The diagram says why a client still asks a fenced leader, and how long its proxy took to move on."""
+    quiet.say("set discovery names", "fence A", "promote B", "write x 1")
+    expect(quiet.node("A")).to_contain_text("fenced")
+    expect(quiet.page.locator('.link[data-id="1-A"]')).to_contain_text("A cached until")
+    quiet.say("set discovery proxy")
+    quiet.play()
+    expect(quiet.page.locator('.link[data-id="1-B"]')).to_contain_text("proxy found B after")

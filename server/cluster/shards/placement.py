@@ -52,9 +52,9 @@ class Placement:
         """Open the shard as if everyone had voted for its first leader in term 1 and knew the result."""
         for replica in self.replicas():
             replica.begin(self.first_leader)
-        for client in self.simulation.clients.values():
-            client.known_leaders.append(self.first_leader)
         self.simulation.nodes[self.first_leader].replicas[self.shard].lead(1, "initial", ())
+        for client in self.simulation.clients.values():
+            client.discovery.add_shard(self.first_leader)
 
     # --- keys -----------------------------------------------------------------------------------------
 

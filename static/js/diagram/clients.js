@@ -60,8 +60,20 @@ export function linkOf(state, layout, client) {
     node,
     look: isPending ? (operation.kind === "read" ? "reading" : "writing") : "idle",
     isCut,
-    tag: [tag, belief].filter(Boolean).join(", "),
+    tag: [tag, (knows === node && addressWords(state, client)) || belief].filter(Boolean).join(", "),
   };
+}
+
+/** Say where a client's cached name or proxy points, and how long it took to find a new leader. @param {ClusterState} state @param {string} client */
+function addressWords({ settings: { discovery }, clients, leaders }, client) {
+  if (discovery === "redirects") return "";
+  const { knows, noticed_us, cached_until_us } = clients[client];
+  const isRight = knows[0] === leaders[0];
+  const isProxy = discovery === "proxy";
+  if (isRight && noticed_us[0])
+    return `${isProxy ? "proxy" : "lookup"} found ${knows[0]} after ${seconds(noticed_us[0])}`;
+  if (isProxy) return `proxy ${isRight ? "" : "still "}points to ${knows[0]}`;
+  return `${knows[0]} cached until ${seconds(cached_until_us[0] ?? 0)}`;
 }
 
 /** @param {LinkFigure} figure @param {ClientLink} link @param {Layout} layout */
