@@ -296,6 +296,20 @@ def test_semi_sync_counts_no_copies_of_an_older_terms_entry() -> None:
     assert stage.holds("lost == 0")
 
 
+def test_an_old_leaders_unacknowledged_write_does_not_come_back() -> None:
+    """B leads without any write and dies. The entry that began its term keeps A from winning (Raft §8)."""
+    stage = Staged()
+    stage.do("set election-timeout-max 20s on C", "set election-timeout-min 20s on C")
+    stage.wait(1)
+    stage.do("partition A | B C", "write x 1")
+    stage.until("leader == B")
+    stage.do("kill A")
+    stage.wait(3)
+    stage.do("kill B", "heal", "restart A")
+    stage.wait(40)
+    assert stage.holds("leader == C and store(A).x == none")
+
+
 def test_a_copy_in_memory_lets_nobody_leave() -> None:
     """A node leaves only once a majority of the others has that on disk, and with it all it committed."""
     stage = Staged(3, nodes=5)
@@ -401,6 +415,14 @@ def test_a_read_waits_for_the_commit_when_the_policy_becomes_stricter() -> None:
     assert stage.holds("last_read.value == 1 and node(A).commit_index == 1")
 
 
+def test_a_minority_proves_no_leader() -> None:
+    """With read-index, one follower of four isn't enough to answer a read."""
+    stage = Staged(nodes=5, leader_reads="read-index")
+    stage.do("partition A B | C D E", "read x")
+    stage.wait(3)
+    assert stage.holds("last_read.pending")
+
+
 def test_a_read_that_names_the_leader_is_proved_too() -> None:
     """A has been replaced without noticing. With read-index, it doesn't answer even a read that names it."""
     stage = Staged(leader_reads="read-index", **QUICK)
@@ -439,7 +461,7 @@ def test_slow_answers_depose_no_leader() -> None:
     for seconds in (4, 8):
         stage.do(f"latency followers -> A {seconds}s")
         stage.wait(15)
-    assert stage.holds("leader == A and term == 1")
+        assert stage.holds("leader == A and term == 1")
 
 
 def test_pre_vote_protects_a_leader_after_a_failed_hand_over() -> None:

@@ -212,6 +212,26 @@ def test_one_vote_a_term() -> None:
     assert machine_of(follower).happened(VoteRefused)[0].reason == "already voted"
 
 
+def test_a_vote_survives_a_crash() -> None:
+    """A voter that restarts doesn't vote again in the same term (Raft figure 2)."""
+    voter = replica_with()
+    voter.receive("A", RequestVote(2, 0, 0))
+    voter.crash()
+    voter.recover()
+    voter.receive("C", RequestVote(2, 0, 0))
+    assert machine_of(voter).take_sent("C") == [RequestVoteReply(2, False)]
+
+
+def test_a_promise_survives_a_crash() -> None:
+    """A voter that restarts ignores candidates for as long as a lease may rely on it."""
+    voter = replica_with(leader_reads="lease")
+    voter.receive("A", append(1))
+    voter.crash()
+    voter.recover()
+    voter.receive("C", RequestVote(2, 0, 0))
+    assert machine_of(voter).take_sent("C") == []
+
+
 def test_new_term_brings_a_new_vote() -> None:
     """A follower can vote for a different candidate in a new term (Raft §5.2)."""
     follower = replica_with()

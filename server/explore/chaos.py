@@ -81,6 +81,9 @@ _READS_AND_VOTES: tuple[tuple[str, tuple[str | int | bool, ...]], ...] = (
     ("staleness-bound", (1 * SECOND, 4 * SECOND, 10 * SECOND)),
     ("pre-vote", (False, False, True)),
     ("quorum-check", (False, True)),
+    ("keep-log", (2, 20, 10_000, 10_000)),
+    ("discovery", ("redirects", "redirects", "redirects", "redirects", "names", "proxy")),
+    ("name-cache", (1 * SECOND, 5 * SECOND)),
 )
 """Other random settings; a value that's listed more often is more likely."""
 
@@ -122,6 +125,11 @@ class Chaos(Storms):
             (self._read_everywhere, 0 if self.has_proven_reads else 4),
             (self._partition, 3),
             (self._cut_one_way, 5),
+            (self._cut_for_good, 1),
+            (self._deafen_leader, 2),
+            (self._fence, 2),
+            (self._cancel, 1),
+            (self._change_setting, 4),
             (self._kill, 4),
             (self._crash_briefly, 4),
             (self._pause, 3),

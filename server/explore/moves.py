@@ -20,6 +20,24 @@ GAPS = 48
 KEYS = ("x", "y")
 DROPPED_KINDS = ("append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "message")
 
+SWITCHED: dict[str, tuple[str | int | bool, ...]] = {
+    "batch": (1, 2, 16),
+    "window": (2, 128),
+    "keep-log": (1, 10, 10_000),
+    "level": ("flushed", "applied"),
+    "semi-sync-order": ("any", "first"),
+    "quorum-check": (False, True),
+    "discovery": ("redirects", "names", "proxy"),
+}
+"""Settings that can change in mid-run without weakening a promise, and their values."""
+AS_SAFE = {
+    "async": ("async", "semi-sync", "quorum", "sync"),
+    "semi-sync": ("semi-sync", "quorum", "sync"),
+    "sync": ("sync", "quorum"),
+    "quorum": ("quorum",),
+}
+"""For each policy: the ones that promise at least as much."""
+
 Item = TypeVar("Item")
 
 MOMENTS: tuple[tuple[type[events.Event], int], ...] = (
@@ -69,6 +87,7 @@ class Moves:
         """True if somebody promotes leaders by hand although the nodes elect them."""
         self.has_proven_reads = proves_reads(settings)
         self.clients = tuple(trial.simulation.clients)
+        self._lasting_cut: commands.Cut | None = None
         self._value = 100
         self._values_written: dict[str, str] = {}
 
@@ -117,7 +136,10 @@ class Moves:
         return len(self._names("up")) <= len(self.trial.simulation.nodes) // 2
 
     def _do(self, command: Command) -> bool:
-        return self.trial.execute(command)
+        is_done = self.trial.execute(command)
+        if self._lasting_cut is not None and isinstance(command, commands.Heal | commands.Partition):
+            self.trial.execute(self._lasting_cut)
+        return is_done
 
     # --- traffic ------------------------------------------------------------------------------------
 
@@ -156,6 +178,9 @@ class Moves:
     def _delete(self, key: str, client: str, to: str | None) -> commands.Delete:
         self._values_written.pop(key, None)
         return commands.Delete(key, client, to)
+
+    def _cancel(self) -> None:
+        self._do(commands.CancelOperation(self.trial.simulation.operation_count))
 
     # --- faults -------------------------------------------------------------------------------------
 
@@ -267,6 +292,26 @@ class Moves:
         pair = (one, other) if self._chance(60) else (other, one)
         self._do(commands.Cut(*pair, self._chance(80)))
 
+    def _cut_for_good(self) -> None:
+        """Cut one direction of a link, and keep it cut through all repairs until the last move."""
+        if self._lasting_cut is None:
+            one = self._any_node()
+            self._lasting_cut = commands.Cut(one, self._other_than(one), True)
+            self._do(self._lasting_cut)
+
+    def _deafen_leader(self) -> None:
+        """Let the leader's messages arrive, but none of the answers."""
+        if self._do(commands.Cut("followers", "leader", True)):
+            self._await(events.LeaderStepped)
+
+    def _fence(self) -> None:
+        """Fence a node for a while, and then restart it."""
+        name = self._leader_or_any()
+        if self._do(commands.Fence(name)):
+            self._operate()
+            self._await(events.LeaderStarted)
+            self._do(commands.Restart(name))
+
     def _heal(self) -> None:
         if self._chance(60):
             self._do(commands.Heal())
@@ -337,6 +382,14 @@ class Moves:
         else:
             flush_us = self._pick((0, 200, 900)) * MILLISECOND
             self._do(commands.SetSetting("flush", flush_us, self._any_node()))
+
+    def _change_setting(self) -> None:
+        """Switch the acknowledge policy, or one of `SWITCHED`."""
+        if self._chance(40):
+            self._do(commands.SetSetting("replication", self._pick(AS_SAFE[self.settings.replication])))
+        else:
+            name = self._pick(tuple(SWITCHED))
+            self._do(commands.SetSetting(name, self._pick(SWITCHED[name])))
 
     def _change_timing(self) -> None:
         """Switch to other heartbeats or election timeouts, on all nodes or on one, or to another way to prove

@@ -16,7 +16,7 @@ These are the reasons for the rows, with automatic failover at level `flushed` o
   leader's own term has committed it (Raft figure 8).
 - A plain read is stale if the leader was deposed and hasn't noticed. Reads are linearizable together with
   writes only if the leader first proves that it still leads, or has a lease.
-- A session's token is a log index, so it's reliable only if readable entries are never replaced. That's true
+- A session's token names an entry, so it's reliable only if readable entries are never replaced. That's true
   under `quorum`, where nodes show only committed entries.
 """
 
@@ -31,14 +31,11 @@ _ALWAYS = {
     "one_leader_per_term": "No term ever has two leaders.",
     "log_matching": "Two logs that share an entry are identical up to it.",
     "runs_on": "The program itself never fails, whatever people and the network do.",
-}
-_ELECTED = {
-    **_ALWAYS,
     "available": "Once all faults are over, the cluster answers writes again.",
     "copies_agree": "Once all faults are over, all replicas have the same log and the same values.",
 }
 _COMMITTED = {
-    **_ELECTED,
+    **_ALWAYS,
     "committed_never_lost": "Every new leader has every committed entry.",
     "state_machine_agreement": "No two nodes treat different entries at one index as committed.",
 }
@@ -55,8 +52,8 @@ _QUORUM = {
 
 PROMISES: dict[str, dict[str, str]] = {
     "manual": _ALWAYS,
-    "promoted": _ELECTED,
-    "received": _ELECTED,
+    "promoted": _ALWAYS,
+    "received": _ALWAYS,
     "async": _COMMITTED,
     "semi-sync": _COMMITTED,
     "semi-sync majority": _DURABLE,

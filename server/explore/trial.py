@@ -127,19 +127,32 @@ class Trial:
         self.execute(commands.StopLoad())
         self.execute(commands.Heal())
         for name, node in list(self.simulation.nodes.items()):
-            if node.state == "dead":
+            if node.state == "dead" or name in self.simulation.network.fenced:
                 self.execute(commands.Restart(name))
             elif node.state == "paused":
                 self.execute(commands.Resume(name))
         self._take_back_settings()
         self._let_old_messages_arrive()
         settings = self.simulation.settings
+        if settings.failover == "manual":
+            self._repair_by_hand()
         deadline_us = self.now_us + ELECTIONS_TO_SETTLE * settings.election_timeout_max_us
         while self.simulation.leader() is None and self.now_us < deadline_us:
             self.advance(self.now_us + settings.heartbeat_us)
         self._let_nodes_catch_up()
         if self._probe():
             self._compare_replicas()
+
+    def _repair_by_hand(self) -> None:
+        """Do the operator's part once hand-overs and leases are over: promote a node, and let all others
+        follow it."""
+        patience_us = 2 * self.simulation.settings.election_timeout_max_us
+        self.advance(self.now_us + patience_us)
+        self.execute(commands.Promote("freshest"))
+        self.advance(self.now_us + patience_us)
+        for name in list(self.simulation.nodes):
+            self.execute(commands.Rejoin(name))
+            self.execute(commands.Rewind(name))
 
     def _take_back_settings(self) -> None:
         """Reset what was changed, on all nodes or on one: bad timing, slow disks and wrong clocks are

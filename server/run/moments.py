@@ -379,6 +379,8 @@ class Moments:
         if message.outcome == "refused":
             if message.leader is None:
                 return f"{node} isn't the leader and doesn't know who is."
+            if self._state["settings"]["discovery"] != "redirects":
+                return f"{node} isn't the leader, so it refuses."
             return f"{node} isn't the leader. It sends the client to {message.leader}."
         if message.outcome == "moved":
             return f"{key} belongs to another shard now, so {node} refuses."
