@@ -104,6 +104,7 @@ def test_every_sentence_is_short_and_whole(random_stories: list[Story]) -> None:
         events.VoteCounted,
         events.NodeDismissed,
         events.NodeFenced,
+        events.NodeMeasured,
         events.NodeRemoved,
     }
     assert set(SURROUNDINGS) - seldom <= told
