@@ -37,3 +37,13 @@ def test_the_header_fits_a_phone(make_context: MakeContext, width: int) -> None:
         assert sideways(page) <= 0, path
         if path in READ:
             assert page.evaluate(NOT_THERE) == [], path
+
+
+def test_the_fullest_header_fits_a_laptop(make_context: MakeContext) -> None:
+    """A lesson has the most buttons. Links make room for them at every width."""
+    page = make_context().new_page()
+    page.goto("/interview/write-heavy")
+    expect(page.locator(".top").get_by_text("Present", exact=True)).to_be_visible()
+    for width in (1280, 1366, 1440):
+        page.set_viewport_size({"width": width, "height": 800})
+        assert page.evaluate(TOP) == [], width
