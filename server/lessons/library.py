@@ -143,6 +143,8 @@ class Library:
         for kind, pattern in KINDS.items():
             found = self._all(pattern, lambda path, kind=kind: _named(load_lesson(path, kind)))  # type: ignore[misc]
             in_order = sorted(found.values(), key=lambda lesson: (lesson.number, lesson.id))
+            if kind == "challenge":
+                in_order.sort(key=lambda lesson: lesson.level)
             kept = {lesson.id: lesson for lesson in in_order if self._has_its_scene(lesson)}
             if kind == "lesson":
                 self.lessons = kept
