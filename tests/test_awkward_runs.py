@@ -453,6 +453,8 @@ def test_a_leader_that_hears_nobody_steps_down() -> None:
     assert (stepped.node, stepped.reason) == ("A", "no majority")
     stage.until("last_write.ok")
     assert not stage.holds("leader == A")
+    stage.until("node(A).role == candidate")
+    assert not any("since it started" in (step["text"] or "") for step in stage.run.take_steps())
 
 
 def test_slow_answers_depose_no_leader() -> None:

@@ -246,7 +246,8 @@ _TABLE = (
             choices=(*READ_ROUTES, *NODE_LETTERS)),
     Setting("leader-reads", "leader_reads", "choice",
             "How a leader makes sure that it still leads before it answers a read: not at all (plain), with "
-            "a round of heartbeats (read-index), or by relying on a recent round (lease).",
+            "a round of heartbeats (read-index), or by relying on a recent round (lease). Once it has "
+            "stepped down, it answers a read that names it like any follower, without proof.",
             choices=("plain", "read-index", "lease")),
     Setting("session", "session", "choice",
             "The guarantee for each client's reads: none, that it sees its own writes (read-your-writes), "

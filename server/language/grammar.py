@@ -168,7 +168,8 @@ ROWS = (
     Row("one message", commands.DeliverMessage, "deliver message <message_id:message>",
         "Deliver a message in flight right away.", ("deliver message 17",)),
     Row("failover", commands.Promote, "promote <node> [for <shard>]",
-        "Make a node leader of a new term, even if it's missing writes.",
+        "Make a node leader of a new term, even if it's missing writes. Unless writes wait for a majority, "
+        "the old leader may still answer stale reads on its lease.",
         ("promote B", "promote freshest", "promote C for 2")),
     Row("failover", commands.Switchover, "switchover <node>",
         "Hand over leadership as planned, once the node has caught up. Nothing is lost.", ("switchover B",)),

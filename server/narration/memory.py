@@ -68,7 +68,7 @@ class Memory:
         one: a new replica is in term 1 and hasn't voted."""
         self.candidates: dict[tuple[NodeId, int], None] = {}
         self.heard_us: dict[tuple[NodeId, int], int] = {}
-        """When each replica last received an append or a heartbeat, if it has since it started."""
+        """When each replica last received an append or a heartbeat, or last led, since it started."""
         self.semi_sync: dict[tuple[NodeId, int], Condition | None] = {}
         """The followers that a leader's semi-sync waits for, by node and shard, unless its settings say
         it."""
@@ -183,6 +183,8 @@ class Memory:
                     self.votes[node, event.shard] = event.term, event.node
                 self.candidates.pop((event.node, event.shard), None)
             case events.LeaderStepped():
+                if event.was == "leader":
+                    self.heard_us[event.node, event.shard] = event.at_us
                 self.candidates.pop((event.node, event.shard), None)
             case _:
                 self._note_members(event)

@@ -79,7 +79,9 @@ export class Messages {
       (message) => String(message.id),
       (token, message, isNew) => {
         const lane = laneOf(state, message);
-        const setting = `${lane} ${isStill ? ++order : 0}`;
+        // By hand, a message shows the number that `deliver message` takes.
+        if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
+        const setting = `${lane} ${order}`;
         if (isNew || message !== token.message || layout !== token.layout || setting !== token.setting)
           drawToken(token, message, pathFor(layout, message, lane), layout, order);
         token.setting = setting;
