@@ -372,6 +372,9 @@ STAGED: dict[str, tuple[type, str, Callable[[Any], Any], Callable[[], None]]] = 
     "a silent first follower is replaced": (
         Standbys, "_is_silent", _returns(False),
         test_policies.test_the_first_follower_in_the_list_counts_while_it_answers),
+    "too few in sync refuse a write": (
+        Standbys, "may_append", _returns(True),
+        test_policies.test_in_sync_waits_for_all_that_keep_up_and_refuses_below_its_minimum),
     "semi-sync falls back": (
         Standbys, "_on_timeout", _returns(None),
         test_policies.test_a_timeout_lets_the_leader_go_on_without_followers),

@@ -287,6 +287,26 @@ def test_the_first_follower_in_the_list_counts_while_it_answers() -> None:
     assert run_to(run, SemiSyncAdjusted).condition == Condition(1, ("E",))
 
 
+def test_in_sync_waits_for_all_that_keep_up_and_refuses_below_its_minimum() -> None:
+    """A follower that answers but falls behind is dropped. With none left, writes fail and leave no entry."""
+    run = start(replication="semi-sync", semi_sync_order="in-sync", failover="manual")
+
+    def holders() -> str:
+        return "".join(run_to(run, WriteAcknowledged, operation=write(run)).held_by)
+
+    run.execute(commands.SetLatency("A", "C", True, 1 * SECOND))
+    assert holders() == "ABC"
+    run.execute(commands.SetSetting("flush", 20 * SECOND, "C"))
+    assert holders() == "AB"
+    run.execute(commands.Kill("B"))
+    after(run, 5 * SECOND)
+    assert run_to(run, OperationEnded, operation=write(run)).outcome == "failed"
+    assert run.nodes["A"].replicas[0].log.last_index == 2
+    run.execute(commands.Restart("B"))
+    after(run, 3 * SECOND)
+    assert holders() == "AB"
+
+
 def test_a_timeout_lets_the_leader_go_on_without_followers() -> None:
     """After `semi-sync-timeout`, the waiting write gets its OK, and so do later ones, at once. As soon as
     a follower has caught up, writes wait again."""

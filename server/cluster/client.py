@@ -186,7 +186,7 @@ class Client:
         if message.outcome == "refused":
             self._on_refusal(pending, source, message)
             return
-        if message.outcome == "busy":
+        if message.outcome in ("busy", "too few"):
             self._on_overload(pending, source, message)
             return
         if message.outcome == "gone":

@@ -657,7 +657,7 @@ class OperationRetried(Event):
 @dataclass(slots=True)
 class RequestRefused(Event):
     """A node refused a request. `reason`: `not leader`, `handing over`, `log full`, `queue full`, `key
-    moved`."""
+    moved`, `too few in sync`."""
 
     name = "request.refused"
     node: NodeId
@@ -689,6 +689,8 @@ class SemiSyncAdjusted(Event):
     condition: Condition | None
     """The followers it waits for: none after a timeout, until enough have caught up. `None` means those that
     its settings name."""
+    is_refusing: bool = False
+    """True if it refuses new writes, because too few followers are in sync."""
 
 
 @dataclass(slots=True)

@@ -325,7 +325,8 @@ class ClientReply(NamedTuple):
     attempt: int
     outcome: str
     """`ok`; `refused` (certainly not done here, so try elsewhere); `busy` (certainly not done here, so try
-    later); `gone` (another entry has taken the place of the one that the session relies on); `moved` (the
+    later); `too few` (the same, because too few followers are in sync);
+    `gone` (another entry has taken the place of the one that the session relies on); `moved` (the
     key is in another shard, or on its way there); `failed` (certainly not done at all)."""
     value: str | None
     """The value a read found, or the one a failed `cas` found instead."""
@@ -348,6 +349,8 @@ class ClientReply(NamedTuple):
             return "OK" if self.value is None else f"OK {self.value}"
         if self.outcome == "refused":
             return f"ask {self.leader}" if self.leader else "no leader"
+        if self.outcome == "too few":
+            return "too few in sync"
         if self.outcome == "busy":
             return "too busy"
         if self.outcome == "gone":

@@ -231,9 +231,10 @@ _TABLE = (
             "The followers that count for semi-sync, such as B,C. Others get every write, too, but no write "
             "waits for them."),
     Setting("semi-sync-order", "semi_sync_order", "choice",
-            "Which of them semi-sync waits for: whichever are fastest (any), or the first ones in the list "
-            "that still answer (first).",
-            choices=("any", "first")),
+            "Which of them semi-sync waits for: whichever are fastest (any), the first ones in the list "
+            "that still answer (first), or all that keep up (in-sync). With in-sync, the leader refuses "
+            "writes if fewer than semi-sync-followers keep up.",
+            choices=("any", "first", "in-sync")),
     Setting("semi-sync-timeout", "semi_sync_timeout_us", "time",
             "How long a write waits for followers under semi-sync. After that, the leader answers OK without "
             "them until one has caught up. With none, the write waits as long as it takes.",

@@ -53,7 +53,7 @@ def draw_settings(
         values["level"] = "received"
     if policy == "semi-sync":
         values["semi-sync-followers"] = 1 + int(random.random() * (nodes - 1))
-        values["semi-sync-order"] = pick(random, ("any", "first"))
+        values["semi-sync-order"] = pick(random, ("any", "first", "in-sync"))
         values["semi-sync-timeout"] = pick(random, (0, 0, 0, 2)) * SECOND
     for name, choices in _READS_AND_VOTES:
         values[name] = pick(random, choices)

@@ -25,7 +25,7 @@ SWITCHED: dict[str, tuple[str | int | bool, ...]] = {
     "window": (2, 128),
     "keep-log": (1, 10, 10_000),
     "level": ("flushed", "applied"),
-    "semi-sync-order": ("any", "first"),
+    "semi-sync-order": ("any", "first", "in-sync"),
     "quorum-check": (False, True),
     "discovery": ("redirects", "names", "proxy"),
 }

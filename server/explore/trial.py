@@ -189,12 +189,14 @@ class Trial:
     def _probe(self) -> bool:
         self.execute(commands.SetSetting("operation-timeout", PATIENCE_US))
         for number in range(1, PROBES + 1):
+            end_us = self.now_us + PATIENCE_US
             self.execute(commands.Write("x", f"probe{number}"))
             operation = next(reversed(self.simulation.clients["1"].pending), 0)
             while operation in self.simulation.clients["1"].pending:
                 self.advance_to((OperationEnded,), self.now_us + 60_000_000)
             if self.judges.ledger.lives[operation].outcome == "ok":
                 return True
+            self.advance(end_us)  # A refusal comes at once, but followers need time to get back in sync.
         says = f"All faults are over, but {PROBES} writes in a row weren't answered OK."
         self.break_with(Breach("available", self.now_us, says))
         return False

@@ -119,6 +119,8 @@ def _refused(memory: Memory, event: events.RequestRefused) -> Telling | None:
         )
     if event.reason == "log full":
         return bad(f"{node} refuses {operation.noun}: its log is full.", precise)
+    if event.reason == "too few in sync":
+        return bad(f"{node} refuses {operation.noun}: too few followers are in sync.", precise)
     if event.reason == "queue full":
         return bad(f"{node} refuses {operation.noun}: too many requests are waiting for it already.", precise)
     if event.reason == "not leader" and _discovery(memory) != "redirects":
@@ -213,6 +215,9 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
         why = f"The OK was waiting for {missing}." if missing else ""
         return bad(with_more(f"{who} gives up on {what} after {after}: {doubt}.", why), precise)
     if event.outcome == "failed":
+        answer = memory.caused_by_delivery(event)
+        if answer is not None and getattr(answer.message, "outcome", "") == "too few":
+            return bad(f"{who} learns that {what} didn't happen: too few followers are in sync.", precise)
         return _failed(event, who, operation, precise)
     if event.operation in memory.quiet:
         return None

@@ -194,6 +194,8 @@ def _semi_sync_adjusted(memory: Memory, event: events.SemiSyncAdjusted) -> Telli
     node, condition = event.node, event.condition
     if condition is None:
         return good(f"Enough followers have caught up, so {node} waits for them again before it says OK.")
+    if event.is_refusing:
+        return bad(f"Too few followers are in sync, so {node} refuses semi-sync writes until more catch up.")
     if condition.needed == 0:
         return bad(f"{node} has waited long enough: it says OK without its followers until they catch up.")
     return info(f"{node} now waits for {listed(condition.nodes)} before it says OK.")

@@ -384,6 +384,8 @@ class Moments:
             return f"{node} isn't the leader. It sends the client to {message.leader}."
         if message.outcome == "moved":
             return f"{key} belongs to another shard now, so {node} refuses."
+        if message.outcome == "too few":
+            return f"Too few followers are in sync, so {node} refuses."
         if message.outcome == "busy":
             return f"Too many requests wait for {node}, so it refuses."
         if operation["kind"] == "read":

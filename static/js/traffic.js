@@ -5,6 +5,7 @@ export const KINDS = /** @type {const} */ (["write", "read"]);
 
 /** Why a node refuses requests, in full and for a narrow place. @type {Record<string, string[]>} */
 const REASONS = {
+  "too few in sync": ["Too few in sync", "Too few"],
   "queue full": ["Queue is full", "Full"],
   "not leader": ["Not the leader", "Follower"],
   "no leader": ["No leader now", "No leader"],

@@ -16,6 +16,7 @@ from server.cluster.events import (
     HandOverStarted,
     LeaderStarted,
     RequestDeduplicated,
+    RequestRefused,
     WriteAcknowledged,
 )
 from server.cluster.messages import (
@@ -158,6 +159,11 @@ class Leader(Role):
             self.replica.refuse(source, request, "handing over", None)
         elif len(log.entries) >= LIMITS.log_entries_max:
             self.replica.refuse(source, request, "log full", None)
+        elif not self.standbys.may_append(request.replication):
+            self.replica.record(RequestRefused, request.operation, "too few in sync", None)
+            self.replica.send(
+                source, ClientReply(request.operation, request.attempt, "too few", None, 0, None)
+            )
         else:
             index = log.last_index + 1
             self._append(

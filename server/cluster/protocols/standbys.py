@@ -3,6 +3,9 @@
 With `semi-sync-order first`, the next follower in the list takes the place of one that has fallen silent
 (PostgreSQL, `FIRST k`). With a `semi-sync-timeout`, a leader that has waited in vain goes on without its
 followers until enough of them have caught up (MySQL, `rpl_semi_sync_source_timeout`).
+
+With `in-sync`, a write waits for every follower that keeps up, and is refused if too few do (Kafka,
+`acks=all` with `min.insync.replicas`). Only the leader knows that set: elections don't use it.
 """
 
 from __future__ import annotations
@@ -33,7 +36,11 @@ class Standbys:
         self.is_watching = False
         """True if it matters which followers answer."""
         self._heard_us: dict[NodeId, int] = {}
-        """When each follower last answered, since it has mattered."""
+        """When each follower last answered (`in-sync`: caught up), since it has mattered."""
+        self._goals: dict[NodeId, int] = {}
+        """The end of the log when each follower last caught up."""
+        self.is_refusing = False
+        """True if too few followers are in sync to accept a write."""
         self._began_us = 0
         self._waiting: deque[tuple[int, int]] = deque()
         """Index of each write that may have to wait, and when it was appended."""
@@ -49,12 +56,23 @@ class Standbys:
             self._conditions[replication] = condition
         return condition
 
+    def may_append(self, replication: str | None) -> bool:
+        """Return whether to accept a write with this policy of its own, or with none."""
+        return not self.is_refusing or (replication or self._machine.settings.replication) != "semi-sync"
+
     def _rule(self) -> SemiSync:
         settings = self._machine.settings
         return SemiSync(settings.semi_sync_followers, settings.semi_sync_nodes)
 
     def on_answer(self, follower: NodeId) -> None:
-        """Note that a follower still copies this log."""
+        """Note that a follower still copies this log. To stay in sync, it must reach what was the end of the
+        log last time. To get back in, it also needs everything that has been acknowledged."""
+        if self._machine.settings.semi_sync_order == "in-sync":
+            leader = self._leader
+            goal_index = leader.acknowledged_index if self._is_silent(follower) else 0
+            if leader.copied_index(follower) < max(goal_index, self._goals.get(follower, 0)):
+                return
+            self._goals[follower] = leader.replica.log.flushed_index
         self._heard_us[follower] = self._machine.now_us
         if self.condition is not None:
             self.review()
@@ -98,15 +116,16 @@ class Standbys:
         """Work out again what writes wait for after settings, members or followers have changed. Record
         what has changed for semi-sync, and return whether anything has."""
         self._conditions.clear()
-        is_ordered = self._machine.settings.semi_sync_order == "first"
+        is_ordered = self._machine.settings.semi_sync_order != "any"
         if is_ordered and not self.is_watching:
             self._heard_us, self._began_us = {}, self._machine.now_us
         self.is_watching = is_ordered or self._has_given_up
+        was_refusing, self.is_refusing = self.is_refusing, False
         condition = self._condition()
-        if condition == self.condition:
+        if (condition, was_refusing) == (self.condition, self.is_refusing):
             return False
         self.condition = condition
-        self._leader.replica.record(SemiSyncAdjusted, condition)
+        self._leader.replica.record(SemiSyncAdjusted, condition, self.is_refusing)
         return True
 
     def _condition(self) -> Condition | None:
@@ -121,6 +140,12 @@ class Standbys:
             return Condition(0, counted)
         if settings.semi_sync_order == "any":
             return None
+        if settings.semi_sync_order == "in-sync":
+            in_sync = tuple(node for node in counted if not self._is_silent(node))
+            self.is_refusing = len(in_sync) < rule.followers
+            return (
+                Condition(rule.followers, counted) if self.is_refusing else Condition(len(in_sync), in_sync)
+            )
         return Condition(rule.followers, tuple(sorted(counted, key=self._is_silent)[: rule.followers]))
 
     def _is_silent(self, follower: NodeId) -> bool:
