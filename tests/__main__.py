@@ -43,8 +43,8 @@ with sync_playwright() as playwright:
 
 
 WORKERS = ["-n", "auto", "--dist=worksteal"]
-BROWSER_WORKERS = ["-n", str(1 + (os.cpu_count() or 1)), "--dist=worksteal"]
-"""Browser tests spend part of their time waiting, so one more can run than there are processors."""
+BROWSER_WORKERS = ["-n", str(2 * (os.cpu_count() or 1)), "--dist=worksteal"]
+"""Browser tests spend half their time waiting, so each processor can run two."""
 QUICK = "not browser and not slow and not night"
 SUITES = {
     "fast": [[*WORKERS, "--ignore=tests/browser", "-m", QUICK]],

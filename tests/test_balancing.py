@@ -44,6 +44,7 @@ def read_from(run: Run) -> Counter[str]:
 # --- routes --------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("route", ["any", "round-robin", "least-busy", "best-of-two", "nearest"])
 def test_equal_nodes_get_equal_shares(route: str) -> None:
     """Every route that spreads reads gives three idle nodes about a third each."""
@@ -64,6 +65,7 @@ def test_a_slow_node_gets_less_from_clients_that_count() -> None:
     assert aware.evaluate("latency(reads, 95%) < 200ms")
 
 
+@pytest.mark.slow
 def test_the_nearest_node_is_the_one_with_the_shortest_way_that_answers() -> None:
     """Reads go to B, and to C once B has died and a read has timed out there. Now and then, the client tries
     B again."""
@@ -154,12 +156,14 @@ def _busy(nodes: int) -> float:
     return float(run.evaluate("node(B).busy"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "expected"), [(4, 1.0), (5, 0.87), (6, 0.78)])
 def test_replicas_share_the_reads_but_all_do_the_writes(nodes: int, expected: float) -> None:
     """Each node is busy with all writes and its share of the reads: (50 + 400 / nodes) / 150."""
     assert _busy(nodes) == pytest.approx(expected, abs=0.04)
 
 
+@pytest.mark.slow
 def test_more_followers_do_not_help_writes() -> None:
     """A leader that can take 100 writes a second takes 100, whether it has one follower or eight."""
     for nodes in (2, 9):

@@ -44,6 +44,7 @@ def lose_one(run: Lanes) -> None:
     run.advance(30_000_000)
 
 
+@pytest.mark.slow
 def test_only_async_loses_orders_when_the_leader_loses_power() -> None:
     """In the power failure scenario, only async replication loses acknowledged writes, whatever the seed."""
     for seed in range(1, 31):

@@ -239,6 +239,7 @@ def test_the_diagram_has_messages_and_what_they_carry() -> None:
     assert "reply ✓0" not in text, "an answer to a heartbeat"
 
 
+@pytest.mark.slow
 def test_a_long_diagram_says_what_it_leaves_out() -> None:
     """A long sequence diagram ends with a note that says how much it leaves out."""
     run = run_of((0, "load writes 20/s"), until_us=60_000_000)

@@ -212,6 +212,7 @@ VALUES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "sign", ["==", "!=", "<", ">=", "+", "-", "*", "/", "and", "or", "in", "not in", "."]
 )

@@ -298,6 +298,7 @@ def test_a_full_disk_shows_when_nobody_is_there(house: House, monkeypatch: pytes
     assert house.rooms.keeper.fault is None
 
 
+@pytest.mark.slow
 def test_two_servers_do_not_share_a_data_folder(tmp_path: Path) -> None:
     """A second server on the same data folder explains what to do and exits with status 2."""
     store = Store(tmp_path)
@@ -314,6 +315,7 @@ def test_two_servers_do_not_share_a_data_folder(tmp_path: Path) -> None:
     Store(tmp_path).close()
 
 
+@pytest.mark.slow
 def test_a_late_step_of_a_lesson_is_played_towards_in_slices(tmp_path: Path) -> None:
     """Opening a late step of a lesson plays the earlier part in slices, so that others get their turn."""
     late = "\n## busy: Busy\n```run\ndo: [ load writes 5/s, wait 60s ]\n```\n## late: Later\nIt goes on.\n"

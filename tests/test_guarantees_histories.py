@@ -301,6 +301,7 @@ def test_unreadable_paths_are_refused(tmp_path: Path) -> None:
         read_history(tmp_path / "none")
 
 
+@pytest.mark.slow
 def test_a_long_history_is_judged(tmp_path: Path) -> None:
     """A stale read is found in a history of 12,000 lines on one key with overlapping writes."""
     lines = []

@@ -401,6 +401,7 @@ def histories(
     return operations
 
 
+@pytest.mark.slow
 @settings(max_examples=400, deadline=None)
 @given(histories(is_distinct=True), st.none() | st.just("9"))
 def test_distinct_values_are_judged_as_by_trying_every_order(
@@ -410,6 +411,7 @@ def test_distinct_values_are_judged_as_by_trying_every_order(
     assert _by_intervals(operations, initial) is is_linearizable(operations, initial)
 
 
+@pytest.mark.slow
 @settings(max_examples=400, deadline=None)
 @given(histories())
 def test_intervals_never_contradict_trying_every_order(operations: list[HistoryOperation]) -> None:
@@ -434,6 +436,7 @@ def test_narrow_searches_first_change_nothing(operations: list[HistoryOperation]
         assert search_history(operations, None, 10**6).held is is_linearizable(operations)
 
 
+@pytest.mark.slow
 @settings(max_examples=250, deadline=None)
 @given(histories(operations_max=7, values=2), st.none() | st.just("0"))
 def test_counterexample_is_part_of_the_history_and_minimal_enough(

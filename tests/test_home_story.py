@@ -196,6 +196,7 @@ def false_claims(turn: Turn, state: dict[str, Any]) -> list[str]:
     return [claim for claim, is_true in truth.items() if re.search(claim, said) and not is_true]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_the_story_is_true_whatever_happens(reader: Reader, seed: int) -> None:
     """Whatever commands a visitor gives, the page claims nothing false, and its own commands are accepted."""
@@ -217,6 +218,7 @@ def test_the_story_is_true_whatever_happens(reader: Reader, seed: int) -> None:
 NODE_LINES = ["kill", "restart", "pause", "resume", "promote"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_the_presses_lead_to_the_end_from_anywhere(reader: Reader, seed: int) -> None:
     """Whatever a visitor has done to the nodes, the page's buttons lead through the story to its end."""

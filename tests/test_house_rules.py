@@ -75,8 +75,15 @@ def part(path: Path) -> str:
 
 
 @cache
+@cache
 def tree(path: Path) -> ast.Module:
     return ast.parse(path.read_text("utf-8"), str(path))
+
+
+@cache
+def syntax(path: Path) -> list[ast.AST]:
+    """Return every node of a file's syntax tree."""
+    return list(ast.walk(tree(path)))
 
 
 def server_files() -> list[Path]:
@@ -85,7 +92,7 @@ def server_files() -> list[Path]:
 
 def imports(path: Path) -> Iterator[str]:
     """Yield the full name of every module that a file imports."""
-    for item in ast.walk(tree(path)):
+    for item in syntax(path):
         if isinstance(item, ast.Import):
             yield from (name.name for name in item.names)
         elif isinstance(item, ast.ImportFrom):
@@ -150,7 +157,7 @@ def test_the_core_is_deterministic() -> None:
     for path in server_files():
         if part(path) not in ("cluster", "guarantees", "narration", "language", "run"):
             continue
-        for item in ast.walk(tree(path)):
+        for item in syntax(path):
             where = f"{path.relative_to(ROOT)}:{getattr(item, 'lineno', 0)}"
             if isinstance(item, ast.ImportFrom) and item.module == "random":
                 assert [name.name for name in item.names] == ["Random"], where
@@ -175,7 +182,7 @@ def test_functions_can_be_taken_in() -> None:
     """No Python function has more than 70 lines."""
     too_long = []
     for path in sources(".py"):
-        for item in ast.walk(tree(path)):
+        for item in syntax(path):
             if isinstance(item, ast.FunctionDef | ast.AsyncFunctionDef):
                 count = (item.end_lineno or 0) - item.lineno + 1
                 if count > FUNCTION_LINES_MAX:
@@ -230,7 +237,7 @@ def test_sentences_begin_with_their_subject_or_verb() -> None:
             if line.strip().startswith("# ") and not lines[number - 2].strip().startswith("#")
         ]
         texts = []
-        for item in ast.walk(tree(path)):
+        for item in syntax(path):
             said = [item.value] if isinstance(item, ast.Expr) else item.args if is_refusal(item) else []
             texts += [
                 (each.lineno, each.value)

@@ -361,6 +361,7 @@ COMMANDS: st.SearchStrategy[Any] = st.one_of(
 )
 
 
+@pytest.mark.slow
 def test_properties_cover_every_command() -> None:
     """The `COMMANDS` strategy generates every kind of command."""
     made: set[type] = set()

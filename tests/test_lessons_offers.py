@@ -71,6 +71,7 @@ def test_who_explores_has_everything(tmp_path: Path) -> None:
     play.command("pause B")
 
 
+@pytest.mark.slow
 def test_the_solution_must_be_among_the_controls(tmp_path: Path) -> None:
     """The lesson check reports a step that hides the controls its solution or a misfire needs."""
     found = says(tmp_path, ONLY.replace("only: [write, read]", "only: [read]"))

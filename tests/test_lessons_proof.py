@@ -146,6 +146,7 @@ def test_settings_without_a_solution_or_an_experiment_are_refused(
     assert [fault in each.says for each in found.broken] == [True]
 
 
+@pytest.mark.slow
 def test_a_claim_about_a_setting_is_measured(tmp_path: Path) -> None:
     """The lesson check plays every setting and reports a claim that doesn't hold."""
     text = f"{SMALL}\n## more: More\n{TRY}"

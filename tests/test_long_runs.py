@@ -108,6 +108,7 @@ def test_forgotten_writes_still_count_as_lost() -> None:
     assert short.verdicts()["durable"].brief == full.verdicts()["durable"].brief
 
 
+@pytest.mark.slow
 def test_a_busy_run_does_not_fill_the_memory() -> None:
     """The memory of a run doesn't grow with its length."""
     sizes = []
@@ -223,6 +224,7 @@ def test_a_copied_run_goes_on_like_the_original() -> None:
     assert copied.judges.summary() == run.judges.summary()
 
 
+@pytest.mark.slow
 def test_a_long_run_can_be_gone_back_in() -> None:
     """A branch of a long run begins exactly as the run was then, and the run itself can be returned to."""
     house = long_house()
@@ -239,6 +241,7 @@ def test_a_long_run_can_be_gone_back_in() -> None:
     assert (play(house).state, play(house).event_count) == (state, events)
 
 
+@pytest.mark.slow
 def test_a_long_run_has_a_history() -> None:
     """The steps of a long run's history lead from the state before them to the state that pages show."""
     house = long_house()
@@ -250,6 +253,7 @@ def test_a_long_run_has_a_history() -> None:
     assert fold(history["state"], history["steps"], last) == play(house).state
 
 
+@pytest.mark.slow
 def test_a_moment_that_was_let_go_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     """A long run lets go of old checkpoints. Only its beginning can still be replayed."""
     monkeypatch.setattr(checkpoints, "OLDER_KEPT", 1)
@@ -265,6 +269,7 @@ def test_a_moment_that_was_let_go_is_refused(monkeypatch: pytest.MonkeyPatch) ->
     assert play(house).now_us == 1_000_000
 
 
+@pytest.mark.slow
 def test_a_lesson_can_be_copied_at_any_time() -> None:
     """Every lesson's run can be copied, also while an experiment or a solution is playing."""
     for name in ours().library.shelf("lesson"):
@@ -285,6 +290,7 @@ def test_a_lesson_can_be_copied_at_any_time() -> None:
             assert copied.state == run.state
 
 
+@pytest.mark.slow
 def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
     """A write of a long run is replayed under each policy from the last checkpoint before it."""
     house = long_house(events_kept=2_000)
@@ -308,6 +314,7 @@ def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
         assert sequences[0] > 3_000
 
 
+@pytest.mark.slow
 def test_a_long_run_outlives_its_unloaded_room() -> None:
     """A run that's too long to replay is still there when its visitor returns to an unloaded room."""
     house = long_house(replayed_events_max=2_000, idle_unload_seconds=60.0)
@@ -323,6 +330,7 @@ def test_a_long_run_outlives_its_unloaded_room() -> None:
     house.command("write x 1")
 
 
+@pytest.mark.slow
 def test_a_branch_too_long_to_return_to_is_refused() -> None:
     """After a server restart, a branch can be too long to replay. The one that's shown stays."""
     house = long_house()

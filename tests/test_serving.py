@@ -217,8 +217,9 @@ def test_a_tab_that_never_stops_asking_is_disconnected(server: Server) -> None:
         calm.event("keyframe")
         fast.event("keyframe")
         with pytest.raises((websocket.WebSocketException, OSError)):  # noqa: PT012
+            # A cheap request: with a costly one, a slow machine would never exceed the rate limit.
             for number in range(20_000):
-                fast.socket.send(f'42{number}["command",{{"text":"read x"}}]')
+                fast.socket.send(f'42{number}["playback",{{"action":"pause"}}]')
                 if number % 100 == 99:
                     answers += [fast.until(lambda text: text.startswith("43")) for _ in range(100)]
         assert "far too many requests" in fast.event("room.closed")["says"]
@@ -226,20 +227,20 @@ def test_a_tab_that_never_stops_asking_is_disconnected(server: Server) -> None:
     accepted = sum('"ok":true' in answer for answer in answers)
     assert 100 <= accepted < len(answers)
     refused = [answer for answer in answers if '"ok":true' not in answer]
-    assert all("too fast" in answer or "unfinished" in answer for answer in refused)
+    assert all("too fast" in answer for answer in refused)
     assert is_well(server)
 
 
 def test_a_client_that_does_not_read_slows_nobody(server: Server) -> None:
-    """A tab that stops reading doesn't slow down the visitor's other tab."""
+    """A tab that stops reading doesn't hold up the visitor's other tab."""
     cookie = visit(server)
     with Tab(server, cookie) as stuck, Tab(server, cookie) as quick:
         quick.event("keyframe")
         assert quick.ask("playback", {"action": "speed", "speed": 20}) == {"ok": True}
         before = quick.event("frame")["now_us"]
-        time.sleep(2)
-        quick.ask("resync", {})
-        assert quick.event("keyframe")["now_us"] - before > 20_000_000
+        while quick.event("frame")["now_us"] - before < 40_000_000:
+            pass
+        assert quick.ask("playback", {"action": "pause"}) == {"ok": True}
         assert stuck.socket.connected
     assert is_well(server)
 

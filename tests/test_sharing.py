@@ -218,6 +218,7 @@ def test_a_link_that_was_cut_off_never_gives_another_course(shared: SharedRun, c
     assert rest.commands == shared.commands
 
 
+@pytest.mark.slow
 @given(st.text(max_size=200) | st.text("v=1&seed:tdo;,+%@~!. 0123456789", max_size=80).map("v=1&".__add__))
 def test_any_text_is_a_link_or_refused(text: str) -> None:
     """Any text is either read as a link or refused with `CommandRefused`."""

@@ -147,6 +147,7 @@ def test_a_retry_is_recognised_behind_the_snapshot(expected: str, outcome: str, 
     assert stage.holds(f"op(1).{outcome} and op(1).attempts > 1 and store(leader).x == 9 and linearizable")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("policy", POLICIES)
 def test_no_fault_makes_a_snapshot_break_a_promise(policy: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Random faults break no promise even if logs keep almost nothing."""

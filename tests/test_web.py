@@ -393,6 +393,7 @@ def test_refusals_name_the_field(browser: FlaskClient, connect: Connect) -> None
     assert "field sequence is missing" in ask(socket, "why", {})["error"]["says"]
 
 
+@pytest.mark.slow
 def test_ten_thousand_clicks(browser: FlaskClient, connect: Connect, house: House) -> None:
     """Commands over the rate limit are refused, and accepted again a second later."""
     browser.get("/")

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
 from urllib.parse import urlsplit
+from urllib.request import urlopen
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, Error, Page, Playwright, Request, sync_playwright
+from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Request, sync_playwright
 
 from tests.__main__ import CHROMIUM, installed_browser
 from tests.browser.visitor import QUICKLY, Visitor
@@ -64,8 +64,17 @@ def server() -> Iterator[Server]:
     """Start the server under test on its own port, with rooms kept only in memory.
 
     It has a sample lesson with every kind of block, so that tests don't depend on what the course says."""
-    with Server(flags=("--lessons", str(ROOT / "tests/lessons"))) as server:
+    with Server(
+        program=("-m", "tests.browser.pausable"), flags=("--lessons", str(ROOT / "tests/lessons"))
+    ) as server:
         yield server
+
+
+@pytest.fixture(autouse=True)
+def pause_rooms(server: Server) -> Iterator[None]:
+    """Pause the rooms that a test leaves behind."""
+    yield
+    urlopen(f"{server.url.rstrip('/')}/pause-all").close()
 
 
 @pytest.fixture(scope="session")
@@ -129,8 +138,6 @@ def make_context(chromium: Browser, server: Server, request: pytest.FixtureReque
 
     yield make
     for context in contexts:
-        for page in context.pages[:1]:
-            rest(page)
         context.close()
     assert watcher.faults == []
 
@@ -138,14 +145,6 @@ def make_context(chromium: Browser, server: Server, request: pytest.FixtureReque
 def slow_down(page: Page, times: float) -> None:
     """Give a page only a part of the processor."""
     page.context.new_cdp_session(page).send("Emulation.setCPUThrottlingRate", {"rate": times})
-
-
-def rest(page: Page) -> None:
-    """Pause the run, because a room keeps using the CPU for a while after its last tab closes."""
-    with suppress(Error):
-        if page.locator("#play").get_attribute("aria-label", timeout=1_000) != "Play":
-            page.locator("#play").click(timeout=1_000)
-            page.get_by_role("button", name="Play", exact=True).wait_for(timeout=1_000)
 
 
 @pytest.fixture

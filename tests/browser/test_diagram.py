@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from server import paths
 from server.run.scenario import read_scenario
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, Visitor
+from tests.browser.visitor import QUICKLY, Visitor, hurry
 
 OVERLAPS = """async (moments) => {
   const scrub = document.querySelector('#scrub');
@@ -46,7 +46,11 @@ CROWDED = "07-split-vote"
 """The scene that is checked every time; the others are for the night."""
 
 
-@pytest.mark.parametrize("size", [(1440, 900), (1920, 1080), (390, 844)], ids=lambda size: f"{size[0]}")
+@pytest.mark.parametrize(
+    "size",
+    [(1440, 900), pytest.param((1920, 1080), marks=pytest.mark.night), (390, 844)],
+    ids=lambda size: f"{size[0]}",
+)
 @pytest.mark.parametrize(
     "scene",
     [pytest.param(each, marks=() if each.stem == CROWDED else pytest.mark.night) for each in SCENES],
@@ -71,6 +75,7 @@ def test_logs_as_rows(make_context: MakeContext, size: tuple[int, int]) -> None:
     page.goto("/lessons/partitions?step=split")
     page.locator(".step:not([hidden]) .option label").first.click()
     page.get_by_role("button", name="Send both orders").click()
+    hurry(page, "5")
     column = page.locator("#diagram .column", has=page.locator(".index", has_text=re.compile("^2$")))
     expect(column).to_have_attribute("aria-label", re.compile("B x=2 of term 1; C an empty entry of term 2"))
     expect(page.locator("#diagram .log")).to_have_count(0)
@@ -109,6 +114,7 @@ def test_a_text_can_point_at_an_entry(page: Page, style: str) -> None:
     visitor.begin_quietly()
     visitor.write("order", "a-rather-long-value")
     visitor.write("x", "2")
+    visitor.go_at(QUICKLY)
     visitor.play()
     expect(page.locator("#diagram .cell.flushed", has_text="x=2")).to_have_count(3)
     visitor.page.reload()
@@ -129,6 +135,7 @@ def test_the_legend_explains_only_what_is_there(page: Page) -> None:
     marks = page.get_by_role("list", name="Marks on the diagram").get_by_role("listitem")
     expect(marks).to_have_count(0)
     visitor.write("x", "1")
+    visitor.go_at(QUICKLY)
     visitor.play()
     expect(marks.filter(has_text="committed")).to_be_visible()
     expect(marks.filter(has_text="empty entry")).to_have_count(0)

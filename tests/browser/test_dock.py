@@ -169,8 +169,8 @@ def test_a_dock_that_closes_puts_the_light_out(lost: Visitor) -> None:
 
 def test_the_logs_open_at_their_end(quiet: Visitor) -> None:
     """The Logs tab opens scrolled to the newest entry."""
-    quiet.say(*(f"write x {number}" for number in range(1, 26)))
-    quiet.play()
+    writes = ";".join(f"{number * 200}:write+x+{number}" for number in range(1, 26))
+    quiet.open(f"/play?v=1&do={writes}&end=6000")
     expect(quiet.cell("A", "x=25")).to_be_visible()
     quiet.hold()
     quiet.dock("Logs")

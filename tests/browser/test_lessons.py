@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
 from tests.browser.test_looks import VIOLATIONS, sideways
-from tests.browser.visitor import EACH_LOOK, QUICKLY, Visitor, until
+from tests.browser.visitor import EACH_LOOK, Visitor, hurry, until
 from tests.serving import ROOT
 
 LESSONS = [re.sub(r"^\d+-", "", path.stem) for path in sorted((ROOT / "lessons").glob("[0-9]*.md"))]
@@ -45,8 +45,7 @@ class Learner:
 
     def hurry(self) -> None:
         """Speed up playback, because a step can set its own speed."""
-        if self.page.locator("#speed").is_visible():
-            self.visitor.go_at(QUICKLY)
+        hurry(self.page)
 
     def press(self, button: Locator) -> None:
         """Focus a button and press Enter."""

@@ -7,8 +7,9 @@ import re
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
+from tests import tiers
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, WHOLE, Visitor
+from tests.browser.visitor import QUICKLY, WHOLE, Visitor, hurry
 
 SPLIT = """() => [...document.querySelectorAll('#table td:not(.long), #table th')].filter((cell) => {
   const lines = new Range();
@@ -128,6 +129,7 @@ def test_the_copies_may_arrive_first(home: Visitor) -> None:
     says(home, "A has it, and you have your OK.", "What if A loses power right now?")
     expect(home.cell("B", "x=2")).to_have_count(0)
     home.press("Cut A’s power")
+    hurry(home.page, "5")
     home.press("Ask B for x")
     expect(home.page.locator("#says")).to_contain_text("x=2 is lost")
 
@@ -138,6 +140,7 @@ def test_the_story_goes_on_after_a_reload(home: Visitor) -> None:
     says(home, "A has it, and you have your OK.", "What if A loses power right now?")
     home.page.reload()
     home.press("Cut A’s power")
+    hurry(home.page, "5")
     says(home, "B takes over.", "Does B know x=2?")
     home.page.reload()
     home.press("Ask B for x")
@@ -168,7 +171,7 @@ def test_a_paused_story_can_go_on(home: Visitor) -> None:
     says(home, "B takes over.", "Does B know x=2?")
 
 
-@pytest.mark.parametrize("motion", ["reduce", "no-preference"])
+@pytest.mark.parametrize("motion", tiers.cases(["reduce", "no-preference"], by_day=["reduce"]))
 def test_on_a_phone_story_and_picture_share_the_screen(make_context: MakeContext, motion: str) -> None:
     """On a phone, each turn of the story fits on the screen together with the whole cluster."""
     size = {"width": 390, "height": 844}
@@ -185,6 +188,8 @@ def test_on_a_phone_story_and_picture_share_the_screen(make_context: MakeContext
         assert story is not None
         assert lowest <= story["y"], name
         button.tap()
+        if name == "Cut A’s power":
+            hurry(page, "5")
 
 
 # --- the playground ------------------------------------------------------------------------------------

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 from playwright.sync_api import Browser, expect
 
-from tests.browser.conftest import Watcher, rest
+from tests.browser.conftest import Watcher
 from tests.browser.visitor import QUICKLY, Visitor, until
 from tests.serving import Server
 
@@ -31,7 +31,7 @@ def test_a_part_that_cannot_be_fetched_is_missed_in_words(chromium: Browser, ser
     visitor.write("k", "1")
     visitor.play()
     expect(visitor.cell("A", "k=1")).to_have_count(1)
-    rest(visitor.page)
+    visitor.hold()
     context.close()
     assert [fault for fault in watcher.faults if "ERR_FAILED" not in fault] == []
 
@@ -76,7 +76,7 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
             assert visitor.seed() == seed
             visitor.press("Kill A")
             expect(visitor.node("A")).to_have_class(re.compile(r"\bdead\b"))
-            rest(visitor.page)
+            visitor.hold()
             context.close()
     finally:
         first.end(signal.SIGKILL)

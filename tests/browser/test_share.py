@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
-from tests.browser.conftest import MakeContext
+from tests.browser.conftest import FEWER_FRAMES, MakeContext
 from tests.browser.visitor import Visitor, until
 from tests.serving import Server
 
@@ -63,8 +63,8 @@ def test_a_link_is_opened_and_not_begun_again(visitor: Visitor) -> None:
 @pytest.mark.parametrize(
     ("link", "words"),
     [
-        ("v=1&sed=7", "there's no field 'sed'"),
-        ("v=9&seed=7", "a newer version of this page"),
+        pytest.param("v=1&sed=7", "there's no field 'sed'", marks=pytest.mark.night),
+        pytest.param("v=9&seed=7", "a newer version of this page", marks=pytest.mark.night),
         ("v=1&do=0:write+x+<img+src=x+onerror=alert(1)>&end=0", "Can't open this link"),
         (LINK[:-10], "Was the link cut off?"),
     ],
@@ -177,6 +177,7 @@ def test_a_run_that_fits_into_no_link_says_so(quiet: Visitor) -> None:
     long = ";".join(f"{number * 10}:write+some-key+a-rather-long-value-{number}" for number in range(80))
     quiet.open(f"/play?v=1&do={long}&end=1000")
     expect(quiet.page.locator("#script-lines li.done")).to_have_count(81)
+    quiet.hold()
     for number in range(3):
         quiet.say(*[f"write another-key a-rather-long-value-{number}{digit}" for digit in range(9)])
     quiet.press("Share")
@@ -381,6 +382,7 @@ def test_a_frame_plays_in_a_page_of_another_site(
 ) -> None:
     """Embedded runs play on another site without cookies and leave the visitor's own run alone."""
     context = chromium.new_context(viewport={"width": 900, "height": 760})
+    context.add_init_script(FEWER_FRAMES)
     faults: list[str] = []
     link = LINK.replace("&", "&amp;")
     frames = f'<iframe src="{server.url}embed?{link}" width="760" height="620"></iframe>' * 2
@@ -471,6 +473,7 @@ def test_only_the_frame_can_be_framed(
 ) -> None:
     """The browser refuses to show the playground in another site's frame."""
     context = chromium.new_context()
+    context.add_init_script(FEWER_FRAMES)
     page = context.new_page()
     refused: list[str] = []
     page.on("console", lambda line: refused.append(line.text) if "frame-ancestors" in line.text else None)
