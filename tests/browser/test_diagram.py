@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from server import paths
 from server.run.scenario import read_scenario
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, Visitor, hurry
+from tests.browser.visitor import QUICKLY, Visitor, hurry, until
 
 OVERLAPS = """async (moments) => {
   const scrub = document.querySelector('#scrub');
@@ -157,3 +157,25 @@ def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Vi
     expect(page.locator(".message.write:visible")).to_contain_text("x=7")
     visitor.say("set outstanding 5")
     expect(visitor.client("2")).to_contain_text("up to 100 reads/s")
+
+
+def test_the_keyboard_reaches_a_copy_that_another_stands_for(quiet: Visitor) -> None:
+    """Two copies of a write leave as one message. The hidden one appears while it has the focus."""
+    quiet.write("k", "1")
+    copies = quiet.page.locator('.message.append[aria-label*="k=1"]')
+    until(quiet.page, lambda: copies.count() == 2 or step(quiet))
+    expect(copies.locator("visible=true")).to_have_text("k=1 ×2")
+    hidden = copies.filter(has_not_text="×2")
+    hidden.focus()
+    expect(hidden).to_be_visible()
+    hidden.blur()
+    expect(hidden).to_be_hidden()
+
+
+def step(visitor: Visitor) -> None:
+    """Go to the next event and wait until it's drawn."""
+    count = visitor.page.locator("#count")
+    before = count.text_content() or ""
+    visitor.press("Step")
+    expect(count).not_to_have_text(before)
+    visitor.see()
