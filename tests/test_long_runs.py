@@ -162,7 +162,7 @@ def test_no_run_ends_because_it_was_busy() -> None:
         house.command(line)
     house.pass_time(60)
     assert play(house).event_count > 5_000
-    assert len(play(house).simulation.trace) <= 510
+    assert len(play(house).simulation.trace) <= 540
     assert house.last()["playing"] is True
     house.command("write x 1")
 

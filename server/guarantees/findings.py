@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import cache
 from typing import NamedTuple
 
 
@@ -60,14 +61,21 @@ class Promise:
 
     def verdict(self) -> Verdict:
         """Return the current verdict. The first breach explains the rest, so that's the one shown."""
-        if self.first is None and self.waits_for and not self.is_judged:
-            return Verdict(self.title, None, f"Nothing to judge yet: {self.waits_for}.")
         if self.first is None:
-            return Verdict(self.title, True, self.claim)
+            return _unbroken(self.title, self.claim, "" if self.is_judged else self.waits_for)
         more = self.broken_count - 1
         after = f" ({more} more since.)" if more else ""
         brief = "once" if self.broken_count == 1 else f"{self.broken_count:,} times"
         return Verdict(self.title, False, self.first.says + after, brief)
+
+
+@cache
+def _unbroken(title: str, claim: str, waits_for: str) -> Verdict:
+    return (
+        Verdict(title, None, f"Nothing to judge yet: {waits_for}.")
+        if waits_for
+        else Verdict(title, True, claim)
+    )
 
 
 def seconds(time_us: int) -> str:

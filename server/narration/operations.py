@@ -198,7 +198,8 @@ def _read(memory: Memory, event: events.ReadAnswered) -> Telling | None:
 
 def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
     operation = memory.operations.get(event.operation)
-    if operation is None or (event.outcome != "ok" and _is_one_of_many(memory, event)):
+    is_routine = event.outcome == "ok" and event.operation in memory.quiet
+    if operation is None or is_routine or _is_one_of_many(memory, event):
         return None
     who, what = f"Client {event.client}", operation.noun
     after = spoken(event.at_us - operation.called_us)
@@ -219,8 +220,6 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
         if answer is not None and getattr(answer.message, "outcome", "") == "too few":
             return bad(f"{who} learns that {what} didn't happen: too few followers are in sync.", precise)
         return _failed(event, who, operation, precise)
-    if event.operation in memory.quiet:
-        return None
     if operation.kind == "read":
         if event.value is None:
             return good(

@@ -30,6 +30,10 @@ NEWEST_KEPT = 4
 """The newest checkpoints of a branch are all kept. Of the older ones, only one in this many is."""
 OLDER_KEPT = 60
 """The most older checkpoints of a branch."""
+STRETCH_BYTES = 1_000_000
+STRETCH_MAX = 10
+"""A large run is copied less often, or copying would take longer than playing: one spacing more for each
+`STRETCH_BYTES`, up to this many."""
 
 
 class RunCopy:
@@ -42,6 +46,7 @@ class RunCopy:
         pickler.dispatch_table = {**copyreg.dispatch_table, **dict.fromkeys(SHARED, self._share)}
         with _no_garbage_collection():
             pickler.dump(run)
+        self.size_bytes = file.tell()
         self._bytes = zlib.compress(file.getvalue(), 1)
 
     def _share(self, each: object) -> tuple[Callable[[int], object], tuple[int]]:
@@ -106,20 +111,23 @@ class Checkpoints:
     """Events before the first one. Up to there, a run is replayed from its start."""
     taken: dict[int, list[Checkpoint]] = field(default_factory=dict)
     """Those of each branch, in order."""
+    _stretch: int = 1
 
     def keep_up(self, run: AnyRun, branches: Branches) -> None:
         """Take a checkpoint if one is due."""
         if run.event_count < self.first_at:
             return
         before = list(self._until(branches, branches.shown, run.now_us))
-        if before and run.event_count - before[-1].events < self.spacing:
+        if before and run.event_count - before[-1].events < self.spacing * self._stretch:
             return
         commands = branches.commands(branches.shown)
         if any(each.at_us == run.now_us for each in commands):
             return  # It isn't certain which of them have been given. The next moment will do.
         given = sum(each.at_us < run.now_us for each in commands)
         own = self.taken.setdefault(branches.shown, [])
-        own.append(Checkpoint(run.event_count, run.now_us, given, RunCopy(run)))
+        copy = RunCopy(run)
+        self._stretch = min(STRETCH_MAX, 1 + copy.size_bytes // STRETCH_BYTES)
+        own.append(Checkpoint(run.event_count, run.now_us, given, copy))
         for number, each in enumerate(own[:-NEWEST_KEPT]):
             if number % NEWEST_KEPT or number < len(own) - NEWEST_KEPT * OLDER_KEPT:
                 each.copy = None

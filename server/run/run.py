@@ -67,10 +67,15 @@ _LASTING = frozenset({
 })  # fmt: skip
 """Events that are kept for good: they're few, and they explain what happens much later."""
 
+_AMENDED = frozenset({CommandAccepted, ReadAnswered})
+"""Events about which the picture needs more than they say themselves."""
+
 JUDGED_EVENTS = 20_000
 """How far back the judges of a long run remember everything, in events."""
 FORGOTTEN_SHARE = 100
 """A run lets go of old events once they're this fraction of those it keeps: a hundredth."""
+FORGOTTEN_PER_KEY = 10
+"""It also waits for this many events for each key, because the judges then go through all keys."""
 
 
 class Watcher(Protocol):
@@ -109,7 +114,7 @@ class Run:
         self.commands: list[TimedCommand] = []
         """All commands, including the script's. With seed and settings, they reproduce the run."""
         self._watched: list[Watcher] = []
-        self._verdicts: dict[str, Verdict] | None = None
+        self._verdicts: dict[str, Verdict] = {}
         self._steps: list[StepFrame] = []
         self._tellings: dict[int, Telling] = {}
         """The captions, by event."""
@@ -145,8 +150,10 @@ class Run:
 
     def next_at_us(self) -> int | None:
         """Return when the next thing is due, in the cluster or in the script."""
-        due = [self.simulation.next_at_us(), self.script.next_at_us()]
-        return min((at_us for at_us in due if at_us is not None), default=None)
+        cluster_us, script_us = self.simulation.next_at_us(), self.script.next_at_us()
+        if cluster_us is None or script_us is None:
+            return script_us if cluster_us is None else cluster_us
+        return min(cluster_us, script_us)
 
     def step(self) -> bool:
         """Let the next thing happen; return False if nothing is left."""
@@ -429,7 +436,8 @@ class Run:
         """Let go of the events before the newest `count`, a few percent at a time."""
         simulation = self.simulation
         excess = len(simulation.trace) - count
-        if excess * FORGOTTEN_SHARE < count:
+        keys = len(self.judges.linearizability.keys)
+        if excess * FORGOTTEN_SHARE < count or excess < min(count, FORGOTTEN_PER_KEY * keys):
             return
         for sequence in range(simulation.first_sequence, simulation.first_sequence + excess):
             self._tellings.pop(sequence, None)
@@ -455,14 +463,17 @@ class Run:
                 self._note_loss(finding, event.sequence)
         text = telling.plain if telling else None
         tone = telling.tone if telling else None
-        said = _broken(self.narrator.worth_telling(event, findings), self.judges.lost_count)
+        said = _broken(self.narrator.worth_telling(event, findings), self.judges.lost_count) if findings else ""
         if said:
             text, tone = f"{text} {said}" if text else said, "bad"
         if text is not None:
             precise = f"{telling.precise} {said}".strip() if telling else said
             self._tellings[event.sequence] = Telling(text, precise, tone or "info")
             self.told_count += 1
-        patches += self._amendments(event, findings)
+        if findings or type(event) in _AMENDED:
+            patches += self._amendments(event, findings)
+        if self.judges.verdicts() is not self._verdicts:
+            patches += self._changed_verdicts()
         patches += self.meter.observe(event)
         if self.moments.observe(event, findings):
             patches.append(self.picture.amend(["moment"], self.moments.hop))
@@ -509,15 +520,15 @@ class Run:
                 path = ["operations", str(event.operation)]
                 patches.append(self.picture.amend([*path, "stale"], judgement.stale))
                 patches.append(self.picture.amend([*path, "staleness"], judgement.says))
-        verdicts = self.judges.verdicts()
-        if verdicts is not self._verdicts:
-            self._verdicts = verdicts
-            shown = self.picture.state["verdicts"]
-            for name, verdict in verdicts.items():
-                said = verdict._asdict()
-                if shown.get(name) != said:
-                    patches.append(self.picture.amend(["verdicts", name], said))
         return patches
+
+    def _changed_verdicts(self) -> list[Patch]:
+        shown, self._verdicts = self._verdicts, self.judges.verdicts()
+        return [
+            self.picture.amend(["verdicts", name], verdict._asdict())
+            for name, verdict in self._verdicts.items()
+            if verdict != shown.get(name)
+        ]
 
     # --- the record ---------------------------------------------------------------------------------
 

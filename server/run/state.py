@@ -10,7 +10,7 @@ list, `["<", path, n]` keeps a list's first n, `[">", path, n]` drops a list's f
 
 from __future__ import annotations
 
-from collections import Counter, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
@@ -34,6 +34,8 @@ from server.run.shards import ShardSurvey
 
 Patch = list[Any]
 Document = dict[str, Any]
+Way = tuple[str, str, int]
+"""A message's source, target and shard."""
 
 DROPPED_SHOWN_US = 2_000_000
 """How long a message that died stays in the picture, so that its end can be seen."""
@@ -41,13 +43,16 @@ SNAPSHOT_SHOWN = 50
 """How many entries behind a snapshot the log of a replica shows that has just installed it."""
 DISCARDED_SHOWN = 50
 """How many discarded entries a replica shows."""
+MESSAGES_SHOWN = 300
+"""With this many messages in flight, further requests of background traffic and their answers are left
+out."""
+SHARD_ENTRIES_SHOWN = 40
+"""Shards divide the shown entries among them, but each log shows up to this many in any case."""
 
 
 class Confirmation(NamedTuple):
     """The contents of a follower's answer that agrees with its leader."""
 
-    follower: str
-    leader: str
     shard: int
     term: int
     match_index: int
@@ -90,11 +95,14 @@ class Picture:
         """When each follower that's asking for votes ahead of an election last began to (pre-vote)."""
         self._patches: list[Patch] = []
         self._dropped: deque[tuple[int, str]] = deque()
-        self._carrying: dict[int, tuple[tuple[str, str, int], tuple[int, int]]] = {}
-        """For each message with entries on its way: its source, target and shard, and its last entry's
-        term and index."""
-        self._confirming: dict[int, Confirmation] = {}
+        self._carrying: defaultdict[Way, dict[int, tuple[int, int]]] = defaultdict(dict)
+        """For each message with entries on its way: its last entry's term and index."""
+        self._confirming: defaultdict[Way, dict[int, Confirmation]] = defaultdict(dict)
         """The followers' agreeing answers on their way to a leader, by message."""
+        self._ways: dict[int, Way] = {}
+        """The way of each of those messages."""
+        self._asked: set[int] = set()
+        """The unfinished operations that aren't background traffic."""
         self._asked_for: int | None = None
         """Sequence number of the newest command, if it asked a client for an operation."""
         self._queued: dict[int, str] = {}
@@ -138,13 +146,19 @@ class Picture:
         self._at(path[:-1])[path[-1]] = value
         self._patches.append(["=", path, _as_it_is(value)])
 
+    def _add(self, part: str, name: str, record: Document) -> None:
+        """Do the same as `_set` for a new record without nested values, in less time."""
+        self.state[part][name] = record
+        self._patches.append(["=", [part, name], record.copy()])
+
     def _delete(self, path: list[Any]) -> None:
         del self._at(path[:-1])[path[-1]]
         self._patches.append(["-", path])
 
     def _append(self, path: list[Any], value: Any) -> None:
+        """Append a value that never changes, so that the patch can share it."""
         self._at(path).append(value)
-        self._patches.append(["+", path, _as_it_is(value)])
+        self._patches.append(["+", path, value])
 
     def _keep_first(self, path: list[Any], count: int) -> None:
         del self._at(path)[count:]
@@ -316,13 +330,16 @@ class Picture:
 
     def _on_sent(self, event: events.MessageSent) -> None:
         message = event.message
+        is_crowded = len(self.state["messages"]) >= MESSAGES_SHOWN
+        if is_crowded and isinstance(message, _OF_CLIENTS) and message.operation not in self._asked:
+            return
         shown: Document = {
             "id": event.message_id, "kind": message.kind, "source": event.source, "target": event.target,
             "sent_us": event.at_us, "arrives_us": event.arrives_at_us, "label": message.label,
             "lane": None, "term": None, "count": 0, "operation": None, "success": None, "dropped_us": None,
             "reason": None, "shard": event.shard,
         }  # fmt: skip
-        if isinstance(message, ClientRequest | ClientReply):
+        if isinstance(message, _OF_CLIENTS):
             shown["operation"] = message.operation
         elif not isinstance(message, ImportKeys):
             is_answer = isinstance(message, AppendEntriesReply | RequestVoteReply)
@@ -343,22 +360,17 @@ class Picture:
                 shown["count"] = max(
                     0, held_index - self._told_index(event.source, event.target, event.shard)
                 )
-                self._confirming[event.message_id] = Confirmation(
-                    event.source,
-                    event.target,
-                    event.shard,
-                    message.term,
-                    message.received_index,
-                    held_index,
-                )
+                way = self._ways[event.message_id] = (event.source, event.target, event.shard)
+                told = Confirmation(event.shard, message.term, message.received_index, held_index)
+                self._confirming[way][event.message_id] = told
         elif isinstance(message, RequestVoteReply):
             shown["success"] = message.granted
         elif isinstance(message, ClientReply):
             shown["success"] = message.outcome == "ok"
-        self._set(["messages", str(event.message_id)], shown)
+        self._add("messages", str(event.message_id), shown)
 
     def _on_queued(self, event: events.MessageQueued) -> None:
-        self._delete(["messages", str(event.message_id)])
+        self._hide(event.message_id)
         self._queued[event.message_id] = event.target
         self._set(["nodes", event.target, "queue"], self.state["nodes"][event.target]["queue"] + 1)
 
@@ -371,9 +383,8 @@ class Picture:
 
     def _on_delivered(self, event: events.MessageDelivered) -> None:
         if not self._leave_queue(event.message_id):
-            self._delete(["messages", str(event.message_id)])
-        self._carrying.pop(event.message_id, None)
-        told = self._confirming.pop(event.message_id, None)
+            self._hide(event.message_id)
+        told = self._end_way(event.message_id)
         if told is None or event.target not in self.state["nodes"]:
             return
         leader = self.state["nodes"][event.target]["replicas"][told.shard]
@@ -382,6 +393,19 @@ class Picture:
             for field, index in (("match", told.match_index), ("held", told.held_index)):
                 self._set_progress(event.target, told.shard, event.source, field, max(index, known[field]))
 
+    def _hide(self, message_id: int) -> None:
+        name = str(message_id)
+        if self.state["messages"].pop(name, None) is not None:
+            self._patches.append(["-", ["messages", name]])
+
+    def _end_way(self, message_id: int) -> Confirmation | None:
+        """Forget a message between nodes, and return what it confirms, if anything."""
+        way = self._ways.pop(message_id, None)
+        if way is None:
+            return None
+        self._carrying[way].pop(message_id, None)
+        return self._confirming[way].pop(message_id, None)
+
     def _news(self, event: events.MessageSent, message: AppendEntries) -> int:
         """Return how many of a message's entries its target neither has nor is about to get."""
         if event.target not in self.state["nodes"]:
@@ -389,7 +413,7 @@ class Picture:
         replica = self.state["nodes"][event.target]["replicas"][event.shard]
         first_index = replica["log"][0]["index"] if replica["log"] else 1
         way = (event.source, event.target, event.shard)
-        coming = [entry for carried_way, entry in self._carrying.values() if carried_way == way]
+        coming = max(self._carrying[way].values(), default=(0, 0))
         fresh = 0
         for entry in message.entries:
             position = entry.index - first_index
@@ -397,10 +421,11 @@ class Picture:
             has_it = position < 0 or (
                 position < len(replica["log"]) and replica["log"][position]["term"] == entry.term
             )
-            fresh += not has_it and (entry.term, entry.index) > max(coming, default=(0, 0))
+            fresh += not has_it and (entry.term, entry.index) > coming
         if message.entries:
             last = message.entries[-1]
-            self._carrying[event.message_id] = (way, (last.term, last.index))
+            self._ways[event.message_id] = way
+            self._carrying[way][event.message_id] = (last.term, last.index)
         return fresh
 
     def _told_index(self, follower: str, leader: str, shard: int) -> int:
@@ -412,7 +437,7 @@ class Picture:
         progress = self.state["nodes"][leader]["replicas"][shard]["progress"]
         known: int = progress.get(follower, {}).get("held", 0)
         way = (follower, leader, shard)
-        return max([known, *(each.held_index for each in self._confirming.values() if each[:3] == way)])
+        return max([known, *(each.held_index for each in self._confirming[way].values())])
 
     def _set_progress(self, leader: str, shard: int, follower: str, field: str, index: int) -> None:
         """Note what a leader knows of a follower: the next entry to send, and how far their logs match."""
@@ -424,11 +449,10 @@ class Picture:
             self._set(["nodes", leader, "replicas", shard, "progress", follower, field], index)
 
     def _on_dropped(self, event: events.MessageDropped) -> None:
-        self._carrying.pop(event.message_id, None)
-        self._confirming.pop(event.message_id, None)
-        if self._leave_queue(event.message_id):
-            return
+        self._end_way(event.message_id)
         name = str(event.message_id)
+        if self._leave_queue(event.message_id) or name not in self.state["messages"]:
+            return
         self._set(["messages", name, "dropped_us"], event.at_us)
         self._set(["messages", name, "reason"], event.reason)
         self._dropped.append((event.at_us, name))
@@ -438,7 +462,8 @@ class Picture:
             self._delete(["messages", self._dropped.popleft()[1]])
 
     def _on_delayed(self, event: events.MessageDelayed) -> None:
-        self._set(["messages", str(event.message_id), "arrives_us"], event.arrives_at_us)
+        if str(event.message_id) in self.state["messages"]:
+            self._set(["messages", str(event.message_id), "arrives_us"], event.arrives_at_us)
 
     # --- roles and terms ----------------------------------------------------------------------------
 
@@ -554,8 +579,11 @@ class Picture:
     def _on_entry(self, event: events.EntryAppended | events.EntryReceived) -> None:
         path = ["nodes", event.node, "replicas", event.shard, "log"]
         self._append(path, _shown(event.entry))
-        if len(self._at(path)) > self.entries_shown:
-            self._drop_first(path, self.entries_shown // 2)
+        most = max(
+            self.entries_shown // len(self.state["leaders"]), min(self.entries_shown, SHARD_ENTRIES_SHOWN)
+        )
+        if len(self._at(path)) > most:
+            self._drop_first(path, most // 2)
         name = str(event.entry.operation)
         if isinstance(event, events.EntryAppended) and name in self.state["operations"]:
             self._set(["operations", name, "index"], event.entry.index)
@@ -647,7 +675,9 @@ class Picture:
     def _on_operation_started(self, event: events.OperationStarted) -> None:
         operations = self.state["operations"]
         if len(operations) >= self.operations_shown:
-            self._delete(["operations", next(iter(operations))])
+            # Heavy traffic mustn't push out an operation that somebody is waiting for.
+            spare = (name for name, each in operations.items() if each["id"] not in self._asked)
+            self._delete(["operations", next(spare, None) or next(iter(operations))])
         name = str(event.operation)
         operation = {
             "id": event.operation, "client": event.client, "kind": event.operation_kind, "key": event.key,
@@ -658,7 +688,9 @@ class Picture:
             "lost": False, "lost_because": None, "stale": None, "staleness": None, "waits_for": None,
             "shard": event.shard,
         }  # fmt: skip
-        self._set(["operations", name], operation)
+        self._add("operations", name, operation)
+        if not operation["background"]:
+            self._asked.add(event.operation)
         self._set(["clients", event.client, "last"], event.operation)
 
     def _on_learned(self, event: events.LeaderLearned) -> None:
@@ -681,17 +713,19 @@ class Picture:
             self._set(["nodes", event.node, "refused"], self.state["nodes"][event.node]["refused"] + 1)
 
     def _on_operation_ended(self, event: events.OperationEnded) -> None:
+        self._asked.discard(event.operation)
         name = str(event.operation)
         operation = self.state["operations"].get(name)
         if operation is None:
             return
-        self._set(["operations", name, "outcome"], event.outcome)
-        self._set(["operations", name, "returned_us"], event.at_us)
-        self._set(["operations", name, "result"], event.value)
-        self._set(["operations", name, "version"], event.version)
-        self._set(["operations", name, "node"], event.node)
+        ending = {
+            "outcome": event.outcome, "returned_us": event.at_us, "result": event.value,
+            "version": event.version, "node": event.node,
+        }  # fmt: skip
         if event.outcome == "ok" and operation["kind"] != "read":
-            self._set(["operations", name, "acknowledged_us"], event.at_us)
+            ending["acknowledged_us"] = event.at_us
+        operation |= ending
+        self._patches += [["=", ["operations", name, field], value] for field, value in ending.items()]
 
 
 def _empty_replica(is_voter: bool) -> Document:
@@ -704,9 +738,11 @@ def _empty_replica(is_voter: bool) -> Document:
 
 
 def _shown(entry: LogEntry) -> Document:
-    shown = {**entry._asdict(), "label": entry.label}
-    del shown["members"]  # The nodes show who belongs to the cluster.
-    return shown
+    """Return an entry without its members: the nodes show who belongs to the cluster."""
+    return {
+        "index": entry.index, "term": entry.term, "kind": entry.kind, "key": entry.key, "value": entry.value,
+        "expected": entry.expected, "operation": entry.operation, "label": entry.label,
+    }  # fmt: skip
 
 
 _FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
@@ -763,6 +799,7 @@ _FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
 }
 """How each kind of event changes the document; the others change nothing that is seen."""
 
+_OF_CLIENTS = (ClientRequest, ClientReply)
 _OPERATIONS = (commands.Write, commands.CompareAndSet, commands.Delete, commands.Read)
 
 _END_ASKING = frozenset({events.ElectionStarted, events.LeaderStarted, events.NodeKilled, events.NodeRemoved})

@@ -35,6 +35,7 @@ class CarefulPacket(Packet):  # type: ignore[misc]
 
     An unknown message is refused with a sentence; an exception here would only log a traceback."""
 
+    uses_binary_events = False  # Otherwise the library searches every frame for bytes, which is slow.
     packet_type: int
     namespace: str | None
     data: Any

@@ -6,8 +6,8 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `core.py`: the cost of an event, compared with `peer.py`, the same protocol on SimPy.
 - `checking.py`: how long the linearizability checker takes.
 - `browser.py`: time from click to paint and frames per second, compared with the bare pages of `echo.py`.
-- `crowd.py`: how late events are when many rooms are open.
 - `sweeping.py`: how long a sweep takes on two cores.
+- `crowd.py`: how late events are when many rooms are open, and what a very busy one costs.
 - `measure.py`, `report.py`: alternate the measurements and format the table.
 """
 
@@ -27,6 +27,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "page": browser.page,
     "rooms": crowd.rooms,
     "sweep": sweeping.sweep,
+    "shards": crowd.shards,
 }
 """The parts of the benchmark, by name."""
 

@@ -1,15 +1,18 @@
-"""Part `rooms`: how late events reach visitors when one process runs many rooms."""
+"""Parts `rooms` and `shards`: whether one process keeps up with many rooms, or with a very busy one."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Callable
-from time import monotonic, sleep
+from itertools import chain
+from time import monotonic, process_time, sleep
 from typing import Any
 
-from server.cluster import Simulation, commands
+from server.cluster import Settings, Simulation, commands
+from server.language import parse
 from server.rooms.catalogue import ours
 from server.rooms.registry import TICK_SECONDS, Rooms, rest_seconds
+from server.rooms.room import RoomLimits
 from server.run.start import Start
 from server.web.store import Store
 from tests.bench.measure import percentile, take_turns
@@ -21,6 +24,9 @@ ARRIVE_TOGETHER = 5
 """Visitors that arrive within one tick."""
 LISTEN_SECONDS = 4.0
 LATE_MILLISECONDS = 100.0
+BUSY = {"nodes": 9, "shards": 12, "replication-factor": 3, "keys": 1000, "outstanding": 0, "apply": 0}
+BUSY_LOAD = ("load writes 400/s", "load reads 1600/s by 2")
+BUSY_US = 20_000_000
 
 
 def rooms() -> list[Row]:
@@ -37,6 +43,48 @@ def rooms() -> list[Row]:
             late < LATE_MILLISECONDS,
         )
     ]
+
+
+def shards() -> list[Row]:
+    """Measure how much of one core a large and busy room takes at 1×, with its checkpoints and keyframes."""
+    share, bare_share = _busy_room_share(), _bare_cluster_share()
+    what = "shards: 9 nodes × 12, 2,000 operations/s"
+    return [
+        Row(
+            what,
+            f"{share:.0%} of a core",
+            f"{bare_share:.0%}, bare cluster",
+            share / bare_share,
+            "< 100%",
+            share < 1,
+        )
+    ]
+
+
+def _busy_room_share() -> float:
+    """Play on a clock that waits for the room, and return the processor's seconds per virtual second."""
+    wall, reached_us = 0.0, 0
+    patient = RoomLimits(work_seconds_per_tick=60.0, slice_seconds=60.0)
+    busy = Rooms(ours(), Store(None), lambda: wall, limits=patient)
+    busy.open("busy", "tab", Start(settings=BUSY))
+    for line in BUSY_LOAD:
+        busy.command("tab", line)
+    began = process_time()
+    while reached_us < BUSY_US:
+        wall += TICK_SECONDS
+        for delivery in chain.from_iterable(busy.tick()):
+            json.dumps(delivery.payload, separators=(",", ":"))
+            reached_us = delivery.payload["now_us"]
+    return (process_time() - began) * 1e6 / reached_us
+
+
+def _bare_cluster_share() -> float:
+    run = Simulation(Settings().with_values(BUSY))
+    for line in BUSY_LOAD:
+        run.execute(parse(line))
+    began = process_time()
+    run.run_until(BUSY_US)
+    return (process_time() - began) * 1e6 / BUSY_US
 
 
 class Crowd:
