@@ -214,3 +214,14 @@ CAP:
   says: While the network is split, a node that can't reach a majority either refuses to answer, or answers and may diverge.
 PACELC:
   says: "CAP, plus what it leaves out: while the network is fine, you still choose between a fast answer and a consistent one."
+shard:
+  says: A part of the keys, with its own leader, followers and log.
+  aliases: { kafka: partition }
+replication factor:
+  says: How many nodes hold each shard.
+hot key:
+  says: A single key that gets a large share of all requests. More shards don't spread it out.
+resharding:
+  says: Changing which keys belong to which shard, and moving them there.
+consistent hashing:
+  says: A way to assign keys to shards in which a new shard takes only its own share, and all other keys stay.

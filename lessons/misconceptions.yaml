@@ -250,3 +250,23 @@ M-CHECK-IS-ACT:
   tempting: The two lines of code are right next to each other.
   lesson: lease-not-enough
   step: bet
+M-SHARDS-ARE-MACHINES:
+  belief: A node only works for the shards it leads.
+  tempting: Clients send each write to one leader, and never see the followers repeat it.
+  lesson: sharding
+  step: split
+M-HASH-SPREADS-LOAD:
+  belief: Hashing spreads the load evenly.
+  tempting: It does spread the keys evenly.
+  lesson: sharding
+  step: hot
+M-SHARDS-COMMIT-TOGETHER:
+  belief: If a write fails in one shard, the other shards undo theirs.
+  tempting: That's what a transaction does in a single database.
+  lesson: sharding
+  step: transfer
+M-FEW-KEYS-MOVE:
+  belief: Adding a shard only moves the keys that the new shard gets.
+  tempting: No other key needs to move.
+  lesson: sharding
+  step: grow
