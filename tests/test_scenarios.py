@@ -104,7 +104,7 @@ def told(run: Run) -> str:
     """Return the notable events of a run, one per line, with times in seconds. In a busy run, single
     operations aren't notable."""
     lines = [f"{run.scenario.title} (seed {run.scenario.seed})"]
-    is_busy = run.event_count > BUSY_EVENTS
+    is_busy = run.event_count > BUSY_EVENTS or (run.state["shards"] and tiers.is_busy(run.scenario))
     for event in run.simulation.trace:
         tell = None if is_busy and isinstance(event, TRAFFIC) else TELLERS.get(type(event))
         text = tell(event) if tell else None
@@ -130,6 +130,7 @@ def _started(event: Any) -> str:
 
 TELLERS: dict[type[Event], Callable[[Any], str | None]] = {
     events.CommandAccepted: lambda e: f"> {print_command(e.command)}",
+    events.KeysMoved: lambda e: f"{len(e.keys)} keys move from shard {e.source_shard} to {e.target_shard}",
     events.NodeAdmitted: lambda e: f"{e.node} is admitted",
     events.NodeDismissed: lambda e: f"{e.node} counts no more",
     events.NodeRemoved: lambda e: f"{e.node} is gone",

@@ -16,6 +16,7 @@ from server.guarantees.live import as_history
 from server.language.facts import replicas_of
 from server.run.run import Run
 from server.run.scenario import read_scenario
+from server.sharing.links import read_link
 from server.sharing.mermaid import write_mermaid
 
 SIX = "nodes: 6, shards: 6, replication-factor: 3"
@@ -303,3 +304,7 @@ def test_more_replicas_than_nodes_are_refused() -> None:
 def test_a_question_about_a_missing_shard_is_refused(text: str, says: str) -> None:
     with pytest.raises(CommandRefused, match=says):
         played(SIX).evaluate(text)
+
+
+def test_a_link_carries_a_setting_with_commas() -> None:
+    assert read_link("v=1&set=splits:g,p,sharding:range").settings == {"splits": "g,p", "sharding": "range"}

@@ -70,7 +70,7 @@ class Availability:
                 where = f" in shard {number}" if len(self.leaders) > 1 else ""
                 since = seconds(self.leaderless_since_us.get(number, 0))
                 says = f"No running leader{where} since {since}."
-                return Verdict(_TITLE, False, says, f"no running leader since {since}")
+                return Verdict(_TITLE, False, says, f"no running leader{where} since {since}")
         if self.unanswered is not None:
             says = f"{self.unanswered}, and nothing has succeeded since."
             return Verdict(_TITLE, False, says, self.unanswered.rpartition(" at ")[0])

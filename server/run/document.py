@@ -352,6 +352,8 @@ class ReshardingState(TypedDict):
     shards_before: int
     moved: int
     """How many keys have arrived in another shard."""
+    keys: int
+    """How many keys there were when it ended; 0 until then."""
     is_done: bool
 
 

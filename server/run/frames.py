@@ -28,6 +28,8 @@ class StepFrame(TypedDict):
     patches: Patches
     text: str | None
     tone: Tone | None
+    shard: NotRequired[int]
+    """The shard it happened in, if the run has several."""
     lane: NotRequired[str]
     """The run it happened in, for a comparison."""
 

@@ -463,7 +463,9 @@ class Run:
                 self._note_loss(finding, event.sequence)
         text = telling.plain if telling else None
         tone = telling.tone if telling else None
-        said = _broken(self.narrator.worth_telling(event, findings), self.judges.lost_count) if findings else ""
+        said = (
+            _broken(self.narrator.worth_telling(event, findings), self.judges.lost_count) if findings else ""
+        )
         if said:
             text, tone = f"{text} {said}" if text else said, "bad"
         if text is not None:
@@ -483,6 +485,8 @@ class Run:
                 "patches": patches, "text": text, "tone": tone,
             }
         )  # fmt: skip
+        if self.picture.state["shards"] and hasattr(event, "shard"):
+            self._steps[-1]["shard"] = event.shard
 
     def _note_loss(self, finding: Finding, sequence: int) -> None:
         for operation in finding.operations:

@@ -51,12 +51,13 @@ class ShardSurvey:
     def _note_moves(self, event: Event) -> None:
         if isinstance(event, events.ReshardingStarted):
             self._arrived.clear()
-            self.resharding = {"shards_before": event.shards_before, "moved": 0, "is_done": False}
+            self.resharding = {"shards_before": event.shards_before, "moved": 0, "keys": 0, "is_done": False}
         elif self.resharding is not None and isinstance(event, events.KeysMoved):
             self._arrived[event.target_shard] += len(event.keys)
             self.resharding = {**self.resharding, "moved": self._arrived.total()}
         elif self.resharding is not None and isinstance(event, events.ReshardingEnded):
-            self.resharding = {**self.resharding, "is_done": True}
+            keys = sum(key_count(self._state, shard) for shard in range(event.shards))
+            self.resharding = {**self.resharding, "keys": keys, "is_done": True}
 
     def shards(self) -> list[ShardState]:
         """Return the shards that are in use."""

@@ -198,7 +198,7 @@ def _settings(values: Mapping[str, str]) -> dict[str, str | int | bool]:
     if "set" not in values:
         return {}
     spoken: dict[str, str] = {}
-    for item in values["set"].split(","):
+    for item in re.split(r",(?=[^,]*:)", values["set"]):  # A value may have commas, too: splits:g,p.
         name, colon, value = item.partition(":")
         if not colon:
             raise _fault("set", f"{_shown(item)} isn't a setting. Write name:value, such as nodes:5.")

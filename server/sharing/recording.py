@@ -21,7 +21,9 @@ from pathlib import Path
 ENTRY = "page.js"
 REPLACED = {"connection.js": "recording.js"}
 """Modules that are replaced, and their replacements."""
-LEFT_OUT = re.compile(r"(lessons|lecture)/.*|later\.js|panels/(home|controls|embed|opening|share|track)\.js")
+LEFT_OUT = re.compile(
+    r"(lessons|lecture)/.*|later\.js|shards/controls\.js|panels/(home|controls|embed|opening|share|track)\.js"
+)
 """Modules that only other pages load."""
 STYLES = ("page.css", "embed.css")
 """The page's own style sheets. Those that its modules load come after them."""

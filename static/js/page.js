@@ -8,7 +8,7 @@ import { byId, isShortcut, make, makeButton, offerTheme } from "./dom.js";
 import { connect } from "./connection.js";
 import { Diagram, stillness } from "./diagram/diagram.js";
 import { Story } from "./panels/story.js";
-import { Clock, duration, hopAt, Playback, replicaOf, Store } from "./store.js";
+import { Clock, duration, hopAt, ofShard, Playback, Store } from "./store.js";
 
 const TOAST_MS = 7000;
 /** A caption that would be gone sooner than this isn't shown. */
@@ -146,6 +146,7 @@ const playback = new Playback(store, clock, page.connection, report);
 const diagram = new Diagram(byId("diagram"), {
   redraw,
   choose(target, at, element) {
+    if (target.kind === "shard") return store.showShard(target.id);
     if (target.kind === "node") page.select(target.id);
     need(import("./panels/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
   },
@@ -158,7 +159,7 @@ const sends = (label, command, about) => ({ label, commands: [command], about })
 
 /** @param {string} node @returns {Action[]} */
 function nodeActions(node) {
-  const { state } = store;
+  const { whole: state, shard } = store;
   if (state === null || !state.nodes[node]) return [];
   const remove = sends("Remove", `remove ${node}`, "leaves the cluster for good");
   const condition = state.nodes[node].state;
@@ -166,7 +167,7 @@ function nodeActions(node) {
     return [sends("Restart", `restart ${node}`, "comes back with what’s on its disk"), remove];
   const others = Object.keys(state.nodes).filter((other) => other !== node);
   const isAlone = state.groups?.some((group) => group.length === 1 && group[0] === node) ?? false;
-  const [leader] = state.leaders;
+  const leader = state.leaders[shard];
   const actions = [
     {
       ...sends("Kill", `kill ${node}`, "loses what’s only in memory"),
@@ -180,11 +181,24 @@ function nodeActions(node) {
       : sends("Isolate", `partition ${node} | ${others.join(" ")}`, "cuts it off from the other nodes"),
     { label: "Slow", more: slowActions(node, others, state) },
   ];
+  if (store.showsAll) return [...actions, remove];
   if (node !== leader)
-    actions.push(sends("Promote", `promote ${node}`, "makes it leader, however stale its log is"));
+    actions.push(
+      sends(
+        "Promote",
+        `promote ${node}${shard ? ` for ${shard}` : ""}`,
+        "makes it leader, however stale its log is",
+      ),
+    );
   if (leader !== null && node !== leader) {
-    actions.push(sends("Switch over", `switchover ${node}`, "planned handover: it catches up first"));
-    if (replicaOf(state, node).role === "leader") actions.push(sends("Rejoin", `rejoin ${node}`));
+    actions.push(
+      sends(
+        "Switch over",
+        shard ? `move shard ${shard} to ${node}` : `switchover ${node}`,
+        "planned handover: it catches up first",
+      ),
+    );
+    if (state.nodes[node].replicas[shard]?.role === "leader") actions.push(sends("Rejoin", `rejoin ${node}`));
   }
   return [...actions, remove];
 }
@@ -258,7 +272,15 @@ function showBanner() {
 // --- painting -------------------------------------------------------------------------------------
 
 let run = store.run;
+let hasShards = false;
 store.subscribe(() => {
+  if (store.showsAll && !hasShards) {
+    hasShards = true;
+    need(import("./shards/shards.js"), ({ Shards }) => {
+      panels.push(new Shards(page));
+      refresh();
+    });
+  }
   clock.follow(store, performance.now());
   if (store.run !== run) {
     run = store.run;
@@ -286,7 +308,7 @@ function openPalette() {
 
 /** Update every panel now, and the diagram at the next paint. */
 function refresh() {
-  if (page.selected !== null && store.state && !store.state.nodes[page.selected]) page.selected = null;
+  if (page.selected !== null && store.whole && !store.whole.nodes[page.selected]) page.selected = null;
   for (const panel of panels) panel.change();
   showBanner();
   redraw();
@@ -313,12 +335,16 @@ function isBrief(hop) {
   return page.isPlaying && lastsMs < CAPTION_MS_MIN;
 }
 
+/** Return whether a hop happens in the shard that's shown. @param {MomentState} hop @param {ClusterState} state */
+const isHere = ({ shard, place }, state) =>
+  shard === null ? place[0] in state.nodes : shard === store.shard;
+
 /** Return the one picture that stands for a whole hop, for visitors who have turned animations off. @param {ClusterState} state @param {MomentState} hop */
 function stillOf(state, hop) {
   const timeUs = hop.from_us + STILL_PART * (hop.until_us - hop.from_us);
   const later = store.stateAt(timeUs);
   // Another key moment may begin before that.
-  return { state: later?.moment === state.moment ? later : state, timeUs };
+  return { state: later?.moment === state.moment ? ofShard(later, store.shard) : state, timeUs };
 }
 
 /** @param {number} atMs */
@@ -328,14 +354,19 @@ function paint(atMs) {
   const timeUs = playback.read(atMs);
   const state = /** @type {ClusterState} */ (store.state);
   const hop = hopAt(state.moment, timeUs);
-  const told = hop === null || isBrief(hop) || (page.keepsLosses && hop.tone === "bad") ? null : hop;
+  const told =
+    hop === null || isBrief(hop) || !isHere(hop, state) || (page.keepsLosses && hop.tone === "bad")
+      ? null
+      : hop;
   const shown = told !== null && stillness.matches ? stillOf(state, told) : { state, timeUs };
-  diagram.draw(
-    page.keepsLosses ? withoutLosses(shown.state) : shown.state,
-    page.selected,
-    shown.timeUs,
-    told,
-  );
+  if (store.showsAll) diagram.drawOverview(/** @type {ClusterState} */ (store.whole));
+  else
+    diagram.draw(
+      page.keepsLosses ? withoutLosses(shown.state) : shown.state,
+      page.selected,
+      shown.timeUs,
+      told,
+    );
   story.tick(timeUs, atMs, store.rateIn(hop), diagram.told?.text);
   if (paintDue) {
     paintDue = false;
@@ -374,7 +405,10 @@ const KEYS = [
   {
     keys: "k",
     says: "Kill the selected node, or the leader",
-    run: { k: () => void page.send(`kill ${page.selected ?? "leader"}`) },
+    run: {
+      k: () =>
+        void page.send(`kill ${page.selected ?? ((store.shard && store.state?.leaders[0]) || "leader")}`),
+    },
   },
   {
     keys: "1 – 9",
@@ -400,7 +434,7 @@ const REPEATED = [".", ",", "ArrowLeft", "ArrowRight", "[", "]"];
 
 /** @param {string} digit */
 function choose(digit) {
-  const node = Object.keys(store.state?.nodes ?? {})[Number(digit) - 1];
+  const node = Object.keys((store.showsAll ? store.whole : store.state)?.nodes ?? {})[Number(digit) - 1];
   if (node) page.select(node);
 }
 

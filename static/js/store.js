@@ -134,6 +134,8 @@ export class Store {
   /** @type {{ position: number, state: ClusterState } | null} the last document rebuilt */
   #rebuilt = null;
   #number = -1;
+  #shard = 0;
+  #isInside = false;
   /** @type {Set<() => void>} */
   #listeners = new Set();
 
@@ -142,8 +144,30 @@ export class Store {
     this.#listeners.add(listener);
   }
 
-  /** The document of the moment shown. */
+  /** The document of the moment shown, with only the shard that's looked at. */
   get state() {
+    const { whole } = this;
+    return whole && ofShard(whole, this.shard);
+  }
+
+  /** The shard that's looked at, or was last. */
+  get shard() {
+    return this.#shard < (this.whole?.shards?.length ?? 0) ? this.#shard : 0;
+  }
+
+  /** True if the diagram gives way to the overview of all shards. */
+  get showsAll() {
+    return !this.#isInside && (this.whole?.shards?.length ?? 0) > 1;
+  }
+
+  /** Look at one shard, or at all for null. @param {number | null} shard */
+  showShard(shard) {
+    [this.#shard, this.#isInside] = [shard ?? this.#shard, shard !== null];
+    this.view(this.viewUs);
+  }
+
+  /** The document of the moment shown, with all its shards. */
+  get whole() {
     return this.viewUs === null ? this.newest : this.stateAt(this.viewUs);
   }
 
@@ -609,10 +633,13 @@ export class Playback {
   /** @param {number} run */
   async #load(run) {
     const { store } = this;
-    while (store.run === run && store.lacksPast) {
-      const history = await this.connection.history();
-      if (history === null) this.#beyond = run;
-      if (history === null || store.takeHistory(history)) break;
+    for (let hasAsked = false; store.run === run && store.lacksPast; hasAsked = true) {
+      // A run that's too busy to send its steps would be far ahead again by the time its past arrived.
+      if (!(hasAsked && store.isPlaying && store.steps.length === 0)) {
+        const history = await this.connection.history();
+        if (history === null) this.#beyond = run;
+        if (history === null || store.takeHistory(history)) break;
+      }
       // The run has gone on too far in the meantime. Ask again even if it's paused by now.
       await new Promise((resolve) => setTimeout(resolve, RECALL_PAUSE_MS));
     }
@@ -639,6 +666,37 @@ export function seconds(us, digits = 2) {
 /** Format a duration as briefly as is exact: `300 ms`, `3.5 s`. @param {number} us */
 export function duration(us) {
   return us < 1e6 ? `${us / 1000} ms` : `${us / 1e6} s`;
+}
+
+/** @type {WeakMap<ClusterState, ClusterState[]>} */
+const parts = new WeakMap();
+
+/**
+ * Return one shard as if it were the whole cluster, so that no widget has to know of shards.
+ * @param {ClusterState} state @param {number} shard @returns {ClusterState}
+ */
+export function ofShard(state, shard) {
+  if (!(state.leaders?.length > 1 || state.settings?.["replication-factor"])) return state;
+  /** @type {<T>(all: Record<string, T>, change: (each: T) => T | false | null) => Record<string, T>} */
+  const keep = (all, change) =>
+    Object.fromEntries(
+      Object.entries(all)
+        .map(([name, each]) => [name, change(each)])
+        .filter(([, each]) => each),
+    );
+  const isOwn = (/** @type {{ shard: number, kind: string }} */ each) =>
+    each.shard === shard && each.kind !== "keys";
+  const known = parts.get(state) ?? [];
+  parts.set(state, known);
+  return (known[shard] ??= {
+    ...state,
+    leaders: [state.leaders[shard] ?? null],
+    nodes: keep(state.nodes, (node) => node.replicas[shard] && { ...node, replicas: [node.replicas[shard]] }),
+    clients: keep(state.clients, (client) => ({ ...client, knows: [client.knows[shard]] })),
+    operations: keep(state.operations, (each) => isOwn(each) && each),
+    messages: keep(state.messages, (each) => isOwn(each) && each),
+    traffic: state.traffic && { ...state.traffic, flows: state.traffic.flows.filter(isOwn) },
+  });
 }
 
 /** @param {ClusterState} state @param {string} node */

@@ -67,6 +67,7 @@ interface EntryCopy {
 
 /** The path of a write through the cluster, and its outcome. */
 interface LifeLine {
+  shard: number;
   operation: number;
   client: string;
   label: string;
@@ -132,6 +133,7 @@ interface Connection {
 /** Anything on the diagram that can be clicked. */
 type Target =
   | { kind: "node"; id: string }
+  | { kind: "shard"; id: number }
   | { kind: "client"; id: string }
   | { kind: "link"; source: string; target: string }
   | { kind: "message"; id: number };
@@ -141,6 +143,8 @@ type Spot =
   /** A node, or the entry at `index` of its log. */
   | { node: string; index?: number }
   | { client: string }
+  /** A row in the overview of all shards. */
+  | { shard: number }
   /** The lane of a leader or candidate; with `to`, the place on it where that node's copy or vote is ticked. */
   | { lane: string; to?: string }
   /** The frame around the writes that were lost after their OK. Only logs drawn as rows have it. */

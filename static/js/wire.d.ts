@@ -308,6 +308,8 @@ interface ReshardingState {
   shards_before: number;
   /** How many keys have arrived in another shard. */
   moved: number;
+  /** How many keys there were when it ended; 0 until then. */
+  keys: number;
   is_done: boolean;
 }
 
@@ -348,6 +350,8 @@ interface Step {
   patches: Patch[];
   text: string | null;
   tone: Tone | null;
+  /** The shard it happened in, if the run has several. */
+  shard?: number;
   /** The run it happened in, for a comparison. */
   lane?: string;
 }

@@ -50,6 +50,8 @@ export class Diagram {
   #flows = null;
   /** @type {import("./work.js").Work | null} */
   #work = null;
+  /** The picture of all shards, while it's shown instead. @type {import("../shards/overview.js").Overview | null} */
+  #overview = null;
   /** @type {LogStyle} */
   #logStyle = "columns";
   /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
@@ -135,7 +137,7 @@ export class Diagram {
 
   /** The hop that the picture has a caption for. */
   get told() {
-    return this.#size.width > 0 ? (this.#caption?.told ?? null) : null;
+    return this.#size.width > 0 && !this.#overview ? (this.#caption?.told ?? null) : null;
   }
 
   /**
@@ -145,6 +147,7 @@ export class Diagram {
    * @param {Spot} spot
    */
   anchor(spot) {
+    if (this.#overview !== null) return this.#overview.anchor();
     void this.#loadPointer();
     const box = this.#pointer?.boxOf(spot) ?? null;
     if (box === null || this.#layout === null) return null;
@@ -165,6 +168,21 @@ export class Diagram {
     const { Pointer } = await import("./spots.js");
     this.#pointer ??= new Pointer(this.glow, this.below);
     this.#refresh();
+  }
+
+  /** @param {import("../shards/overview.js").Overview | null} overview */
+  showOverview(overview) {
+    if (overview === this.#overview) return;
+    this.#overview = overview;
+    this.#refresh();
+  }
+
+  /** Draw all shards, once their picture has loaded. @param {ClusterState} state */
+  drawOverview(state) {
+    if (this.#size.width === 0 || (state === this.#state && !this.#isStale)) return;
+    [this.#state, this.#isStale] = [state, false];
+    this.#overview?.draw(state, this.#size, this.#emphasised);
+    this.host.dispatchEvent(new Event("drawn"));
   }
 
   /** Draw everything again. */
@@ -313,6 +331,8 @@ function targetOf(element) {
       return { kind: "link", source: id.split("-")[0], target: id.split("-")[1] };
     case "message":
       return { kind: "message", id: Number(id) };
+    case "shard":
+      return { kind: "shard", id: Number(id) };
     case "client":
       return { kind: "client", id };
     default:

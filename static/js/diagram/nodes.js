@@ -8,7 +8,7 @@ import { clamp, Keyed, makeGrip, set, shape, show, write } from "./svg.js";
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "readLevel" | "writeLevel" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
 
-const CROWN = "M-15,0l3,-13l7,7l5,-10l5,10l7,-7l3,13z";
+export const CROWN = "M-15,0l3,-13l7,7l5,-10l5,10l7,-7l3,13z";
 
 export class Nodes {
   /** @param {Element} layer */
@@ -116,7 +116,7 @@ export const isLimited = (state, node) =>
   Number(state.nodes[node].settings.capacity ?? state.settings.capacity) > 0;
 
 /** @param {number} arm */
-const cross = (arm) => `M${-arm},${-arm}L${arm},${arm}M${arm},${-arm}L${-arm},${arm}`;
+export const cross = (arm) => `M${-arm},${-arm}L${arm},${arm}M${arm},${-arm}L${-arm},${arm}`;
 
 /** @param {ClusterState} state @param {string} node @param {Layout} layout */
 function termLine(state, node, layout) {

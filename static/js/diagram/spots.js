@@ -19,6 +19,7 @@ const SPREAD = { node: 15, other: 4 };
 export function boxOf(spot, state, layout, logs) {
   if ("lane" in spot) return laneBox(spot, state, layout);
   if ("client" in spot) return layout.clients[spot.client] ? around(layout.clients[spot.client]) : null;
+  if ("shard" in spot) return null;
   if ("lost" in spot) return logs.boxOf(spot);
   if (layout.nodes[spot.node] === undefined) return null;
   if (spot.index !== undefined) return logs.boxOf(spot);

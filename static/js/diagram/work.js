@@ -73,7 +73,7 @@ function makeWork(layer) {
 }
 
 /** Fill a circle between two heights, in percent. @param {Element} level @param {number} radius @param {number} from @param {number} to */
-function drawLevel(level, radius, from, to) {
+export function drawLevel(level, radius, from, to) {
   show(level, to > from);
   const [low, high] = [from, to].map((percent) => {
     const y = radius * (1 - Math.min(percent, 100) / 50);

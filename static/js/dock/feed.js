@@ -1,5 +1,7 @@
 // @ts-check
 /** Keeps the dock's data in step with the store. Each step is processed once, as it arrives. */
+import { stepOfShard } from "../shards/steps.js";
+import { ofShard } from "../store.js";
 import { Series } from "./series-model.js";
 import { SpaceTime } from "./spacetime-model.js";
 
@@ -8,6 +10,9 @@ const BUDGET_MS = 10;
 /** Steps to process between two checks of the time. */
 const STRIDE = 200;
 
+/** @param {Page["store"]} store */
+const subjectOf = ({ run, shard }) => `${run} ${shard}`;
+
 export class Feed {
   space = new SpaceTime();
   series = new Series();
@@ -15,7 +20,8 @@ export class Feed {
   version = 0;
   /** The data being rebuilt. The old data stays on screen until this has caught up. */
   #next = { space: this.space, series: this.series };
-  #run = -1;
+  /** The run and shard that the data is about. */
+  #subject = "";
   #first = -1;
   /** The sequence number of the last step processed. */
   #folded = -2;
@@ -31,17 +37,20 @@ export class Feed {
     // The dock shows a single cluster, not a comparison.
     if (store.newest === null || !("nodes" in store.newest)) return true;
     const first = store.steps[0]?.sequence ?? store.sequence + 1;
-    if (store.run !== this.#run || first !== this.#first || this.#folded > store.sequence) this.#begin(first);
+    if (subjectOf(store) !== this.#subject || first !== this.#first || this.#folded > store.sequence)
+      this.#begin(first);
     const end = performance.now() + BUDGET_MS;
-    const { steps } = store;
+    const { steps, shard, newest } = store;
+    const isWhole = ofShard(newest, shard) === newest;
     let position = this.#folded + 1 - first;
     for (let since = 0; position < steps.length; position++, since++) {
       if (since >= STRIDE) {
         if (performance.now() > end) break;
         since = 0;
       }
-      this.#next.space.add(steps[position]);
-      this.#next.series.add(steps[position], this.#next.space);
+      const step = isWhole ? steps[position] : stepOfShard(steps[position], shard);
+      this.#next.space.add(step);
+      this.#next.series.add(step, this.#next.space);
     }
     this.#folded = first + position - 1;
     if (position < steps.length) return false;
@@ -55,13 +64,13 @@ export class Feed {
   /** @param {number} first the sequence number of the first known step */
   #begin(first) {
     const { store } = this.page;
-    const isOther = store.run !== this.#run;
-    this.#run = store.run;
+    const isOther = subjectOf(store) !== this.#subject;
+    this.#subject = subjectOf(store);
     this.#first = first;
     this.#folded = first - 1;
     this.#next = { space: new SpaceTime(), series: new Series() };
     const us = store.earliestUs;
-    const state = /** @type {ClusterState} */ (store.stateAt(-1));
+    const state = ofShard(/** @type {ClusterState} */ (store.stateAt(-1)), store.shard);
     this.#next.space.begin(state, us);
     this.#next.series.begin(state, this.#next.space, us);
     if (isOther) {

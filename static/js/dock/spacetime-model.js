@@ -368,6 +368,7 @@ export class SpaceTime {
     if (path === undefined) return;
     const id = String(path[1]);
     const node = this.#nodes.get(id);
+    if (!this.lanes.has(id)) return; // It holds only other shards.
     // A follower only learns of a commit: that isn't the moment it happened.
     if (kind === "commit" && id !== this.leader) return;
     const label =

@@ -16,6 +16,7 @@ const CONTROLS = [
   ["#operations details", ["write x 1", "cas x 1 2", "delete x"]],
   ["#operations", ["write x 1", "read x"]],
   [".group:has(> #load)", ["load stop"]],
+  [".group:has(> #sharding)", ["set shards 2", "set sharding range", "rebalance"]],
   [".setting:has(#clock)", ["set clock 80 on A"]],
   [".field:has(> #latency)", ["set latency 100ms"]],
   [".field:has(> #loss)", ["loss all 5%"]],

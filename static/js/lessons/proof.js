@@ -128,6 +128,7 @@ export class Proof {
 export function spotOf(place) {
   const [kind, name, index] = place.split(":");
   if (kind === "lost") return { lost: true };
+  if (kind === "shard") return { shard: Number(name) };
   if (kind === "log") return { node: name, index: Number(index) };
   return kind === "client" ? { client: name } : kind === "lane" ? { lane: name } : { node: name };
 }

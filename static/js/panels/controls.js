@@ -106,6 +106,11 @@ export class Panel {
 
   #listenToCluster() {
     const { page } = this;
+    byId("sharding").addEventListener(
+      "toggle",
+      () => void import("../shards/controls.js").then(({ showSharding }) => showSharding(page)),
+      { once: true },
+    );
     byId("heal").addEventListener("click", () => void page.send("heal"));
     onChange("latency", (us) => void this.#try(`set latency ${Number(us) / 1000}ms`));
     onChange("loss", (percent) => void this.#try(`loss all ${percent}%`));
@@ -180,9 +185,8 @@ export class Panel {
     const clients = Object.keys(this.page.store.state?.clients ?? {});
     // Background traffic uses the last client, and leaves the others to the visitor.
     const client = clients[clients.length - 1] ?? "1";
-    await this.#try(
-      ...["writes", "reads"].map((kind) => `load ${kind} ${rate}/s on ${LOAD_KEY} by ${client}`),
-    );
+    const keys = this.page.store.state?.settings.shards === 1 ? ` on ${LOAD_KEY}` : "";
+    await this.#try(...["writes", "reads"].map((kind) => `load ${kind} ${rate}/s${keys} by ${client}`));
   }
 
   async #chooseScenario() {
@@ -237,7 +241,7 @@ export class Panel {
     const before = this.#drawn;
     this.#drawn = state;
     if (before?.settings !== state.settings || before?.nodes !== state.nodes) this.#drawSettings(state);
-    if (before?.nodes !== state.nodes) fillTargets(Object.keys(state.nodes));
+    if (before?.nodes !== state.nodes) fillTargets(Object.keys(this.page.store.whole?.nodes ?? {}));
     if (before?.clients !== state.clients) this.#drawClients(state);
     if (before?.links !== state.links || before?.settings !== state.settings) drawNetwork(state);
     if (before?.nodes !== state.nodes || before?.groups !== state.groups || subject !== this.#subject) {
@@ -272,7 +276,7 @@ export class Panel {
 
   /** Fill in the key and the possible read targets. The target applies to each read; it isn't a setting. */
   #nameKey() {
-    const { state } = this.page.store;
+    const { whole: state } = this.page.store;
     if (state === null) return;
     const key = field("key").value.trim() || "x";
     setText(byId("delete-key"), key);

@@ -105,7 +105,7 @@ class Evidence {
 
   /** Return an operation, or its last known state. @param {number} id @returns {Operation | undefined} */
   #operation(id) {
-    const now = this.page.store.state?.operations[id];
+    const now = this.page.store.whole?.operations[id];
     if (now) this.#known.set(id, now);
     return this.#known.get(id);
   }

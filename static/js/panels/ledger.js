@@ -78,11 +78,12 @@ class Ledger {
     const { store } = this.page;
     const known = this.#lines
       .filter((line) => line.called_us <= store.shownUs)
-      .map((line) => (store.viewUs === null ? line : asOf(line, store.viewUs, store.state)));
+      .filter((line) => store.showsAll || line.shard === store.shard)
+      .map((line) => (store.viewUs === null ? line : asOf(line, store.viewUs, store.whole)));
     const lines = this.#kind === "all" ? known : known.filter((line) => line.lost_because !== null);
     const nodes = [
       ...new Set([
-        ...Object.keys(this.page.store.state?.nodes ?? {}),
+        ...Object.keys((store.showsAll ? store.whole : store.state)?.nodes ?? {}),
         ...lines.flatMap(({ entries }) => entries.flatMap(({ copies }) => Object.keys(copies))),
       ]),
     ].sort();
@@ -153,7 +154,11 @@ class Ledger {
     fate.cell.firstElementChild?.after(held.steps);
     if (fate.tone === "lost" || fate.tone === "doubt") fate.cell.firstElementChild?.after(held.why);
     const name = /** @type {HTMLElement} */ (row.querySelector("button"));
-    name.replaceChildren(make("code", {}, line.label), ` client ${line.client}`);
+    const { whole } = this.page.store;
+    name.replaceChildren(
+      make("code", {}, line.label),
+      ` client ${line.client}${whole?.shards.length ? `, shard ${line.shard}` : ""}`,
+    );
     while (row.childElementCount > 1) row.lastElementChild?.remove();
     row.append(
       fate.cell,
@@ -164,7 +169,9 @@ class Ledger {
             `index ${index}, term ${term}, by ${created_by} at ${seconds(created_us)}`,
         ),
       ),
-      ...nodes.map((node) => copiesCell(line, node)),
+      ...nodes.map((node) =>
+        whole?.nodes[node]?.replicas[line.shard] === null ? make("td") : copiesCell(line, node),
+      ),
       cell(...line.entries.map(({ committed_us }) => (committed_us === null ? "–" : seconds(committed_us)))),
       cell(
         line.confirmed_us === null

@@ -16,7 +16,7 @@ export function openTargetMenu(page, target, at, element) {
     case "node":
       return void openMenu(
         page,
-        `Node ${target.id} · ${roleLabels(state)[target.id]}`,
+        `Node ${target.id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[target.id]}`}`,
         [...page.nodeActions(target.id), ...why(page, ["nodes", target.id], true)],
         at,
         element,

@@ -36,7 +36,9 @@ const CAPTION_HEIGHT = 64;
 
 /** @param {Page} page @returns {SVGElement} */
 export function drawing(page) {
-  const layers = /** @type {SVGSVGElement[]} */ ([...document.querySelectorAll("#diagram > svg")]);
+  const layers = /** @type {SVGSVGElement[]} */ ([
+    ...document.querySelectorAll(`#diagram > svg${page.store.showsAll ? ".overview" : ":not(.overview)"}`),
+  ]);
   return standalone(layers, `A replication cluster at ${seconds(page.store.shownUs)}`, captions(page));
 }
 

@@ -1,6 +1,7 @@
 // @ts-check
 /** The diagram as tables: the same facts, for people who prefer reading them. */
 import { byId, make } from "../dom.js";
+import { rolesOf } from "../shards/words.js";
 import { apart, lastIndex, operationWords, replicaOf, roleLabels, seconds } from "../store.js";
 import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../traffic.js";
 
@@ -23,9 +24,16 @@ export function toggleTable(page) {
   /** @type {ClusterState | null} */
   let drawn = null;
   const draw = () => {
-    if (page.store.state === drawn || page.store.state === null) return;
-    drawn = page.store.state;
-    const tables = [nodeTable(drawn), ...loadTables(drawn), messageTable(drawn), operationTable(drawn)];
+    const { showsAll } = page.store;
+    const state = showsAll ? page.store.whole : page.store.state;
+    if (state === drawn || state === null) return;
+    drawn = state;
+    const tables = [
+      showsAll ? shardTable(drawn) : nodeTable(drawn),
+      ...loadTables(drawn),
+      messageTable(drawn),
+      operationTable(drawn),
+    ];
     tables.forEach((fresh, position) => {
       const old = host.children[position];
       // Keep the scroll containers, so that a reader keeps their scroll position and focus.
@@ -112,6 +120,21 @@ function loadTables(state) {
       outcomes,
     ),
   ];
+}
+
+/** @param {ClusterState} state */
+function shardTable(state) {
+  return table(
+    "Shards",
+    ["Shard", "Nodes", "Keys", "Requests a second", "Busiest key"],
+    state.shards.map(({ keys, rate, is_hot, top_key }, shard) => [
+      shard,
+      rolesOf(state, shard),
+      keys,
+      `${Math.round(rate)}${is_hot ? ", hot" : ""}`,
+      top_key ?? "–",
+    ]),
+  );
 }
 
 /** @param {ClusterState} state */

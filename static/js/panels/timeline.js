@@ -4,7 +4,7 @@
  * moment of the run and continue from there on a new branch.
  */
 import { byId, isDark } from "../dom.js";
-import { firstAfter, replicaOf, seconds } from "../store.js";
+import { firstAfter, ofShard, replicaOf, seconds } from "../store.js";
 
 /** @type {Record<MarkKind, string>} names of the marks */
 const NAMES = {
@@ -155,7 +155,7 @@ export class Timeline {
   /** Record which term has a leader, and since when. */
   #foldBands() {
     const { store } = this.page;
-    const source = `${store.run} ${store.steps[0]?.sequence}`;
+    const source = `${store.run} ${store.shard} ${store.steps[0]?.sequence}`;
     if (this.#source !== source || this.#banded > store.steps.length)
       [this.#source, this.#banded, this.#bands] = [source, 0, []];
     for (; this.#banded < store.steps.length; this.#banded++) {
@@ -167,7 +167,8 @@ export class Timeline {
         this.#banded > 0
       )
         continue;
-      const state = store.stateAt(at_us);
+      const whole = store.stateAt(at_us);
+      const state = whole && ofShard(whole, store.shard);
       const leader = state && "nodes" in state ? state.leaders[0] : null;
       const term = state === null || leader === null ? 0 : replicaOf(state, leader).term;
       if (this.#bands.at(-1)?.term !== term) this.#bands.push({ from: at_us, term });
@@ -187,6 +188,7 @@ export class Timeline {
       height,
       store.sequence,
       store.steps.length,
+      store.shard,
       Math.round((shownUs / store.nowUs) * width),
       Math.round(store.nowUs / 1e5),
       isDark(),

@@ -7,7 +7,7 @@
 import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from "../dom.js";
 import { Diagram } from "../diagram/diagram.js";
 import { light } from "../diagram/spotlight.js";
-import { applyPatch, firstAfter, seconds } from "../store.js";
+import { applyPatch, firstAfter, ofShard, seconds } from "../store.js";
 
 /** How far to let messages travel after a stop, as a fraction of their way. At first, their sender hides them. */
 const ON_THE_WAY = 0.4;
@@ -223,10 +223,11 @@ function after(state, steps) {
 
 /**
  * Return the cluster without other operations, so that the diagram shows and counts only this one.
- * @param {ClusterState} state @param {number} id @param {ClusterState} asked the cluster when the client asked
+ * @param {ClusterState} whole @param {number} id @param {ClusterState} asked the cluster when the client asked
  * @returns {ClusterState}
  */
-function alone(state, id, asked) {
+function alone(whole, id, asked) {
+  const state = ofShard(whole, (whole.operations[id] ?? asked.operations[id]).shard);
   const { client } = asked.operations[id];
   const own = state.clients[client];
   const operation = state.operations[id]; // A busy run drops old ones.

@@ -1,0 +1,48 @@
+"""Shards on the page: the overview, one shard's own diagram and tools, and the controls."""
+
+from __future__ import annotations
+
+from playwright.sync_api import Page, expect
+
+from tests.browser.visitor import Visitor
+
+KILLED = "/play?v=1&set=nodes:6,shards:12,replication-factor:3&do=0:write+z+1;0:write+x+2;2000:kill+B&end=2500&look=2500"
+
+
+def test_the_overview_leads_into_one_shard_and_back(page: Page, axe: str) -> None:
+    visitor = Visitor(page)
+    page.goto(KILLED)
+    expect(visitor.button("Shard 1: no leader among B (dead), C and D")).to_be_visible()
+    expect(page.locator(".overview .shard.stopped")).to_have_count(2)
+    expect(page.locator(".overview .pill.ok")).to_have_text(["x=2 OK", "z=1 OK"])
+    page.evaluate(axe)
+    assert [each["id"] for each in page.evaluate("axe.run('.stage')")["violations"]] == []
+
+    row = visitor.button("Shard 2: leader C, followers D and E")
+    row.press("Enter")
+    expect(visitor.button("← All shards")).to_be_focused()
+    expect(page.locator("#diagram .node:visible")).to_have_count(3)
+    expect(page.get_by_role("button", name="Node C, Leader, term 1, 1 entries")).to_be_visible()
+    visitor.press("← All shards")
+    expect(row).to_be_focused()
+
+    row.click()
+    visitor.press("Ledger")
+    steps = page.get_by_role("button", name="Step by step")
+    expect(steps).to_have_count(1)
+    steps.click()
+    expect(page.locator("dialog .node .letter")).to_have_text(["C", "D", "E"])
+
+
+def test_a_running_cluster_gets_a_second_shard_and_gives_it_up(quiet: Visitor) -> None:
+    page = quiet.page
+    quiet.say("write y 1")
+    quiet.play()
+    expect(page.locator("#diagram .cell .told").first).to_be_visible()
+    page.locator("#sharding summary").click()
+    quiet.press("Add a shard")
+    expect(page.locator(".overview .headline")).to_contain_text("moved (")
+    expect(page.locator(".overview .value").nth(1)).to_have_text("1 of 1 new")
+    quiet.press("Remove a shard")
+    expect(page.locator(".overview")).to_be_hidden()
+    expect(page.locator("#diagram .node:visible")).to_have_count(3)
