@@ -108,6 +108,11 @@ export class Proof {
     const frame = byId("lesson-body").getBoundingClientRect();
     const y = Math.round(from.top + from.height / 2);
     if (from.height === 0 || y < frame.top || y > frame.bottom) return "";
+    if ("shard" in this.#shown.spot) {
+      // A row reaches up to the text, so the line needn't go around anything.
+      const [start, end] = [`${from.right},${y}`, `${place.left},${place.top + place.height / 2}`];
+      return `M${start}C${place.left},${y},${from.right},${place.top + place.height / 2},${end} ${start} ${end}`;
+    }
     // The frame around lost writes has a note below it.
     const note = "lost" in this.#shown.spot ? document.querySelector(".diagram .rows .note") : null;
     const bottom = note?.getBoundingClientRect().bottom ?? place.bottom;

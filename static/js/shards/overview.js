@@ -42,7 +42,7 @@ export class Overview {
   constructor(host) {
     this.host = host;
     this.root = shape("svg", { class: "overview" }, host);
-    this.headline = shape("text", { class: "headline", x: 14, y: 22 }, this.root);
+    this.headline = shape("text", { class: "headline", x: 14 }, this.root);
     const [machines, rows] = [shape("g", {}, this.root), shape("g", {}, this.root)];
     this.machines = new Keyed(() => makeMachine(machines));
     this.rows = new Keyed(() => makeRow(rows));
@@ -56,6 +56,7 @@ export class Overview {
     set(this.root, { width: width * zoom, height: height * zoom, viewBox: `0 0 ${width} ${height}` });
     this.root.classList.toggle("narrow", grid.isNarrow);
     for (const name of ["--least", "--needs"]) this.host.style.setProperty(name, `${grid.least}px`);
+    set(this.headline, { y: grid.centre - grid.radius - 18 });
     write(this.headline, fit(headline(state), width - 28, `14px ${SANS}`));
     this.machines.update(Object.keys(state.nodes), String, (figure, node) =>
       drawMachine(figure, node, state, grid),
@@ -85,11 +86,11 @@ export class Overview {
 
   /** @param {Spot} spot */
   #boxOf(spot) {
-    const { x, top, row, column, width, centre, radius } = /** @type {Grid} */ (this.#grid);
+    const { x, top, row, column, width, height, centre, radius } = /** @type {Grid} */ (this.#grid);
     if ("shard" in spot) return { x: 5, y: top + spot.shard * row, width: width - 10, height: row };
     if (!("node" in spot) || !(spot.node in x)) return null;
     const y = centre - radius - 6;
-    return { x: x[spot.node] - column / 2, y, width: column, height: top - y };
+    return { x: x[spot.node] - column / 2, y, width: column, height: height - 4 - y };
   }
 }
 
@@ -101,8 +102,9 @@ function gridOf(state, size) {
   const isNarrow = width < 640;
   const left = isNarrow ? 104 : 250;
   const column = Math.min(190, (width - left - 6) / nodes.length);
-  const radius = clamp(12, 0.38 * column, count > 8 ? 28 : 36);
-  const centre = 40 + radius;
+  const radius = clamp(12, 0.38 * column, clamp(20, (size.height / zoom - ROW_MIN * count) / 5, 36));
+  const spare = Math.max(0, size.height / zoom - 2 * radius - 90 - ROW_MAX * count);
+  const centre = 40 + radius + spare / 3;
   const top = centre + radius + 44;
   const row = clamp(ROW_SQUEEZED, (size.height / zoom - top - 6) / count, ROW_MAX);
   return {
@@ -115,7 +117,7 @@ function gridOf(state, size) {
     top,
     row,
     height: top + count * row + 6,
-    least: Math.ceil(top + count * (isNarrow ? 42 : ROW_MIN) + 6),
+    least: 140 + count * (isNarrow ? 42 : ROW_MIN),
     /** True if a row has its bar below its name. */
     hasTwoLines: isNarrow && row >= ROW_MIN,
     dot: Math.min(14, 0.3 * Math.min(row, column)),
@@ -236,7 +238,7 @@ function drawRow(figure, shard, state, { x, top, row, width, dot, isNarrow, hasT
   });
   write(figure.name, `Shard ${shard}`);
   set(figure.name, { y: hasTwoLines ? -3 : first_key === null || isNarrow ? 4.5 : -1 });
-  write(figure.range, first_key === null || isNarrow ? "" : fit(`from ${first_key}`, 70, `11px ${SANS}`));
+  write(figure.range, first_key === null || isNarrow ? "" : fit(`from “${first_key}”`, 70, `11px ${SANS}`));
   set(figure.tie, { d: `M${x[holders[0]]},0H${x[holders[holders.length - 1]]}` });
   figure.replicas.update(holders, String, ({ root, body, sign, doubt }, name) => {
     const { state: condition, replicas } = state.nodes[name];
@@ -277,7 +279,8 @@ function drawBar(
   set(part, { ...place, width: marked * scale, class: `part ${field}` });
   const rate = `${perSecond(amount < 1 ? amount : Math.round(amount))}${is_hot ? (isNarrow ? " ▲" : " ▲ hot") : ""}`;
   const keys = marked > 0 && !isNarrow ? `${marked} of ${amount} new` : counted(amount, "key");
-  write(value, leaders[shard] === null ? "no leader" : field === "rate" ? rate : keys);
+  const hasKeys = shards.some((each) => each.keys > 0);
+  write(value, leaders[shard] === null ? "no leader" : field === "rate" ? rate : hasKeys ? keys : "");
   set(value, { x: place.x + amount * scale + (amount * scale > 0 ? 6 : 0), y: hasTwoLines ? 13 : 4.5 });
 }
 
