@@ -13,7 +13,7 @@ from server.cluster.messages import Members
 from server.cluster.settings import LIMITS
 from server.explore import POLICIES, case, play_seed
 from server.run.run import Run
-from tests.driving import entry
+from tests.driving import append, entries, entry, replica_with
 from tests.test_awkward_runs import Staged
 
 KEPT = 40
@@ -190,3 +190,28 @@ def test_a_snapshot_is_no_way_around_a_rewind() -> None:
     assert stage.holds("store(A).w == 1")
     stage.do("rewind A")
     stage.until("store(A).x == 3 and store(A).w == none")
+
+
+def behind_a_snapshot() -> replica.Replica:
+    """Return a restarted follower with four entries of term 1, three of them behind its snapshot."""
+    follower = replica_with(keep_log=1, flush=0, apply=0)
+    follower.receive("A", append(1, entries(1, 1, 1, 1)))
+    follower.receive("A", append(1, previous=(4, 1), commit=4))
+    follower.crash()
+    follower.recover()
+    assert follower.log.snapshot_index == 3
+    return follower
+
+
+def test_a_late_message_from_before_the_snapshot_discards_nothing() -> None:
+    """A follower keeps its committed entries, even if it has forgotten how far it matched its leader."""
+    follower = behind_a_snapshot()
+    follower.receive("A", append(1, entries(1, after=1), previous=(1, 1))._replace(last_index=2))
+    assert follower.log.last_id == (1, 4)
+
+
+def test_a_follower_starts_over_if_its_snapshots_last_entry_conflicts() -> None:
+    """A promoted leader may have another entry exactly where the snapshot ends."""
+    follower = behind_a_snapshot()
+    follower.receive("C", append(2, previous=(3, 2)))
+    assert follower.log.last_index == 0

@@ -378,7 +378,8 @@ class Controller:
         for one, other in combinations(placement.replicas(), 2):
             if one.needs_majority and not one.members.overlaps(other.members):
                 behind = min(one, other, key=lambda replica: replica.log.last_id).machine
-                refuse(f"{behind.name} hasn't heard yet who joined or left: let it catch up first.")
+                advice = "let it catch up first" if placement.leader() else "let automatic failover choose"
+                refuse(f"{behind.name} hasn't heard yet who joined or left: {advice}.")
 
     def switchover(self, command: commands.Switchover) -> None:
         """Hand leadership over to a chosen node without losing anything."""

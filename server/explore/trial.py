@@ -150,6 +150,8 @@ class Trial:
         self.advance(self.now_us + patience_us)
         self.execute(commands.Promote("freshest"))
         self.advance(self.now_us + patience_us)
+        if self.simulation.leader() is None:  # A promotion is refused while nodes disagree on the members.
+            self.execute(commands.SetSetting("failover", "automatic"))
         for name in list(self.simulation.nodes):
             self.execute(commands.Rejoin(name))
             self.execute(commands.Rewind(name))

@@ -46,15 +46,12 @@ class Follower(Role):
         self._hear(source, message)
         replica, log = self.replica, self.replica.log
         previous = message.previous_index
-        if previous < log.snapshot_index:
-            if self.matched_index < log.snapshot_index and self.machine.settings.truncate_on_rejoin:
-                # An operator has promoted a leader that lacks what's behind the snapshot.
-                replica.start_over("conflict")
-            else:
-                previous = log.snapshot_index  # An old message.
+        if previous <= log.snapshot_index and self.machine.settings.truncate_on_rejoin:
+            index = self._first_difference(message)
+            if index is not None and index <= log.snapshot_index:
+                self._start_over()
         tolerates = not self.machine.settings.truncate_on_rejoin and previous <= log.last_index
-        is_behind_snapshot = previous != message.previous_index
-        if not is_behind_snapshot and log.term_at(previous) != message.previous_term and not tolerates:
+        if log.term_at(previous) != message.previous_term and not tolerates:
             self._refuse(source, previous)
             return
         last_new = message.previous_index + len(message.entries)
@@ -73,7 +70,9 @@ class Follower(Role):
         """Take over the leader's snapshot, unless this log has everything behind it (Raft §7)."""
         self._hear(source, message)
         log = self.replica.log
-        if message.last_index > log.snapshot_index and log.term_at(message.last_index) != message.last_term:
+        if log.term_at(message.last_index) != message.last_term:
+            if message.last_index <= log.snapshot_index:
+                self._start_over()
             self.replica.install(source, message)
         self.matched_index = max(self.matched_index, message.last_index)
         self.reply()
@@ -142,6 +141,23 @@ class Follower(Role):
                 self.round, self.promise_us,
             ),
         )  # fmt: skip
+
+    def _first_difference(self, message: AppendEntries) -> int | None:
+        """Return the index of an entry that this log has and the leader's doesn't, as far as the message
+        tells. A log knows the terms behind its snapshot, too."""
+        log, previous = self.replica.log, message.previous_index
+        if log.term_at(previous) not in (-1, message.previous_term):
+            return previous
+        for entry in message.entries:
+            if log.term_at(entry.index) not in (-1, entry.term):
+                return entry.index
+        beyond = max(message.last_index or 0, previous + len(message.entries)) + 1
+        return beyond if beyond <= log.last_index and log.term_at(beyond) < message.term else None
+
+    def _start_over(self) -> None:
+        """Discard everything: an operator has promoted a leader that lacks what's behind the snapshot."""
+        self.matched_index = 0
+        self.replica.start_over("conflict")
 
     def _receive(self, message: AppendEntries) -> bool:
         """Append the new entries. If one conflicts, first remove it and everything after it."""

@@ -46,21 +46,3 @@ class Standby(Follower):
             self.replica.record(StandbyDiverged, primary, different_index)
         self.has_diverged = different_index is not None
         return not self.has_diverged
-
-    def _first_difference(self, message: AppendEntries) -> int | None:
-        """Return the index of an entry that this log has and the primary's doesn't, as far as the message
-        tells."""
-        log = self.replica.log
-        previous = message.previous_index
-        if (
-            log.snapshot_index <= previous <= log.last_index
-            and log.term_at(previous) != message.previous_term
-        ):
-            return previous
-        for entry in message.entries:
-            if entry.index > log.snapshot_index and log.term_at(entry.index) not in (-1, entry.term):
-                return entry.index
-        beyond = max(message.last_index or 0, previous + len(message.entries)) + 1
-        if beyond <= log.last_index and log.term_at(beyond) < message.term:
-            return beyond
-        return None
