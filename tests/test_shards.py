@@ -112,6 +112,11 @@ def test_a_single_replica_is_its_own_majority(proof: str) -> None:
     )  # fmt: skip
 
 
+def test_a_shard_may_have_none_of_the_followers_that_semi_sync_names() -> None:
+    run = played(f"{SIX}, replication: semi-sync, semi-sync-nodes: B", "set semi-sync-order first")
+    assert any(each.startswith("Shard 2: C has no follower that counts") for each in captions(run))
+
+
 # --- leaders ---------------------------------------------------------------------------------------
 
 

@@ -198,6 +198,8 @@ def _semi_sync_adjusted(memory: Memory, event: events.SemiSyncAdjusted) -> Telli
         return bad(f"Too few followers are in sync, so {node} refuses semi-sync writes until more catch up.")
     if condition.needed == 0:
         return bad(f"{node} has waited long enough: it says OK without its followers until they catch up.")
+    if not condition.nodes:
+        return bad(f"{node} has no follower that counts for semi-sync, so no semi-sync write can get its OK.")
     return info(f"{node} now waits for {listed(condition.nodes)} before it says OK.")
 
 
