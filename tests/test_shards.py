@@ -166,6 +166,18 @@ def test_the_story_of_a_lost_write_stays_in_its_shard() -> None:
     assert "write z=1 [shard 2]" in "".join(write_mermaid(run))
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("nodes", "ceiling"), [(3, 20), (6, 40)])
+def test_only_more_machines_raise_the_ceiling_of_writes(nodes: int, ceiling: int) -> None:
+    """Capacity × nodes ÷ replicas: an overloaded machine can't leave out the shards that it follows."""
+    played(
+        f"nodes: {nodes}, shards: {nodes}, replication-factor: 3, capacity: 20/s, queue: 3, keys: "
+        f"1000, {QUICK}",
+        f"load writes {3 * ceiling}/s", "wait 20s",
+        f"expect throughput(writes) > {ceiling} * 0.95 and throughput(writes) < {ceiling} * 1.05",
+    )  # fmt: skip
+
+
 def test_a_hot_key_makes_a_hot_shard() -> None:
     run = played(f"{SIX}, keys: 1000, {QUICK}", "load reads 120/s", "wait 3s")
     assert not any(each["is_hot"] for each in run.state["shards"])

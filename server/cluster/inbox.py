@@ -36,7 +36,7 @@ class Inbox:
         self.machine = machine
         self.simulation = machine.simulation
         self.waiting: deque[Envelope | Timer] = deque()
-        self._requests_waiting = 0
+        self.requests_waiting = 0
         self._action: Callable[[], None] | None = None
         """The effect of the operation in progress, at its end; None if the machine is idle."""
         self._end: Timer | None = None
@@ -69,8 +69,8 @@ class Inbox:
             self.waiting.append(item)
         elif not isinstance(item.message, ClientRequest):
             self._enqueue(item)
-        elif self._requests_waiting < (self.machine.settings.queue or LIMITS.requests_queued_max):
-            self._requests_waiting += 1
+        elif self.requests_waiting < (self.machine.settings.queue or LIMITS.requests_queued_max):
+            self.requests_waiting += 1
             self._enqueue(item)
         else:
             self.simulation.network.deliver(item)
@@ -86,12 +86,12 @@ class Inbox:
         if isinstance(item, Envelope):
             self.simulation.network.deliver(item)
             replica, message = self.machine.replicas[item.shard], item.message
-            is_operation = isinstance(message, ClientRequest) and replica.role.serves(message)
+            count = int(isinstance(message, ClientRequest) and replica.role.serves(message))
             action = partial(replica.receive, item.link.source, message)
         else:
             self.simulation.cause = item.cause
-            is_operation, action = item.is_operation and item.is_active, item.ring
-        service_us = self._draw_service_us() if is_operation else 0
+            count, action = item.operation_count if item.is_active else 0, item.ring
+        service_us = sum(self._draw_service_us() for _ in range(count)) if count else 0
         if service_us:
             self._action = action
             self._is_writing = not isinstance(item, Envelope) or item.message.kind != "read"
@@ -122,7 +122,7 @@ class Inbox:
         while self.waiting and self._action is None:
             item = self.waiting.popleft()
             if isinstance(item, Envelope) and isinstance(item.message, ClientRequest):
-                self._requests_waiting -= 1
+                self.requests_waiting -= 1
             self._begin(item)
 
     # --- the machine's life -------------------------------------------------------------------------
@@ -146,7 +146,7 @@ class Inbox:
             self._action = None
         lost = [each for each in self.waiting if isinstance(each, Envelope)]
         self.waiting.clear()
-        self._requests_waiting = 0
+        self.requests_waiting = 0
         return lost
 
     # --- how busy the machine is --------------------------------------------------------------------
@@ -174,7 +174,7 @@ class Inbox:
         measures = self._measures
         measures.append(self._worked_us())
         busy, writing = ((measures[-1][part] - measures[0][part]) * 100 // AVERAGE_US for part in (0, 1))
-        if (measured := (busy, writing, self._requests_waiting)) != self._recorded:
+        if (measured := (busy, writing, self.requests_waiting)) != self._recorded:
             self._recorded = measured
             limit = STRAINED_DOWN_TO_PERCENT if self._is_strained else STRAINED_FROM_PERCENT
             self._is_strained = busy >= limit

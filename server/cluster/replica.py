@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
+from itertools import takewhile
 from typing import TYPE_CHECKING, TypeVarTuple
 
 from server.cluster.acknowledge import ACKNOWLEDGE_POLICIES
@@ -99,6 +100,7 @@ class Replica:
         """The value found by each `cas` entry that changed nothing."""
         self.role = Role(self)
         self._apply: Timer | None = None
+        self._applying_count = 0
         self._waiting_reads: list[tuple[Address, ClientRequest]] = []
         """Reads waiting until this replica has applied enough, or can prove that it's fresh enough."""
 
@@ -261,24 +263,35 @@ class Replica:
                 self._shorten_log()
 
     def apply(self) -> None:
-        """Apply entries in order, one at a time, as far as the role allows them to be read."""
+        """Apply entries in order, as far as the role allows them to be read."""
         if self._apply is not None:
             return
         delay_us, capacity = self.machine.settings.apply_us, self.machine.settings.capacity
         log = self.log
         while self.applied_index < log.flushed_index and self.applied_index < self.role.readable_index():
-            is_operation = capacity and self._is_new_work(self.applied_index + 1)
+            work_count = self._count_work() if capacity else 0
             # If the capacity is limited, the time for a write includes applying it. Were it to wait in the
             # queue once more for each entry, a busy leader would apply hardly any.
-            if is_operation or (
+            if work_count or (
                 delay_us and not capacity and log.entry(self.applied_index + 1).kind not in _BULK
             ):
-                self._apply = self.machine.set_timer(delay_us, self._on_apply_done)
-                if is_operation:
-                    self._apply.is_operation = True
+                self._applying_count = work_count or 1
+                self._apply = self.machine.set_timer(delay_us * self._applying_count, self._on_apply_done)
+                self._apply.operation_count = work_count
                 return
             self._apply_next()
             self.role.on_applied()
+
+    def _count_work(self) -> int:
+        """Return how many entries to apply in one turn at a machine of limited capacity: one more than there
+        are requests waiting. With one each turn, a full queue would spare a follower nearly all its
+        writes."""
+        assert self.machine.inbox is not None
+        first = self.applied_index + 1
+        last = min(
+            first + self.machine.inbox.requests_waiting, self.log.flushed_index, self.role.readable_index()
+        )
+        return len(list(takewhile(self._is_new_work, range(first, last + 1))))
 
     def _is_new_work(self, index: int) -> bool:
         """Return whether applying an entry takes this machine as long as a write. It doesn't if a client's
@@ -288,7 +301,8 @@ class Replica:
 
     def _on_apply_done(self) -> None:
         self._apply = None
-        self._apply_next()
+        for _ in range(self._applying_count):
+            self._apply_next()
         self.role.on_applied()
         self.apply()
 
@@ -326,7 +340,7 @@ class Replica:
         if index <= self.members_index:
             self.use_members()
         self.commit_index = min(self.commit_index, self.log.last_index)
-        if self._apply is not None and self.applied_index + 1 >= index:
+        if self._apply is not None and self.applied_index + self._applying_count >= index:
             self._apply.cancel()
             self._apply = None
         if self.applied_index >= index:

@@ -48,7 +48,7 @@ class Due(Protocol):
 class Timer:
     """An alarm that rings once, unless it's cancelled or its machine dies first."""
 
-    __slots__ = ("action", "cause", "incarnation", "is_active", "is_operation", "node", "simulation")
+    __slots__ = ("action", "cause", "incarnation", "is_active", "node", "operation_count", "simulation")
 
     def __init__(self, simulation: Simulation, action: Callable[[], None], node: Node | None) -> None:
         self.simulation = simulation
@@ -57,8 +57,8 @@ class Timer:
         self.incarnation = node.incarnation if node is not None else 0
         self.cause = simulation.cause
         self.is_active = True
-        self.is_operation = False
-        """True if it takes a machine as long as a read or a write."""
+        self.operation_count = 0
+        """It takes a machine as long as this many reads or writes."""
 
     def cancel(self) -> None:
         """Keep the timer from ringing."""
