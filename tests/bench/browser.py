@@ -20,6 +20,8 @@ from typing import TYPE_CHECKING
 from urllib.error import URLError
 from urllib.request import urlopen
 
+from server.language import print_value
+from tests.bench.crowd import BUSY, BUSY_LOAD
 from tests.bench.measure import percentile
 from tests.bench.report import Row
 
@@ -227,6 +229,26 @@ def _click_milliseconds(opened: Page, number: int) -> float:
 # --- frames --------------------------------------------------------------------------------------
 
 
+def _shard_rows(browser: Browser, ours: str, bare_rate: float) -> Iterator[Row]:
+    """Measure the frame rate of a very busy room: in its overview, and inside one shard."""
+    settings = ",".join(f"{name}:{print_value(name, value)}" for name, value in BUSY.items())
+    load = ";".join(f"0:{line.replace(' ', '+')}" for line in BUSY_LOAD)
+    with visited(browser, f"{ours}/play?v=1&set={settings}&do={load}&end=0") as opened:
+        row = opened.get_by_role("button", name="Shard 2:")
+        for view, show in (("all 12 shards", row.wait_for), ("one shard", row.click)):
+            show()
+            rate = 1000 / median(opened.evaluate(COLLECT_FRAMES, FRAME_SECONDS))
+            yield Row(
+                f"page: 2,000 operations/s, {view}",
+                f"{rate:.0f} fps median",
+                f"{bare_rate:.0f} fps, 100 bare groups",
+                rate / bare_rate,
+                f"≥ {FRAMES_PER_SECOND:g} fps",
+                rate >= FRAMES_PER_SECOND,
+            )
+        opened.locator("#play[aria-label=Pause]").click()  # It would keep the server busy.
+
+
 def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
     lengths: list[float] = []
     bare_lengths: list[float] = []
@@ -257,6 +279,7 @@ def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
             f"≤ {FRAME_MILLISECONDS:g} ms",
             max(lengths) <= FRAME_MILLISECONDS,
         ),
+        *_shard_rows(browser, ours, bare_rate),
     ]
 
 

@@ -23,7 +23,7 @@ WRITE_INTERVAL_US = SECOND // 20
 SIMPY_MISSING = "SimPy is not installed (it comes with the test extra)"
 
 CORE = "core: 3 nodes, quorum, writes, trace on"
-EVENTS_PER_SECOND = 100_000
+EVENTS_PER_SECOND = 200_000
 FLAT_RATIO = 1.3
 FLAT_EVENTS = 60_000
 MINUTE_US = 60 * SECOND
@@ -33,9 +33,9 @@ MEMORY_EVENTS = 10_000
 MEMORY_MEGABYTES = 5.0
 
 
-def loaded(nodes: int = 3, write_interval_us: int = WRITE_INTERVAL_US) -> Simulation:
+def loaded(nodes: int = 3, write_interval_us: int = WRITE_INTERVAL_US, **more: int) -> Simulation:
     """Return a quorum cluster at time 0 with a write load on every client."""
-    simulation = Simulation(Settings(nodes=nodes, replication="quorum"), SEED)
+    simulation = Simulation(Settings(nodes=nodes, replication="quorum", **more), SEED)
     for client in simulation.clients:
         simulation.execute(commands.StartLoad("write", write_interval_us, client))
     return simulation
@@ -108,7 +108,7 @@ def simpy_seconds() -> Callable[[], float] | None:
 
 def flat() -> list[Row]:
     """Compare the cost per event in larger clusters and after longer runs."""
-    return [*_by_nodes(), *_by_history(), *_watched()]
+    return [*_by_nodes(), _by_shards(), *_by_history(), *_watched()]
 
 
 def _by_nodes() -> list[Row]:
@@ -119,6 +119,13 @@ def _by_nodes() -> list[Row]:
         _flat_row("flat: cost per event, 5 nodes", five, three, "3 nodes"),
         _flat_row("flat: cost per event, 9 nodes", nine, three, "3 nodes"),
     ]
+
+
+def _by_shards() -> Row:
+    one, twelve = take_turns(
+        lambda: _cost_us(loaded(keys=1000)), lambda: _cost_us(loaded(keys=1000, shards=12))
+    )
+    return _flat_row("flat: cost per event, 12 shards", twelve, one, "1 shard")
 
 
 def _cost_us(simulation: Simulation) -> float:
