@@ -36,13 +36,14 @@ WATCH_SECONDS = 0.3
 """How often `--dev` looks for changed files."""
 CUT_SHORT = 141
 """Exit code if the reader of the output has quit: 128 + SIGPIPE, as in a shell."""
+COLLECTION_THRESHOLDS = (5_000, 5, 1_000)
+"""A run keeps its events: a million small objects that are never freed. Python's default thresholds would
+scan them all again and again. Collect the youngest generation often, the whole heap rarely."""
 
 
 def main(arguments: list[str] | None = None) -> int:
     """Run one subcommand and return its exit code."""
-    # A run keeps its events: a million small objects that are never freed. Python's default thresholds would
-    # scan them all again and again. Collect the youngest generation often, the whole heap rarely.
-    gc.set_threshold(5_000, 5, 1_000)
+    gc.set_threshold(*COLLECTION_THRESHOLDS)
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):  # Don't fail on characters that the terminal can't show.
             stream.reconfigure(errors="backslashreplace")

@@ -208,6 +208,22 @@ def test_a_write_in_doubt_is_not_repeated_in_the_new_shard() -> None:
     )  # fmt: skip
 
 
+def test_an_old_leader_cannot_send_a_write_in_doubt_to_the_new_shard() -> None:
+    """B has the write, but the retry reaches A, which only knows that the key has moved."""
+    played(
+        "retries: 1, failover: manual", "partition A", "promote B", "drop next ok B -> client 1",
+        "write y 1 to B", "wait 1s", "set shards 2", "wait until moved == 1", "write y 2 by 2", "wait 15s",
+        "expect op(1).unknown and store(C).y == 2",
+    )  # fmt: skip
+
+
+def test_a_late_copy_of_moved_keys_is_ignored() -> None:
+    played(
+        "failover: manual", "write y 1", "wait 2s", "latency A -> B 4s", "latency A -> C 4s", "set shards 2",
+        "wait until moved == 1", "wait 8s", "expect log(B, 1).last == 1 and not resharding",
+    )  # fmt: skip
+
+
 def test_a_follower_answers_no_read_before_it_has_the_moved_keys() -> None:
     played(
         "shards: 1", "write y 1", "wait 2s", "latency B -> C 2s", "set shards 2", "wait until moved == 1",

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import gc
 import sys
 
+from server.__main__ import COLLECTION_THRESHOLDS
 from tests.bench import main
 
 if __name__ == "__main__":
+    gc.set_threshold(*COLLECTION_THRESHOLDS)  # As in the app; the peers get the same.
     sys.exit(main(sys.argv[1:]))
