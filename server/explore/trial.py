@@ -140,6 +140,11 @@ class Trial:
         while self.simulation.leader() is None and self.now_us < deadline_us:
             self.advance(self.now_us + settings.heartbeat_us)
         self._let_nodes_catch_up()
+        if settings.capacity and settings.leader_reads == "lease":
+            # A machine so slow that a single write costs the leader its lease is a fault, too.
+            renewal_us = SECOND // settings.capacity + settings.heartbeat_us + 2 * settings.latency_us
+            if renewal_us >= settings.election_timeout_min_us:
+                self.execute(commands.SetSetting("capacity", 0))
         if self._probe():
             self._compare_replicas()
 
