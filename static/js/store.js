@@ -692,7 +692,12 @@ export function ofShard(state, shard) {
     ...state,
     leaders: [state.leaders[shard] ?? null],
     nodes: keep(state.nodes, (node) => node.replicas[shard] && { ...node, replicas: [node.replicas[shard]] }),
-    clients: keep(state.clients, (client) => ({ ...client, knows: [client.knows[shard]] })),
+    clients: keep(state.clients, (client) => ({
+      ...client,
+      knows: [client.knows[shard]],
+      noticed_us: [client.noticed_us[shard]],
+      cached_until_us: [client.cached_until_us[shard]],
+    })),
     operations: keep(state.operations, (each) => isOwn(each) && each),
     messages: keep(state.messages, (each) => isOwn(each) && each),
     traffic: state.traffic && { ...state.traffic, flows: state.traffic.flows.filter(isOwn) },
