@@ -133,7 +133,8 @@ def test_an_unknown_part_is_refused_in_a_sentence(capsys: pytest.CaptureFixture[
     printed = capsys.readouterr()
     assert printed.out == ""
     assert printed.err == (
-        "There is no part cofee of the benchmark. Parts: core, flat, memory, check, page, rooms, sweep.\n"
+        "There is no part cofee of the benchmark. Parts: core, flat, memory, check, page, rooms, "
+        "sweep, shards.\n"
     )
 
 

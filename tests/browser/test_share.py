@@ -327,6 +327,19 @@ def test_a_recording_plays_from_a_disk(visitor: Visitor, offline: BrowserContext
     expect(replay.alert()).to_contain_text("This is a recording: you can watch it, but you can’t change it.")
 
 
+def test_a_recording_has_all_shards(visitor: Visitor, offline: BrowserContext, tmp_path: Path) -> None:
+    """The overview and each shard's diagram work offline, too."""
+    visitor.page.goto("/play?v=1&set=nodes:4,shards:2,replication-factor:3&do=0:write+y+1&end=900&look=900")
+    expect(visitor.page.locator(".overview .pill.ok")).to_be_visible()
+    dialog(visitor)
+    path = downloaded(visitor, "Replay (HTML)", tmp_path)
+    page = offline.new_page()
+    page.goto(path.as_uri())
+    page.get_by_role("button", name="Shard 1:").click()
+    expect(page.locator("#diagram .node:visible")).to_have_count(3)
+    expect(Visitor(page).node("D")).to_be_visible()
+
+
 def test_nothing_breaks_out_of_a_recording(visitor: Visitor, offline: BrowserContext, tmp_path: Path) -> None:
     """HTML in a run's title is shown as plain text in the page and in a recording."""
     shown = dialog(visitor)
