@@ -112,7 +112,10 @@ ONE_QUEUE: dict[str, Any] = {"nodes": 2, "capacity": 100, "arrivals": "poisson",
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("rate", "expected_us", "tolerance"), [(50, 20_000, 0.06), (80, 50_000, 0.19)])
+@pytest.mark.parametrize(
+    ("rate", "expected_us", "tolerance"),
+    [(50, 20_000, 0.06), pytest.param(80, 50_000, 0.19, marks=pytest.mark.night)],
+)
 def test_latency_rises_with_load_as_theory_says(rate: int, expected_us: int, tolerance: float) -> None:
     """With 20,000 reads, the mean time is 1 / (capacity - rate). The number of reads at the node is their
     rate times that time (Little's law)."""
@@ -172,7 +175,10 @@ def test_more_followers_do_not_help_writes() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("route", "expected", "tolerance"), [("any", 10, 0.35), ("best-of-two", 3, 0.25)])
+@pytest.mark.parametrize(
+    ("route", "expected", "tolerance"),
+    [pytest.param("any", 10, 0.35, marks=pytest.mark.night), ("best-of-two", 3, 0.25)],
+)
 def test_two_choices_are_far_better_than_one(route: str, expected: float, tolerance: float) -> None:
     """On nine nodes at 90 % load, a read takes 10 service times at random, and about 3 with two choices."""
     run = played(

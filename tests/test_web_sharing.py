@@ -245,6 +245,7 @@ def test_what_is_shared_is_the_run_as_it_is(rooms: Rooms, tab: SocketIOTestClien
     assert again.simulation.trace_sha256() == run.simulation.trace_sha256()
 
 
+@pytest.mark.slow
 def test_a_run_that_fits_into_no_link_says_so(rooms: Rooms, tab: SocketIOTestClient) -> None:
     """Sharing a run that's too long for a link suggests a scenario file instead."""
     for number in range(90):

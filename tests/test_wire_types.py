@@ -64,6 +64,7 @@ def test_the_visible_state_is_what_its_types_say(scenario: str) -> None:
         assert misfits(play.state, ClusterState) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["lost-after-ok", "lag", "explain-leader-follower", "exactly-one"])
 def test_a_learners_progress_is_what_its_types_say(name: str) -> None:
     """A learner's progress matches its declared types in every step, before and after answering."""

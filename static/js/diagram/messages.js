@@ -116,7 +116,7 @@ export class Messages {
     const tokens = [...this.tokens.used.values()].filter(({ path }) => path !== null);
     if (!this.isStill) join(tokens);
     queue(tokens);
-    separate(tokens);
+    separate(tokens, this.isStill);
     for (const token of tokens) place(token);
   }
 }
@@ -357,8 +357,8 @@ function queue(tokens) {
   }
 }
 
-/** Turn each message that would cover the words on an earlier one into a dot. Dots pass behind words. @param {Token[]} tokens */
-function separate(tokens) {
+/** Turn each message that would cover the words on an earlier one into a dot. Dots that move pass behind words. @param {Token[]} tokens @param {boolean} isStill */
+function separate(tokens, isStill) {
   /** @type {Token[]} */
   const worded = [];
   /** @param {Point} at @param {number} width @param {number} height */
@@ -373,6 +373,7 @@ function separate(tokens) {
     token.isDot = covers(token.at, token.width * token.size, token.height * token.size);
     if (!token.isDot) worded.push(token);
   }
+  if (isStill) return;
   for (const token of tokens)
     if (token.isDot && token.message?.dropped_us === null && covers(token.at, 0, 0)) token.count = 0;
 }
