@@ -192,6 +192,8 @@ class Trial:
             self.advance(self.now_us + 2 * longest * SECOND // capacity)
             while any(client.pending for client in self.simulation.clients.values()):
                 self.advance_to((OperationEnded,), self.now_us + 60 * SECOND)
+            # Their last retries may still wait in a queue.
+            self.advance(self.now_us + max(len(inbox.waiting) for inbox in inboxes) * SECOND // capacity)
 
     def _probe(self) -> bool:
         self.execute(commands.SetSetting("operation-timeout", PATIENCE_US))
