@@ -55,12 +55,14 @@ export function linkOf(state, layout, client) {
   const { isCut, tag } = troubleBetween(state, client, node);
   const isMistaken = knows === node && state.leaders[0] !== node;
   const belief = !isMistaken ? "" : layout.isNarrow ? `still trusts ${node}` : `still believes ${node} leads`;
+  // A request passes the label's place, so good news waits until the client has its answer.
+  const address = isMistaken || !isPending ? addressWords(state, client) : "";
   return {
     client,
     node,
     look: isPending ? (operation.kind === "read" ? "reading" : "writing") : "idle",
     isCut,
-    tag: [tag, (knows === node && addressWords(state, client)) || belief].filter(Boolean).join(", "),
+    tag: [tag, address || belief].filter(Boolean).join(", "),
   };
 }
 
