@@ -44,6 +44,7 @@ class Judges:
         """Broken promises, oldest first; only the latest `BREACHES_KEPT`."""
         self._findings: list[Finding] = []
         self._verdicts: dict[str, Verdict] | None = None
+        self._last_standing: tuple[object, ...] = ()
 
     def observe(self, event: events.Event) -> list[Finding]:
         """Take the next event of the run. Never raises, whatever the order of events."""
@@ -114,6 +115,7 @@ class Judges:
     def verdicts(self) -> dict[str, Verdict]:
         """Return the verdict on every promise. It's the same object until something changes."""
         if self._verdicts is None:
+            self._last_standing = self._standing()
             self._verdicts = {
                 "durable": self.ledger.verdict(),
                 "available": self.availability.verdict(),
@@ -332,7 +334,14 @@ class Judges:
         self.availability.ended(life)
         self.traffic.ended(life)
         life.answers = life.last_shown = life.horizon = None  # Needed only until the operation ends.
-        self._verdicts = None
+        if life.is_mutation or life.outcome != "ok" or self._standing() != self._last_standing:
+            self._verdicts = None
+
+    def _standing(self) -> tuple[object, ...]:
+        """Return what an answered read can change about the verdicts without a finding. Most change
+        nothing."""
+        judged = [promise.is_judged for promise in (*self.sessions.promises(), *self.reads.promises())]
+        return judged, self.availability.unanswered, len(self.linearizability.open)
 
 
 _HANDLERS: dict[type[events.Event], Callable[[Judges, Any], None]] = {
