@@ -27,8 +27,8 @@ top: 200
 theory:
   writes_per_second: 20 * shards / min(shards, 3)
 assumes: >-
-  Keys are spread evenly, and the busiest machine is never idle. It holds up to three shards, and applies all of
-  their writes.
+  Keys are spread evenly, and the busiest machine is never idle. That machine has to apply the writes of every
+  shard it holds.
 explain: >-
-  Shards help only if they take work off the busiest machine, and the first three all share C. In the end, nine
-  machines take about three times the writes, because each write is done three times.
+  Shards help only if they take work off the busiest machine. Up to three shards, C holds them all, so nothing
+  changes. In the end, nine machines take about three times the writes, because each write is done three times.

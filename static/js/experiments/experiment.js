@@ -147,7 +147,7 @@ function render() {
 /** Each row's link to its first run. They're made once, so that they keep the focus while results come in. */
 const links = values.map((value) => make("a", { target: "_blank" }, String(value)));
 const rows = [
-  make("tr", {}, ...["value", "mean", "range", "theory"].map((words) => make("th", { scope: "col" }, words))),
+  make("tr", {}, ...[axis, "mean", "range", "theory"].map((words) => make("th", { scope: "col" }, words))),
   ...links.map((link) =>
     make("tr", {}, make("th", { scope: "row" }, link), make("td"), make("td"), make("td")),
   ),

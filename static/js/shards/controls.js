@@ -25,6 +25,7 @@ export function showSharding(page) {
     makeButton(sign, () => page.send(`set shards ${Number(store.whole?.settings.shards) + by}`), {
       "aria-label": label,
     });
+  const steps = [step("−", "Remove a shard", -1), step("+", "Add a shard", 1)];
   const count = make("output", { "aria-label": "Number of shards" });
   const [spread, about] = [make("span", { className: "hint" }), make("p", { className: "hint" })];
   const method = make("select");
@@ -37,18 +38,13 @@ export function showSharding(page) {
   });
   const rebalance = makeButton("Even out the leaders", () => page.send("rebalance"));
   byId("sharding").append(
-    make(
-      "div",
-      { className: "row count-row" },
-      step("−", "Remove a shard", -1),
-      count,
-      step("+", "Add a shard", 1),
-      spread,
-    ),
+    make("div", { className: "row count-row" }, steps[0], count, steps[1], spread),
     make("label", { className: "setting" }, make("span", {}, "route keys by"), method),
     about,
     rebalance,
-    makeStart(page),
+    ...(document.body.dataset.page === "play"
+      ? [make("p", { className: "hint" }, "Or start again with:"), makeStart(page)]
+      : []),
   );
   function draw() {
     if (store.whole === null || isAsking) return;
@@ -62,7 +58,9 @@ export function showSharding(page) {
       String(settings.sharding),
     );
     setText(about, METHODS[String(settings.sharding)][1]);
-    rebalance.hidden = settings.shards === 1;
+    rebalance.hidden = settings.shards === 1 || !page.allows("rebalance");
+    method.disabled = !page.allows("set sharding hash");
+    for (const button of steps) button.disabled = !page.allows("set shards 2");
   }
   store.subscribe(draw);
   draw();

@@ -30,6 +30,8 @@ const ROW_MIN = 34;
 /** Where the page can't make room, such as above a question on a phone. */
 const ROW_SQUEEZED = 20;
 const ROW_MAX = 70;
+/** A column this wide has room for words below its machine. */
+const WORDS_FROM = 88;
 const PILL_FONT = `600 12px ${MONO}`;
 /** @type {Record<Operation["outcome"], string>} */
 const OUTCOMES = { pending: "…", ok: "OK", failed: "refused", unknown: "no answer" };
@@ -105,7 +107,7 @@ function gridOf(state, size) {
   const radius = clamp(12, 0.38 * column, clamp(20, (size.height / zoom - ROW_MIN * count) / 5, 36));
   const spare = Math.max(0, size.height / zoom - 2 * radius - 90 - ROW_MAX * count);
   const centre = 40 + radius + spare / 3;
-  const top = centre + radius + 44;
+  const top = centre + radius + (column < WORDS_FROM ? 28 : 44);
   const row = clamp(ROW_SQUEEZED, (size.height / zoom - top - 6) / count, ROW_MAX);
   return {
     zoom,
@@ -151,7 +153,7 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   const [writes, busy] = isWorking ? [node.write_percent, node.busy_percent] : [0, 0];
   const isStrained = isWorking && node.strained;
   const side = (state.groups?.findIndex((group) => group.includes(name)) ?? -1) + 1;
-  const hasRoom = column > 84;
+  const hasRoom = column >= WORDS_FROM;
   const work = hasRoom ? `${isStrained ? "▲ " : ""}${busy}% busy` : `${busy}%`;
   const condition = node.state !== "up" ? node.state : side > 0 ? `side ${side}` : isWorking ? work : "";
   const leads = leadCount(state, name);
@@ -171,7 +173,14 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   write(figure.condition, fit(condition, column, `600 10px ${SANS}`));
   set(figure.condition, { y: radius + 18 });
   const refusal = isWorking && hasRoom ? state.traffic?.refusals[name] : undefined;
-  write(figure.leads, refusal ? `refuses ${perSecond(refusal.rate)}` : column < 44 ? "" : `leads ${leads}`);
+  write(
+    figure.leads,
+    refusal
+      ? `refuses ${perSecond(refusal.rate)}`
+      : column < WORDS_FROM || node.state === "dead"
+        ? ""
+        : `leads ${counted(leads, "shard")}`,
+  );
   set(figure.leads, { y: radius + (condition === "" ? 18 : 35) });
   const label = [`Node ${name}`, condition, `leads ${counted(leads, "shard")}`].filter(Boolean).join(", ");
   set(figure.grip, { r: radius, "data-id": name, "aria-label": label });
@@ -278,7 +287,7 @@ function drawBar(
   set(bar, { ...place, width: amount * scale });
   set(part, { ...place, width: marked * scale, class: `part ${field}` });
   const rate = `${perSecond(amount < 1 ? amount : Math.round(amount))}${is_hot ? (isNarrow ? " ▲" : " ▲ hot") : ""}`;
-  const keys = marked > 0 && !isNarrow ? `${marked} of ${amount} new` : counted(amount, "key");
+  const keys = marked > 0 && !isNarrow ? `${marked} moved here` : counted(amount, "key");
   const hasKeys = shards.some((each) => each.keys > 0);
   write(value, leaders[shard] === null ? "no leader" : field === "rate" ? rate : hasKeys ? keys : "");
   set(value, { x: place.x + amount * scale + (amount * scale > 0 ? 6 : 0), y: hasTwoLines ? 13 : 4.5 });

@@ -47,7 +47,7 @@ export class Shards {
     document.body.toggleAttribute("data-overview", showsAll);
     diagram.showOverview(showsAll ? this.overview : null);
     this.bar.hidden = showsAll || whole.shards.length < 2;
-    setText(this.note, `Space-time, operations, logs and lag show shard ${shard}. Select a row for another.`);
+    setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);
     if (this.bar.hidden) return;
     if (hadFocus) this.back.focus({ preventScroll: true });
     if (this.choice.length !== whole.shards.length)

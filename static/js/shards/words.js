@@ -37,5 +37,5 @@ export function headline({ shards, resharding }) {
     return `The key ${hottest.top_key} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
   if (resharding !== null && resharding.keys > 0)
     return `${resharding.moved.toLocaleString("en")} of ${counted(resharding.keys, "key")} moved (${percent(resharding.moved / resharding.keys)}).`;
-  return "Select a row to look inside.";
+  return "Select a shard to look inside.";
 }
