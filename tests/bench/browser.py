@@ -246,7 +246,7 @@ def _shard_rows(browser: Browser, ours: str, bare_rate: float) -> Iterator[Row]:
                 f"≥ {FRAMES_PER_SECOND:g} fps",
                 rate >= FRAMES_PER_SECOND,
             )
-        opened.locator("#play[aria-label=Pause]").click()  # It would keep the server busy.
+        opened.get_by_role("button", name="Pause playback").click()  # It would keep the server busy.
 
 
 def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
