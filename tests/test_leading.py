@@ -387,7 +387,7 @@ def test_leader_that_hands_over_refuses_new_writes_and_tells_a_level_successor()
 
 def test_leader_takes_writes_again_when_its_successor_never_took_over() -> None:
     """A leader accepts writes again when its successor doesn't take over in time."""
-    leader = leader_with(1, term=1, committed=1)
+    leader = leader_with(1, term=1, committed=1, quorum_check=False)  # Nobody answers it here.
     leader.role.hand_over("B", 0)  # type: ignore[attr-defined]
     machine_of(leader).pass_time(6 * SECOND)
     leader.receive("1", ask(1))

@@ -11,6 +11,7 @@ from playwright.sync_api import Page, expect
 from server import paths
 from server.run.scenario import read_scenario
 from tests.browser.conftest import MakeContext
+from tests.browser.test_lessons import LESSONS, Learner
 from tests.browser.visitor import QUICKLY, Visitor, hurry, until
 
 OVERLAPS = """async (moments) => {
@@ -66,6 +67,26 @@ def test_no_text_covers_another(make_context: MakeContext, scene: Path, size: tu
     expect(visitor.page.locator("#script-lines li:not(.done)")).to_have_count(0, timeout=60_000)
     visitor.hold()
     assert visitor.page.evaluate(OVERLAPS, 120) == []
+
+
+@pytest.mark.night
+@pytest.mark.parametrize("size", [(1440, 900), (1920, 1080), (390, 844)], ids=lambda size: f"{size[0]}")
+@pytest.mark.parametrize("lesson", LESSONS)
+def test_no_text_covers_another_in_a_lesson(
+    make_context: MakeContext, lesson: str, size: tuple[int, int]
+) -> None:
+    """The same goes for the last run of each step that plays something."""
+    page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()
+    learner, found = Learner(page).open(f"/lessons/{lesson}"), {}
+    for number in range(page.locator(".steps a").count()):
+        if number:
+            learner.go_on()
+        learner.work()
+        learner.finish(number)
+        if learner.step.locator(".experiment, .task, .tries").count():
+            found[number] = page.evaluate(OVERLAPS, 30)
+    assert found
+    assert {number: pairs for number, pairs in found.items() if pairs} == {}
 
 
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)], ids=lambda size: f"{size[0]}")

@@ -110,14 +110,19 @@ def test_a_moment_is_replayed_from_its_first_hop(quiet: Visitor) -> None:
 
 def test_the_past_tells_the_hop_under_the_knob(quiet: Visitor) -> None:
     """Scrubbing pauses the run and shows the caption of that time."""
-    quiet.page.evaluate(WATCH)
     write_slowly(quiet)
-    seen = {words: time for words, _, time in quiet.page.evaluate("window.pictures") if words}
-    assert len(seen) > 3
-    for words, time in seen.items():
+    expect(caption(quiet)).to_be_hidden()
+    operation = quiet.state()["operations"]["1"]
+    expect(quiet.page.locator("#scrub")).to_have_attribute("aria-valuetext", re.compile("^now"))
+    expect(quiet.page.locator("#scrub")).to_have_attribute("min", "0")
+    for at_us, words in (
+        (operation["called_us"] + 100_000, "Client 1 asks A to write x=1."),
+        (operation["returned_us"] + 100_000, re.compile("^Client 1 gets its OK")),
+        (operation["returned_us"] - 100_000, "A says OK without waiting for B and C."),
+    ):
         quiet.page.locator("#scrub").evaluate(
             "(knob, us) => { knob.value = us; knob.dispatchEvent(new Event('input', { bubbles: true })); }",
-            str(int(time * 1_000_000) - 5_000),
+            str(at_us),
         )
         expect(caption(quiet)).to_have_text(words)
         expect(quiet.button("Play")).to_be_attached()
