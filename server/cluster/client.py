@@ -30,6 +30,8 @@ REDIRECTS_MAX = 10
 READ_RETRIES = 2
 """Extra attempts for an unanswered read, whatever `retries` says: a read changes nothing, so repeating it is
 safe."""
+NOTHING = Seen()
+"""The token of a request that relies on no entry."""
 
 
 class Pending:
@@ -143,7 +145,7 @@ class Client:
         request = ClientRequest(
             pending.operation, pending.attempt, pending.kind, pending.key,
             pending.value, pending.expected, pending.leader_only,
-            self._token(shard) if pending.kind == "read" else Seen(),
+            self._token(shard) if pending.kind == "read" else NOTHING,
             self._staleness_bound_us() if pending.kind == "read" else None,
             pending.replication,
         )  # fmt: skip
@@ -155,9 +157,8 @@ class Client:
         Neither guarantee includes the other (Terry et al. 1994), so neither token does.
         """
         session = self.simulation.settings.session
-        nothing = Seen()
-        written = self.written.get(shard, nothing) if session in ("read-your-writes", "both") else nothing
-        read = self.read_entry.get(shard, nothing) if session in ("monotonic-reads", "both") else nothing
+        written = self.written.get(shard, NOTHING) if session in ("read-your-writes", "both") else NOTHING
+        read = self.read_entry.get(shard, NOTHING) if session in ("monotonic-reads", "both") else NOTHING
         return max(written, read)
 
     def _staleness_bound_us(self) -> int | None:
@@ -198,7 +199,8 @@ class Client:
             entries = self.read_entry if pending.kind == "read" else self.written
             shard = pending.shard
             seen = Seen(message.term, message.version)
-            entries[shard] = max(entries.get(shard, seen), seen)
+            if seen > entries.get(shard, NOTHING):
+                entries[shard] = seen
         self._end(pending, message.outcome, message.value, message.version, source)
 
     def _on_refusal(self, pending: Pending, source: NodeId, message: ClientReply) -> None:

@@ -78,7 +78,7 @@ class LoadGenerator:
         else:
             delay_us = load.interval_us // 2 + int(self._stream.random() * (load.interval_us + 1))
         action = partial(self._start_operation, load)
-        self._next[load.operation_kind] = self.simulation.set_timer(max(1, delay_us), action, None)
+        self._next[load.operation_kind] = self.simulation.set_timer(delay_us or 1, action, None)
 
     def _start_operation(self, load: StartLoad) -> None:
         """Start one operation, unless too many are still unfinished."""

@@ -55,11 +55,12 @@ class ReplicatedLog:
 
     def term_at(self, index: int) -> int:
         """Return the term of the entry at `index`: 0 for index 0, -1 beyond the end of the log."""
-        position = index - self.snapshot_index - 1
-        if position < 0:
-            began = bisect_left(self.snapshot_terms, (index + 1,))
-            return self.snapshot_terms[began - 1][1] if began else 0
-        return self.entries[position].term if position < len(self.entries) else -1
+        if index > self.last_index:
+            return -1
+        if index > self.snapshot_index:
+            return self.entries[index - self.snapshot_index - 1].term
+        began = bisect_left(self.snapshot_terms, (index + 1,))
+        return self.snapshot_terms[began - 1][1] if began else 0
 
     def first_index_of_term_at(self, index: int) -> int:
         """Return the first index of the run of entries with the same term as the one at `index`."""

@@ -95,7 +95,8 @@ class Node:
         """Return a random time between this node's two election timeouts. They're measured by its own clock;
         the result is in virtual time."""
         shortest_us = self.settings.election_timeout_min_us
-        spread_us = max(0, self.settings.election_timeout_max_us - shortest_us)
+        longest_us = self.settings.election_timeout_max_us
+        spread_us = longest_us - shortest_us if longest_us > shortest_us else 0
         counted_us = shortest_us + int(self._election_stream.random() * (spread_us + 1))
         return counted_us * 100 // self.settings.clock_percent
 

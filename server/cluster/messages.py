@@ -8,7 +8,7 @@ later can affect what the receiver reads. `kind` is the word that people use for
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import NamedTuple
+from typing import NamedTuple, final
 
 NodeId = str
 """A node's permanent letter, `A` to `I`. Roles move; letters never do."""
@@ -260,6 +260,7 @@ class TimeoutNow(NamedTuple):
         return "take over"
 
 
+@final
 class ImportKeys(NamedTuple):
     """The leader of one shard sends the leader of another the keys that move there."""
 
@@ -280,6 +281,7 @@ class ImportKeys(NamedTuple):
         return "1 key" if len(self.values) == 1 else f"{len(self.values)} keys"
 
 
+@final
 class ClientRequest(NamedTuple):
     """A client asks a node to write, read, compare-and-set or delete."""
 
@@ -318,6 +320,7 @@ class ClientRequest(NamedTuple):
         return f"{self.key}✕"
 
 
+@final
 class ClientReply(NamedTuple):
     """A node's answer to a client."""
 

@@ -131,11 +131,16 @@ class Network:
             return
         self._is_full = False
         simulation = self.simulation
-        link = self.link(source, target)
+        link = self.links.get((source, target)) or self.link(source, target)
         envelope = Envelope(self, self._next_message_id, link, shard, message)
         self._next_message_id += 1
-        flight_us = self._flight_us(link)
-        arrives_at_us = max(simulation.now_us + flight_us, link.last_arrival_us)
+        flight_us = self.latency_us(link)
+        if jitter_percent := simulation.settings.jitter_percent:
+            spread_us = flight_us * jitter_percent // 100
+            flight_us += int(link.latency_stream.random() * (2 * spread_us + 1)) - spread_us
+        arrives_at_us = simulation.now_us + flight_us
+        if arrives_at_us < link.last_arrival_us:
+            arrives_at_us = link.last_arrival_us  # Messages don't overtake each other.
         envelope.sent = simulation.record(
             MessageSent(envelope.message_id, source, target, shard, arrives_at_us, message)
         )
@@ -156,14 +161,6 @@ class Network:
             return link.latency_us
         settings = self.simulation.settings
         return settings.client_latency_us if link.is_to_client else settings.latency_us
-
-    def _flight_us(self, link: Link) -> int:
-        settings = self.simulation.settings
-        latency_us = self.latency_us(link)
-        if settings.jitter_percent:
-            spread_us = latency_us * settings.jitter_percent // 100
-            latency_us += int(link.latency_stream.random() * (2 * spread_us + 1)) - spread_us
-        return latency_us
 
     def _fate(self, link: Link, message: Message) -> str | None:
         if self.drop_rules:

@@ -108,12 +108,12 @@ class Replica:
 
     def receive(self, source: Address, message: Message) -> None:
         """Handle one message."""
-        if isinstance(message, ClientRequest):
+        if type(message) is ClientRequest:
             if self._is_first_copy(message):
                 self.role.on_client_request(source, message)
-        elif isinstance(message, ImportKeys):
+        elif type(message) is ImportKeys:
             self.machine.simulation.router.on_import(self, message)
-        elif not isinstance(message, ClientReply):
+        elif type(message) is not ClientReply:
             self.on_message(source, message)
 
     def on_message(self, source: NodeId, message: NodeMessage) -> None:
@@ -249,14 +249,14 @@ class Replica:
     def on_flushed(self, index: int) -> None:
         """Record that everything up to `index` is on disk."""
         self.log.flushed_index = index
-        self.record(LogFlushed, index)
+        self.machine.record(LogFlushed(self.machine.name, self.shard, index))
         self.role.on_flushed()
 
     def advance_commit(self, index: int) -> None:
         """Record that everything up to `index` is committed."""
         if index > self.commit_index:
             self.commit_index = index
-            self.record(CommitAdvanced, index)
+            self.machine.record(CommitAdvanced(self.machine.name, self.shard, index))
             self.apply()
             self.retry_reads()
             if len(self.log.entries) > self.machine.settings.keep_log:
@@ -264,7 +264,7 @@ class Replica:
 
     def apply(self) -> None:
         """Apply entries in order, as far as the role allows them to be read."""
-        if self._apply is not None:
+        if self._apply is not None or self.applied_index == self.log.flushed_index:
             return
         delay_us, capacity = self.machine.settings.apply_us, self.machine.settings.capacity
         log = self.log
@@ -301,7 +301,8 @@ class Replica:
 
     def _on_apply_done(self) -> None:
         self._apply = None
-        for _ in range(self._applying_count):
+        while self._applying_count:
+            self._applying_count -= 1
             self._apply_next()
         self.role.on_applied()
         self.apply()
@@ -311,7 +312,17 @@ class Replica:
         entry = self.log.entry(self.applied_index)
         changed = self._take_effect(entry)
         held = self.store.get(entry.key) if entry.key is not None else None
-        self.record(EntryApplied, entry.index, entry.term, entry.key, held[0] if held else None, changed)
+        self.machine.record(
+            EntryApplied(
+                self.machine.name,
+                self.shard,
+                entry.index,
+                entry.term,
+                entry.key,
+                held[0] if held else None,
+                changed,
+            )
+        )
         self.retry_reads()
 
     def _take_effect(self, entry: LogEntry) -> bool:
@@ -454,7 +465,9 @@ class Replica:
         kind: Callable[[NodeId, int, *Facts], Event],
         *facts: *Facts,
     ) -> int:
-        """Record an event about this replica, given its kind and the fields after `node` and `shard`."""
+        """Record an event about this replica, given its kind and the fields after `node` and `shard`.
+
+        The most frequent events are recorded without it, because this call is slow."""
         return self.machine.record(kind(self.machine.name, self.shard, *facts))
 
     def readable_index_of_follower(self) -> int:

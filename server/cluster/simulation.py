@@ -88,6 +88,8 @@ class Simulation:
         self.now_us = 0
         self.trace: list[Event] = []
         """All events so far, or the newest of them: see `forget`."""
+        self.event_count = 0
+        """How many events there have been."""
         self.first_sequence = 0
         """The sequence number of the first event in `trace`."""
         self.cause: int | None = None
@@ -179,18 +181,19 @@ class Simulation:
     def set_timer(self, delay_us: int, action: Callable[[], None], node: Node | None) -> Timer:
         """Call `action` after `delay_us`, unless `node` dies first."""
         timer = Timer(self, action, node)
-        self.schedule(self.now_us + delay_us, timer)
+        self._queued_count += 1
+        heapq.heappush(self._queue, (self.now_us + delay_us, self._queued_count, timer))
         return timer
 
     # --- the record ---------------------------------------------------------------------------------
 
     def record(self, event: Event) -> int:
         """Stamp an event, add it to the trace and return its sequence number."""
-        trace = self.trace
-        event.sequence = sequence = self.first_sequence + len(trace)
+        event.sequence = sequence = self.event_count
+        self.event_count = sequence + 1
         event.at_us = self.now_us
         event.cause = self.cause
-        trace.append(event)
+        self.trace.append(event)
         if type(event) in DECISIVE:
             self.leadership.observe(event)
         return sequence
@@ -198,11 +201,6 @@ class Simulation:
     def accept(self, command: Command) -> None:
         """Record an accepted command; it becomes the cause of what follows."""
         self.cause = self.record(CommandAccepted(command))
-
-    @property
-    def event_count(self) -> int:
-        """How many events there have been."""
-        return self.first_sequence + len(self.trace)
 
     def forget(self, count: int) -> None:
         """Let go of the oldest events in `trace`. Nothing in the cluster depends on them."""

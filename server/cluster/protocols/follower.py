@@ -56,8 +56,10 @@ class Follower(Role):
             return
         last_new = message.previous_index + len(message.entries)
         received = self._receive(message)
-        self.matched_index = max(self.matched_index, last_new)
-        replica.advance_commit(min(message.commit_index, self.matched_index))
+        if last_new > self.matched_index:
+            self.matched_index = last_new
+        if message.commit_index > replica.commit_index:
+            replica.advance_commit(min(message.commit_index, self.matched_index))
         self._take_proof(message)
         if received and self.machine.settings.level != "received":
             self.owes_reply = True
@@ -131,13 +133,14 @@ class Follower(Role):
         replica, matched = self.replica, self.matched_index
         if replica.leader is None:
             return
+        flushed, applied = replica.log.flushed_index, replica.applied_index
         waits_for_flush = self.machine.settings.level != "received"
-        self.owes_reply = waits_for_flush and replica.log.flushed_index < matched
+        self.owes_reply = waits_for_flush and flushed < matched
         replica.send(
             replica.leader,
             AppendEntriesReply(
                 replica.term, True, matched,
-                min(matched, replica.log.flushed_index), min(matched, replica.applied_index), 0,
+                flushed if flushed < matched else matched, applied if applied < matched else matched, 0,
                 self.round, self.promise_us,
             ),
         )  # fmt: skip
@@ -174,7 +177,7 @@ class Follower(Role):
                 replica.truncate_from(entry.index, "conflict")
                 self.matched_index = min(self.matched_index, entry.index - 1)
             log.append(entry)
-            replica.record(EntryReceived, entry)
+            self.machine.record(EntryReceived(self.machine.name, replica.shard, entry))
             received = True
             if entry.members is not None:
                 replica.use_members()
@@ -185,7 +188,9 @@ class Follower(Role):
         """Discard an old leader's entries beyond the end of this leader's log. The leader will only ever put
         entries of its own, later term there, but until it does, the old ones would stay readable."""
         log = self.replica.log
-        if message.last_index is None or not self.machine.settings.truncate_on_rejoin:
+        if message.last_index is None or log.last_index <= message.last_index:
+            return
+        if not self.machine.settings.truncate_on_rejoin:
             return
         last_index = message.previous_index + len(message.entries)
         index = max(message.last_index, last_index, log.snapshot_index) + 1

@@ -228,10 +228,14 @@ class Leader(Role):
             progress.next_index = max(progress.next_index, progress.awaited_index + 1)
             progress.is_probing, progress.awaited_index = False, 0
         # Replies may overtake each other, so these values only grow.
-        progress.received_index = max(progress.received_index, message.received_index)
-        progress.applied_index = max(progress.applied_index, message.applied_index)
-        progress.flushed_index = max(progress.flushed_index, message.flushed_index)
-        progress.next_index = max(progress.next_index, progress.received_index + 1)
+        if message.received_index > progress.received_index:
+            progress.received_index = message.received_index
+        if message.applied_index > progress.applied_index:
+            progress.applied_index = message.applied_index
+        if message.flushed_index > progress.flushed_index:
+            progress.flushed_index = message.flushed_index
+        if progress.next_index <= progress.received_index:
+            progress.next_index = progress.received_index + 1
         if self.standbys.is_watching:
             self.standbys.on_answer(source)
         self._advance()
@@ -358,7 +362,7 @@ class Leader(Role):
 
     def _append(self, entry: LogEntry) -> None:
         self.replica.log.append(entry)
-        self.replica.record(EntryAppended, entry)
+        self.machine.record(EntryAppended(self.machine.name, self.replica.shard, entry))
 
     def append_moved(self, kind: str, values: tuple[tuple[str, str | None], ...]) -> None:
         """Append an `import` or `evict` entry for each key that moves between shards."""
@@ -370,6 +374,8 @@ class Leader(Role):
     def replicate_to(self, peer: NodeId, progress: Progress) -> bool:
         """Send a follower the entries it lacks, as far as the window allows. Return whether anything was
         sent."""
+        if progress.next_index > self.replica.log.flushed_index:
+            return False
         if progress.next_index <= self.replica.log.snapshot_index and not progress.awaited_index:
             progress.is_probing, progress.awaited_index = True, self.replica.log.snapshot_index
             self.replica.send(peer, self.replica.snapshot())
@@ -378,9 +384,10 @@ class Leader(Role):
         flushed_index = self.replica.log.flushed_index
         window_end = progress.received_index + self.machine.settings.window
         has_sent = False
-        limit = flushed_index if progress.is_probing else min(flushed_index, window_end)
+        limit = flushed_index if progress.is_probing or flushed_index < window_end else window_end
         while progress.next_index <= limit and not progress.awaited_index:
-            last_index = min(limit, progress.next_index + batch - 1)
+            batch_end = progress.next_index + batch - 1
+            last_index = limit if limit < batch_end else batch_end
             entries = self.replica.log.slice(progress.next_index, last_index)
             self._send_append(peer, progress.next_index, entries)
             has_sent = True
@@ -392,12 +399,13 @@ class Leader(Role):
 
     def _send_append(self, peer: NodeId, next_index: int, entries: tuple[LogEntry, ...]) -> None:
         replica = self.replica
+        proved_us, proved_index = self.proof()
         replica.send(
             peer,
             AppendEntries(
                 replica.term, next_index - 1, replica.log.term_at(next_index - 1),
                 entries, replica.commit_index, replica.round, replica.log.last_index,
-                *self.proof(),
+                proved_us, proved_index,
             ),
         )  # fmt: skip
 
@@ -409,8 +417,8 @@ class Leader(Role):
         for peer in replica.voting_peers:
             progress = self.progress[peer]
             held.append(progress.received_index if is_received_enough else progress.flushed_index)
-        held.sort(reverse=True)
-        index = held[replica.majority - 1]
+        held.sort()
+        index = held[-replica.majority]
         # Entries of earlier terms commit only through one of this term (Raft §5.4.2, figure 8).
         is_own = replica.log.term_at(index) == replica.term
         may_commit = is_own or not self.machine.settings.commit_only_own_term
@@ -437,14 +445,16 @@ class Leader(Role):
         condition = self.standbys.condition_of(replication)
         index = log.flushed_index
         if condition.needed:
-            copies = sorted(map(self.copied_index, condition.nodes), reverse=True)
-            index = min(index, copies[condition.needed - 1]) if condition.needed <= len(copies) else 0
+            copies = [self.copied_index(node) for node in condition.nodes]
+            copies.sort()
+            copied = copies[-condition.needed] if condition.needed <= len(copies) else 0
+            index = copied if copied < index else index
             if settings.commit_only_own_term and log.term_at(index) != self.replica.term:
                 # A retry may ask for an entry of an earlier term. However many nodes hold it, a later leader
                 # may replace it until an entry of this term commits it (Raft §5.4.2, figure 8).
                 index = min(index, self.replica.commit_index)
         is_committed = ACKNOWLEDGE_POLICIES[replication].readable == "committed"
-        return min(index, self.replica.commit_index) if is_committed else index
+        return self.replica.commit_index if is_committed and index > self.replica.commit_index else index
 
     def copied_index(self, follower: NodeId) -> int:
         """Return how far a follower counts as having this log, at the `level` setting."""
@@ -457,14 +467,16 @@ class Leader(Role):
 
     def _answer_waiting(self) -> None:
         """Answer every client whose entry is both safe under the policy and applied here."""
-        ready_index = min(self.acknowledged_index, self.replica.applied_index)
-        while self.answered_index < ready_index:
+        while (
+            self.answered_index < self.acknowledged_index and self.answered_index < self.replica.applied_index
+        ):
             self.answered_index += 1
             for source, request in self.waiting.pop(self.answered_index, ()):
                 self._answer(self.answered_index, source, request)
         if self.own_policies:
             self._answer_own_policies()
-        self._answer_reads()
+        if self.waiting_reads:
+            self._answer_reads()
 
     def _answer_own_policies(self) -> None:
         """Answer the writes whose own condition is met. They're applied first, like all others, unless a
@@ -500,10 +512,13 @@ class Leader(Role):
             found = replica.refused_cas[index]
             reply = ClientReply(request.operation, request.attempt, "failed", found, index, None)
         else:
-            peers = (peer for peer in self.progress if self.copied_index(peer) >= index)
+            peers = [peer for peer in self.progress if self.copied_index(peer) >= index]
             held_by, term = (self.machine.name, *peers), replica.log.term_at(index)
-            self.told_index = max(self.told_index, index)
-            replica.record(WriteAcknowledged, request.operation, index, term, held_by)
+            if index > self.told_index:
+                self.told_index = index
+            self.machine.record(
+                WriteAcknowledged(self.machine.name, replica.shard, request.operation, index, term, held_by)
+            )
             reply = ClientReply(request.operation, request.attempt, "ok", None, index, None, term)
         replica.send(source, reply)
 

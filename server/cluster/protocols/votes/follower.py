@@ -72,8 +72,11 @@ class RaftFollower(Follower):
         if machine.settings.failover != "automatic" or not self.replica.is_voter:
             return
         timeout_at_us = machine.now_us + machine.draw_election_timeout_us()
-        self.election_at_us = max(timeout_at_us, self.replica.promised_until_us)
-        self._election_cause = self.replica.record(ElectionTimerSet, self.election_at_us)
+        promised_us = self.replica.promised_until_us
+        self.election_at_us = timeout_at_us if timeout_at_us > promised_us else promised_us
+        self._election_cause = machine.record(
+            ElectionTimerSet(machine.name, self.replica.shard, self.election_at_us)
+        )
         if self._election is not None and self.election_at_us < self._rings_at_us:
             self._election.cancel()
             self._election = None

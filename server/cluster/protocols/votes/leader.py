@@ -141,7 +141,7 @@ class RaftLeader(Leader):
         """Continue a change of the members, or a hand-over, that waited for a follower."""
         if self.is_changing:
             self._change_members()
-        super().on_progress()
+        self._maybe_hand_over()
 
     def on_members_wanted(self) -> None:
         """Begin a change of the members, or remember it until the last one is certain."""

@@ -46,6 +46,16 @@ class RaftReplica(Replica):
 
     def on_message(self, source: NodeId, message: NodeMessage) -> None:
         """Compare terms first, which fences old leaders (Raft §5.1), then ask the role."""
+        is_of_this_term = message.term == self.term
+        if is_of_this_term and type(message) is AppendEntries:
+            self.role.on_append_entries(source, message)
+        elif is_of_this_term and type(message) is AppendEntriesReply:
+            self.role.on_append_entries_reply(source, message)
+        else:
+            self._on_unusual(source, message)
+
+    def _on_unusual(self, source: NodeId, message: NodeMessage) -> None:
+        """Handle a message from another term, or one that isn't about new entries."""
         if isinstance(message, VoteMessage) and message.is_trial:
             self._on_trial(source, message)
             return
