@@ -116,3 +116,21 @@ test("a tray stands between lane and circle, and the clients' links end in it", 
     for (const client in layout.clients) assert.equal(clientPath(layout, client, "B").at(-1)?.y, top, name);
   }
 });
+
+test("a person, a controller, watchers, a store and a proxy have a place beside any clients", () => {
+  for (const { name, room, cast } of pictures())
+    for (const others of [["person"], ["person", "controller", "watchers", "store", "proxy"]]) {
+      const layout = layOut(room.width, room.height, { ...cast, others }, room.canGrow);
+      const boxes = Object.values({ ...layout.clients, ...layout.others });
+      assert.equal(boxes.length, cast.clients.length + others.length);
+      for (const [position, { x, y, width, height }] of boxes.entries()) {
+        assert.ok(width >= 60 && x >= width / 2 && x + width / 2 <= layout.width, name);
+        assert.ok(y >= height / 2 && y + height / 2 < layout.busY, name);
+        for (const other of boxes.slice(position + 1))
+          assert.ok(
+            Math.abs(other.x - x) > (width + other.width) / 2 || Math.abs(other.y - y) > height,
+            name,
+          );
+      }
+    }
+});

@@ -138,7 +138,7 @@ function ceilings(state, layout) {
 
 /** Return what a caption must not cover: the clients, and the lines to their nodes. @param {ClusterState} state @param {Layout} layout @param {boolean} withIdle whether to count lines without a message @returns {Box[]} */
 function obstacles(state, layout, withIdle) {
-  const boxes = Object.values(layout.clients).map(({ x, y, width, height }) => ({
+  const boxes = Object.values({ ...layout.clients, ...layout.others }).map(({ x, y, width, height }) => ({
     left: x - width / 2 - GAP,
     right: x + width / 2 + GAP,
     top: y - height / 2,
@@ -166,9 +166,11 @@ function obstacles(state, layout, withIdle) {
     path.slice(1).forEach((to, position) => {
       const from = path[position];
       const isLevel = from.y === to.y;
+      const aside = isLevel ? 0 : room;
+      // At the edge of the picture, a message moves inwards so that it isn't cut off.
       boxes.push({
-        left: Math.min(from.x, to.x) - (isLevel ? 0 : room),
-        right: Math.max(from.x, to.x) + (isLevel ? 0 : room),
+        left: Math.min(from.x, to.x, layout.width - aside) - aside,
+        right: Math.max(from.x, to.x, aside) + aside,
         top: Math.min(from.y, to.y) - (isLevel ? ROOM_ABOVE : 0),
         bottom: Math.max(from.y, to.y) + (isLevel ? ROOM_ABOVE : 0),
       });

@@ -35,6 +35,7 @@ import { clamp } from "./svg.js";
  * @property {number} rowPitch from one node's row to the next, for logs drawn as rows; 0 if they aren't
  * @property {Record<string, Point>} nodes
  * @property {Record<string, Point & { width: number, height: number }>} clients centres
+ * @property {Layout["clients"]} others centres of the other actors
  */
 
 /**
@@ -47,6 +48,7 @@ import { clamp } from "./svg.js";
 /** @typedef {{ box: number, client: number, approach: number, above: Side, below: Side }} Size */
 
 const MARGIN = 10;
+const CLIENT_WIDTH = 156;
 const CLIENT_GAP = 16;
 export const CELL_HEIGHT = 32;
 /** A row of cells, with its applied bar and a gap. */
@@ -114,6 +116,7 @@ const BEND = 14;
  * @typedef {object} Cast
  * @property {string[]} nodes letters in order
  * @property {string[]} clients digits in order
+ * @property {string[]} [others] actors that are neither: a person, a controller, watchers, a store, a proxy
  * @property {number} lanes how many lanes there have to be room for
  * @property {boolean} isSplit whether a partition's sides have to be named
  * @property {boolean} [hasTrays] whether a node has a limited capacity
@@ -130,7 +133,7 @@ const BEND = 14;
  * @returns {Layout}
  */
 export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
-  const { nodes, clients, lanes, isSplit, logs = "columns", columns = COLUMNS } = cast;
+  const { nodes, clients, others = [], lanes, isSplit, logs = "columns", columns = COLUMNS } = cast;
   const [tray, shares] = cast.hasTrays ? [TRAY_HEIGHT, SHARES_HEIGHT] : [0, 0];
   const isNarrow = roomWidth < 620;
   const hasRows = logs === "rows";
@@ -144,6 +147,8 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   const crowd = 6 * Math.max(0, clients.length - 1);
   const stripOf = (/** @type {Size} */ { box, above }) =>
     canGrow ? CAPTION_HEIGHT + (lanes > 2 ? outerStep(box, above) : 0) : 0;
+  const isRowFull = (clients.length + others.length) * (CLIENT_WIDTH + CLIENT_GAP) > width - 2 * MARGIN;
+  const othersRow = others.length > 0 && isRowFull ? SIZES[0].client + edge : 0;
   const namesHeight = canGrow && !isSplit ? 0 : SIDE_NAME_HEIGHT;
   let rowPitch = hasRows ? rowPitchFor(nodes.length) : 0;
   const rowsHeight = () => ANSWERS_HEIGHT + nodes.length * rowPitch + ROWS_NOTE_HEIGHT;
@@ -157,7 +162,7 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
     const below = isLater
       ? gapBelow(widest, column) + shares
       : Math.max(laneHeight(size, size.below), LABELS_HEIGHT + shares);
-    return above + tray + below + LOG_GAP + logHeight;
+    return othersRow + above + tray + below + LOG_GAP + logHeight;
   };
   const least = Math.min(RADIUS_MIN, widest);
   const size =
@@ -181,7 +186,7 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   const above = { ...size.above, drop: size.above.drop + tray + Math.min(18, slack * 0.1) };
   const strip = stripOf(size);
   const approach = size.approach + crowd + strip + Math.min(80, slack * 0.8);
-  const top = edge + Math.min(40, slack * 0.1);
+  const top = edge + othersRow + Math.min(40, slack * 0.1);
   const y = Math.round(top + size.client + approach + laneHeight(size, above) + radius);
   // The logs move down while somebody speaks from below the row.
   const below = lanes > 1 ? laneHeight(size, size.below) : gapBelow(radius, column) + shares;
@@ -214,11 +219,16 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
     rowPitch,
     nodes: {},
     clients: {},
+    others: {},
   };
   nodes.forEach((id, position) => {
     layout.nodes[id] = { x: Math.round(width / 2 + (position - (nodes.length - 1) / 2) * column), y };
   });
-  placeClients(layout, clients, top, size.client);
+  // Clients line up above the first leader, and other actors on the right or, without room, in a row above.
+  const end = width - MARGIN - (othersRow ? 0 : others.length * (CLIENT_WIDTH + CLIENT_GAP));
+  const port = (Object.values(layout.nodes)[0]?.x ?? 0) - asideOf(layout);
+  layout.clients = lineUp(clients, port, end, top, size.client);
+  layout.others = lineUp(others, width, width - MARGIN, top - othersRow, size.client);
   return layout;
 }
 
@@ -233,19 +243,20 @@ const gapBelow = (radius, column) =>
   radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM ? LABELS_HEIGHT : LABELS_GAP;
 
 /**
- * Line the clients up on the left, above the first leader. Other actors have their place on the right.
- * @param {Layout} layout @param {string[]} clients @param {number} top @param {number} height of a client's box
+ * Return a row of boxes, with the first as near to `x` as the row's `end` allows.
+ * @param {string[]} names @param {number} x @param {number} end @param {number} top @param {number} height
  */
-function placeClients(layout, clients, top, height) {
-  const room = layout.width - 2 * MARGIN;
-  const width = Math.floor(Math.min(156, (room - (clients.length - 1) * CLIENT_GAP) / clients.length));
+function lineUp(names, x, end, top, height) {
+  const room = end - MARGIN - (names.length - 1) * CLIENT_GAP;
+  const width = Math.floor(Math.min(CLIENT_WIDTH, room / names.length));
   const pitch = width + CLIENT_GAP;
-  const port = (Object.values(layout.nodes)[0]?.x ?? 0) - asideOf(layout);
-  const last = layout.width - MARGIN - width / 2 - (clients.length - 1) * pitch;
-  const first = Math.max(MARGIN + width / 2, Math.min(port, last));
-  clients.forEach((id, position) => {
-    layout.clients[id] = { x: Math.round(first + position * pitch), y: top + height / 2, width, height };
-  });
+  const first = Math.max(MARGIN + width / 2, Math.min(x, end - width / 2 - (names.length - 1) * pitch));
+  return Object.fromEntries(
+    names.map((name, position) => [
+      name,
+      { x: Math.round(first + position * pitch), y: top + height / 2, width, height },
+    ]),
+  );
 }
 
 // --- lanes ---------------------------------------------------------------------------------------

@@ -294,7 +294,7 @@ function drawBar(
 }
 
 /** Show the newest operation that somebody sent to a shard, beside its node if there's room. @param {RowFigure} figure @param {Operation | undefined} operation @param {string[]} holders @param {Grid} grid */
-function drawPill({ pill, box, request }, operation, holders, { x, dot, width, isNarrow }) {
+function drawPill({ pill, box, request, replicas }, operation, holders, { x, dot, width, isNarrow }) {
   const at = operation && x[operation.node ?? operation.target];
   show(pill, at !== undefined);
   if (operation === undefined || at === undefined) return;
@@ -313,9 +313,11 @@ function drawPill({ pill, box, request }, operation, holders, { x, dot, width, i
     .flatMap((each) => [each + reach, each - reach])
     .filter((place) => place - half > x[Object.keys(x)[0]] - 2 * dot && place + half < width);
   const free = places.filter((place) => taken.every((each) => Math.abs(each - place) > half + dot));
+  const centre = free[0] ?? places[0] ?? at;
+  for (const [node, { doubt }] of replicas.used) if (Math.abs(x[node] - centre) < half + 4) write(doubt, "");
   set(pill, {
     class: `pill ${lost ? "lost" : outcome}`,
-    transform: `translate(${free[0] ?? places[0] ?? at},0)`,
+    transform: `translate(${centre},0)`,
   });
   set(box, { x: -half, width: 2 * half });
   write(request, words);
