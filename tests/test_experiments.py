@@ -96,7 +96,7 @@ def test_a_request_plays_at_most_one_run(browser: FlaskClient, monkeypatch: pyte
 
 def test_two_visitors_who_wait_for_the_same_run_share_it() -> None:
     """The run is counted once."""
-    experiment = experiments.Experiment("", load_sweep(SAMPLE))
+    experiment = experiments.SharedSweep("", load_sweep(SAMPLE))
     for work in [experiment.play(0), experiment.play(0)]:
         list(work)
     assert len(experiment.samples) == 1

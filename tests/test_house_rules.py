@@ -352,3 +352,10 @@ def test_script_checkers_find_nothing(command: list[str]) -> None:
         text=True,
     )
     assert done.returncode == 0, done.stdout
+
+
+def test_no_class_name_has_two_meanings() -> None:
+    """A search for a class's name finds one class."""
+    texts = [path.read_text("utf-8") for path in (ROOT / "server").rglob("*.py")]
+    names = [name for text in texts for name in re.findall(r"^class (\w+)", text, re.MULTILINE)]
+    assert {name for name in names if names.count(name) > 1} == set()

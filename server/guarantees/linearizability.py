@@ -40,7 +40,7 @@ from itertools import pairwise
 from math import inf
 from typing import NamedTuple
 
-from server.guarantees.search import Placement, Search
+from server.guarantees.search import RegisterAccess, Search
 
 EXPLORED_MAX = 20_000_000
 """Possibilities tried for one key before it counts as undecided: about ten seconds."""
@@ -214,7 +214,7 @@ def _by_intervals(operations: Sequence[HistoryOperation], initial: str | None) -
     return True if is_complete else None
 
 
-def _step(operation: HistoryOperation, numbers: dict[str | None, int]) -> Placement | None:
+def _step(operation: HistoryOperation, numbers: dict[str | None, int]) -> RegisterAccess | None:
     """Return the step that the search must place for an operation, or `None` if it constrains nothing."""
 
     def number(value: str | None) -> int:
@@ -225,16 +225,16 @@ def _step(operation: HistoryOperation, numbers: dict[str | None, int]) -> Placem
     if outcome == "failed":
         if kind != "cas" or operation.found is None or returned is None:
             return None
-        return Placement("read", number(operation.found), -1, operation.called, returned)
+        return RegisterAccess("read", number(operation.found), -1, operation.called, returned)
     if kind == "read":
         if returned is None:
             return None
-        return Placement("read", number(operation.value), -1, operation.called, returned)
+        return RegisterAccess("read", number(operation.value), -1, operation.called, returned)
     if kind == "cas":
         value, expected = number(operation.value), number(operation.expected)
-        return Placement("cas", value, expected, operation.called, returned)
+        return RegisterAccess("cas", value, expected, operation.called, returned)
     value = number(operation.value if kind == "write" else None)
-    return Placement("write", value, -1, operation.called, returned)
+    return RegisterAccess("write", value, -1, operation.called, returned)
 
 
 # --- counterexamples ------------------------------------------------------------------------------

@@ -13,7 +13,7 @@ Configuration = tuple[int, int]
 """The register's value, and the bits of the open operations that have taken effect."""
 
 
-class Placement:
+class RegisterAccess:
     """One operation to place in the order. A `read` must see `value`; a `cas` changes `expected` to
     `value`."""
 
@@ -38,7 +38,12 @@ class Search:
     a configuration."""
 
     def __init__(
-        self, steps: list[Placement], initial: int, values: int, explored_max: int, width: int | None = None
+        self,
+        steps: list[RegisterAccess],
+        initial: int,
+        values: int,
+        explored_max: int,
+        width: int | None = None,
     ) -> None:
         self.held: bool | None = True
         self.explored = 0
@@ -61,7 +66,7 @@ class Search:
         """Bits of the cas steps that must happen, by expected value."""
         self.open_takers = [0] * values
         """Bits of all cas steps, by expected value."""
-        self.open: dict[int, Placement] = {}
+        self.open: dict[int, RegisterAccess] = {}
         """Open writes and cas by bit."""
         self.optional = 0
         """Bits of open steps that never return."""
@@ -106,7 +111,7 @@ class Search:
 
     # --- a call ------------------------------------------------------------------------------------
 
-    def _call(self, step: Placement) -> None:
+    def _call(self, step: RegisterAccess) -> None:
         value = step.value
         if step.kind == "read":
             step.bit = bit = self._take_bit()
@@ -136,7 +141,7 @@ class Search:
                 self.hidden |= bit
         self.open_producers[value] |= bit
 
-    def _twins(self, step: Placement) -> int:
+    def _twins(self, step: RegisterAccess) -> int:
         twins = self.open_producers[step.value] & self.optional
         if not twins:
             return 0
@@ -154,7 +159,7 @@ class Search:
 
     # --- a return ----------------------------------------------------------------------------------
 
-    def _return(self, step: Placement) -> None:
+    def _return(self, step: RegisterAccess) -> None:
         bit = step.bit
         after: dict[Configuration, None] = {}
         waiting: list[Configuration] = []
@@ -196,7 +201,7 @@ class Search:
                     met[following] = None
                     waiting.append(following)
 
-    def _effect(self, state: int, mask: int, step: Placement) -> Configuration | None:
+    def _effect(self, state: int, mask: int, step: RegisterAccess) -> Configuration | None:
         """Return the configuration after a step takes effect, or `None` if it can't or needn't be tried."""
         value = step.value
         if step.kind == "cas":
@@ -219,7 +224,7 @@ class Search:
             return False
         return not self.coming_producers[value] and not self.open_producers[value] & ~mask
 
-    def _close(self, step: Placement) -> None:
+    def _close(self, step: RegisterAccess) -> None:
         clear = ~step.bit
         if step.kind == "read":
             self.open_reads[step.value] &= clear
@@ -260,7 +265,7 @@ class Search:
         }
 
 
-def _without_useless(steps: list[Placement], values: int) -> list[Placement]:
+def _without_useless(steps: list[RegisterAccess], values: int) -> list[RegisterAccess]:
     """Drop steps that may never have happened and whose value no operation sees: if they did happen, the rest
     could be explained without them just as well."""
     while True:

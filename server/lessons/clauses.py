@@ -11,7 +11,7 @@ from server.language.facts import Facts
 from server.lessons.blocks.task import Clause, Nudge, Task
 
 
-class Condition:
+class WatchedCondition:
     """A condition that observes every event, as `ever(…)` and `held(…)` need."""
 
     def __init__(self, text: str) -> None:
@@ -30,7 +30,7 @@ class ClauseWatch:
     def __init__(self, clause: Clause) -> None:
         self.clause = clause
         self.is_held = False
-        self._conditions = [Condition(_text(clause, condition)) for condition in clause.conditions]
+        self._conditions = [WatchedCondition(_text(clause, condition)) for condition in clause.conditions]
         self._passed = 0
         """How many conditions of an `order` clause have come true."""
 
@@ -63,7 +63,7 @@ class NudgeWatch:
     def __init__(self, nudge: Nudge) -> None:
         self.nudge = nudge
         self.is_on = False
-        self._condition = Condition(nudge.when)
+        self._condition = WatchedCondition(nudge.when)
         self._since_us: int | None = None
 
     def observe(self, facts: Facts) -> None:

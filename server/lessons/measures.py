@@ -8,8 +8,8 @@ from server.cluster.commands import CommandRefused
 from server.language import Expression, compile_condition, compile_expression, spoken_time
 from server.language.facts import Facts, Record
 from server.language.vocabulary import NODE, TIME, TRUTH, Kind
-from server.lessons.blocks.questions import Option, Question, Replay
-from server.lessons.clauses import Condition
+from server.lessons.blocks.questions import Excerpt, Option, Question
+from server.lessons.clauses import WatchedCondition
 
 Value = str | int | float | bool | list[str] | None
 """A measured value as JSON: a time in microseconds, an order as the ids of its options."""
@@ -28,9 +28,9 @@ class Gauge:
             compile_expression(self.measure.text)
         )  # fmt: skip
         is_condition = self.measure.form in ("lasted", "first")
-        self._condition = Condition(self.measure.text) if is_condition else None
-        self._at = Condition(self.measure.at) if self.measure.at else None
-        self._orders = [(option, Condition(option.when)) for option in question.options if option.when]
+        self._condition = WatchedCondition(self.measure.text) if is_condition else None
+        self._at = WatchedCondition(self.measure.at) if self.measure.at else None
+        self._orders = [(option, WatchedCondition(option.when)) for option in question.options if option.when]
         self._reached: list[tuple[int, Option]] = []
         self._taken = False
         self._value: Any = None
@@ -129,8 +129,8 @@ class Gauge:
 class ReplayWatch:
     """Finds the part of a run that an option wants replayed."""
 
-    def __init__(self, replay: Replay) -> None:
-        self._ends = [Condition(replay.start), Condition(replay.end)]
+    def __init__(self, replay: Excerpt) -> None:
+        self._ends = [WatchedCondition(replay.start), WatchedCondition(replay.end)]
         self.found_us: list[int] = []
         """When the part begins and ends, as far as it has happened."""
 

@@ -17,7 +17,7 @@ from server.language.facts import Facts
 from server.lessons import results
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.run import Experiment
-from server.lessons.clauses import Condition, TaskWatch
+from server.lessons.clauses import TaskWatch, WatchedCondition
 from server.lessons.fields import Commands
 from server.lessons.limits import locked, refusal
 from server.lessons.measures import Gauge, ReplayWatch, Value, measured
@@ -105,7 +105,7 @@ class Session:
             if option.replay is not None
         }
         """Parts of this run that refute an option, by question and option."""
-        self._expectation: Condition | None = None
+        self._expectation: WatchedCondition | None = None
         self._values: list[Expression] = []
         self._seen: tuple[object, ...] = ()
         self._document: dict[str, Any] | None = None
@@ -173,7 +173,7 @@ class Session:
         elif act.kind == "sentence":
             item = self.lesson.sentence(act.name)
             assert item is not None
-            self._expectation = Condition(item.expect)
+            self._expectation = WatchedCondition(item.expect)
             self._expectation.observe(facts)
             self._values = [compile_expression(value) for value in item.values]
             for value in self._values:

@@ -63,7 +63,7 @@ Begin = Callable[[], tuple[AnyRun, Iterator[None]]]
 """Starts the run again. Returns it, and what has to be played before its first command."""
 
 
-class Write(NamedTuple):
+class TrackedWrite(NamedTuple):
     """A write of a run that may go on."""
 
     operation: int
@@ -77,7 +77,7 @@ class Write(NamedTuple):
     """When it lost the write, or 0."""
 
 
-def find_write(run: AnyRun, operation: int) -> Write:
+def find_write(run: AnyRun, operation: int) -> TrackedWrite:
     """Return a write of this run. Raises `CommandRefused` if there's none, or if it can't be replayed."""
     if not isinstance(run, Run):
         raise CommandRefused(
@@ -89,10 +89,12 @@ def find_write(run: AnyRun, operation: int) -> Write:
     lost_us = 0
     if operation in run.judges.lost:
         lost_us = next(link["at_us"] for link in run.why(None, operation) if link["asked"])
-    return Write(operation, life.called_us, life.called_sequence, run.now_us, lost_us)
+    return TrackedWrite(operation, life.called_us, life.called_sequence, run.now_us, lost_us)
 
 
-def track(write: Write, begin: Begin, commands: Sequence[TimedCommand]) -> Generator[None, None, TrackFrame]:
+def track(
+    write: TrackedWrite, begin: Begin, commands: Sequence[TimedCommand]
+) -> Generator[None, None, TrackFrame]:
     """Replay a write under each policy, pausing after every event. `commands` are those of its run.
 
     Raises `CommandRefused` if too much happened before it."""

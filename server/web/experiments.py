@@ -31,7 +31,7 @@ EVENTS_FREED_PER_PAUSE = 1_000
 
 
 @dataclass(slots=True)
-class Experiment:
+class SharedSweep:
     """A sweep that the page can plot, and the runs that have been played so far."""
 
     text: str
@@ -88,7 +88,7 @@ class Experiments:
 
     def __init__(self, folders: list[Path]) -> None:
         self.folders = folders
-        self._known: dict[str, Experiment] = {}
+        self._known: dict[str, SharedSweep] = {}
 
     def files(self) -> dict[str, Path]:
         """Return every experiment's file by its id. If two folders have the same id, the later one wins."""
@@ -98,7 +98,7 @@ class Experiments:
             for path in sorted(each.glob("experiments/[!._]*.yaml"))
         }
 
-    def find(self, name: str) -> Experiment:
+    def find(self, name: str) -> SharedSweep:
         """Return an experiment. Raises `NotFound`, or `LeftOut` if its file has an error."""
         path = self.files().get(name)
         if path is None:
@@ -118,7 +118,7 @@ class Experiments:
                 titles[name] = path.name
         return titles
 
-    def _read(self, name: str, path: Path) -> Experiment:
+    def _read(self, name: str, path: Path) -> SharedSweep:
         text = load_text(path)
         if name not in self._known or self._known[name].text != text:
             sweep = read_sweep(text, path.name)
@@ -126,7 +126,7 @@ class Experiments:
                 raise CommandRefused(
                     f"{path.name}: an experiment needs ask, top, and one varied name with two or more values."
                 )
-            self._known[name] = Experiment(text, sweep)
+            self._known[name] = SharedSweep(text, sweep)
         return self._known[name]
 
 
@@ -134,7 +134,7 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
     """Add these routes to the application."""
     experiments = Experiments(library.folders)
 
-    def asked_runs(experiment: Experiment) -> int:
+    def asked_runs(experiment: SharedSweep) -> int:
         most = experiment.sweep.run_count
         return max(0, min(most, flask.request.args.get("runs", most, int)))
 

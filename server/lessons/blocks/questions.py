@@ -52,7 +52,7 @@ class Show:
     """True if it plays a scene's own script from the beginning."""
 
 
-class Replay(NamedTuple):
+class Excerpt(NamedTuple):
     """The part of the measured run that refutes a wrong answer, from one condition to another."""
 
     start: str
@@ -70,7 +70,7 @@ class Option:
     misconception: str | None
     why: str | None
     show: Show | None
-    replay: Replay | None
+    replay: Excerpt | None
     line: int
 
 
@@ -321,12 +321,12 @@ def read_show(fields: Fields) -> Show | None:
     return Show(setup, False)
 
 
-def read_replay(fields: Fields) -> Replay | None:
+def read_replay(fields: Fields) -> Excerpt | None:
     """Read which part of the measured run refutes a wrong option, or return `None`."""
     own = fields.mapping("replay")
     if own is None:
         return None
-    replay = Replay(own.condition("from"), own.condition("until"))
+    replay = Excerpt(own.condition("from"), own.condition("until"))
     own.end()
     return replay
 
