@@ -8,10 +8,12 @@
  * still doesn't fit becomes a dot.
  */
 import { isFlow, replicaOf } from "../store.js";
+import { linkOf, tagAt } from "./clients.js";
 import { clientPath, isClient, lanePath, pointOn } from "./layout.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
+/** @typedef {Pick<Token, "at" | "width" | "height" | "size">} Words */
 /**
  * @typedef {object} Token a message as it's drawn
  * @property {SVGElement} root
@@ -59,6 +61,8 @@ export class Messages {
     this.tokens = new Keyed(() => makeToken(layer));
     this.onGone = onGone;
     this.isStill = false;
+    /** The labels on the clients' links. @type {Words[]} */
+    this.tags = [];
     // In Chromium, an SVG element that listens for the focus becomes a tab stop itself.
     for (const kind of ["focusin", "focusout"])
       layer.closest("div")?.addEventListener(kind, () => this.tokens.used.forEach(place));
@@ -67,6 +71,9 @@ export class Messages {
   /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place */
   draw(state, layout, isStill) {
     this.isStill = isStill;
+    this.tags = Object.keys(layout.clients)
+      .map((client) => tagAt(layout, client, linkOf(state, layout, client)?.tag ?? ""))
+      .flatMap((at) => (at.width > 0 ? { at, width: at.width - 12, height: 0, size: 1 } : []));
     const single = Object.values(state.messages).filter((message) => !isInFlow(state, message));
     const messages = withoutClutter(single);
     const { activeElement } = document;
@@ -116,7 +123,7 @@ export class Messages {
     const tokens = [...this.tokens.used.values()].filter(({ path }) => path !== null);
     if (!this.isStill) join(tokens);
     queue(tokens);
-    separate(tokens, this.isStill);
+    separate(tokens, this.tags, this.isStill);
     for (const token of tokens) place(token);
   }
 }
@@ -357,10 +364,9 @@ function queue(tokens) {
   }
 }
 
-/** Turn each message that would cover the words on an earlier one into a dot. Dots that move pass behind words. @param {Token[]} tokens @param {boolean} isStill */
-function separate(tokens, isStill) {
-  /** @type {Token[]} */
-  const worded = [];
+/** Turn each message that would cover a label or an earlier message into a dot. Dots that move pass behind words. @param {Token[]} tokens @param {Words[]} tags @param {boolean} isStill */
+function separate(tokens, tags, isStill) {
+  const worded = [...tags];
   /** @param {Point} at @param {number} width @param {number} height */
   const covers = ({ x, y }, width, height) =>
     worded.some(
