@@ -161,6 +161,7 @@ def test_true_of_the_small_cluster(text: str, facts: Facts) -> None:
         ("time", 4 * SECOND),
         ("3 / 2", 1.5),
         ("4 / 2", 2),
+        ("2 <= 2 and 2 >= 2 and not 2 < 2 and not 2 > 2", True),
         ("nodes", ["A", "B", "C"]),
         ("store(B).x", "2"),
         ("last_write.outcome", "unknown"),

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.test_looks import VIOLATIONS
-from tests.browser.visitor import Visitor
+from tests.browser.visitor import Visitor, until
 
 OVERLOADED = (
     "/play?v=1&set=capacity:20/s,queue:10,outstanding:none,apply:0ms,reads:B,client-latency:1ms"
@@ -64,3 +64,18 @@ def test_the_controls_change_one_thing_and_keep_the_rest(quiet: Visitor) -> None
     expect(quiet.client("1")).to_contain_text("150 writes/s")
     writes.press("Home")
     expect(quiet.button("Burst")).to_be_disabled()
+
+
+def test_one_client_gets_its_own_route(quiet: Visitor) -> None:
+    """Only a client that reads in the background has the choice."""
+    page = quiet.page
+    quiet.say("load reads 2/s by 2")
+    page.get_by_text("Rates, capacity and balancing").click()
+    answered = len(quiet.wire.answers_to("command"))
+    page.get_by_label("client 2’s go to").select_option("nearest")
+    page.get_by_label("find a new leader by").select_option("proxy")
+    expect(page.get_by_label("client 1’s go to")).to_be_hidden()
+    until(page, lambda: len(quiet.wire.answers_to("command")) >= answered + 2)
+    state = quiet.state()
+    assert state["clients"]["2"]["load_commands"]["read"] == "load reads 2/s from nearest by 2"
+    assert state["settings"]["discovery"] == "proxy"

@@ -18,6 +18,7 @@ const KEYS = [
   [" zipf", "a few popular"],
 ];
 const KEY_WORDS = /(?<=\/s)( on \S+)?( hot \S+ \S+)?( zipf)?/;
+const ROUTE_WORDS = / from (\S+)/;
 /** The usual times are slow enough to watch one message. They hold heavy traffic back before any capacity does. */
 const FAST = ["latency 1ms", "client-latency 1ms", "flush 1ms", "apply 0ms", "outstanding none"];
 
@@ -64,6 +65,17 @@ export function showLoad(page) {
       Object.entries(READ_ROUTES),
       ({ settings }) => String(settings.reads),
       (route) => send(() => [`set reads ${route}`]),
+    ),
+    ...[..."12345"].map((client) => makeOwnRoute(client, send)),
+    makeList(
+      "find a new leader by",
+      [
+        ["redirects", "redirects"],
+        ["names", "a cached name"],
+        ["proxy", "a proxy"],
+      ],
+      ({ settings }) => String(settings.discovery),
+      (way) => send(() => [`set discovery ${way}`]),
     ),
     limit("capacity of a node", "capacity", CAPACITIES, "/s"),
     limit("room in its queue", "queue", [0, 10, 20, 50, 500]),
@@ -136,6 +148,24 @@ function makeList(words, options, valueOf, choose) {
       const value = valueOf(state);
       select.disabled = value === null;
       fill(select, options, value ?? options[0][0]);
+    },
+  };
+}
+
+/** Create the choice of one client's own route, shown while it reads in the background. @param {string} client @param {Send} send @returns {Control} */
+function makeOwnRoute(client, send) {
+  const lineOf = (/** @type {ClusterState} */ { clients }) => clients[client]?.load_commands.read ?? "";
+  const { root, draw } = makeList(
+    `client ${client}’s go to`,
+    [["", "the same"], ...Object.entries(READ_ROUTES)],
+    (state) => lineOf(state).match(ROUTE_WORDS)?.[1] ?? "",
+    (route) => send((state) => [lineOf(state).replace(ROUTE_WORDS, "") + (route && ` from ${route}`)]),
+  );
+  return {
+    root,
+    draw(state) {
+      root.hidden = !state.clients[client]?.load.read;
+      draw(state);
     },
   };
 }
