@@ -80,6 +80,12 @@ class Setting:
     """True if one node can have its own value (`… on B`)."""
     is_fixed: bool = False
     """True if the value is fixed once a run has started."""
+    protocols: tuple[str, ...] = ()
+    """The protocols that have this setting; empty if all do."""
+
+    def applies_to(self, protocol: str) -> bool:
+        """Return whether a run with this protocol has the setting."""
+        return not self.protocols or protocol in self.protocols
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,6 +165,10 @@ class Settings:
         for name, value in values.items():
             check_value(name, value)
             after = replace(after, **{SETTINGS[name].attribute: value})  # type: ignore[arg-type]
+        for name in values:
+            if not SETTINGS[name].applies_to(after.protocol):
+                protocols = " or ".join(SETTINGS[name].protocols)
+                raise CommandRefused(f"{name} only applies to the protocol {protocols}.")
         if values.get("splits", "even") != "even" and "shards" not in values:
             after = replace(after, shards=len(after.routing.boundaries()) + 1)
         after.check_together()

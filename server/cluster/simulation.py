@@ -114,8 +114,9 @@ class Simulation:
         self._begin()
 
     def _begin(self) -> None:
-        for name in SETTINGS:
-            self.record(SettingChanged(name, self.settings.value(name), None))
+        for name, row in SETTINGS.items():
+            if row.applies_to(self.settings.protocol):
+                self.record(SettingChanged(name, self.settings.value(name), None))
         settings = self.settings
         names = NODE_LETTERS[: settings.nodes]
         placed = first_replicas(settings.shards, names, settings.replication_factor or settings.nodes)

@@ -223,7 +223,7 @@ class Facts:
     def setting(self, name: str, letter: str | None = None) -> Any:
         """Return a setting's stored value, for the cluster or for one node; None if it's `none`."""
         own = {} if letter is None else self.machine(letter)["settings"]
-        value = own.get(name, self.state["settings"][name])
+        value = own.get(name, self.state["settings"].get(name))
         return None if SETTINGS[name].zero and value == 0 else value
 
     # --- shards ---
