@@ -132,7 +132,7 @@ class Cut(Command):
 @dataclass(frozen=True, slots=True)
 class Partition(Command):
     """`partition A client 1 | B C`: cut the groups off from each other. Nodes that aren't named form a group
-    of their own; clients that aren't named reach every node."""
+    of their own; clients that aren't named reach every node; other actors join the largest group."""
 
     groups: tuple[tuple[Address, ...], ...]
 

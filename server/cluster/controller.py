@@ -14,7 +14,7 @@ from server.cluster import commands
 from server.cluster.commands import Command, CommandRefused
 from server.cluster.events import NetworkPartitioned, SettingChanged
 from server.cluster.load import check_load
-from server.cluster.messages import MESSAGE_KINDS, Address
+from server.cluster.messages import ACTORS, MESSAGE_KINDS, Address
 from server.cluster.protocols.leader import Leader
 from server.cluster.protocols.primary.replica import PrimaryReplica
 from server.cluster.settings import LIMITS, NODE_LETTERS, SETTINGS, Settings, check_value
@@ -46,6 +46,8 @@ class Controller:
 
     def execute(self, command: Command) -> None:
         """Carry out one command. Raises `CommandRefused`."""
+        for actor in self.simulation.actors.values():
+            actor.check(command)
         action: Callable[[Any], None] = getattr(self, _ACTIONS[type(command)])
         action(command)
 
@@ -234,9 +236,9 @@ class Controller:
         self.simulation.accept(command)
         self.simulation.record(NetworkPartitioned(groups))
         group_of = {address: number for number, group in enumerate(groups) for address in group}
-        addresses = (*self.simulation.nodes, *self.simulation.clients)
+        addresses = (*self.simulation.nodes, *self.simulation.clients, *self.simulation.actors)
         for source, target in permutations(addresses, 2):
-            if source in self.simulation.clients and target in self.simulation.clients:
+            if source not in self.simulation.nodes and target not in self.simulation.nodes:
                 continue
             if source in group_of and target in group_of and group_of[source] != group_of[target]:
                 self.simulation.network.cut(source, target)
@@ -258,6 +260,9 @@ class Controller:
             groups.append(rest)
         if len(groups) < 2:
             refuse("A partition needs nodes on both sides: partition A | B C.")
+        # Another actor stands for a quorum, which keeps working on the larger side.
+        largest = max(reversed(groups), key=lambda group: sum(end in self.simulation.nodes for end in group))
+        groups[groups.index(largest)] += tuple(end for end in self.simulation.actors if end not in seen)
         return tuple(groups)
 
     def heal(self, command: commands.Heal) -> None:
@@ -593,6 +598,8 @@ class Controller:
         return clients[name]
 
     def _ends(self, end: Address) -> list[Address]:
+        if end in ACTORS:
+            return [end] if end in self.simulation.actors else refuse(f"This cluster has no {end}.")
         if end.isdigit():
             if end not in self.simulation.clients:
                 refuse(f"There is no client {end} here. Clients: {', '.join(self.simulation.clients)}.")
@@ -607,6 +614,8 @@ class Controller:
                     refuse(f"There is no link from {_spoken(one)} to itself: name two different ends.")
                 if one.isdigit() and other.isdigit():
                     refuse("Clients don't talk to each other: one end must be a node.")
+                if one not in self.simulation.nodes and other not in self.simulation.nodes:
+                    refuse("There's no such link: one end must be a node.")
                 pairs.append((one, other))
                 if not one_way:
                     pairs.append((other, one))
@@ -617,7 +626,7 @@ class Controller:
     ) -> list[tuple[Address, Address]]:
         nodes, clients = self.simulation.nodes, self.simulation.clients
         if source == "all":
-            return list(permutations(nodes, 2))
+            return list(permutations((*nodes, *self.simulation.actors), 2))
         if source == "clients":
             return [pair for client in clients for node in nodes for pair in ((client, node), (node, client))]
         assert target is not None

@@ -101,6 +101,14 @@ class NodeAdded(Event):
 
 
 @dataclass(slots=True)
+class ActorAdded(Event):
+    """The run has an actor that is neither a node nor a client."""
+
+    name = "actor.added"
+    address: Address
+
+
+@dataclass(slots=True)
 class ReplicaAdded(Event):
     """A machine got an empty replica: of a new shard or, without a vote at first, in place of a machine that
     leaves."""

@@ -8,7 +8,8 @@ later can affect what the receiver reads. `kind` is the word that people use for
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import NamedTuple, final
+from dataclasses import dataclass
+from typing import ClassVar, NamedTuple, final
 
 NodeId = str
 """A node's permanent letter, `A` to `I`. Roles move; letters never do."""
@@ -16,7 +17,9 @@ ClientId = str
 """A client's number as text, `1` to `5`. It can't be mistaken for a node's letter, so either is an
 address."""
 Address = str
-"""A `NodeId` or a `ClientId`."""
+"""A `NodeId`, a `ClientId` or one of `ACTORS`."""
+ACTORS = ("controller", "store")
+"""The addresses of actors that are neither nodes nor clients."""
 
 
 class Members(NamedTuple):
@@ -363,11 +366,34 @@ class ClientReply(NamedTuple):
         return "no: differs"
 
 
+@dataclass(frozen=True, slots=True)
+class Signal:
+    """The base of messages that only one protocol knows. They describe themselves to readers of the trace."""
+
+    kind: ClassVar[str]
+    is_answer: ClassVar[bool] = False
+
+    @property
+    def label(self) -> str:
+        """The text on the pill."""
+        return self.kind
+
+    @property
+    def says(self) -> str:
+        """The words that complete "A sends B …"."""
+        raise NotImplementedError
+
+    @property
+    def is_routine(self) -> bool:
+        """True if an idle cluster sends it, too."""
+        return False
+
+
 NodeMessage = (
     AppendEntries | InstallSnapshot | AppendEntriesReply | RequestVote | RequestVoteReply | TimeoutNow
 )
 """Messages between nodes."""
-Message = NodeMessage | ImportKeys | ClientRequest | ClientReply
+Message = NodeMessage | ImportKeys | ClientRequest | ClientReply | Signal
 
 MESSAGE_KINDS = (
     "append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "keys",

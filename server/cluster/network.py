@@ -24,7 +24,7 @@ from server.cluster.events import (
     NetworkHealed,
     NodeFenced,
 )
-from server.cluster.messages import Address, Message
+from server.cluster.messages import Address, Message, Signal
 from server.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
@@ -195,11 +195,14 @@ class Network:
         node = simulation.nodes.get(link.target)
         if node is None:
             client = simulation.clients.get(link.target)
-            if client is None:
+            if client is not None:
+                self.deliver(envelope)
+                client.receive(link.source, envelope.message)
+            elif link.target in simulation.actors and isinstance(envelope.message, Signal):
+                self.deliver(envelope)
+                simulation.actors[link.target].receive(link.source, envelope.shard, envelope.message)
+            else:
                 self.drop(envelope, "dead")
-                return
-            self.deliver(envelope)
-            client.receive(link.source, envelope.message)
         elif node.is_deferring:
             envelope.has_arrived = True
             node.defer(envelope)

@@ -43,12 +43,14 @@ from server.cluster.messages import (
     NodeId,
     NodeMessage,
     Seen,
+    Signal,
     TimeoutNow,
 )
 from server.cluster.role import Role
-from server.cluster.settings import LIMITS
+from server.cluster.settings import LIMITS, Settings
 
 if TYPE_CHECKING:
+    from server.cluster.actors import Actor
     from server.cluster.machine import Node
     from server.cluster.protocols.leader import Leader
     from server.cluster.simulation import Timer
@@ -104,6 +106,11 @@ class Replica:
         self._waiting_reads: list[tuple[Address, ClientRequest]] = []
         """Reads waiting until this replica has applied enough, or can prove that it's fresh enough."""
 
+    @staticmethod
+    def actors(settings: Settings) -> tuple[type[Actor], ...]:
+        """Return the actors that this protocol needs besides nodes and clients."""
+        return ()
+
     # --- messages ---------------------------------------------------------------------------------
 
     def receive(self, source: Address, message: Message) -> None:
@@ -113,11 +120,17 @@ class Replica:
                 self.role.on_client_request(source, message)
         elif type(message) is ImportKeys:
             self.machine.simulation.router.on_import(self, message)
+        elif isinstance(message, Signal):
+            self.on_signal(source, message)
         elif type(message) is not ClientReply:
             self.on_message(source, message)
 
     def on_message(self, source: NodeId, message: NodeMessage) -> None:
         """Handle a message from another node."""
+        raise NotImplementedError
+
+    def on_signal(self, source: Address, message: Signal) -> None:
+        """Handle a message that only this protocol knows."""
         raise NotImplementedError
 
     def _is_first_copy(self, request: ClientRequest) -> bool:

@@ -13,10 +13,12 @@ from collections.abc import Callable, Iterator
 from random import Random
 from typing import Any, Protocol
 
+from server.cluster.actors import Actor
 from server.cluster.client import Client
 from server.cluster.commands import Command
 from server.cluster.controller import Controller
 from server.cluster.events import (
+    ActorAdded,
     CommandAccepted,
     Event,
     NodeAdded,
@@ -26,8 +28,9 @@ from server.cluster.events import (
 )
 from server.cluster.leadership import DECISIVE, Leadership
 from server.cluster.machine import Node
-from server.cluster.messages import ClientId, NodeId
+from server.cluster.messages import Address, ClientId, NodeId
 from server.cluster.network import Network
+from server.cluster.protocols import PROTOCOLS
 from server.cluster.replica import Replica
 from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings
 from server.cluster.shards.placement import Placement
@@ -102,6 +105,8 @@ class Simulation:
         """Every name a node has ever had. Names aren't reused: a vote or confirmation from the old node could
         still be in flight and would count for the new one."""
         self.clients: dict[ClientId, Client] = {}
+        self.actors: dict[Address, Actor] = {}
+        """The actors that are neither nodes nor clients."""
         self.leadership = Leadership()
         self.router = Router(self)
         self.network = Network(self)
@@ -125,8 +130,13 @@ class Simulation:
             self._power_on(name, is_voter=True)
         for number in range(1, settings.clients + 1):
             self.clients[str(number)] = Client(self, str(number))
+        for kind in PROTOCOLS[settings.protocol].actors(settings):
+            self.actors[kind.address] = kind(self)
+            self.record(ActorAdded(kind.address))
         for placement in self.placements:
             placement.begin()
+        for actor in self.actors.values():
+            actor.begin()
 
     def _power_on(self, name: NodeId, is_voter: bool) -> Node:
         node = self.nodes[name] = Node(self, name)
@@ -255,6 +265,8 @@ class Simulation:
             client.discovery.on_settings_changed()
         for node in self.nodes.values():
             node.use_settings(settings)
+        for actor in self.actors.values():
+            actor.on_settings_changed()
         if settings.routing != self.router.routing:
             self._add_shards()
             self.router.begin(settings.routing)

@@ -13,7 +13,7 @@ from fractions import Fraction
 from typing import Any
 
 from server.cluster.commands import CommandRefused
-from server.cluster.messages import MESSAGE_KINDS
+from server.cluster.messages import ACTORS, MESSAGE_KINDS
 from server.cluster.settings import LIMITS, NODE_LETTERS, SECOND, SETTINGS, Setting, check_value
 from server.language.cursor import Cursor, Word, wrong
 from server.language.expressions import ExpressionReader
@@ -216,7 +216,7 @@ def _read_shard(cursor: Cursor) -> Values:
 
 
 def read_end(cursor: Cursor) -> str:
-    """Read one end of a link: a node's letter, a role that names nodes, or `client 1`."""
+    """Read one end of a link: a node's letter, a role that names nodes, `client 1`, or another actor."""
     noun = f"{_NODE_NOUN}, or a client, such as client 1"
     fits = (*cursor.nodes, *_SEVERAL, "client")
     word = cursor.take(noun, fits)
@@ -227,7 +227,7 @@ def read_end(cursor: Cursor) -> str:
     if word.text in _CLIENTS:
         says = f"{shown(word.text)} isn't a node. For the client, write client {word.text}."
         raise LanguageError(says, *word, ("client",))
-    if word.text.lower() in _SEVERAL:
+    if word.text.lower() in (*_SEVERAL, *ACTORS):
         return word.text.lower()
     raise wrong(word, noun, fits)
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
-from server.cluster.messages import InstallSnapshot
+from server.cluster.messages import InstallSnapshot, Signal
 from server.narration.words import (
     Telling,
     capital,
@@ -68,6 +68,8 @@ def _sent(event: events.MessageSent) -> str:
     if isinstance(message, InstallSnapshot):
         says = f"a snapshot of its store up to entry {message.last_index}"
         return f"{capital(named(event.source))} sends {named(event.target)} {says}."
+    if isinstance(message, Signal):
+        return f"{capital(named(event.source))} sends {named(event.target)} {message.says}."
     carried = _CARRIED.get(message.kind)
     what = carried(message) if carried else f"the request {message.label}"
     return f"{capital(named(event.source))} sends {named(event.target)} {what}."
@@ -87,6 +89,7 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     ),
     events.LimitReached: lambda event: event.says,
     events.NodeAdded: lambda event: f"{event.node} joins the cluster.",
+    events.ActorAdded: lambda event: f"The {event.address} starts.",
     events.ReplicaAdded: lambda event: f"{event.node} gets an empty replica of shard {event.shard}.",
     events.ReshardingStarted: lambda event: "Keys begin to move between shards.",
     events.KeysMoved: lambda event: (

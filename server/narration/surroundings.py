@@ -7,7 +7,7 @@ from typing import Any
 
 from server.cluster import commands, events
 from server.cluster.events import Event
-from server.cluster.messages import AppendEntries, LogEntry
+from server.cluster.messages import AppendEntries, LogEntry, Signal
 from server.cluster.settings import SETTINGS
 from server.narration.memory import Memory
 from server.narration.words import (
@@ -297,7 +297,7 @@ def _dropped(memory: Memory, event: events.MessageDropped) -> Telling | None:
         return None
     if event.reason == "asked":
         return bad(f"{capital(_message(sent))} is dropped, as requested.")
-    is_routine = sent.message.kind in ("reply", "heartbeat", "keys")
+    is_routine = sent.message.kind in ("reply", "heartbeat", "keys") or isinstance(sent.message, Signal)
     if is_routine or getattr(sent.message, "operation", None) in memory.quiet:
         return None
     if event.reason == "loss":

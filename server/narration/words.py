@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from server.cluster.messages import Address, LogEntry
+from server.cluster.messages import ACTORS, Address, LogEntry
 from server.cluster.settings import SETTINGS
 
 
@@ -56,7 +56,9 @@ def listed(names: Sequence[str], word: str = "and") -> str:
 
 
 def named(address: Address) -> str:
-    """Return a node's letter, or `client 1` for a client."""
+    """Return a node's letter, `client 1` or `the controller`."""
+    if address in ACTORS:
+        return f"the {address}"
     return f"client {address}" if address.isdigit() else address
 
 

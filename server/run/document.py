@@ -363,6 +363,8 @@ class ClusterState(TypedDict):
     run: RunFacts
     settings: dict[str, Setting]
     nodes: dict[str, NodeState]
+    others: list[str]
+    """The addresses of actors that are neither nodes nor clients, such as `controller`."""
     next_node: str | None
     """The name of the next new node; `None` when all names are taken. No name is ever used twice."""
     leaders: list[str | None]

@@ -27,6 +27,7 @@ from server.cluster.messages import (
     InstallSnapshot,
     LogEntry,
     RequestVoteReply,
+    Signal,
 )
 from server.cluster.settings import NODE_LETTERS, SAFETY_SWITCHES
 from server.language.facts import replicas_of
@@ -73,6 +74,7 @@ class Picture:
             "run": {"system": system, "seed": seed, "modified": []},
             "settings": {},
             "nodes": {},
+            "others": [],
             "links": {},
             "groups": None,
             "clients": {},
@@ -341,7 +343,7 @@ class Picture:
         }  # fmt: skip
         if isinstance(message, _OF_CLIENTS):
             shown["operation"] = message.operation
-        elif not isinstance(message, ImportKeys):
+        elif not isinstance(message, (ImportKeys, Signal)):
             is_answer = isinstance(message, AppendEntriesReply | RequestVoteReply)
             speaker = self.state["nodes"].get(event.target if is_answer else event.source)
             shown["lane"] = speaker["replicas"][event.shard]["lane"] if speaker else None
@@ -750,6 +752,7 @@ _FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
     events.SettingChanged: Picture._on_setting,
     events.LoadChanged: Picture._on_load,
     events.NodeAdded: Picture._on_node_added,
+    events.ActorAdded: lambda picture, event: picture._append(["others"], event.address),
     events.ReplicaAdded: Picture._on_replica_added,
     events.NodeAdmitted: Picture._on_node_admitted,
     events.NodeDismissed: Picture._on_node_dismissed,

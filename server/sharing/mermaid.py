@@ -11,7 +11,7 @@ from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
-from server.cluster.messages import Address
+from server.cluster.messages import Address, Signal
 from server.run.run import Run
 
 LINES_MAX = 400
@@ -32,7 +32,7 @@ def write_mermaid(run: Run) -> Iterator[str]:
         "Heartbeats and their answers are left out.\nsequenceDiagram\n"
     )
     yield "".join(f"  participant {_actor(client)} as Client {client}\n" for client in clients)
-    yield "".join(f"  participant {node}\n" for node in nodes)
+    yield "".join(f"  participant {node}\n" for node in (*run.simulation.actors, *nodes))
     everybody = f"{_actor(clients[0]) if clients else nodes[0]},{nodes[-1]}"
     drawing = _Drawing(everybody, len(run.simulation.placements) > 1)
     drawn = left_out = left_at_us = 0
@@ -87,7 +87,7 @@ class _Drawing:
     def sent(self, event: events.MessageSent) -> None:
         """Remember a message, unless it's a heartbeat or the answer to one."""
         kind = event.message.kind
-        if kind == "heartbeat":
+        if kind == "heartbeat" or (isinstance(event.message, Signal) and event.message.is_routine):
             self._heartbeats[event.message_id] = None
         elif kind != "reply" or event.cause not in self._beats_heard:
             self._carried[event.message_id] = event
@@ -117,7 +117,8 @@ class _Drawing:
         )  # fmt: skip
         if message.kind in ("ok", "refused", "keys"):
             text = label
-        head = answer if message.kind in _ANSWERS else ask
+        is_answer = message.is_answer if isinstance(message, Signal) else message.kind in _ANSWERS
+        head = answer if is_answer else ask
         return (
             f"{_actor(event.source)}{head}{_actor(event.target)}: {_safe(text + self.shard_of(sent) + more)}"
         )

@@ -318,6 +318,8 @@ interface ClusterState {
   run: RunFacts;
   settings: Record<string, string | number | boolean>;
   nodes: Record<string, NodeState>;
+  /** The addresses of actors that are neither nodes nor clients, such as `controller`. */
+  others: string[];
   /** The name of the next new node; `None` when all names are taken. No name is ever used twice. */
   next_node: string | null;
   /** By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't noticed. */
