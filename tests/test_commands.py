@@ -57,6 +57,7 @@ EXAMPLES: dict[type[Command], tuple[Sequence[Command], Command, str]] = {
     commands.Rejoin: ((commands.Promote("B"),), commands.Rejoin("A"), "leader.stepped_down"),
     commands.Rewind: ((), commands.Rewind("B"), "command.accepted"),
     commands.SetSetting: ((), commands.SetSetting("flush", 5 * MS, "B"), "setting.changed"),
+    commands.SetParameter: ((), commands.SetParameter("sync", "0", "B", (("flush", 0),)), "setting.changed"),
     commands.StartLoad: ((), commands.StartLoad("read", 50 * MS), "load.changed"),
     commands.StopLoad: (
         (commands.StartLoad("write", 50 * MS),), commands.StopLoad(), "load.changed",

@@ -116,7 +116,7 @@ def test_every_command_of_the_core_can_be_spoken() -> None:
     defined = {
         kind for kind in vars(commands).values() if isinstance(kind, type) and issubclass(kind, Command)
     }
-    assert defined - {Command} <= spoken
+    assert defined - {Command, commands.SetParameter} <= spoken  # A preset makes that one of a `set`.
     assert spoken == {type(meaning) for _, meaning in MEANINGS}
 
 

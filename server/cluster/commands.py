@@ -266,6 +266,14 @@ class SetSetting(Command):
 
 
 @dataclass(frozen=True, slots=True)
+class SetParameter(SetSetting):
+    """`set acks all`: a real system's setting, once its preset has translated it."""
+
+    changes: tuple[tuple[str, str | int | bool], ...] = ()
+    """The settings that it stands for. They change together."""
+
+
+@dataclass(frozen=True, slots=True)
 class StartLoad(Command):
     """`load writes 20/s on y by 2`: start background traffic from one client."""
 

@@ -287,7 +287,7 @@ class Controller:
         self.simulation.accept(command)
         network = self.simulation.network
         if name is not None:
-            self._use_setting(name, command.latency_us)
+            self._use_settings(self.simulation.settings.changed(name, command.latency_us), [name])
         for source, target in pairs:
             own_us = None if name is not None else command.latency_us
             network.change(source, target, own_us, network.link(source, target).loss_percent)
@@ -472,31 +472,42 @@ class Controller:
 
     def set_setting(self, command: commands.SetSetting) -> None:
         """Change a setting for the whole cluster or for the named nodes."""
-        row = SETTINGS.get(command.setting)
-        if row is not None and row.is_fixed:
-            refuse(f"{row.name} can't change during a run: start a new run to choose it.")
-        check_value(command.setting, command.value)
-        assert row is not None
-        if row.name == "reads" and str(command.value) in NODE_LETTERS:
-            self._one(str(command.value))
-        if row.kind == "nodes" and command.value != "all":
-            for name in str(command.value).split(","):
-                self._one(name)
+        self._change_settings(command, {command.setting: command.value})
+
+    def set_parameter(self, command: commands.SetParameter) -> None:
+        """Change all settings that a real system's parameter stands for."""
+        self._change_settings(command, dict(command.changes))
+
+    def _change_settings(self, command: commands.SetSetting, changes: dict[str, str | int | bool]) -> None:
+        for name, value in changes.items():
+            self._check_change(command, name, value)
         if command.node is None:
-            self._refuse_if_keys_cannot_move(self.simulation.settings.changed(row.name, command.value))
+            after = self.simulation.settings.with_values(changes)
+            self._refuse_if_keys_cannot_move(after)
             self.simulation.accept(command)
-            self._use_setting(row.name, command.value)
+            self._use_settings(after, list(changes))
             return
-        if not row.per_node:
-            refuse(f"{row.name} applies to the whole cluster: set it without naming a node.")
         nodes = self._nodes(command.node)
         for node in nodes:
-            node.settings.changed(row.name, command.value)
+            node.settings.with_values(changes)
         self.simulation.accept(command)
         for node in nodes:
-            node.overrides[row.attribute] = command.value  # type: ignore[assignment]  # Checked above.
-            self.simulation.record(SettingChanged(row.name, command.value, node.name))
+            for name, value in changes.items():
+                node.overrides[SETTINGS[name].attribute] = value  # type: ignore[assignment]  # Checked above.
+                self.simulation.record(SettingChanged(name, value, node.name))
             node.use_settings(self.simulation.settings)
+
+    def _check_change(self, command: commands.SetSetting, name: str, value: str | int | bool) -> None:
+        if name in SETTINGS and SETTINGS[name].is_fixed:
+            refuse(f"{command.setting} can't change during a run: start a new run to choose it.")
+        check_value(name, value)
+        if name == "reads" and str(value) in NODE_LETTERS:
+            self._one(str(value))
+        if SETTINGS[name].kind == "nodes" and value != "all":
+            for node in str(value).split(","):
+                self._one(node)
+        if command.node is not None and not SETTINGS[name].per_node:
+            refuse(f"{command.setting} applies to the whole cluster: set it without naming a node.")
 
     def _refuse_if_keys_cannot_move(self, settings: Settings) -> None:
         simulation = self.simulation
@@ -510,13 +521,13 @@ class Controller:
             if sum(node.state == "up" for node in simulation.nodes.values()) < needed:
                 refuse(f"A new shard needs {needed} of the nodes to be running: restart or resume one first.")
 
-    def _use_setting(self, name: str, value: str | int | bool) -> None:
-        after = self.simulation.settings.changed(name, value)
-        self.simulation.record(SettingChanged(name, value, None))
-        if name == "splits" and after.shards != self.simulation.settings.shards:
-            self.simulation.record(SettingChanged("shards", after.shards, None))
-        for node in self.simulation.nodes.values():
-            node.overrides.pop(SETTINGS[name].attribute, None)
+    def _use_settings(self, after: Settings, names: list[str]) -> None:
+        if "splits" in names and after.shards != self.simulation.settings.shards:
+            names.append("shards")
+        for name in names:
+            self.simulation.record(SettingChanged(name, after.value(name), None))
+            for node in self.simulation.nodes.values():
+                node.overrides.pop(SETTINGS[name].attribute, None)
         self.simulation.use_settings(after)
 
     def start_load(self, command: commands.StartLoad) -> None:
@@ -686,6 +697,7 @@ _ACTIONS: dict[type[Command], str] = {
     commands.Fence: "fence",
     commands.Rewind: "rewind",
     commands.SetSetting: "set_setting",
+    commands.SetParameter: "set_parameter",
     commands.StartLoad: "start_load",
     commands.StopLoad: "stop_load",
 }

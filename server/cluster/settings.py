@@ -83,6 +83,10 @@ class Setting:
     protocols: tuple[str, ...] = ()
     """The protocols that have this setting; empty if all do."""
 
+    def allows(self, amount: int) -> bool:
+        """Return whether a number, a rate or a time is within the setting's range."""
+        return self.minimum <= amount <= self.maximum or (bool(self.zero) and amount == 0)
+
     def applies_to(self, protocol: str) -> bool:
         """Return whether a run with this protocol has the setting."""
         return not self.protocols or protocol in self.protocols
@@ -395,7 +399,7 @@ def check_value(name: str, value: str | int | bool) -> None:
         _check_splits(str(value).split(","))
     elif isinstance(value, bool) or not isinstance(value, int):
         raise CommandRefused(f"{name} must be a {row.kind}.")
-    elif not row.minimum <= value <= row.maximum and not (row.zero and value == 0):
+    elif not row.allows(value):
         unit = " µs" if row.kind == "time" else ""
         raise CommandRefused(
             f"{name} must be from {row.minimum:,}{unit} to {row.maximum:,}{unit}, not {value:,}{unit}."

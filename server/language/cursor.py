@@ -11,8 +11,9 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from server.language.words import LanguageError, shown, suggestion
+from server.systems import TEXTBOOK, System
 
-_WORD = re.compile(r"->|\||(?:(?!->)[^\s|])+")
+_WORD = re.compile(r"\"[^\"]*\"(?!\S)|'[^']*'(?!\S)|->|\||(?:(?!->)[^\s|])+")
 _QUOTED_OR_COMMENT = re.compile(r"\"[^\"]*\"|'[^']*'|(?:(?<=\s)|^)#.*", re.DOTALL)
 
 
@@ -31,11 +32,14 @@ def without_comment(text: str) -> str:
 class Cursor:
     """A position in the words of one line."""
 
-    def __init__(self, text: str, nodes: Sequence[str], clients: Sequence[str]) -> None:
+    def __init__(
+        self, text: str, nodes: Sequence[str], clients: Sequence[str], system: System = TEXTBOOK
+    ) -> None:
         self.text = text
         self.nodes = nodes
         """Node letters to offer in completion."""
         self.clients = clients
+        self.system = system
         self.words = [Word(match[0], match.start()) for match in _WORD.finditer(text)]
         self.next = 0
         self.wanted: list[str] = []

@@ -12,6 +12,7 @@ from server.cluster.settings import LIMITS, NODE_LETTERS
 from server.language.cursor import Cursor, Word, without_comment
 from server.language.grammar import ROWS, Directive, Row, SlotFields, Tail
 from server.language.words import LanguageError, check_length, close_word, shown, suggestion
+from server.systems import TEXTBOOK, System
 
 _BY_WORD: dict[str, list[Row]] = {}
 for _row in ROWS:
@@ -28,20 +29,22 @@ class Completion(NamedTuple):
     """The command's form, or what's wrong so far."""
 
 
-def parse(text: str) -> Command | Directive:
-    """Return the command or directive on a line. Raises `LanguageError` and nothing else."""
+def parse(text: str, system: System = TEXTBOOK) -> Command | Directive:
+    """Return the command or directive on a line. Raises `LanguageError` and nothing else.
+
+    The parameters of all systems are accepted; `system` only words the refusal of an unknown one."""
     check_length(text)
     line = without_comment(text)
     lines = line.strip().splitlines()
     if len(lines) > 1:
         at = line.index(lines[0]) + len(lines[0])
         raise LanguageError("Only one command fits on a line. Send the lines one at a time.", None, at)
-    return _read_line(Cursor(line, NODE_LETTERS, _CLIENTS), [])
+    return _read_line(Cursor(line, NODE_LETTERS, _CLIENTS, system), [])
 
 
 def print_command(command: Command | Directive) -> str:
     """Return the canonical line for a command: `parse(print_command(command)) == command`."""
-    row = next(row for row in ROWS if row.make is type(command) and _agrees(row, command))
+    row = next(row for row in ROWS if isinstance(command, row.make) and _agrees(row, command))
     words = [part if isinstance(part, str) else _printed(part, command) for part in row.parts]
     defaults = row.defaults()
     for tail in row.tails:
@@ -162,10 +165,15 @@ _UNOFFERED = (".", "(", "+", "-", "*", "/")
 """Signs that can follow almost anything, so suggesting them doesn't help."""
 
 
-def complete(text: str, nodes: Sequence[str] = NODE_LETTERS, clients: Sequence[str] = _CLIENTS) -> Completion:
+def complete(
+    text: str,
+    nodes: Sequence[str] = NODE_LETTERS,
+    clients: Sequence[str] = _CLIENTS,
+    system: System = TEXTBOOK,
+) -> Completion:
     """Suggest how to continue a line whose last word may be half typed. Never raises.
 
-    Only the given `nodes` and `clients` are suggested.
+    Only the given `nodes` and `clients`, and the parameters of `system`, are suggested.
     """
     try:
         check_length(text)
@@ -176,7 +184,7 @@ def complete(text: str, nodes: Sequence[str] = NODE_LETTERS, clients: Sequence[s
     stem = text[: len(text) - len(partial)]
     if without_comment(text) != text.rstrip():
         return Completion((), "The rest of the line is a comment.")
-    cursor, considered = Cursor(stem, nodes, clients), list[Row]()
+    cursor, considered = Cursor(stem, nodes, clients, system), list[Row]()
     hint = ""
     try:
         _read_line(cursor, considered)

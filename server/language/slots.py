@@ -18,6 +18,7 @@ from server.cluster.settings import LIMITS, NODE_LETTERS, SECOND, SETTINGS, Sett
 from server.language.cursor import Cursor, Word, wrong
 from server.language.expressions import ExpressionReader
 from server.language.words import LanguageError, read_time, shown, spoken_time, suggestion
+from server.systems import PARAMETERS, SYSTEMS, TEXTBOOK, System, system_named
 
 Values = tuple[Any, ...]
 """The values of a slot's fields, in order."""
@@ -43,6 +44,7 @@ _ONE = ("leader", "freshest", "stalest")
 _SEVERAL = ("leader", "followers", "freshest", "stalest")
 _NODE_NOUN = f"a node: A to {NODE_LETTERS[-1]}, leader, followers, freshest or stalest"
 _PLAIN = re.compile(r"[A-Za-z0-9_.-]+", re.ASCII)
+_PARAMETER_VALUE = re.compile(r"[\w.,()* -]{0,60}", re.ASCII)
 _PERCENT = re.compile(r"(\d{1,3})%?", re.ASCII)
 _RATE = re.compile(r"(\d{1,4}(?:\.\d{1,18})?)/s", re.ASCII | re.IGNORECASE)
 
@@ -306,9 +308,15 @@ def _read_message_kind(cursor: Cursor) -> Values:
 # --- settings ------------------------------------------------------------------------------------
 
 
-def read_setting(name: str, text: str) -> tuple[str, str | int | bool]:
-    """Return a setting's public name and stored value. Raises `LanguageError`."""
-    row = _known_setting(Word(name, 0))
+def read_setting(name: str, text: str, system: System = TEXTBOOK) -> tuple[str, str | int | bool]:
+    """Return a setting's public name and stored value. Raises `CommandRefused`.
+
+    The values of `system` and of a system's parameter stay text."""
+    if name == "system":
+        return name, system_named(text).name
+    if name.lower() in PARAMETERS:
+        return name.lower(), _parameter_value(name, Word(text, 0))
+    row = _known_setting(Word(name, 0), system)
     cursor = Cursor(text, (), ())
     value = _read_value_of(row, cursor)
     extra = cursor.peek()
@@ -318,11 +326,18 @@ def read_setting(name: str, text: str) -> tuple[str, str | int | bool]:
 
 
 def _read_replication(cursor: Cursor) -> Values:
+    word = cursor.peek(cursor.system.per_write)
+    for system in SYSTEMS.values():
+        if word is not None and word.text.lower() in system.per_write:
+            cursor.next += 1
+            return (system.per_write[word.text.lower()],)
     return (_read_value_of(SETTINGS["replication"], cursor),)
 
 
 def print_value(name: str, value: str | int | bool) -> str:
     """Return a stored value as a user writes it: the inverse of `read_setting`."""
+    if name not in SETTINGS:
+        return str(value)
     row = SETTINGS[name]
     if row.kind == "switch":
         return "on" if value else "off"
@@ -333,17 +348,47 @@ def print_value(name: str, value: str | int | bool) -> str:
     return spoken_time(int(value)) if row.kind == "time" else str(value)
 
 
-def _known_setting(word: Word) -> Setting:
+def _known_setting(word: Word, system: System) -> Setting:
     row = SETTINGS.get(word.text.lower().replace("_", "-"))
+    if row is None and system.parameters:
+        known = (*system.parameters, *SETTINGS)
+        raise LanguageError(system.unknown(word.text[:60]) + suggestion(word.text, known), *word, known)
     if row is None:
         hint = suggestion(word.text, SETTINGS) or f" Settings: {', '.join(SETTINGS)}."
         raise LanguageError(f"There is no setting called {shown(word.text)}.{hint}", *word, tuple(SETTINGS))
     return row
 
 
+def _parameter_value(name: str, word: Word) -> str:
+    """Return a parameter's value without its quotes. Its preset checks what it means."""
+    is_quoted = len(word.text) > 1 and word.text[0] == word.text[-1] and word.text[0] in "'\""
+    text = word.text[1:-1] if is_quoted else word.text
+    if not _PARAMETER_VALUE.fullmatch(text):
+        says = f"{shown(word.text)} isn't a value for {name}. Put a value with spaces in a pair of quotes."
+        raise LanguageError(says, *word)
+    return " ".join(text.split())
+
+
+def _quoted(text: str) -> str:
+    return text if _PLAIN.fullmatch(text) else f'"{text}"'
+
+
+def _read_parameter(name: str, cursor: Cursor) -> Values:
+    word = cursor.take(f"a value for {name}", map(_quoted, PARAMETERS[name].examples))
+    if (extra := cursor.peek()) is not None and extra.text.lower() != "on":
+        raise LanguageError(f"{name} takes only one value. If it has spaces, put it in quotes.", *extra)
+    return name, _parameter_value(name, word)
+
+
 def _read_setting(cursor: Cursor) -> Values:
-    word = cursor.take("a setting", [name for name, row in SETTINGS.items() if not row.is_fixed])
-    row = _known_setting(word)
+    system = cursor.system
+    general = (name for name, row in SETTINGS.items() if not row.is_fixed and name not in system.fixed)
+    word = cursor.take("a setting", [*system.parameters, *general])
+    if word.text.lower() in PARAMETERS:
+        return _read_parameter(word.text.lower(), cursor)
+    if word.text.lower() == "system":
+        raise LanguageError("The system can only be chosen when a run starts.", *word)
+    row = _known_setting(word, system)
     if row.is_fixed:
         raise LanguageError(f"{row.name} can only be set when a run starts.", *word)
     if not row.per_node:
@@ -416,7 +461,8 @@ def _stored_nodes(text: str) -> str | None:
 
 
 def _show_setting(values: Values) -> str:
-    return f"{values[0]} {print_value(values[0], values[1])}"
+    name, value = values
+    return f"{name} {print_value(name, value) if name in SETTINGS else _quoted(str(value))}"
 
 
 # --- expressions ---------------------------------------------------------------------------------

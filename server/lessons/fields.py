@@ -256,7 +256,7 @@ class Fields:
         """Return settings, converted to the values that a run stores; empty if they're missing."""
         mapping = self.mapping(name)
         try:
-            return {} if mapping is None else read_settings(mapping.plain())
+            return {} if mapping is None else read_settings(mapping.plain(), system=None)
         except CommandRefused as problem:
             raise self.error(name, str(problem)) from None
 

@@ -44,6 +44,7 @@ class Broken:
         return self.path.parent.name == "scenes" and scene_id(self.path) == name
 
 
+CASES = "systems/*/*.yaml"
 T = TypeVar("T")
 Stamp = tuple[int, int]
 
@@ -59,6 +60,8 @@ class Library:
         self.interview: dict[str, Lesson] = {}
         self.challenges: dict[str, Lesson] = {}
         self.scenarios: dict[str, Scenario] = {}
+        self.cases: dict[str, Scenario] = {}
+        """The scenarios that show how a real system behaves, as `postgresql-async-loss`."""
         self.misconceptions: dict[str, Misconception] = {}
         self.glossary: dict[str, Term] = {}
         self.broken: list[Broken] = []
@@ -140,6 +143,7 @@ class Library:
         self._stamps = stamps
         self.broken = []
         self.scenarios = self._all("scenes/*.yaml", _scene)
+        self.cases = self._all(CASES, _case)
         for kind, pattern in KINDS.items():
             found = self._all(pattern, lambda path, kind=kind: _named(load_lesson(path, kind)))  # type: ignore[misc]
             in_order = sorted(found.values(), key=lambda lesson: (lesson.number, lesson.id))
@@ -178,7 +182,7 @@ class Library:
                 self.overlays.setdefault(overlay.lesson, {})[language] = overlay
 
     def _patterns(self) -> list[str]:
-        return ["scenes/*.yaml", *KINDS.values(), "misconceptions.yaml", "glossary.yaml"]
+        return ["scenes/*.yaml", CASES, *KINDS.values(), "misconceptions.yaml", "glossary.yaml"]
 
     def _all(self, pattern: str, read: Callable[[Path], tuple[str, T]]) -> dict[str, T]:
         found: dict[str, T] = {}
@@ -259,6 +263,11 @@ def folder_of(path: Path) -> Path:
 def scene_id(path: Path) -> str:
     """Return a scene's id: its file's name without the leading number."""
     return re.sub(r"^\d+-", "", path.stem)
+
+
+def _case(path: Path) -> tuple[str, Scenario]:
+    name, scenario = _scene(path)
+    return f"{path.parent.name}-{name}", scenario
 
 
 def _scene(path: Path) -> tuple[str, Scenario]:

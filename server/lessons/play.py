@@ -10,8 +10,8 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-from server.cluster.commands import CommandRefused
-from server.language import parse, print_value
+from server.cluster.commands import CommandRefused, SetSetting
+from server.language import parse, print_command
 from server.lessons.fields import Commands
 from server.lessons.library import Library
 from server.lessons.opening import Opening, open_place, show_lines
@@ -288,7 +288,7 @@ def setting_lines(settings: dict[str, str | int | bool]) -> list[ScriptLine]:
     """Turn settings into `set` commands."""
     lines = []
     for number, (name, value) in enumerate(settings.items(), 1):
-        text = f"set {name} {print_value(name, value)}"
+        text = print_command(SetSetting(name, value))
         lines.append(ScriptLine(text, parse(text), number))
     return lines
 

@@ -34,6 +34,9 @@ Teller = Callable[[Memory, Any], Telling | None]
 def _command(memory: Memory, event: events.CommandAccepted) -> Telling | None:
     """Tell of commands that cause no event of their own; the others are told by their effects."""
     command = event.command
+    if isinstance(command, commands.SetParameter):
+        where = f"On {command.node}, the" if command.node else "The"
+        return info(f"{where} setting {command.setting} is now {command.value or 'empty'}.")
     if isinstance(command, commands.Rebalance):
         return info("Rebalancing: any node that leads more than its share of shards hands some over.")
     if isinstance(command, commands.DropNext):
@@ -55,7 +58,7 @@ _REPLICATION = {
 _PLAIN_SETTINGS: dict[tuple[str, str | int | bool], str] = {
     ("failover", "manual"): "Failover is now manual: only the operator can replace a dead leader.",
     ("failover", "automatic"): "Failover is now automatic: followers replace a leader that goes silent.",
-    ("delivery", "by-hand"): "Time stands still. A message now arrives only when you deliver it.",
+    ("delivery", "by-hand"): "Time is paused. A message now arrives only when you deliver it.",
     ("delivery", "automatic"): "Messages arrive by themselves again.",
     ("discovery", "redirects"): "Clients now find the leader by asking the nodes.",
     ("discovery", "names"): "Clients now find the leader by looking up its name, and they cache the answer.",
@@ -78,6 +81,8 @@ _PLAIN_SETTINGS: dict[tuple[str, str | int | bool], str] = {
 def _setting(memory: Memory, event: events.SettingChanged) -> Telling | None:
     if event.cause is None:
         return None  # The settings a run starts with.
+    if event.cause == memory.command_sequence and isinstance(memory.command, commands.SetParameter):
+        return None  # The command's own caption uses the name that the user knows.
     name, value = event.setting, event.value
     precise = f"{name} = {value_of(name, value)}" + (f" on {event.node}" if event.node else "")
     if name == "replication":

@@ -19,6 +19,7 @@ from server.run.run import Run
 from server.run.scenario import Scenario, check_seed
 from server.run.start import OWN, Start
 from server.sharing.exchange import own_scenario
+from server.systems import SYSTEMS, TEXTBOOK, system_named
 
 
 class Catalogue:
@@ -53,7 +54,7 @@ class Catalogue:
             if start.file is None:
                 raise CommandRefused("This run wasn't started from your own scenario file.")
             return own_scenario(start.file)
-        scenario = self.scenarios.get(start.scenario)
+        scenario = self.scenarios.get(start.scenario) or self.library.cases.get(start.scenario)
         if scenario is None:
             known = ", ".join(self.scenarios) or "none"
             raise CommandRefused(f"There's no scenario called {start.scenario}. Scenarios: {known}.")
@@ -84,6 +85,21 @@ class Catalogue:
     def plan_lesson(self, request: LessonRequest, run: AnyRun, kept: Mapping[str, dict[str, Any]]) -> Plan:
         """Return what a learner's message should do. Raises `CommandRefused` if it isn't valid now."""
         return plan(self.library, request, run, kept)
+
+    def list_systems(self) -> list[dict[str, Any]]:
+        """Return every system with its cases."""
+        cases = self.library.cases.items()
+        return [
+            system.describe()
+            | {
+                "cases": [
+                    {"id": name, "title": case.title, "about": case.about}
+                    for name, case in cases
+                    if case.system == system.name
+                ]
+            }
+            for system in SYSTEMS.values()
+        ]
 
     def list_scenarios(self) -> list[dict[str, Any]]:
         """Return the scenarios for the page's menu."""
@@ -132,9 +148,11 @@ def describe_language() -> dict[str, Any]:
     }
 
 
-def complete(text: str, nodes: Sequence[str], clients: Sequence[str]) -> language.Completion:
+def complete(
+    text: str, nodes: Sequence[str], clients: Sequence[str], system: str = TEXTBOOK.name
+) -> language.Completion:
     """Return the words that could come next in a command, given the run's nodes and clients.
 
     `add` names a node that doesn't exist yet, so it's offered every letter."""
     is_adding = text.split()[:1] == ["add"]
-    return language.complete(text, NODE_LETTERS if is_adding else nodes, clients)
+    return language.complete(text, NODE_LETTERS if is_adding else nodes, clients, system_named(system))

@@ -16,6 +16,7 @@ from server.rooms.registry import Rooms
 from server.rooms.requests import Request
 from server.rooms.room import Delivery
 from server.sharing import exchange
+from server.systems import TEXTBOOK
 
 
 class Refusal(TypedDict):
@@ -104,7 +105,8 @@ class Desk:
         match request:
             case requests.CompleteRequest():
                 nodes, clients = list(run.state.get("nodes", ())), list(run.state.get("clients", ()))
-                completion = complete(request.text, nodes, clients)
+                system = str(run.start["settings"].get("system", TEXTBOOK.name))
+                completion = complete(request.text, nodes, clients, system)
                 return {"ok": True, "completions": list(completion.words), "hint": completion.hint}
             case requests.LedgerRequest():
                 return {"ok": True, "lines": run.ledger()}

@@ -23,12 +23,12 @@ INTEGER_MAX = 2**53 - 1
 """The largest integer that JavaScript can represent exactly."""
 
 Line = Annotated[str, MaxLen(COMMAND_CHARACTERS_MAX)]
-Word = Annotated[str, Len(1, 40)]
+Word = Annotated[str, Len(1, 80)]
 Whole = Annotated[int, Interval(ge=0, le=INTEGER_MAX)]
 Moment = Annotated[int, Interval(ge=0, le=LIMITS.time_us_max)]
 
 
-Values = Annotated[dict[Word, Word | Whole | bool], MaxLen(SETTINGS_MAX)]
+Values = Annotated[dict[Word, Annotated[str, MaxLen(60)] | Whole | bool], MaxLen(SETTINGS_MAX)]
 """Settings by name."""
 
 

@@ -6,7 +6,7 @@ whole microseconds of virtual time. Nodes are letters and clients digits, so eit
 
 from __future__ import annotations
 
-from typing import Literal, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 Setting = str | int | bool
 
@@ -300,6 +300,15 @@ class VerdictState(TypedDict):
     """If broken: a version of `says` short enough to fit next to the title."""
 
 
+class ConfigurationState(TypedDict):
+    """The settings, in the terms of the system that the cluster imitates."""
+
+    values: dict[str, str | None]
+    """By the parameter's real name."""
+    text: str
+    """The same as configuration files."""
+
+
 class RunFacts(TypedDict):
     """The identity of a run."""
 
@@ -307,6 +316,8 @@ class RunFacts(TypedDict):
     seed: int
     modified: list[str]
     """The safety switches that are off."""
+    configuration: NotRequired[dict[str, ConfigurationState]]
+    """Under a preset: for `all` nodes, and for each node that has settings of its own."""
 
 
 class MomentState(TypedDict):

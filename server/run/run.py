@@ -14,7 +14,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, Protocol, TextIO
 
-from server.cluster import Settings, Simulation
+from server.cluster import Simulation
 from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting, StartLoad
 from server.cluster.events import (
     CommandAccepted,
@@ -38,16 +38,17 @@ from server.language import (
     compile_expression,
     parse,
     print_command,
-    print_value,
 )
 from server.language.facts import Facts
 from server.narration import Narrator, Telling, course, describe
 from server.run.branches import TimedCommand
+from server.run.document import ConfigurationState
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
 from server.run.meter import Meter
 from server.run.moments import Hop, Moments
 from server.run.scenario import Scenario, ScriptPlayer, load_scenario
 from server.run.state import Patch, Picture
+from server.systems import System, settings_of, system_of
 
 LEDGER_LINES = 100
 """The most writes in a ledger."""
@@ -67,7 +68,7 @@ _LASTING = frozenset({
 })  # fmt: skip
 """Events that are kept for good: they're few, and they explain what happens much later."""
 
-_AMENDED = frozenset({CommandAccepted, ReadAnswered})
+_AMENDED = frozenset({CommandAccepted, ReadAnswered, SettingChanged, NodeAdded})
 """Events about which the picture needs more than they say themselves."""
 
 JUDGED_EVENTS = 20_000
@@ -105,7 +106,7 @@ class Run:
         """Settings that commands no longer change, because this run measures what they do."""
         self.plain_operation: int | None = None
         """The operation that loses its own acknowledge policy, because this run measures another one."""
-        self.simulation = Simulation(Settings().with_values(self.scenario.settings), self.scenario.seed)
+        self.simulation = Simulation(settings_of(self.scenario.settings), self.scenario.seed)
         self.picture = Picture(self.scenario.seed, self.scenario.system, operations_shown)
         self.moments = Moments(self.picture.state)
         self.judges = Judges()
@@ -130,6 +131,11 @@ class Run:
         """The first event since which the judges remember everything."""
         self._watch_new_events()
         self.script = ScriptPlayer(self, self.scenario.script)
+
+    @property
+    def system(self) -> System:
+        """The system that the cluster imitates."""
+        return system_of(self.scenario.settings)
 
     # --- time ---------------------------------------------------------------------------------------
 
@@ -189,7 +195,7 @@ class Run:
 
     def command(self, text: str) -> None:
         """Parse a command and carry it out. Raises `CommandRefused` (`LanguageError` for a syntax error)."""
-        action = parse(text)
+        action = parse(text, self.system)
         if not isinstance(action, Command):
             raise CommandRefused("wait and expect only work in a scenario. Here, just let the run play.")
         self._watch_time()
@@ -198,8 +204,10 @@ class Run:
     def execute(self, command: Command | Directive) -> None:
         """Carry out a command now."""
         assert isinstance(command, Command)
-        if isinstance(command, SetSetting) and command.setting in self.fixed:
-            return
+        if isinstance(command, SetSetting):
+            if command.setting in self.fixed:
+                return
+            command = self.system.translate(command, self.simulation.settings)
         if isinstance(command, CHANGES) and self.simulation.operation_count + 1 == self.plain_operation:
             command = replace(command, replication=None)
         next_us = self.simulation.next_at_us()
@@ -339,7 +347,7 @@ class Run:
         if promise not in verdicts:
             raise CommandRefused(f"There is no promise called {promise}. Promises: {', '.join(verdicts)}.")
         return [
-            {"says": finding.says, "operations": list(finding.operations)}
+            {"says": self.system.wording.say(finding.says), "operations": list(finding.operations)}
             for finding in self.judges.evidence(promise)
         ]
 
@@ -399,7 +407,7 @@ class Run:
             if event is None:
                 continue
             link: dict[str, Any] = self._link(event) | {"asked": each == asked}
-            extra = [more, because if each == lost_at else ""]
+            extra = [self.system.wording.say(text) for text in (more, because if each == lost_at else "")]
             for words in ("plain", "precise"):
                 fresh = [sentence for sentence in extra if sentence and sentence not in link[words]]
                 link[words] = " ".join([link[words], *fresh])
@@ -409,12 +417,12 @@ class Run:
     def _link(self, event: Event) -> dict[str, Any]:
         """Return one event with its plain and its precise caption."""
         told = self._tellings.get(event.sequence) or describe(event)
+        plain, precise = map(self.system.wording.say, (told.plain, told.precise))
         if isinstance(event, CommandAccepted):
-            said = f"Command: {print_command(event.command)}."
-            told = Telling(said, said, "info")
+            plain = precise = f"Command: {print_command(event.command)}."
         return {
             "sequence": event.sequence, "at_us": event.at_us, "name": event.name,
-            "plain": told.plain, "precise": told.precise,
+            "plain": plain, "precise": precise,
         }  # fmt: skip
 
     # --- watching -----------------------------------------------------------------------------------
@@ -470,6 +478,7 @@ class Run:
             text, tone = f"{text} {said}" if text else said, "bad"
         if text is not None:
             precise = f"{telling.precise} {said}".strip() if telling else said
+            text, precise = self.system.wording.say(text), self.system.wording.say(precise)
             self._tellings[event.sequence] = Telling(text, precise, tone or "info")
             self.told_count += 1
         if findings or type(event) in _AMENDED:
@@ -478,7 +487,7 @@ class Run:
             patches += self._changed_verdicts()
         patches += self.meter.observe(event)
         if self.moments.observe(event, findings):
-            patches.append(self.picture.amend(["moment"], self.moments.hop))
+            patches.append(self.picture.amend(["moment"], self._reworded(self.moments.hop)))
         self._steps.append(
             {
                 "sequence": event.sequence, "at_us": event.at_us, "name": event.name, "cause": event.cause,
@@ -487,6 +496,14 @@ class Run:
         )  # fmt: skip
         if self.picture.state["shards"] and hasattr(event, "shard"):
             self._steps[-1]["shard"] = event.shard
+
+    def _reworded(self, hop: Hop | None) -> Hop | None:
+        """Return a key moment in the system's words."""
+        return hop and {
+            **hop,
+            "text": self.system.wording.say(hop["text"]),
+            "then": self._reworded(hop["then"]),
+        }
 
     def _note_loss(self, finding: Finding, sequence: int) -> None:
         for operation in finding.operations:
@@ -509,6 +526,8 @@ class Run:
             if isinstance(load := event.command, StartLoad) and load.burst_us is None:
                 path = ["clients", load.client, "load_commands", load.operation_kind]
                 patches.append(self.picture.amend(path, print_command(load)))
+        if isinstance(event, SettingChanged | NodeAdded) and self.system.parameters and self.state["nodes"]:
+            patches.append(self.picture.amend(["run", "configuration"], self._configuration()))
         operations = self.picture.state["operations"]
         for number in (
             each for finding in findings if finding.promise == "durable" for each in finding.operations
@@ -525,6 +544,15 @@ class Run:
                 patches.append(self.picture.amend([*path, "stale"], judgement.stale))
                 patches.append(self.picture.amend([*path, "staleness"], judgement.says))
         return patches
+
+    def _configuration(self) -> dict[str, ConfigurationState]:
+        """Return the system's parameters for `all` nodes, and for each node that has settings of its own."""
+        own = {name: node["settings"] for name, node in self.state["nodes"].items() if node["settings"]}
+        configuration: dict[str, ConfigurationState] = {}
+        for name, settings in {"all": {}, **own}.items():
+            values = self.system.values(self.state["settings"] | settings)
+            configuration[name] = {"values": values, "text": self.system.configuration(values)}
+        return configuration
 
     def _changed_verdicts(self) -> list[Patch]:
         shown, self._verdicts = self._verdicts, self.judges.verdicts()
@@ -547,7 +575,7 @@ class Run:
             "title": self.scenario.title,
             "system": self.scenario.system,
             "seed": self.scenario.seed,
-            "settings": {name: print_value(name, value) for name, value in self.scenario.settings.items()},
+            "settings": self.scenario.printed_settings,
             "modified": list(self.picture.state["run"]["modified"]),
             "end_ms": _milliseconds(simulation.now_us),
             "trace_sha256": trace_sha256 or simulation.trace_sha256(),

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 import yaml
 
 from server.cluster.commands import Command, CommandRefused
-from server.cluster.settings import LIMITS, Settings
+from server.cluster.settings import LIMITS, SETTINGS
 from server.language import (
     Directive,
     Expect,
@@ -28,6 +28,7 @@ from server.language import (
     read_time,
     spoken_time,
 )
+from server.systems import TEXTBOOK, settings_of, system_named, system_of
 
 if TYPE_CHECKING:
     from server.run.run import Run
@@ -48,8 +49,6 @@ WATCHED_MAX = 48
 """The most uses of `ever`, `always` and `held` in a script: each is evaluated after every event."""
 WEIGHT_MAX = 10_000
 """The highest weight of one condition, and of all watched ones together: about 10 ms."""
-SYSTEMS = ("textbook",)
-"""The systems whose behaviour a run can have."""
 SEED_MAX = 2**53
 """The largest seed: the largest whole number that JavaScript can handle exactly."""
 
@@ -73,11 +72,21 @@ class Scenario:
 
     title: str = "Untitled"
     about: str = ""
-    system: str = "textbook"
     seed: int = 1
     settings: dict[str, str | int | bool] = field(default_factory=dict)
-    """Stored values by public name, already checked."""
+    """Stored values by public name, already checked. They include `system` and its parameters, so that
+    whatever can vary a setting can also vary the system."""
     script: tuple[ScriptLine, ...] = ()
+
+    @property
+    def system(self) -> str:
+        """The name of the system that the cluster imitates."""
+        return system_of(self.settings).name
+
+    @property
+    def printed_settings(self) -> dict[str, str]:
+        """The settings as a file has them."""
+        return {name: print_value(name, value) for name, value in self.settings.items() if name != "system"}
 
 
 def load_scenario(path: Path) -> Scenario:
@@ -228,9 +237,7 @@ def building_scenario(
     for key in document:
         if key not in known:
             raise CommandRefused(f"there is no field {_shown(key)}. Fields: {', '.join(known)}.")
-    system = document.get("system", "textbook")
-    if system not in SYSTEMS:
-        raise CommandRefused(f"system: {_shown(system)} is not known. Systems: {', '.join(SYSTEMS)}.")
+    system = system_named(read_word(document.get("system", TEXTBOOK.name), "system"))
     script = document.get("script", [])
     if not isinstance(script, list) or len(script) > LINES_MAX:
         raise CommandRefused(f"script: this must be a list of at most {LINES_MAX} commands.")
@@ -251,9 +258,8 @@ def building_scenario(
     return Scenario(
         title=read_text(document, "title", "Untitled"),
         about=read_text(document, "about", ""),
-        system=system,
         seed=check_seed(document.get("seed", 1)),
-        settings=read_settings(document.get("settings", {})),
+        settings=read_settings(document.get("settings", {}), system.name),
         script=tuple(lines),
     )
 
@@ -265,8 +271,8 @@ def write_scenario(scenario: Scenario, comment: str = "") -> str:
         document["about"] = scenario.about
     document["system"] = scenario.system
     document["seed"] = scenario.seed
-    if scenario.settings:
-        document["settings"] = {name: print_value(name, value) for name, value in scenario.settings.items()}
+    if scenario.printed_settings:
+        document["settings"] = scenario.printed_settings
     entries: list[Any] = []
     for line in scenario.script:
         timed = {} if line.at_us is None else {"at": spoken_time(line.at_us)}
@@ -297,17 +303,20 @@ def check_seed(seed: Any) -> int:
     return seed
 
 
-def read_settings(mapping: Any) -> dict[str, str | int | bool]:
-    """Convert settings as written (`flush: 50ms`, `idempotent-retries: off`) to stored values."""
+def read_settings(mapping: Any, system: str | None = TEXTBOOK.name) -> dict[str, str | int | bool]:
+    """Convert settings as written (`flush: 50ms`, `idempotent-retries: off`) to stored values.
+
+    If the system isn't known yet, pass None: the values are then checked together when their run starts."""
     if not isinstance(mapping, Mapping):
         raise CommandRefused("settings: this must be a mapping from setting to value.")
-    values: dict[str, str | int | bool] = {}
+    values: dict[str, str | int | bool] = {"system": system} if system and system != TEXTBOOK.name else {}
     for name, value in mapping.items():
         spoken, stored = read_setting(
-            read_word(name, "settings"), read_word(value, f"settings: {_shown(name)}")
+            read_word(name, "settings"), read_word(value, f"settings: {_shown(name)}"), system_of(values)
         )
         values[spoken] = stored
-    Settings().with_values(values)
+    if system is not None or all(name in SETTINGS and not SETTINGS[name].protocols for name in values):
+        settings_of(values)
     return values
 
 

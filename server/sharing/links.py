@@ -29,14 +29,15 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from urllib.parse import parse_qsl
+from urllib.parse import parse_qsl, quote_plus
 
 from server.cluster.commands import Command, CommandRefused
-from server.cluster.settings import LIMITS, SAFETY_SWITCHES, Settings
+from server.cluster.settings import LIMITS, SAFETY_SWITCHES, SETTINGS
 from server.language import Wait, parse, print_command, print_value, read_time
 from server.run.branches import TimedCommand
 from server.run.run import Run
-from server.run.scenario import LINES_MAX, SYSTEMS, Scenario, ScriptLine, check_seed, read_settings
+from server.run.scenario import LINES_MAX, Scenario, ScriptLine, check_seed, read_settings
+from server.systems import TEXTBOOK, system_named, system_of
 
 VERSION = 1
 LINK_CHARACTERS_MAX = 4_000
@@ -70,15 +71,23 @@ def shared_run(run: Run, look_us: int | None = None) -> SharedRun:
     Raises `CommandRefused` if `look_us` hasn't come yet."""
     if look_us is not None and look_us > run.now_us:
         raise CommandRefused("A link can only point to a moment that has already happened.")
-    plain = Settings()
     return SharedRun(
         run.scenario.system,
         run.scenario.seed,
-        {name: value for name, value in run.scenario.settings.items() if value != plain.value(name)},
+        _without_defaults(run.scenario.settings),
         tuple(run.commands),
         run.now_us,
         look_us,
     )
+
+
+def _without_defaults(values: Mapping[str, str | int | bool]) -> dict[str, str | int | bool]:
+    """Return a run's first values without `system`, and without general settings that have no effect."""
+    system = system_of(values)
+    given = {name: value for name, value in values.items() if name != "system"}
+    if any(name not in SETTINGS for name in given):
+        return given  # A default may be there to override part of a parameter.
+    return {name: value for name, value in given.items() if value != system.defaults.value(name)}
 
 
 # --- links ---------------------------------------------------------------------------------------
@@ -87,13 +96,13 @@ def shared_run(run: Run, look_us: int | None = None) -> SharedRun:
 def write_link(shared: SharedRun) -> str:
     """Return a link's query string. Raises `CommandRefused` if it would be too long."""
     fields = [f"v={VERSION}"]
-    if shared.system != SYSTEMS[0]:
+    if shared.system != TEXTBOOK.name:
         fields.append(f"system={shared.system}")
     if shared.seed != 1:
         fields.append(f"seed={shared.seed}")
     if shared.settings:
         values = (f"{name}:{print_value(name, value)}" for name, value in shared.settings.items())
-        fields.append(f"set={','.join(values)}")
+        fields.append(f"set={quote_plus(','.join(values), safe=':,/')}")
     if shared.commands:
         fields.append(f"do={';'.join(_spelled(command) for command in shared.commands)}")
         fields.append(f"end={_milliseconds(shared.end_us)}")
@@ -110,8 +119,8 @@ def write_link(shared: SharedRun) -> str:
 
 def _spelled(command: TimedCommand) -> str:
     place = "" if command.after is None else f"@{command.after}"
-    words = command.text.replace(" -> ", "~").replace(" | ", "!").replace("%", "").replace(" ", "+")
-    return f"{_milliseconds(command.at_us)}{place}:{words}"
+    words = command.text.replace(" -> ", "~").replace(" | ", "!").replace("%", "")
+    return f"{_milliseconds(command.at_us)}{place}:{quote_plus(words, safe='!,/')}"
 
 
 def _milliseconds(time_us: int) -> str:
@@ -130,16 +139,19 @@ def read_link(query: str) -> SharedRun:
         )
     values = _fields(query)
     _check_version(values)
-    system = values.get("system", SYSTEMS[0])
-    if system not in SYSTEMS:
-        raise _fault("system", f"there's no system {_shown(system)}. Systems: {', '.join(SYSTEMS)}.")
+    try:
+        system = system_named(values.get("system", TEXTBOOK.name)).name
+    except CommandRefused as problem:
+        raise _refusal(str(problem)) from None
     if (
         "do" in values and "end" not in values
     ):  # Checked first, because a truncated link has other errors too.
         raise _refusal("its end is missing. Was the link cut off? Copy it again.")
     commands = _commands(values["do"]) if "do" in values else ()
     end_us = _end(values, commands)
-    return SharedRun(system, _seed(values), _settings(values), commands, end_us, _look(values, end_us))
+    return SharedRun(
+        system, _seed(values), _settings(values, system), commands, end_us, _look(values, end_us)
+    )
 
 
 def _refusal(says: str) -> CommandRefused:
@@ -194,7 +206,7 @@ def _seed(values: Mapping[str, str]) -> int:
         raise _refusal(str(problem)) from None
 
 
-def _settings(values: Mapping[str, str]) -> dict[str, str | int | bool]:
+def _settings(values: Mapping[str, str], system: str) -> dict[str, str | int | bool]:
     if "set" not in values:
         return {}
     spoken: dict[str, str] = {}
@@ -206,11 +218,10 @@ def _settings(values: Mapping[str, str]) -> dict[str, str | int | bool]:
             raise _fault("set", f"{_shown(name)} appears twice.")
         spoken[name] = value
     try:
-        stored = read_settings(spoken)
+        stored = read_settings(spoken, system)
     except CommandRefused as problem:
         raise _fault("set", str(problem)) from None
-    plain = Settings()
-    return {name: value for name, value in stored.items() if value != plain.value(name)}
+    return _without_defaults(stored)
 
 
 def _time(field_name: str, text: str) -> int:
@@ -284,7 +295,8 @@ def scenario_of(shared: SharedRun, title: str, about: str = "") -> Scenario:
     if shared.commands or shared.end_us:
         wait = Wait(max(0, shared.end_us - (shared.commands[-1].at_us if shared.commands else 0)))
         lines.append(ScriptLine(print_command(wait), wait, len(lines) + 1))
-    return Scenario(title, about, shared.system, shared.seed, dict(shared.settings), tuple(lines))
+    settings = read_settings({}, shared.system) | dict(shared.settings)
+    return Scenario(title, about, shared.seed, settings, tuple(lines))
 
 
 def describe(shared: SharedRun) -> str:
@@ -294,7 +306,8 @@ def describe(shared: SharedRun) -> str:
         name for name in SAFETY_SWITCHES if shared.settings.get(name) is False or f"set {name} off" in texts
     ]
     named = [(name, value) for name, value in shared.settings.items() if name not in off]
-    parts = [f"seed {shared.seed}"]
+    parts = [] if shared.system == TEXTBOOK.name else [f"system {shared.system}"]
+    parts.append(f"seed {shared.seed}")
     parts += [f"{name} {print_value(name, value)}" for name, value in named[:SETTINGS_NAMED]]
     if len(named) > SETTINGS_NAMED:
         parts.append(f"{len(named) - SETTINGS_NAMED} more settings")

@@ -100,6 +100,7 @@ def _add_data(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, visitors: Vi
         return rooms.track(key, flask.request.args.get("operation", 0, int))
 
     app.add_url_rule("/scenarios.json", "scenarios", lambda: pages.data(catalogue.list_scenarios()))
+    app.add_url_rule("/systems.json", "presets", lambda: pages.data(catalogue.list_systems()))
     app.add_url_rule("/language.json", "language", lambda: pages.data(describe_language()))
     app.add_url_rule("/history.json", "history", lambda: _replayed(visitors, rooms.history))
     app.add_url_rule("/track.json", "track", lambda: _replayed(visitors, find_track))

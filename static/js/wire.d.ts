@@ -260,12 +260,22 @@ interface Verdict {
   brief: string;
 }
 
+/** The settings, in the terms of the system that the cluster imitates. */
+interface ConfigurationState {
+  /** By the parameter's real name. */
+  values: Record<string, string | null>;
+  /** The same as configuration files. */
+  text: string;
+}
+
 /** The identity of a run. */
 interface RunFacts {
   system: string;
   seed: number;
   /** The safety switches that are off. */
   modified: string[];
+  /** Under a preset: for `all` nodes, and for each node that has settings of its own. */
+  configuration?: Record<string, ConfigurationState>;
 }
 
 /** A caption for one hop of a key moment, and how fast time passes during it. */

@@ -28,6 +28,7 @@ from server.run.scenario import (
     read_word,
     reading_fields,
 )
+from server.systems import PARAMETERS
 
 POINTS_MAX = 200
 """The most combinations of values in one sweep."""
@@ -35,6 +36,7 @@ SEEDS_MAX = 1_000
 TEXTS = ("ask", "axis", "label", "assumes", "explain")
 """The fields that hold the words of an experiment's page."""
 _FIELDS = ("vary", "seeds", "measure", "theory", "top", *TEXTS)
+_SETTING_NAMES = {"system", *SETTINGS, *PARAMETERS}
 _PLACEHOLDER = re.compile(r"\$\{([^{}]*)\}")
 
 
@@ -142,7 +144,7 @@ def _combinations(document: Mapping[Any, Any]) -> list[Values]:
     used = NAME.findall(" ".join(formulas))
     lists = []
     for name, values in vary.items():
-        if read_word(name, "vary") not in SETTINGS and name not in used:
+        if read_word(name, "vary") not in _SETTING_NAMES and name not in used:
             raise CommandRefused(f"vary: {name} isn't a setting, and the file doesn't use ${{{name}}}.")
         if name == "seed" or name in METRICS:
             raise CommandRefused(f"vary: {name} is already a column of the results. Choose another name.")
@@ -161,7 +163,7 @@ def _point(document: Mapping[Any, Any], values: Values, formulas: Mapping[str, s
     try:
         settings = _fill(document.get("settings", {}), values)
         if isinstance(settings, dict):
-            settings |= {name: value for name, value in values.items() if name in SETTINGS}
+            settings |= {name: value for name, value in values.items() if name in _SETTING_NAMES}
         filled = {**document, "settings": settings, "script": _fill(document.get("script", []), values)}
         theory = {name: calculate(formula, values) for name, formula in formulas.items()}
         return Point(values, finish(building_scenario(filled, _FIELDS)), theory)

@@ -1,0 +1,10 @@
+"""Presets: real systems as data. Each is one TOML file in this folder; `loader` describes the format.
+
+The cluster never learns which system it imitates. A preset chooses its settings, translates the system's
+own *parameters* into them and back, and supplies the system's words.
+"""
+
+from server.systems.loader import PARAMETERS, SYSTEMS, TEXTBOOK, settings_of, system_named, system_of
+from server.systems.system import System
+
+__all__ = ["PARAMETERS", "SYSTEMS", "TEXTBOOK", "System", "settings_of", "system_named", "system_of"]

@@ -1,0 +1,183 @@
+"""Parameters: a real system's settings, by their real names.
+
+A parameter has no value of its own. It's a translation into the cluster's settings and back, so the two can't
+disagree.
+"""
+
+from __future__ import annotations
+
+import re
+from abc import ABC, abstractmethod
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from fractions import Fraction
+
+from server.cluster.settings import MILLISECOND, NODE_LETTERS, SECOND, SETTINGS
+
+Value = str | int | bool
+Values = Mapping[str, Value]
+"""Stored values by the name of their setting."""
+
+UNITS_US = {"us": 1, "ms": MILLISECOND, "s": SECOND, "min": 60 * SECOND, "h": 3600 * SECOND}
+_AMOUNT = re.compile(r"(-?\d{1,20}(?:\.\d{1,6})?) ?(us|ms|s|min|h)?", re.ASCII)
+_STANDBYS = re.compile(r"(?:(first|any)\s+)?(\d{1,9})\s*\((.*)\)", re.ASCII)
+
+
+class BadValue(Exception):
+    """A value that a parameter doesn't take. Its argument names the refusal: see `System.refusals`."""
+
+
+def read_amount(text: str, unit: str = "") -> Fraction:
+    """Return a number, or a time in `unit`; a bare number is already in that unit. Raises `BadValue`."""
+    match = _AMOUNT.fullmatch(text)
+    if match is None or (match[2] and unit not in UNITS_US):
+        raise BadValue("invalid")
+    return Fraction(match[1]) * (Fraction(UNITS_US[match[2]], UNITS_US[unit]) if match[2] else 1)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Parameter(ABC):
+    """One setting of a real system."""
+
+    name: str
+    kind: str
+    default: str
+    """The real system's default, as you'd write it."""
+    says: str
+    source: str
+    file: str
+    """The configuration file that it belongs in."""
+    refusals: Mapping[str, str] = field(default_factory=dict)
+    """Its own messages for bad values, if they aren't the system's usual ones."""
+
+    @abstractmethod
+    def to_settings(self, text: str) -> dict[str, Value]:
+        """Return the settings that a value stands for. Raises `BadValue`."""
+
+    @abstractmethod
+    def from_settings(self, settings: Values) -> str | None:
+        """Return the value that describes these settings, or None if there's no such value."""
+
+    @property
+    @abstractmethod
+    def examples(self) -> tuple[str, ...]:
+        """Valid values to offer."""
+
+    @property
+    def settings(self) -> frozenset[str]:
+        """The settings that it changes."""
+        return frozenset(name for text in self.examples for name in self.to_settings(text))
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChoiceParameter(Parameter):
+    """A parameter with a few possible values."""
+
+    choices: Mapping[str, Values]
+    aliases: Mapping[str, str] = field(default_factory=dict)
+    """Other spellings of the choices: `-1` for `all`."""
+
+    def to_settings(self, text: str) -> dict[str, Value]:
+        """Return the settings of a choice, in any spelling."""
+        spellings = {each.lower(): each for each in self.choices} | dict(self.aliases)
+        for same in (("on", "true"), ("off", "false")):  # YAML doesn't tell them apart.
+            spellings |= {word: spellings[each] for each in same if each in spellings for word in same}
+        if text.lower() not in spellings:
+            raise BadValue("invalid")
+        return dict(self.choices[spellings[text.lower()]])
+
+    def from_settings(self, settings: Values) -> str | None:
+        """Return the first choice that matches."""
+        return next((text for text, own in self.choices.items() if own.items() <= settings.items()), None)
+
+    @property
+    def examples(self) -> tuple[str, ...]:
+        """All choices."""
+        return tuple(self.choices)
+
+
+@dataclass(frozen=True, kw_only=True)
+class AmountParameter(Parameter):
+    """A parameter that is a count or a time."""
+
+    sets: Mapping[str, int]
+    """The settings that it changes, each with a factor. The first one gives the value back."""
+    unit: str = ""
+    """The unit of a bare number, such as `ms`."""
+    offset: int = 0
+    """Added before the factor: -1 if the system counts the leader and the setting doesn't."""
+    minimum: int = 0
+    maximum: int = 2**31 - 1
+    """The real system's range. The simulator's may be narrower."""
+
+    def to_settings(self, text: str) -> dict[str, Value]:
+        """Return the settings for a number, or for a time with or without its unit."""
+        amount = read_amount(text, self.unit)
+        if amount.denominator != 1:
+            raise BadValue("invalid")
+        if not self.minimum <= amount <= self.maximum:
+            raise BadValue("range")
+        stored = (int(amount) + self.offset) * UNITS_US.get(self.unit, 1)
+        if not all(SETTINGS[name].allows(stored * factor) for name, factor in self.sets.items()):
+            raise BadValue("unmodelled")
+        return {name: stored * factor for name, factor in self.sets.items()}
+
+    def from_settings(self, settings: Values) -> str | None:
+        """Return the value as a bare number in the parameter's unit."""
+        name, factor = next(iter(self.sets.items()))
+        amount, rest = divmod(int(settings[name]), factor * UNITS_US.get(self.unit, 1))
+        return None if rest else str(amount - self.offset)
+
+    @property
+    def examples(self) -> tuple[str, ...]:
+        """Only the default."""
+        return (self.default,)
+
+
+@dataclass(frozen=True, kw_only=True)
+class StandbysParameter(Parameter):
+    """A list of synchronous standbys in PostgreSQL's grammar: `FIRST 1 (b, c)`, `ANY 2 (*)` or `b, c`."""
+
+    def to_settings(self, text: str) -> dict[str, Value]:
+        """Return the settings of semi-sync. An empty list means async, and a bare one means FIRST 1."""
+        if not text:
+            return {"replication": "async"}
+        match = _STANDBYS.fullmatch(text.lower())
+        order, count, listed = match.groups("first") if match else ("first", "1", text)
+        names = dict.fromkeys(name.strip().upper() for name in listed.split(","))
+        if int(count) == 0 or not all(re.fullmatch(r"\w+|\*", name) for name in names):
+            raise BadValue("invalid")
+        is_all = list(names) == ["*"]
+        if not is_all and not set(names) <= set(NODE_LETTERS):
+            raise BadValue("names")
+        if not SETTINGS["semi-sync-followers"].allows(int(count)):
+            raise BadValue("unmodelled")
+        return {
+            "semi-sync-order": order,
+            "semi-sync-followers": int(count),
+            "semi-sync-nodes": "all" if is_all else ",".join(names),
+            "replication": "semi-sync",
+        }
+
+    def from_settings(self, settings: Values) -> str | None:
+        """Return the list in its longest form."""
+        order, nodes = str(settings["semi-sync-order"]), str(settings["semi-sync-nodes"])
+        if settings["replication"] == "async":
+            return ""
+        if settings["replication"] != "semi-sync" or order not in ("first", "any"):
+            return None
+        listed = "*" if nodes == "all" else nodes.lower().replace(",", ", ")
+        return f"{order.upper()} {settings['semi-sync-followers']} ({listed})"
+
+    @property
+    def examples(self) -> tuple[str, ...]:
+        """The usual choices for two standbys."""
+        return ("", "FIRST 1 (b)", "FIRST 1 (b, c)", "ANY 1 (b, c)", "FIRST 2 (b, c)")
+
+
+KINDS: dict[str, type[Parameter]] = {
+    "choice": ChoiceParameter,
+    "amount": AmountParameter,
+    "standbys": StandbysParameter,
+}
+"""The class for each value of a parameter's `kind`."""

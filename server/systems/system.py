@@ -1,0 +1,191 @@
+"""A real system: its parameters, its words, and how we know that the simulator behaves like it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from functools import cached_property
+from typing import Any
+
+from server.cluster.commands import CommandRefused, SetParameter, SetSetting
+from server.cluster.settings import SETTINGS, Settings
+from server.systems.parameters import BadValue, Parameter, Value, Values
+from server.systems.wording import Wording
+
+_REFUSALS = {
+    "unknown": "{title} has no setting called {name}.",
+    "invalid": "{name} can't be {value}.",
+    "range": "{name} must be from {minimum} to {maximum}, not {value}.",
+    "unmodelled": "{title} allows {value} for {name}, but that's beyond the simulator's limits.",
+    "names": "Standbys are called a, b, c and so on here. List some of them in {name}, or only *.",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ConfigurationFile:
+    """The syntax of one of a system's configuration files."""
+
+    line: str = "{name} = {value}"
+    header: str = ""
+    """The text before the first parameter, such as `[mysqld]`."""
+    quote: str = ""
+    """The mark around a value that isn't a single word."""
+
+    def write(self, name: str, value: str) -> str:
+        """Return the line that sets a parameter."""
+        quote = "" if re.fullmatch(r"[\w.-]+", value) else self.quote
+        return self.line.format(name=name, value=f"{quote}{value}{quote}")
+
+
+@dataclass(frozen=True, slots=True)
+class Conflict:
+    """A combination of parameters that the real system refuses."""
+
+    says: str
+    source: str
+    when: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """It applies only if each of these parameters has one of these values …"""
+    excess: Mapping[str, int] = field(default_factory=dict)
+    """… and if these parameters, times their factors, add up to more than zero."""
+
+    def applies(self, values: Mapping[str, str | None]) -> bool:
+        """Return whether these values of the parameters are such a combination."""
+        excess = sum(int(values[name] or 0) * factor for name, factor in self.excess.items())
+        is_chosen = all(values[name] in chosen for name, chosen in self.when.items())
+        return is_chosen and (excess > 0 or not self.excess)
+
+
+@dataclass(frozen=True)
+class System:
+    """One preset. With nothing but a name and a title, it's the textbook."""
+
+    name: str
+    title: str
+    about: str = ""
+    settings: Values = field(default_factory=dict)
+    """The settings that make the cluster this system, apart from those that parameters choose."""
+    fixed: Sequence[str] = ()
+    """Settings that the system has no way to change."""
+    parameters: Mapping[str, Parameter] = field(default_factory=dict)
+    per_write: Mapping[str, str] = field(default_factory=dict)
+    """The system's words for `write x 1 as …`, each with the cluster's word."""
+    conflicts: Sequence[Conflict] = ()
+    refusals: Mapping[str, str] = field(default_factory=dict)
+    """The system's messages for an `unknown` name, an `invalid` value and one out of `range`."""
+    files: Mapping[str, ConfigurationFile] = field(default_factory=dict)
+    words: Mapping[str, str] = field(default_factory=dict)
+    """Replacements for textbook words in sentences and labels. Plurals are listed, too."""
+    vocabulary: Mapping[str, str] = field(default_factory=dict)
+    """Its column in the table that compares the systems' terms."""
+    not_modelled: Sequence[str] = ()
+    sources: Sequence[str] = ()
+    compared: Mapping[str, str | int] | None = None
+    """`version`, `date` and `cases` of the last comparison with a real server, if there has been one."""
+
+    @cached_property
+    def wording(self) -> Wording:
+        """Rewrites sentences in its words."""
+        return Wording(self.words)
+
+    @cached_property
+    def defaults(self) -> Settings:
+        """The settings of a new installation."""
+        values = dict(self.settings)
+        for parameter in self.parameters.values():
+            values |= parameter.to_settings(parameter.default)
+        return Settings().with_values(values)
+
+    def configure(self, values: Values) -> Settings:
+        """Return the defaults with some settings and parameters changed. Raises `CommandRefused`."""
+        changes: dict[str, Value] = {}
+        for name, value in values.items():
+            changes |= self._changes(name, value)
+        return self._changed(self.defaults, changes)
+
+    def translate(self, command: SetSetting, settings: Settings) -> SetSetting:
+        """Return a `set` command as the cluster understands it. Raises `CommandRefused`."""
+        changes = self._changes(command.setting, command.value)
+        if self.parameters:
+            self._changed(settings, changes)
+        if command.setting in SETTINGS:
+            return command
+        return SetParameter(command.setting, command.value, command.node, tuple(changes.items()))
+
+    def _changes(self, name: str, value: Value) -> dict[str, Value]:
+        if name in self.fixed and value != self.defaults.value(name):
+            raise CommandRefused(
+                f"{self.title} has no way to change {name}. Try that in the textbook cluster."
+            )
+        if name in SETTINGS:
+            return {name: value}
+        parameter = self.parameters.get(name)
+        if parameter is None:
+            raise CommandRefused(self.unknown(name))
+        text = str(value).lower() if isinstance(value, bool) else str(value).strip()
+        try:
+            return parameter.to_settings(text)
+        except BadValue as problem:
+            says = {**_REFUSALS, **self.refusals, **parameter.refusals}[str(problem)]
+            says = says.format(**vars(parameter), title=self.title, value=text)
+            if str(problem) == "invalid":
+                says += f" Try {' or '.join(filter(None, parameter.examples))}."
+            raise CommandRefused(says) from None
+
+    def unknown(self, name: str) -> str:
+        """Return the refusal for a parameter that the system doesn't have."""
+        if not self.parameters:
+            return f"There is no setting called {name} in the textbook cluster."
+        says = {**_REFUSALS, **self.refusals}["unknown"].format(name=name, title=self.title)
+        return f"{says} The simulator has these settings of {self.title}: {', '.join(self.parameters)}."
+
+    def _changed(self, before: Settings, changes: Values) -> Settings:
+        """Return changed settings, if the system can be configured that way."""
+        after = before.with_values(changes)
+        values = self.values(after) if self.parameters else {}
+        for name, value in values.items():
+            if value is None:
+                raise CommandRefused(
+                    f"{self.title} can't be set up that way. Use its setting {name} instead."
+                )
+        for conflict in self.conflicts:
+            if conflict.applies(values):
+                raise CommandRefused(conflict.says)
+        return after
+
+    def values(self, settings: Settings | Values) -> dict[str, str | None]:
+        """Return the value of each parameter under these settings."""
+        if isinstance(settings, Settings):
+            settings = {name: settings.value(name) for name in SETTINGS}
+        return {name: parameter.from_settings(settings) for name, parameter in self.parameters.items()}
+
+    def configuration(self, values: Mapping[str, str | None]) -> str:
+        """Return the text of the configuration files that give a real server these values."""
+        parts = []
+        for title, file in self.files.items():
+            lines = [
+                file.write(name, value)
+                for name, value in values.items()
+                if value is not None and self.parameters[name].file == title
+            ]
+            parts.append("\n".join(filter(None, (f"# {title}", file.header, *lines))))
+        return "\n\n".join(parts)
+
+    def describe(self) -> dict[str, Any]:
+        """Return what pages show about the system."""
+        hidden = ("parameters", "conflicts", "refusals", "files", "settings")
+        parameters = [
+            {
+                **{
+                    name: getattr(each, name)
+                    for name in ("name", "kind", "default", "says", "source", "file")
+                },
+                "unit": getattr(each, "unit", ""),
+                "examples": each.examples,
+                "per_node": all(SETTINGS[name].per_node for name in each.settings),
+                "is_fixed": any(SETTINGS[name].is_fixed for name in each.settings),
+            }
+            for each in self.parameters.values()
+        ]
+        shown = {name: value for name, value in asdict(self).items() if name not in hidden}
+        return {**shown, "protocol": self.defaults.protocol, "parameters": parameters}

@@ -1,0 +1,33 @@
+"""Puts a system's own words into a sentence: a leader becomes a primary, and an entry a record."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+
+class Wording:
+    """A system's words, by the textbook word that each replaces."""
+
+    def __init__(self, words: Mapping[str, str]) -> None:
+        self.words = words
+        # Matching a system's own phrase first keeps "binary log" from becoming "binary binary log".
+        phrases = sorted({*words, *words.values()}, key=lambda phrase: (-len(phrase), phrase))
+        either = "|".join(f"(?i:{re.escape(phrase[0])}){re.escape(phrase[1:])}" for phrase in phrases)
+        # A word that's part of a name, such as leader-reads or unclean.leader.election, stays as it is.
+        self._pattern = re.compile(rf"(?<![\w.-])(an? |An? )?({either})(?![\w-]|\.\w| =)")
+
+    def say(self, text: str) -> str:
+        """Return the text in the system's words."""
+        return self._pattern.sub(self._replacement, text) if self.words else text
+
+    def _replacement(self, match: re.Match[str]) -> str:
+        article, old = match.groups()
+        new = self.words.get(old[0].lower() + old[1:])
+        if new is None:
+            return match[0]
+        if old[0].isupper():
+            new = new[0].upper() + new[1:]
+        if article is None:
+            return new
+        return f"{article[0]}{'n' if new[0].lower() in 'aeiou' else ''} {new}"

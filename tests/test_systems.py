@@ -1,0 +1,128 @@
+"""Presets: real names lead to the right settings everywhere, and every case ends as it says."""
+
+from itertools import combinations
+
+import pytest
+
+from server.cluster.commands import CommandRefused
+from server.language import Expect, complete
+from server.rooms.catalogue import ours
+from server.run.run import Run
+from server.run.scenario import read_scenario, write_scenario
+from server.sharing.links import read_link, scenario_of, shared_run, write_link
+from server.systems import SYSTEMS, TEXTBOOK
+from server.systems.wording import Wording
+
+PRESETS = [name for name in SYSTEMS if name != TEXTBOOK.name]
+STANDBYS = "synchronous_standby_names"
+
+
+@pytest.mark.parametrize("name", ours().library.cases)
+def test_a_case_ends_as_it_expects(name):
+    case = ours().library.cases[name]
+    assert name.startswith(f"{case.system}-")
+    assert case.about
+    assert any(isinstance(line.action, Expect) for line in case.script)
+    run = Run(scenario=case)
+    run.play_script()
+    assert [each.text for each in run.script.expectations if not each.held] == []
+
+
+def test_every_case_can_be_read():
+    assert ours().library.broken == []
+
+
+@pytest.mark.parametrize("name", PRESETS)
+def test_a_preset_gives_its_defaults_back_and_names_its_sources(name):
+    system = SYSTEMS[name]
+    parameters = system.parameters.values()
+    assert system.values(system.defaults) == {each.name: each.default for each in parameters}
+    assert all(each.source and each.says and each.file in system.files for each in parameters)
+    assert system.sources
+    assert system.not_modelled
+    assert list(system.vocabulary) == list(SYSTEMS["postgresql"].vocabulary)
+    for one, other in combinations(parameters, 2):
+        assert not one.settings & other.settings, "changing one parameter would change the other"
+
+
+@pytest.mark.parametrize(
+    ("written", "shown"),
+    [
+        ("b", "FIRST 1 (b)"),
+        ("c,B", "FIRST 1 (c, b)"),
+        ("2(b,c)", "FIRST 2 (b, c)"),
+        ("any 1 (*)", "ANY 1 (*)"),
+        ("", ""),
+    ],
+)
+def test_standbys_are_listed_in_postgresqls_grammar(written, shown):
+    run = Run(settings={"system": "postgresql", STANDBYS: "c"})
+    run.command(f"set {STANDBYS} '{written}'")
+    configuration = run.state["run"]["configuration"]["all"]
+    assert configuration["values"][STANDBYS] == shown
+    assert f"\n{STANDBYS} = '{shown}'" in configuration["text"]
+
+
+@pytest.mark.parametrize(
+    ("system", "line", "says"),
+    [
+        ("postgresql", "set synchronous_commit yep", 'invalid value for parameter "synchronous_commit"'),
+        ("postgresql", "set synchronus_commit on", "unrecognized .* Did you mean synchronous_commit"),
+        ("postgresql", "set heartbeat-interval 50", "unrecognized configuration parameter"),
+        ("postgresql", f"set {STANDBYS} 'FIRST 0 (b)'", "invalid value"),
+        ("postgresql", f"set {STANDBYS} FIRST 1 (b)", "put it in quotes"),
+        ("postgresql", f"set {STANDBYS} s1", "called a, b, c"),
+        ("postgresql", "set replication quorum", f"Use its setting {STANDBYS}"),
+        ("postgresql", "set semi-sync-timeout 1s", "has no way"),
+        ("postgresql", "set system raft", "when a run starts"),
+        ("raft", "set election-timeout 400", "5 times"),
+        ("raft", "set election-timeout 1min", "50000"),
+        ("textbook", "set synchronous_commit on", "no setting called synchronous_commit"),
+    ],
+)
+def test_a_bad_setting_is_refused_in_the_systems_words_and_changes_nothing(system, line, says):
+    run = Run(settings={"system": system})
+    before = run.event_count, run.simulation.settings
+    with pytest.raises(CommandRefused, match=says):
+        run.command(line)
+    assert (run.event_count, run.simulation.settings) == before
+
+
+def test_a_time_may_have_a_unit_and_changes_all_its_settings_at_once():
+    run = Run(settings={"system": "raft"})
+    run.command("set election-timeout 5s")
+    assert run.evaluate("setting(election-timeout-min) == 5s and setting(election-timeout-max) == 10s")
+    assert run.state["run"]["configuration"]["all"]["values"]["election-timeout"] == "5000"
+
+
+def test_links_and_files_keep_the_system_and_its_parameters():
+    run = Run(settings={"system": "postgresql", STANDBYS: "ANY 1 (b, c)", "nodes": 4})
+    for line in ("write x 1", f'set {STANDBYS} "FIRST 2 (*)"', "write x 2", f'set {STANDBYS} ""'):
+        run.command(line)
+        run.advance(run.now_us + 100_000)
+    scenario = scenario_of(read_link(write_link(shared_run(run))), "Shared")
+    again = Run(scenario=read_scenario(write_scenario(scenario), "shared.yaml"))
+    again.play_script()
+    assert again.simulation.trace_sha256() == run.simulation.trace_sha256()
+
+
+def test_only_a_systems_own_parameters_are_suggested():
+    assert STANDBYS in complete("set syn", system=SYSTEMS["postgresql"]).words
+    assert STANDBYS not in complete("set syn").words
+
+
+def test_captions_use_the_systems_words():
+    run = Run(settings={"system": "postgresql"})
+    run.command("kill A")
+    run.command("promote B")
+    told = " ".join(step["text"] or "" for step in run.take_steps())
+    assert "primary" in told
+    assert "leader" not in told
+
+
+def test_rewording_mends_articles_and_leaves_names_alone():
+    wording = Wording({"entry": "record", "term": "epoch", "log": "binary log"})
+    said = wording.say("An entry of a term. Log B's keep-log, log.dirs, the binary log and the log.")
+    assert (
+        said == "A record of an epoch. Binary log B's keep-log, log.dirs, the binary log and the binary log."
+    )
