@@ -282,7 +282,7 @@ def test_setting_of_one_node_is_its_own_until_the_cluster_gets_a_new_one() -> No
     assert run.nodes["B"].settings.flush_us == 200 * MS, "another setting leaves it alone"
     run.execute(commands.SetSetting("flush", 10 * MS))
     assert [run.nodes[node].settings.flush_us for node in "ABC"] == [10 * MS] * 3
-    changed = [(e.setting, e.value, e.node) for e in happened(run, SettingChanged)[len(SETTINGS) :]]
+    changed = [(e.setting, e.value, e.node) for e in happened(run, SettingChanged) if e.cause]
     assert changed == [("flush", 200 * MS, "B"), ("apply", 0, None), ("flush", 10 * MS, None)]
 
 
@@ -299,11 +299,11 @@ def test_setting_of_one_node_is_checked_against_what_that_node_has() -> None:
 def test_only_settings_marked_so_can_differ_between_nodes() -> None:
     """Only settings marked `per_node` can be changed on a single node."""
     for name, row in SETTINGS.items():
-        if row.is_fixed:
+        if row.is_fixed or not row.applies_to("votes"):
             continue
         run, value = start(), Settings().value(name)
         command = commands.SetSetting(name, value, "B")
-        if row.per_node:
+        if row.per_node and not row.per_node_in:
             run.execute(command)
         else:
             with pytest.raises(CommandRefused, match="whole cluster"):

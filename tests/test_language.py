@@ -208,7 +208,7 @@ SLIPS = [
     ("set batch 0", "0", 10, "256", "goes from 1 to 256"),
     ("set batch two", "two", 10, "1", "takes 1 to 256"),
     ("set idempotent-retries maybe", "maybe", 23, "off", "on or off"),
-    ("set replication sync on B", "on", 21, None, "applies to the whole cluster"),
+    ("set failover manual on B", "on", 20, None, "applies to the whole cluster"),
     ("set nodes 5", "nodes", 4, None, "when a run starts"),
     ("wait", None, 4, "until", "a time"),
     ("expect", None, 6, "lost", "an expression"),

@@ -97,7 +97,7 @@ def check_leads_on(stem: str, word: str) -> None:
 def test_set_offers_only_settings_that_can_change() -> None:
     """Completion leaves out settings that can't change during a run, and `on` where it isn't allowed."""
     assert "nodes" not in complete("set ").words
-    assert complete("set replication async ").words == ()
+    assert complete("set failover manual ").words == ()
 
 
 # --- help ----------------------------------------------------------------------------------------

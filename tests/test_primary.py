@@ -8,6 +8,7 @@ from server.cluster import Simulation, commands
 from server.cluster.commands import CommandRefused
 from server.cluster.events import (
     EntryAppended,
+    EntryApplied,
     LeaderStarted,
     LogTruncated,
     NodeAdmitted,
@@ -165,3 +166,37 @@ def test_nodes_that_vote_rewind_by_themselves() -> None:
     with pytest.raises(CommandRefused, match="B does that by itself"):
         run.execute(commands.Rewind("B"))
     assert happened(run, EntryAppended) == []
+
+
+@pytest.mark.parametrize(
+    ("cancel", "outcome", "is_visible"),
+    [("local", "unknown", False), ("warning", "ok", True), ("disconnect", "unknown", True)],
+)
+def test_cancelling_a_waiting_write_undoes_nothing(cancel: str, outcome: str, is_visible: bool) -> None:
+    """If the primary hears of it, the write becomes readable although no standby has it."""
+    run = standbys(cancel=cancel)
+    run.execute(commands.SetSetting("replication", "semi-sync", "A"))
+    run.execute(commands.Kill("followers"))
+    write(run)
+    after(run, SECOND).execute(commands.CancelOperation(1))
+    assert [each.outcome for each in happened(after(run, SECOND), OperationEnded)] == [outcome]
+    assert ("x" in copy_of(run, "A").store) == is_visible
+
+
+def test_a_read_only_standby_fails_only_the_writes_that_name_it() -> None:
+    """A client that's looking for the primary tries the next node."""
+    run = standbys(standby_writes="error")
+    write(run, to="B")
+    assert run_to(run, OperationEnded).outcome == "failed"
+    run.execute(commands.Switchover("B"))
+    write(after(run, 2 * SECOND))
+    assert run_to(run, OperationEnded).outcome == "ok"
+
+
+def test_the_apply_delay_counts_from_the_write() -> None:
+    """A standby that gets the write late doesn't wait the whole delay again."""
+    run = standbys(apply_delay=5 * SECOND, apply=0)
+    run.execute(commands.SetLatency("A", "B", True, 2 * SECOND))
+    write(run)
+    written_us = run_to(run, EntryAppended).at_us
+    assert run_to(run, EntryApplied, node="B").at_us == written_us + 5 * SECOND

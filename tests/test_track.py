@@ -205,7 +205,8 @@ def test_any_write_has_a_truthful_track(
     settings: Settings, seed: int, script: list[tuple[int, Command]]
 ) -> None:
     """Whatever else happens, the track has its stops in order and says OK exactly when the run did."""
-    start = Start(seed=seed, settings={name: settings.value(name) for name in SETTINGS})
+    names = [name for name, row in SETTINGS.items() if row.applies_to(settings.protocol)]
+    start = Start(seed=seed, settings={name: settings.value(name) for name in names})
     run = ours().start_run(start)
     assert isinstance(run, Run)
     commands = []

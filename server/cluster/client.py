@@ -19,7 +19,16 @@ from server.cluster.events import (
     SessionBroken,
 )
 from server.cluster.load import LoadGenerator
-from server.cluster.messages import Address, ClientId, ClientReply, ClientRequest, Message, NodeId, Seen
+from server.cluster.messages import (
+    Address,
+    CancelRequest,
+    ClientId,
+    ClientReply,
+    ClientRequest,
+    Message,
+    NodeId,
+    Seen,
+)
 from server.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
@@ -38,8 +47,9 @@ class Pending:
     """An operation that hasn't ended."""
 
     __slots__ = (
-        "attempt", "expected", "first_attempt", "is_background", "key", "kind", "leader_only", "operation",
-        "redirect_count", "replication", "retries_left", "shard", "target", "timer", "unanswered", "value",
+        "attempt", "expected", "first_attempt", "is_background", "is_pinned", "key", "kind", "leader_only",
+        "operation", "redirect_count", "replication", "retries_left", "shard", "target", "timer",
+        "unanswered", "value",
     )  # fmt: skip
 
     def __init__(
@@ -54,6 +64,8 @@ class Pending:
         self.leader_only = leader_only
         self.replication = replication
         self.is_background = False
+        self.is_pinned = False
+        """True if the command named a node for this write."""
         self.shard = 0
         self.target: NodeId = ""
         self.attempt = 0
@@ -91,6 +103,7 @@ class Client:
 
         `replication` is its own acknowledge policy, if it has one."""
         pending = self._open(kind, key, value, expected, leader_only=True, replication=replication)
+        pending.is_pinned = target is not None
         self._start(pending, target or self.discovery.leader(pending.shard))
 
     def read(self, key: str, route: str) -> None:
@@ -181,27 +194,37 @@ class Client:
         pending = self.pending[message.operation]
         if message.attempt < pending.first_attempt:
             return
-        if message.outcome == "moved":
-            self._on_key_moved(pending, message)
-            return
-        if message.outcome == "refused":
-            self._on_refusal(pending, source, message)
-            return
-        if message.outcome in ("busy", "too few"):
-            self._on_overload(pending, source, message)
-            return
-        if message.outcome == "gone":
-            self._on_lost_session(pending, source, message)
+        outcome = "ok" if message.outcome == "warning" else message.outcome
+        if outcome not in ("ok", "failed"):
+            self._on_no_result(pending, source, message)
             return
         if pending.leader_only:
             self.discovery.on_answer(pending.shard, source)
-        if message.outcome == "ok":
+        if outcome == "ok":
             entries = self.read_entry if pending.kind == "read" else self.written
             shard = pending.shard
             seen = Seen(message.term, message.version)
             if seen > entries.get(shard, NOTHING):
                 entries[shard] = seen
-        self._end(pending, message.outcome, message.value, message.version, source)
+        self._end(pending, outcome, message.value, message.version, source)
+
+    def _on_no_result(self, pending: Pending, source: NodeId, message: ClientReply) -> None:
+        match message.outcome:
+            case "moved":
+                self._on_key_moved(pending, message)
+            case "gone":
+                self._on_lost_session(pending, source, message)
+            case "refused":
+                self._on_refusal(pending, source, message)
+            case "read only" if self.discovery.follows_redirects and not pending.is_pinned:
+                # A client that knows all nodes tries the next one (libpq: `target_session_attrs`).
+                self._on_refusal(pending, source, message)
+            case "disconnected":
+                if message.attempt == pending.attempt and pending.timer is not None:
+                    pending.timer.cancel()
+                    self.on_timeout(pending.operation)
+            case _:
+                self._on_error(pending, source, message)
 
     def _on_refusal(self, pending: Pending, source: NodeId, message: ClientReply) -> None:
         if message.attempt not in pending.unanswered:
@@ -253,8 +276,8 @@ class Client:
             self.read_entry.pop(shard, None)
             self._resend(pending, source, "new session")
 
-    def _on_overload(self, pending: Pending, source: NodeId, message: ClientReply) -> None:
-        """Give up at once: another attempt would only add to the load."""
+    def _on_error(self, pending: Pending, source: NodeId, message: ClientReply) -> None:
+        """Give up at once: another attempt would fail too, or add to the load."""
         if message.attempt in pending.unanswered:
             self._answered(pending, message)
             if message.attempt == pending.attempt:
@@ -288,6 +311,15 @@ class Client:
             if is_there and pending.attempt in pending.unanswered and pending.timer is not None:
                 pending.timer.cancel()
                 self.on_timeout(pending.operation)
+
+    def cancel(self, pending: Pending) -> None:
+        """Stop waiting for an operation or, depending on the `cancel` setting, ask its node to."""
+        if self.simulation.settings.cancel == "local" or pending.kind == "read" or not pending.unanswered:
+            self.give_up(pending)
+            return
+        pending.retries_left = 0
+        request = CancelRequest(pending.operation)
+        self.simulation.network.send(self.name, pending.target, pending.shard, request)
 
     def give_up(self, pending: Pending) -> None:
         """End an operation without an answer. An attempt that wasn't refused may still take effect."""

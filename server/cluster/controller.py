@@ -106,7 +106,7 @@ class Controller:
         if client is None:
             refuse(f"Operation {number} has already ended.")
         self.simulation.accept(command)
-        client.give_up(client.pending[number])
+        client.cancel(client.pending[number])
 
     # --- machines -----------------------------------------------------------------------------------
 
@@ -506,7 +506,8 @@ class Controller:
         if SETTINGS[name].kind == "nodes" and value != "all":
             for node in str(value).split(","):
                 self._one(node)
-        if command.node is not None and not SETTINGS[name].per_node:
+        row, protocol = SETTINGS[name], self.simulation.settings.protocol
+        if command.node is not None and not (row.per_node and row.per_node_in in ("", protocol)):
             refuse(f"{command.setting} applies to the whole cluster: set it without naming a node.")
 
     def _refuse_if_keys_cannot_move(self, settings: Settings) -> None:

@@ -665,7 +665,7 @@ class OperationRetried(Event):
 @dataclass(slots=True)
 class RequestRefused(Event):
     """A node refused a request. `reason`: `not leader`, `handing over`, `log full`, `queue full`, `key
-    moved`, `too few in sync`."""
+    moved`, `too few in sync`, `read only`, `cancelled`."""
 
     name = "request.refused"
     node: NodeId
@@ -699,6 +699,17 @@ class SemiSyncAdjusted(Event):
     its settings name."""
     is_refusing: bool = False
     """True if it refuses new writes, because too few followers are in sync."""
+
+
+@dataclass(slots=True)
+class WaitCancelled(Event):
+    """A leader stopped waiting for followers, as the client asked. The write stays and becomes readable."""
+
+    name = "wait.cancelled"
+    node: NodeId
+    shard: int
+    operation: int
+    index: int
 
 
 @dataclass(slots=True)

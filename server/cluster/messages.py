@@ -99,6 +99,12 @@ class LogEntry(NamedTuple):
         return self.value or "–"
 
 
+class TimedEntry(LogEntry):
+    """An entry that says when it was written, like a commit record in PostgreSQL's WAL."""
+
+    written_us = 0
+
+
 class AppendEntries(NamedTuple):
     """A leader sends entries to a follower or, with none, a heartbeat (Raft §5.3)."""
 
@@ -324,6 +330,23 @@ class ClientRequest(NamedTuple):
 
 
 @final
+class CancelRequest(NamedTuple):
+    """A client asks a leader to stop waiting for followers (PostgreSQL: Ctrl-C; MySQL: `KILL`)."""
+
+    operation: int
+
+    @property
+    def kind(self) -> str:
+        """The word for it in commands."""
+        return "cancel"
+
+    @property
+    def label(self) -> str:
+        """The request on the pill."""
+        return "cancel"
+
+
+@final
 class ClientReply(NamedTuple):
     """A node's answer to a client."""
 
@@ -333,7 +356,9 @@ class ClientReply(NamedTuple):
     """`ok`; `refused` (certainly not done here, so try elsewhere); `busy` (certainly not done here, so try
     later); `too few` (the same, because too few followers are in sync);
     `gone` (another entry has taken the place of the one that the session relies on); `moved` (the
-    key is in another shard, or on its way there); `failed` (certainly not done at all)."""
+    key is in another shard, or on its way there); `failed` (certainly not done at all); `read only` (like
+    `refused`, from a node that doesn't redirect); `warning` (done, but perhaps not replicated); `cancelled`
+    (certainly not done); `disconnected` (the connection ended, so it may or may not be done)."""
     value: str | None
     """The value a read found, or the one a failed `cas` found instead."""
     version: int
@@ -346,13 +371,17 @@ class ClientReply(NamedTuple):
     @property
     def kind(self) -> str:
         """`ok` or `refused`: what the client learns."""
-        return "ok" if self.outcome == "ok" else "refused"
+        return "ok" if self.outcome in ("ok", "warning") else "refused"
 
     @property
     def label(self) -> str:
         """The answer on the pill."""
         if self.outcome == "ok":
             return "OK" if self.value is None else f"OK {self.value}"
+        if self.outcome == "warning":
+            return "OK, warning"
+        if self.outcome in ("read only", "cancelled", "disconnected"):
+            return self.outcome
         if self.outcome == "refused":
             return f"ask {self.leader}" if self.leader else "no leader"
         if self.outcome == "too few":
@@ -393,10 +422,10 @@ NodeMessage = (
     AppendEntries | InstallSnapshot | AppendEntriesReply | RequestVote | RequestVoteReply | TimeoutNow
 )
 """Messages between nodes."""
-Message = NodeMessage | ImportKeys | ClientRequest | ClientReply | Signal
+Message = NodeMessage | ImportKeys | ClientRequest | CancelRequest | ClientReply | Signal
 
 MESSAGE_KINDS = (
     "append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "keys",
-    "write", "read", "cas", "delete", "ok", "refused",
+    "write", "read", "cas", "delete", "cancel", "ok", "refused",
 )  # fmt: skip
 """Every value that `kind` can take: the words that `drop next …` understands."""

@@ -33,6 +33,7 @@ from server.cluster.events import (
 from server.cluster.log import ReplicatedLog
 from server.cluster.messages import (
     Address,
+    CancelRequest,
     ClientReply,
     ClientRequest,
     ImportKeys,
@@ -122,6 +123,8 @@ class Replica:
             self.machine.simulation.router.on_import(self, message)
         elif isinstance(message, Signal):
             self.on_signal(source, message)
+        elif type(message) is CancelRequest:
+            self.role.on_cancel(message.operation)
         elif type(message) is not ClientReply:
             self.on_message(source, message)
 

@@ -72,6 +72,9 @@ class Role:
         else:
             self.replica.refuse(source, request, "not leader", self.replica.leader)
 
+    def on_cancel(self, operation: int) -> None:
+        """Handle a client's request to stop waiting. Only a primary can do that."""
+
     def on_members_wanted(self) -> None:
         """React to the operator adding or removing a node. Only a leader can do something about it."""
 

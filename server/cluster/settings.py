@@ -78,6 +78,8 @@ class Setting:
     """For a safety switch: the guarantee that's lost when it's off."""
     per_node: bool = False
     """True if one node can have its own value (`… on B`)."""
+    per_node_in: str = ""
+    """The only protocol in which it can, if that isn't true of all."""
     is_fixed: bool = False
     """True if the value is fixed once a run has started."""
     protocols: tuple[str, ...] = ()
@@ -109,6 +111,9 @@ class Settings:
     semi_sync_nodes: str = "all"
     semi_sync_order: str = "any"
     semi_sync_timeout_us: int = 0
+    cancel: str = "local"
+    standby_writes: str = "redirect"
+    apply_delay_us: int = 0
     failover: str = "automatic"
     reads: str = "leader"
     leader_reads: str = "plain"
@@ -234,25 +239,37 @@ _TABLE = (
     Setting("replication", "replication", "choice",
             "When the leader answers OK: right away (async), or once some followers (semi-sync), a majority "
             "of nodes (quorum) or all followers (sync) have the write.",
-            choices=("async", "semi-sync", "quorum", "sync")),
+            choices=("async", "semi-sync", "quorum", "sync"), per_node=True, per_node_in="primary"),
     Setting("level", "level", "choice",
             "When a follower counts as having an entry: once it's in memory (received), on disk (flushed) or "
             "readable (applied).",
             choices=("received", "flushed", "applied")),
     Setting("semi-sync-followers", "semi_sync_followers", "number",
-            "Number of followers that semi-sync waits for.", minimum=1, maximum=LIMITS.nodes_max - 1),
+            "Number of followers that semi-sync waits for.", minimum=1, maximum=LIMITS.nodes_max - 1,
+            per_node=True, per_node_in="primary"),
     Setting("semi-sync-nodes", "semi_sync_nodes", "nodes",
             "The followers that count for semi-sync, such as B,C. Others get every write, too, but no write "
-            "waits for them."),
+            "waits for them.", per_node=True, per_node_in="primary"),
     Setting("semi-sync-order", "semi_sync_order", "choice",
             "Which of them semi-sync waits for: whichever are fastest (any), the first ones in the list "
             "that still answer (first), or all that keep up (in-sync). With in-sync, the leader refuses "
             "writes if fewer than semi-sync-followers keep up.",
-            choices=("any", "first", "in-sync")),
+            choices=("any", "first", "in-sync"), per_node=True, per_node_in="primary"),
     Setting("semi-sync-timeout", "semi_sync_timeout_us", "time",
             "How long a write waits for followers under semi-sync. After that, the leader answers OK without "
             "them until one has caught up. With none, the write waits as long as it takes.",
-            minimum=MILLISECOND, maximum=600 * SECOND, zero="none"),
+            minimum=MILLISECOND, maximum=600 * SECOND, zero="none", per_node=True, per_node_in="primary"),
+    Setting("cancel", "cancel", "choice",
+            "What cancelling a waiting write does: only its client stops waiting (local), or the leader "
+            "keeps the write and either answers OK with a warning (warning) or hangs up (disconnect).",
+            choices=("local", "warning", "disconnect"), protocols=("primary",)),
+    Setting("standby-writes", "standby_writes", "choice",
+            "What a follower does with a write: it names the leader (redirect), or says that it's read-only "
+            "(error).",
+            choices=("redirect", "error"), per_node=True, protocols=("primary",)),
+    Setting("apply-delay", "apply_delay_us", "time",
+            "How old a write must be before a follower applies it. The follower still stores it at once.",
+            minimum=0, maximum=LIMITS.time_us_max, per_node=True, protocols=("primary",)),
     Setting("failover", "failover", "choice",
             "How a dead leader is replaced: by an operator (manual) or by an election (automatic).",
             choices=("manual", "automatic")),

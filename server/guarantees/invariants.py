@@ -212,7 +212,7 @@ class Invariants:
         self, node: NodeId, operation: int, record: Record | None, own_policy: str | None
     ) -> list[Finding]:
         """Check that an acknowledged entry is committed, if `quorum` or `sync` promises it."""
-        settings = self.cluster.settings
+        settings = self.cluster.settings_of(node)
         replication = own_policy or settings.get("replication")
         if replication not in ("quorum", "sync") or settings.get("level") == "received":
             return []

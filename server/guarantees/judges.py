@@ -162,6 +162,10 @@ class Judges:
     def _on_setting_changed(self, event: events.SettingChanged) -> None:
         if event.node is None:
             self.cluster.settings[event.setting] = event.value
+            for own in self.cluster.own_settings.values():
+                own.pop(event.setting, None)
+        else:
+            self.cluster.own_settings.setdefault(event.node, {})[event.setting] = event.value
         if event.setting == "shards":
             self.cluster.shard_count = max(self.cluster.shard_count, int(event.value))
 
@@ -301,6 +305,10 @@ class Judges:
             life.shard = event.shard
             life.answers = life.own_write = life.last_shown = life.horizon = None  # They're in another log.
 
+    def _on_wait_cancelled(self, event: events.WaitCancelled) -> None:
+        if (life := self.ledger.lives.get(event.operation)) is not None:
+            life.replication = "async"
+
     def _on_write_acknowledged(self, event: events.WriteAcknowledged) -> None:
         shard = self.cluster.shard(event.shard)
         record = shard.replica(event.node).log.get(event.index)
@@ -369,6 +377,7 @@ _HANDLERS: dict[type[events.Event], Callable[[Judges, Any], None]] = {
     events.OperationRetried: Judges._on_operation_retried,
     events.KeysMoved: Judges._on_keys_moved,
     events.ReshardingEnded: Judges._on_resharding_ended,
+    events.WaitCancelled: Judges._on_wait_cancelled,
     events.WriteAcknowledged: Judges._on_write_acknowledged,
     events.ReadAnswered: Judges._on_read_answered,
     events.OperationEnded: Judges._on_operation_ended,

@@ -342,8 +342,15 @@ class ObservedCluster:
     """Directions that are cut, each with the time when that happened."""
     settings: dict[str, str | int | bool] = field(default_factory=dict)
     """The cluster's settings by public name."""
+    own_settings: dict[NodeId, dict[str, str | int | bool]] = field(default_factory=dict)
+    """The settings in which single nodes differ."""
     shard_count: int = 1
     """How many shards are in use. Those beyond it have given away all their keys."""
+
+    def settings_of(self, node: NodeId) -> dict[str, str | int | bool]:
+        """Return the settings that apply on one node."""
+        own = self.own_settings.get(node)
+        return {**self.settings, **own} if own else self.settings
 
     def shard(self, number: int) -> ObservedShard:
         """Return the shard with this number, creating it if necessary."""

@@ -48,6 +48,7 @@ _CARRIED: dict[str, _Sentence] = {
     ),
     "keys": lambda message: f"{message.label} from shard {message.source_shard}",
     "hand-over": lambda message: "the order to take over",
+    "cancel": lambda message: f"a request to cancel operation {message.operation}",
     "ok": lambda message: "an OK" if message.value is None else f"an OK with {message.value}",
     "refused": lambda message: "a refusal",
 }
@@ -192,6 +193,7 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     events.RequestDeduplicated: lambda event: (
         f"{event.node} already has this write at index {event.index}, so it doesn't add it again."
     ),
+    events.WaitCancelled: lambda event: f"{event.node} stops waiting for copies of entry {event.index}.",
     events.WriteAcknowledged: lambda event: (
         f"{event.node} answers OK for entry {event.index}, which is on {listed(event.held_by)}."
     ),

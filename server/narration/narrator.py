@@ -10,11 +10,11 @@ from collections.abc import Iterable
 
 from server.cluster.events import Event, OperationEnded
 from server.guarantees import Finding, Judges
-from server.narration import operations, replication, shards, surroundings
+from server.narration import operations, replication, shards, standbys, surroundings
 from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.words import Telling
 
-_TELLERS = {**surroundings.TELLERS, **replication.TELLERS, **operations.TELLERS}
+_TELLERS = {**surroundings.TELLERS, **replication.TELLERS, **operations.TELLERS, **standbys.TELLERS}
 _SHARDED_TELLERS = {**_TELLERS, **shards.TELLERS}
 
 

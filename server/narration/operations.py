@@ -9,6 +9,7 @@ from server.cluster import commands, events
 from server.cluster.events import Event
 from server.guarantees import Life
 from server.narration.memory import HEAVY_PAUSE_US, Memory
+from server.narration.standbys import ANSWERS, ENDINGS
 from server.narration.waiting import awaited_for
 from server.narration.words import Telling, bad, good, info, listed, spoken, with_more
 
@@ -111,6 +112,8 @@ def _refused(memory: Memory, event: events.RequestRefused) -> Telling | None:
     node, who = event.node, f"client {operation.client}"
     known = f"known leader: {event.leader or 'none'}"
     precise = f"{node} refuses operation {event.operation} ({event.reason}); {known}."
+    if event.reason in ANSWERS:
+        return info(ANSWERS[event.reason].format(node=node, noun=operation.noun), precise)
     if event.reason == "handing over":
         return info(f"{node} refuses {operation.noun}: it takes no new writes while it hands over.", precise)
     if event.reason == "key moved":
@@ -210,14 +213,17 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
         is_in_doubt = event.outcome == "unknown" and operation.is_mutation
         doubt = "That undoes nothing, so it may still take effect." if is_in_doubt else ""
         return info(with_more(f"{who} stops waiting for {what}.", doubt), precise)
+    answer = memory.caused_by_delivery(event)
+    told = "" if answer is None else getattr(answer.message, "outcome", "")
+    if told in ENDINGS:
+        return bad(ENDINGS[told].format(who=who, noun=what), precise)
     if event.outcome == "unknown":
         doubt = "no answer came" if operation.kind == "read" else "it may or may not have happened"
         missing = awaited_for(memory, operation)
         why = f"The OK was waiting for {missing}." if missing else ""
         return bad(with_more(f"{who} gives up on {what} after {after}: {doubt}.", why), precise)
     if event.outcome == "failed":
-        answer = memory.caused_by_delivery(event)
-        if answer is not None and getattr(answer.message, "outcome", "") == "too few":
+        if told == "too few":
             return bad(f"{who} learns that {what} didn't happen: too few followers are in sync.", precise)
         return _failed(event, who, operation, precise)
     if operation.kind == "read":

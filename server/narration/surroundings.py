@@ -90,7 +90,7 @@ def _setting(memory: Memory, event: events.SettingChanged) -> Telling | None:
         if when is None:
             count = int(memory.settings.get("semi-sync-followers", 1))
             when = f"once {counted(count, 'follower')} {'has' if count == 1 else 'have'} the write"
-        return info(f"From now on, the leader answers OK {when}.", precise)
+        return info(f"From now on, {event.node or 'the leader'} answers OK {when}.", precise)
     if event.node is None and (name, value) in _PLAIN_SETTINGS:
         return info(_PLAIN_SETTINGS[name, value], precise)
     if name == "reads":
@@ -289,6 +289,7 @@ def _message(sent: events.MessageSent) -> str:
     detail = f" of {label.removeprefix('read ')}" if kind == "read" else detail
     name = {
         "ok": "OK",
+        "cancel": "request to cancel",
         "vote-request": "request for a vote",
         "hand-over": "order to take over",
         "keys": "batch of keys",

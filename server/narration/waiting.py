@@ -60,7 +60,7 @@ def _too_many(memory: Memory, condition: Condition) -> str:
 
 
 def _condition(memory: Memory, leader: NodeId, entry: LogEntry, shard: int) -> Condition:
-    settings = memory.settings
+    settings = memory.cluster.settings_of(leader)
     operation = None if entry.operation is None else memory.operations.get(entry.operation)
     rule = SemiSync(int(settings.get("semi-sync-followers", 1)), str(settings.get("semi-sync-nodes", "all")))
     followers = tuple(node for node, is_voter in memory.placed[shard].items() if is_voter and node != leader)

@@ -213,6 +213,7 @@ class MessageState(TypedDict):
         "read",
         "cas",
         "delete",
+        "cancel",
         "ok",
         "refused",
     ]

@@ -27,6 +27,7 @@ from server.cluster.messages import (
 )
 from server.guarantees import Finding
 from server.language.facts import replicas_of
+from server.narration.standbys import ANSWERS
 from server.narration.words import listed, opening, spoken
 
 Hop = dict[str, Any]
@@ -382,6 +383,8 @@ class Moments:
             if self._state["settings"]["discovery"] != "redirects":
                 return f"{node} isn't the leader, so it refuses."
             return f"{node} isn't the leader. It sends the client to {message.leader}."
+        if message.outcome in ANSWERS:
+            return ANSWERS[message.outcome].format(node=node, noun=noun)
         if message.outcome == "moved":
             return f"{key} belongs to another shard now, so {node} refuses."
         if message.outcome == "too few":

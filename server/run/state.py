@@ -21,6 +21,7 @@ from server.cluster.leadership import DECISIVE, Leadership
 from server.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
+    CancelRequest,
     ClientReply,
     ClientRequest,
     ImportKeys,
@@ -368,7 +369,7 @@ class Picture:
         elif isinstance(message, RequestVoteReply):
             shown["success"] = message.granted
         elif isinstance(message, ClientReply):
-            shown["success"] = message.outcome == "ok"
+            shown["success"] = message.kind == "ok"
         self._add("messages", str(event.message_id), shown)
 
     def _on_queued(self, event: events.MessageQueued) -> None:
@@ -667,6 +668,7 @@ class Picture:
         followers = tuple(
             name for name, each in replicas_of(self.state, shard).items() if each["voter"] and name != leader
         )
+        settings = {**settings, **nodes[leader]["settings"]}
         rule = SemiSync(settings["semi-sync-followers"], settings["semi-sync-nodes"])
         shown = nodes[leader]["replicas"][shard]["semi_sync"]
         adjusted = None if shown is None else Condition(shown["needed"], tuple(shown["nodes"]))
@@ -802,7 +804,7 @@ _FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
 }
 """How each kind of event changes the document; the others change nothing that is seen."""
 
-_OF_CLIENTS = (ClientRequest, ClientReply)
+_OF_CLIENTS = (ClientRequest, CancelRequest, ClientReply)
 _OPERATIONS = (commands.Write, commands.CompareAndSet, commands.Delete, commands.Read)
 
 _END_ASKING = frozenset({events.ElectionStarted, events.LeaderStarted, events.NodeKilled, events.NodeRemoved})

@@ -506,7 +506,7 @@ class Leader(Role):
             else:
                 self.waiting_reads.append(read)
 
-    def _answer(self, index: int, source: Address, request: ClientRequest) -> None:
+    def _answer(self, index: int, source: Address, request: ClientRequest, outcome: str = "ok") -> None:
         replica = self.replica
         if index in replica.refused_cas:
             found = replica.refused_cas[index]
@@ -519,7 +519,7 @@ class Leader(Role):
             self.machine.record(
                 WriteAcknowledged(self.machine.name, replica.shard, request.operation, index, term, held_by)
             )
-            reply = ClientReply(request.operation, request.attempt, "ok", None, index, None, term)
+            reply = ClientReply(request.operation, request.attempt, outcome, None, index, None, term)
         replica.send(source, reply)
 
     def _first_readable_index(self) -> int:

@@ -2,12 +2,59 @@
 
 from __future__ import annotations
 
-from server.cluster.messages import Members
-from server.cluster.protocols.leader import Leader, Progress
+from typing import TYPE_CHECKING
+
+from server.cluster.events import WaitCancelled
+from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, Members, TimedEntry
+from server.cluster.protocols.leader import Leader, OwnPolicy, Progress
+
+if TYPE_CHECKING:
+    from server.cluster.replica import Replica
 
 
 class Primary(Leader):
     """A leader that stays one until a person stops it."""
+
+    def __init__(self, replica: Replica) -> None:
+        super().__init__(replica)
+        self.cancelled: set[int] = set()
+        """The entries whose clients have cancelled the wait for standbys."""
+
+    def _append(self, entry: LogEntry) -> None:
+        timed = TimedEntry(*entry)
+        timed.written_us = self.machine.now_us
+        super()._append(timed)
+
+    def on_cancel(self, operation: int) -> None:
+        """Stop waiting for standbys. The write is in the log already, so it can't be rolled back."""
+        index = self.replica.log.index_of_operation.get(operation, 0)
+        if index not in self.cancelled and self.stop_waiting(index):
+            self.cancelled.add(index)
+            self.replica.record(WaitCancelled, operation, index)
+            self._advance()
+
+    def stop_waiting(self, index: int) -> bool:
+        """Let an entry wait for this disk only. Return False if it wasn't waiting for standbys."""
+        own = self.own_policies.get(index)
+        waiting = own.waiting if own else self.waiting.get(index)
+        if not waiting or (own.replication if own else self.machine.settings.replication) == "async":
+            return False
+        self.waiting.pop(index, None)
+        self.own_policies[index] = OwnPolicy("async", waiting)
+        return True
+
+    def _answer(self, index: int, source: Address, request: ClientRequest, outcome: str = "ok") -> None:
+        if index not in self.cancelled:
+            super()._answer(index, source, request, outcome)
+        elif self.machine.settings.cancel == "disconnect":
+            self.hang_up(source, request)
+        else:
+            super()._answer(index, source, request, "warning")
+
+    def hang_up(self, client: Address, request: ClientRequest) -> None:
+        """End a client's connection without an answer."""
+        reply = ClientReply(request.operation, request.attempt, "disconnected", None, 0, None)
+        self.replica.send(client, reply)
 
     def on_members_wanted(self) -> None:
         """Send new standbys a copy of the log, and forget those that leave. Nobody has to agree."""

@@ -4,10 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from server.cluster.events import RequestRefused
 from server.cluster.log import ReplicatedLog
 from server.cluster.messages import (
+    Address,
     AppendEntries,
     AppendEntriesReply,
+    ClientReply,
+    ClientRequest,
     InstallSnapshot,
     NodeId,
     NodeMessage,
@@ -45,6 +49,11 @@ class PrimaryReplica(Replica):
                 self.role.on_append_entries_reply(source, message)
         elif isinstance(message, TimeoutNow) and source == self.upstream and message.term >= self.term:
             self.lead(message.successor_term, "handed over", ())
+
+    def reject(self, client: Address, request: ClientRequest, error: str) -> None:
+        """Answer a write with the error `read only` or `cancelled`: it certainly wasn't done here."""
+        self.record(RequestRefused, request.operation, error, None)
+        self.send(client, ClientReply(request.operation, request.attempt, error, None, 0, None))
 
     # --- roles --------------------------------------------------------------------------------------
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from server.cluster.events import StandbyDiverged
-from server.cluster.messages import AppendEntries, InstallSnapshot, NodeId
+from server.cluster.messages import Address, AppendEntries, ClientRequest, InstallSnapshot, NodeId, TimedEntry
 from server.cluster.protocols.follower import Follower
 
 if TYPE_CHECKING:
     from server.cluster.protocols.primary.replica import PrimaryReplica
+    from server.cluster.simulation import Timer
 
 
 class Standby(Follower):
@@ -22,6 +23,29 @@ class Standby(Follower):
         self.has_diverged = False
         """True if this log has entries that the primary's doesn't have. It then copies nothing more until
         somebody discards them with `rewind`."""
+        self._delay: Timer | None = None
+
+    def on_client_request(self, source: Address, request: ClientRequest) -> None:
+        """Answer a read. The setting `standby-writes` says what happens to a write."""
+        if request.operation_kind != "read" and self.machine.settings.standby_writes == "error":
+            self.replica.reject(source, request, "read only")
+        else:
+            super().on_client_request(source, request)
+
+    def readable_index(self) -> int:
+        """Hold the next write back until it's `apply-delay` old (PostgreSQL: `recovery_min_apply_delay`)."""
+        index, replica = super().readable_index(), self.replica
+        delay_us = self.machine.settings.apply_delay_us
+        if not delay_us or index <= replica.applied_index or replica.applied_index == replica.log.last_index:
+            return index
+        entry = replica.log.entry(replica.applied_index + 1)
+        due_us = entry.written_us + delay_us if isinstance(entry, TimedEntry) and entry.key else 0
+        if due_us <= self.machine.now_us:
+            return entry.index
+        if self._delay is not None:
+            self._delay.cancel()
+        self._delay = self.machine.set_alarm(due_us, replica.apply)
+        return replica.applied_index
 
     def on_append_entries(self, source: NodeId, message: AppendEntries) -> None:
         """Copy entries, unless the two logs differ before them."""
