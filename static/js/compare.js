@@ -9,7 +9,8 @@ import { Diagram } from "./diagram/diagram.js";
 import "./lessons/theme.js";
 import { showTransport } from "./panels/story.js";
 import { Timeline } from "./panels/timeline.js";
-import { Clock, ofShard, firstAfter, Playback, seconds, Store } from "./store.js";
+import { Clock, Playback } from "./playback.js";
+import { ofShard, firstAfter, seconds, Store } from "./store.js";
 
 /** @typedef {{ acknowledged: number, lost: number, stale_reads: number, answered: number, ended: number, write_median_us: number | null, write_p95_us: number | null, leaderless_us: number, leaderless_since_us: number | null, messages: number }} Figures */
 /** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */

@@ -8,7 +8,8 @@ import { byId, isShortcut, make, makeButton, offerTheme } from "./dom.js";
 import { connect } from "./connection.js";
 import { Diagram, stillness } from "./diagram/diagram.js";
 import { Story } from "./panels/story.js";
-import { Clock, duration, hopAt, ofShard, Playback, Store } from "./store.js";
+import { Clock, Playback } from "./playback.js";
+import { duration, hopAt, ofShard, Store } from "./store.js";
 
 const TOAST_MS = 7000;
 /** A caption that would be gone sooner than this isn't shown. */

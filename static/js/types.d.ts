@@ -180,7 +180,7 @@ interface Page {
   /** Show a write step by step. */
   track(operation: number): void;
   store: import("./store.js").Store;
-  clock: import("./store.js").Clock;
+  clock: import("./playback.js").Clock;
   /** Send commands one after another. On a refusal, show it and stop. */
   send(...texts: string[]): Promise<boolean>;
   /** Send one command at the moment shown. The caller shows any refusal. */
