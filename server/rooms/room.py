@@ -183,7 +183,7 @@ class Room:
     skips_idle: bool = False
     """True if idle time is skipped."""
     follows: bool = True
-    """True if time slows down at key moments. At more than normal speed it never does."""
+    """True if time slows down at key moments."""
     is_stored: bool = True
     """True if all of the room's commands are in the store."""
     can_be_stored: bool = True
@@ -224,18 +224,22 @@ class Room:
                 self.target_us = min(self.target_us, hop["until_us"])
 
     @property
-    def _slows(self) -> bool:
-        """True if key moments set the pace."""
-        return self.follows and self.speed <= 1
+    def _pace(self) -> Hop | None:
+        """The newest hop that may set the pace. A run in real time slows down at any speed."""
+        if not self.follows:
+            return None
+        return self.run.state.get("pace") or (self.run.moment if self.speed <= 1 else None)
 
     def _hop(self, at_us: float) -> Hop | None:
         """Return the key moment that sets the pace, if there is one."""
-        return hop_at(self.run.moment, at_us) if self._slows else None
+        return hop_at(self._pace, at_us)
 
     def _rate(self, at_us: float) -> float:
         """Return how many virtual seconds pass in a second."""
         hop = self._hop(at_us)
-        return self.speed if hop is None else pace(hop, self.speed)
+        if hop is None:
+            return self.speed
+        return self.speed * float(hop["rate"]) if "pace" in self.run.state else pace(hop, self.speed)
 
     def work(self, time_slice: Slice) -> None:
         """Advance the run towards its target time until it gets there or the slice is over.
@@ -301,13 +305,13 @@ class Room:
     def _advance(self, until_us: int, time_slice: Slice) -> None:
         """Play everything due by `until_us`, as far as the slice allows. Stop where a key moment begins
         and at a lesson's results."""
-        moment, results = self.run.moment, self.run.results
+        moment, results = self._pace, self.run.results
         if self._has_stopped(results):
             return
         while (next_us := self.run.next_at_us()) is not None and next_us <= until_us:
             self.run.step()
-            if self._slows and self.run.moment is not moment:
-                moment, until_us = self.run.moment, self.run.now_us
+            if self._pace is not moment:
+                moment, until_us = self._pace, self.run.now_us
                 self.target_us = float(until_us)
             if self._has_stopped(results) or time_slice.is_over():
                 return
@@ -375,8 +379,10 @@ class Room:
                 "to continue."
             )
         self._finish_moment(time_slice)
-        at_us = self.run.now_us
+        at_us, moment = self.run.now_us, self._pace
         self.run.command(text)
+        if self._pace is not moment:
+            self.target_us = float(self.run.now_us)  # The rest of this tick could skip a whole hop.
         self.commands_count += 1
         accepted = TimedCommand(at_us, text)
         self.branches.own[self.branches.shown].append(accepted)

@@ -18,6 +18,7 @@ from server.cluster.commands import CommandRefused
 from server.narration import describe
 from server.run.frames import StartFrame, StepFrame
 from server.run.moments import Hop
+from server.run.pacing import slowest
 from server.run.run import Run
 from server.run.start import Start
 
@@ -131,7 +132,7 @@ class Lanes:
         self.given = start
         self.notice: str | None = None
         self.moment: Hop | None = None
-        """A comparison plays at one speed, because its runs have their key moments at different times."""
+        """A comparison has no captions, because its runs have their key moments at different times."""
         # A comparison has no script, and it's part of no lesson.
         self.script_frame, self.script_done, self.script_broken = None, 0, list[int]()
         self.lesson, self.results, self.memory = None, 0, dict[str, Any]()
@@ -294,6 +295,10 @@ class Lanes:
         elif step["name"] == "message.sent":
             self.state["figures"][lane.name]["messages"] = lane.messages
             patches.append(["=", ["figures", lane.name, "messages"], lane.messages])
+        if lane.run.pacer is not None and any(patch[1] == ["pace"] for patch in step["patches"]):
+            paces = [each.run.pacer.pace for each in self.lanes if each.run.pacer is not None]
+            self.state["pace"] = slowest(paces, step["at_us"])
+            patches.append(["=", ["pace"], self.state["pace"]])
         return {**step, "sequence": sequence, "cause": cause, "patches": patches, "lane": lane.name}
 
     def _compare(self) -> None:

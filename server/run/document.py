@@ -341,6 +341,16 @@ class MomentState(TypedDict):
     """The hop that follows, if it's already known."""
 
 
+class PaceState(TypedDict):
+    """A stretch of time that playback passes at one speed."""
+
+    from_us: int
+    until_us: int
+    rate: float
+    """Virtual seconds per real second, at normal speed."""
+    then: PaceState | None
+
+
 class ShardState(TypedDict):
     """The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s."""
 
@@ -397,5 +407,7 @@ class ClusterState(TypedDict):
     verdicts: dict[str, VerdictState]
     command: str | None
     """The last command."""
+    pace: NotRequired[PaceState]
+    """Only in a run in real time, where it sets the speed of playback instead of `moment`."""
     moment: MomentState | None
     """The newest key moment. It may already be over."""

@@ -41,6 +41,10 @@ BURST_US = 300_000
 """Operations of the same kind that start closer together than this pass at normal speed."""
 SERIES_US = 10_000
 """So does one that starts as soon as the last one has ended: a script repeats what has just been told."""
+REAL_TIME_SCALE = 1000
+"""In a run in real time, messages and all of these durations are this many times shorter."""
+ATTEMPTS_TOLD = 2
+"""Real clients retry many times a second, so only their first attempts get a caption."""
 PACE_MAX = 20.0
 """How fast quiet time may pass."""
 NAMES_MAX = 3
@@ -67,8 +71,9 @@ _ASKS_AGAIN = {
 class Moments:
     """Follows a run and keeps the caption to show next. It must see every event after `Picture` has."""
 
-    def __init__(self, state: Mapping[str, Any]) -> None:
+    def __init__(self, state: Mapping[str, Any], is_real_time: bool = False) -> None:
         self._state = state
+        self._is_real_time = is_real_time
         self.hop: Hop | None = None
         """The newest hop, with those that follow it under `then`. It may already be over."""
         self._shard: int | None = None
@@ -113,6 +118,13 @@ class Moments:
         return self.hop is not before
 
     # --- showing a hop ------------------------------------------------------------------------------
+
+    def _scaled(self, duration_us: int) -> int:
+        """Return one of this module's durations on the run's time scale."""
+        return duration_us // REAL_TIME_SCALE if self._is_real_time else duration_us
+
+    def _keeps_retrying(self, operation: Mapping[str, Any]) -> bool:
+        return self._is_real_time and operation["attempts"] > ATTEMPTS_TOLD
 
     def _show(
         self,
@@ -170,7 +182,7 @@ class Moments:
             for each in self._state["messages"].values()
             if each["dropped_us"] is None and each["shard"] == self._shard and is_awaited(each)
         ]
-        return min(arrivals, default=event.at_us + HOLD_US)
+        return min(arrivals, default=event.at_us + self._scaled(HOLD_US))
 
     @property
     def _voters(self) -> list[str]:
@@ -206,8 +218,10 @@ class Moments:
             return
         self._acts[event.operation] = None
         (kind, at_us), self._started = self._started, (event.operation_kind, event.at_us)
-        is_burst = event.at_us - at_us < BURST_US
-        if kind == event.operation_kind and (is_burst or event.at_us - self._ended_us < SERIES_US):
+        is_burst = event.at_us - at_us < self._scaled(BURST_US)
+        if kind == event.operation_kind and (
+            is_burst or event.at_us - self._ended_us < self._scaled(SERIES_US)
+        ):
             self._operation = None
             if is_burst and not self._is_about_cluster:
                 self.hop = None
@@ -267,7 +281,7 @@ class Moments:
             text = f"{who} gets its OK before {_some(late, 'some nodes')} {have} {_noun(operation)}."
         elif operation["stale"]:
             tone = "bad"
-        self._show(event, text, [event.client], event.at_us + HOLD_US, tone=tone)
+        self._show(event, text, [event.client], event.at_us + self._scaled(HOLD_US), tone=tone)
 
     # --- messages -----------------------------------------------------------------------------------
 
@@ -282,7 +296,7 @@ class Moments:
                     self._on_confirmation_sent(event, message)
             case ClientRequest(operation=number):
                 operation = self._followed(number)
-                if operation is not None:
+                if operation is not None and not self._keeps_retrying(operation):
                     again = _ASKS_AGAIN[self._state["settings"]["discovery"]]
                     what = f" to {_request(operation)}" if operation["attempts"] == 1 else again
                     text = f"Client {event.source} asks {event.target}{what}."
@@ -290,7 +304,7 @@ class Moments:
                     self._show(event, text, [event.source, event.target], event.arrives_at_us)
             case ClientReply() as message:
                 operation = self._followed(message.operation)
-                if operation is not None:
+                if operation is not None and (message.outcome == "ok" or not self._keeps_retrying(operation)):
                     self._phase = ANSWERING
                     text = self._answer(event.source, message, operation)
                     tone = "good" if message.outcome == "ok" and not operation["stale"] else "info"
@@ -349,7 +363,7 @@ class Moments:
         fewest = min(self._missed.values(), key=len)
         targets = [target for target, missed in self._missed.items() if missed == fewest]
         text = f"{_writes(fewest)} never {_verb('reach', fewest)} {_some(targets, 'any follower')}."
-        place, until_us = [event.source, *targets], event.at_us + LOSS_US
+        place, until_us = [event.source, *targets], event.at_us + self._scaled(LOSS_US)
         self._show(event, text, place, until_us, tone="bad", is_about_cluster=True)
 
     def _tell_stuck(self, event: events.MessageDelivered | events.MessageDropped) -> None:
@@ -422,9 +436,11 @@ class Moments:
     def _tell_silence(self, event: Event, node: str, text: str) -> None:
         """Say that a node has fallen silent and, if it led, how long the others wait."""
         missed = self.hop if self._missed_us == event.at_us else None
-        self._show(event, text, [node], event.at_us + CRASH_US, tone="bad", is_about_cluster=True)
+        self._show(
+            event, text, [node], event.at_us + self._scaled(CRASH_US), tone="bad", is_about_cluster=True
+        )
         if missed is not None:
-            self._then(missed["text"], missed["place"], _end_us(missed) + CRASH_US, tone="bad")
+            self._then(missed["text"], missed["place"], _end_us(missed) + self._scaled(CRASH_US), tone="bad")
         if self._state["shards"] or (self._replica(node) or {}).get("role") != "leader":
             return  # With several shards, each waits by itself.
         others = [
@@ -438,7 +454,7 @@ class Moments:
 
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
         text = f"{event.node} is back, with what was on its disk."
-        self._show(event, text, [event.node], event.at_us + CRASH_US, is_about_cluster=True)
+        self._show(event, text, [event.node], event.at_us + self._scaled(CRASH_US), is_about_cluster=True)
 
     def _on_vote_requested(self, event: events.MessageSent, message: RequestVote) -> None:
         source, term = event.source, message.term
@@ -497,7 +513,7 @@ class Moments:
             "resumed": f"{event.node} leads on: nobody replaced it.",
         }
         if event.how in texts:
-            text, until_us = texts[event.how], event.at_us + HOLD_US
+            text, until_us = texts[event.how], event.at_us + self._scaled(HOLD_US)
             self._show(event, text, [event.node], until_us, tone="good", is_about_cluster=True)
 
     def _on_promotion_deferred(self, event: events.PromotionDeferred) -> None:
@@ -511,14 +527,17 @@ class Moments:
             "removed": "it leaves the cluster",
         }
         if event.reason in because:
-            text, until_us = f"{event.node} stops leading: {because[event.reason]}.", event.at_us + CRASH_US
+            text, until_us = (
+                f"{event.node} stops leading: {because[event.reason]}.",
+                event.at_us + self._scaled(CRASH_US),
+            )
             self._show(event, text, [event.node], until_us, is_about_cluster=True)
 
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
         names = [entry.label for entry in event.entries if entry.key is not None]
         if event.reason == "conflict" and names:
             text = f"{event.node} drops {_writes(names)}: the new leader doesn't have {_them(names)}."
-            until_us = event.at_us + LOSS_US
+            until_us = event.at_us + self._scaled(LOSS_US)
             self._show(event, text, [event.node], until_us, tone="bad", is_about_cluster=True)
 
     def _on_findings(self, event: Event, findings: Sequence[Finding]) -> None:
@@ -541,9 +560,11 @@ class Moments:
         has = f"has {_them(names)}" if leader is None else f"doesn't have {_them(names)}"
         text = opening(f"{_writes(names)} got an OK, but {who} {has}.")
         if self.hop is not None and self.hop["from_us"] == event.at_us and self._is_about_cluster:
-            self._then(text, place, _end_us(self.hop) + LOSS_US, tone="bad")
+            self._then(text, place, _end_us(self.hop) + self._scaled(LOSS_US), tone="bad")
         else:
-            self._show(event, text, place, event.at_us + LOSS_US, tone="bad", is_about_cluster=True)
+            self._show(
+                event, text, place, event.at_us + self._scaled(LOSS_US), tone="bad", is_about_cluster=True
+            )
 
 
 def _hop(

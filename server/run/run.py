@@ -46,9 +46,10 @@ from server.run.document import ConfigurationState
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
 from server.run.meter import Meter
 from server.run.moments import Hop, Moments
+from server.run.pacing import Pacer, slowest
 from server.run.scenario import Scenario, ScriptPlayer, load_scenario
 from server.run.state import Patch, Picture
-from server.systems import System, settings_of, system_of
+from server.systems import TEXTBOOK, System, settings_of, system_of
 
 LEDGER_LINES = 100
 """The most writes in a ledger."""
@@ -108,7 +109,9 @@ class Run:
         """The operation that loses its own acknowledge policy, because this run measures another one."""
         self.simulation = Simulation(settings_of(self.scenario.settings), self.scenario.seed)
         self.picture = Picture(self.scenario.seed, self.scenario.system, operations_shown)
-        self.moments = Moments(self.picture.state)
+        self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
+        """Sets the speed of playback if the run is in real time, as every real system's is."""
+        self.moments = Moments(self.picture.state, self.pacer is not None)
         self.judges = Judges()
         self.meter = Meter(self.picture, self.judges)
         self.narrator = Narrator(self.judges)
@@ -486,8 +489,10 @@ class Run:
         if self.judges.verdicts() is not self._verdicts:
             patches += self._changed_verdicts()
         patches += self.meter.observe(event)
-        if self.moments.observe(event, findings):
+        if has_caption := self.moments.observe(event, findings):
             patches.append(self.picture.amend(["moment"], self._reworded(self.moments.hop)))
+        if self.pacer is not None and (self.pacer.observe(event) or has_caption):
+            patches.append(self.picture.amend(["pace"], slowest([self.pacer.pace, self.moment], event.at_us)))
         self._steps.append(
             {
                 "sequence": event.sequence, "at_us": event.at_us, "name": event.name, "cause": event.cause,

@@ -7,10 +7,10 @@ import { byId, isShortcut, make, makeButton, setText } from "./dom.js";
 import { connect } from "./connection.js";
 import { Diagram } from "./diagram/diagram.js";
 import "./lessons/theme.js";
-import { showTransport } from "./panels/story.js";
+import { showPace, showTransport } from "./panels/story.js";
 import { Timeline } from "./panels/timeline.js";
 import { Clock, Playback } from "./playback.js";
-import { ofShard, firstAfter, seconds, Store } from "./store.js";
+import { firstAfter, hopAt, ofShard, paceOf, seconds, Store } from "./store.js";
 
 /** @typedef {{ acknowledged: number, lost: number, stale_reads: number, answered: number, ended: number, write_median_us: number | null, write_p95_us: number | null, leaderless_us: number, leaderless_since_us: number | null, messages: number }} Figures */
 /** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
@@ -22,7 +22,7 @@ const THIRD = { replication: "sync" };
 const STORY = "power-failure";
 const FREE = "living-cluster";
 const ms = (/** @type {number | null} */ us) =>
-  us === null ? "–" : us < 1e6 ? `${Math.round(us / 1000)} ms` : seconds(us);
+  us === null ? "–" : us < 1e6 ? `${Number((us / 1000).toPrecision(3))} ms` : seconds(us);
 
 /** Table rows: a label, how to format the figure, and when it's bad news. @type {[string, (figures: Figures, nowUs: number) => string, ((figures: Figures) => boolean)?][]} */
 const ROWS = [
@@ -290,6 +290,7 @@ function paint(atMs) {
   for (const [name, lane] of lanes)
     if (comparison.lanes[name]) lane.diagram.draw(ofShard(comparison.lanes[name], 0), null, timeUs);
   byId("time").textContent = seconds(timeUs);
+  showPace(store, store.rateIn(playback.isPlaying ? hopAt(paceOf(store.state), timeUs) : null));
   speak(atMs);
   if (playback.isPlaying) redraw();
 }

@@ -9,7 +9,7 @@ import { connect } from "./connection.js";
 import { Diagram, stillness } from "./diagram/diagram.js";
 import { Story } from "./panels/story.js";
 import { Clock, Playback } from "./playback.js";
-import { duration, hopAt, ofShard, Store } from "./store.js";
+import { duration, hopAt, ofShard, paceOf, Store } from "./store.js";
 
 const TOAST_MS = 7000;
 /** A caption that would be gone sooner than this isn't shown. */
@@ -368,7 +368,7 @@ function paint(atMs) {
       shown.timeUs,
       told,
     );
-  story.tick(timeUs, atMs, store.rateIn(hop), diagram.told?.text);
+  story.tick(timeUs, atMs, store.rateIn(hopAt(paceOf(state), timeUs)), diagram.told?.text);
   if (paintDue) {
     paintDue = false;
     performance.mark("painted");

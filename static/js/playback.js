@@ -3,7 +3,7 @@
  * Time on the page. `Clock` turns frames, which arrive in bursts, into steady time. `Playback` plays, pauses
  * and seeks, in the live run and in its recorded past.
  */
-import { firstAfter, hopAt } from "./store.js";
+import { firstAfter, hopAt, paceOf } from "./store.js";
 
 /** @typedef {import("./store.js").Store} Store */
 
@@ -13,6 +13,8 @@ const RECALL_PAUSE_MS = 3000;
 const STRAY_MS_MAX = 350;
 /** How long the clock runs on without frames, in real milliseconds. */
 const ALONE_MS_MAX = 1500;
+/** If a run in real time slows down by more than this factor, the clock goes straight to the server's time. */
+const BRAKING_FACTOR = 4;
 
 /**
  * The time shown. While playing, it advances between frames and never runs backwards; it corrects small
@@ -28,17 +30,19 @@ export class Clock {
   #pastRate = 1;
 
   /**
-   * @param {{ nowUs: number, isPlaying: boolean, rate: number, paceEndsUs: number }} run
+   * @param {{ nowUs: number, isPlaying: boolean, rate: number, paceEndsUs: number, isRealTime?: boolean }} run
    * @param {number} atMs real time of arrival
    */
-  follow({ nowUs, isPlaying, rate, paceEndsUs }, atMs) {
+  follow({ nowUs, isPlaying, rate, paceEndsUs, isRealTime }, atMs) {
     const past = this.#frame;
     const isNewRun = nowUs < past.nowUs;
     if (nowUs !== past.nowUs)
       this.#pastRate = nowUs > past.paceEndsUs ? Math.max(past.rate, rate) : past.rate;
     this.#frame = { nowUs, isPlaying, rate, paceEndsUs };
     this.#frameAtMs = atMs;
-    if (isNewRun || !isPlaying) this.#shownUs = nowUs;
+    // In real time, the little that the clock has run ahead is longer than a whole write.
+    const hasBraked = isRealTime && rate < past.rate / BRAKING_FACTOR;
+    if (isNewRun || !isPlaying || hasBraked) this.#shownUs = nowUs;
   }
 
   /** @param {number} atMs real time @returns {number} microseconds to show */
@@ -68,9 +72,11 @@ const IDLE_US = 1_500_000;
 /** Hops that are closer together than this belong to one chain. */
 const CHAIN_GAP_US = 400_000;
 
-/** Return the key moment that a step begins, if any. @param {Step} step @returns {MomentState | undefined} */
+/** Return the key moment that a step begins, if any. @param {Step} step @returns {PaceState | undefined} */
 const begunBy = ({ patches }) =>
-  /** @type {MomentState | undefined} */ (patches.find(([, path]) => path[0] === "moment")?.[2]);
+  /** @type {PaceState | undefined} */ (
+    patches.filter(([, [name]]) => name === "moment" || name === "pace").at(-1)?.[2]
+  );
 
 /**
  * Return the latest chain of hops without a gap that had begun by a time. Hops in which time doesn't slow
@@ -85,7 +91,7 @@ export function chainAt(steps, us) {
     const fromUs = hop?.from_us ?? 0;
     let untilUs = 0;
     for (; hop !== null && hop.rate <= 1; hop = hop.then) untilUs = hop.until_us;
-    if (untilUs === 0) continue;
+    if (untilUs <= fromUs) continue;
     if (chain === null) chain = { fromUs, untilUs };
     else if (chain.fromUs - untilUs > CHAIN_GAP_US) break;
     chain.fromUs = fromUs;
@@ -165,7 +171,7 @@ export class Playback {
     const { store } = this;
     const { steps } = store;
     let position = store.positionAt(us);
-    let moment = store.stateAt(us)?.moment;
+    let moment = paceOf(store.stateAt(us));
     for (;;) {
       const hop = hopAt(moment, us);
       const pace = 1000 * store.rateIn(hop);

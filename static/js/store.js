@@ -12,6 +12,8 @@ const STEPS_PER_KEYFRAME = 250;
 const STEPS_MAX = 20_000;
 /** How many sentences to return for a moment of the past. */
 const TELLINGS_SHOWN = 300;
+/** Decimal places of the times on this page: enough to tell two hops of its run apart. */
+let timeDigits = 2;
 
 /**
  * Return a copy of `value` that this round of patches may change in place.
@@ -305,15 +307,21 @@ export class Store {
     this.speed = frame.speed;
     this.rate = frame.rate;
     this.follows = frame.follows;
+    timeDigits = this.isRealTime ? 4 : 2;
     for (const listener of this.#listeners) listener();
+  }
+
+  /** True if the run is in real time: messages take less than a millisecond, and only playback slows down. */
+  get isRealTime() {
+    return this.newest?.pace !== undefined;
   }
 
   /** The time at which the run's pace may change next, as far as is known. */
   get paceEndsUs() {
-    return this.follows ? (hopAt(this.newest?.moment, this.nowUs)?.until_us ?? Infinity) : Infinity;
+    return this.follows ? (hopAt(paceOf(this.newest), this.nowUs)?.until_us ?? Infinity) : Infinity;
   }
 
-  /** Return how many virtual seconds pass in a second during a hop, or between key moments for null. @param {MomentState | null} hop */
+  /** Return how many virtual seconds pass in a second during a hop, or between key moments for null. @param {PaceState | null} hop */
   rateIn(hop) {
     return this.speed * (this.follows && hop !== null ? hop.rate : 1);
   }
@@ -368,15 +376,19 @@ export function firstAfter(items, timeUs) {
 
 /**
  * Return the hop that covers a time, out of one and those that follow it.
- * @param {MomentState | null | undefined} hop @param {number} us @returns {MomentState | null}
+ * @template {{ until_us: number, then: Hop | null }} Hop
+ * @param {Hop | null | undefined} hop @param {number} us @returns {Hop | null}
  */
 export function hopAt(hop, us) {
   while (hop && us >= hop.until_us) hop = hop.then;
   return hop ?? null;
 }
 
+/** Return the hops that set the speed of playback. @param {ClusterState | null} state @returns {PaceState | null} */
+export const paceOf = (state) => state?.pace ?? state?.moment ?? null;
+
 /** Format a time: `4.82 s`. @param {number} us @param {number} [digits] */
-export function seconds(us, digits = 2) {
+export function seconds(us, digits = timeDigits) {
   return `${(us / 1e6).toFixed(digits)} s`;
 }
 

@@ -297,6 +297,15 @@ interface MomentState {
   then: MomentState | null;
 }
 
+/** A stretch of time that playback passes at one speed. */
+interface PaceState {
+  from_us: number;
+  until_us: number;
+  /** Virtual seconds per real second, at normal speed. */
+  rate: number;
+  then: PaceState | null;
+}
+
 /** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */
 interface ShardState {
   rate: number;
@@ -349,6 +358,8 @@ interface ClusterState {
   verdicts: Record<string, Verdict>;
   /** The last command. */
   command: string | null;
+  /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
+  pace?: PaceState;
   /** The newest key moment. It may already be over. */
   moment: MomentState | null;
 }

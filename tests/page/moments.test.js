@@ -190,3 +190,12 @@ test("lines are about equally long", () => {
   assert.deepEqual(wrap("one two three four", 1, "600 12px").lines, ["one two three four"]);
   assert.deepEqual(wrap("one two three four", 2, "600 12px").lines, ["one two", "three four"]);
 });
+
+test("in real time, the clock returns to a hop that began between two frames", () => {
+  const clock = new Clock();
+  const run = { isPlaying: true, isRealTime: true };
+  clock.follow({ ...run, nowUs: 0, rate: 1, paceEndsUs: Infinity }, 0);
+  assert.ok(clock.read(90) > 80_000);
+  clock.follow({ ...run, nowUs: 50_000, rate: 0.0005, paceEndsUs: 50_300 }, 90);
+  assert.equal(Math.round(clock.read(390)), 50_150);
+});

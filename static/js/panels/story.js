@@ -113,7 +113,7 @@ export class Story {
     this.#timeAtMs = atMs;
     setText(byId("time"), seconds(timeUs));
     const isSlow = this.page.isPlaying && rate < this.page.store.speed;
-    setText(byId("pace"), isSlow ? `${rate.toPrecision(rate < 0.1 ? 1 : 2)}×` : "");
+    showPace(this.page.store, this.page.isPlaying ? rate : this.page.store.speed);
     // Nobody can follow two voices. The narrator waits until the diagram has told its part.
     this.#waits = isSlow && caption !== "";
     byId("narration").classList.toggle("waits", this.#waits);
@@ -323,6 +323,16 @@ export function showTransport(store, isPlaying) {
   if (![...select.options].some((option) => option.value === value))
     select.add(new Option(`${value}×`, value));
   select.value = value;
+}
+
+/** Say beside the clock when playback leaves its usual speed. @param {import("../store.js").Store} store @param {number} rate virtual seconds per real second */
+export function showPace({ speed, isRealTime }, rate) {
+  const times = (/** @type {number} */ factor) =>
+    `${factor.toLocaleString("en", { maximumSignificantDigits: 2 })}×`;
+  const slowed = rate < speed ? `${rate.toPrecision(rate < 0.1 ? 1 : 2)}×` : "";
+  const real = rate < 1 ? `${times(1 / rate)} slower` : rate > 1 ? `${times(rate)} faster` : "real time";
+  byId("pace").classList.toggle("real", isRealTime);
+  setText(byId("pace"), isRealTime ? real : slowed);
 }
 
 /** Warn on every page that safety switches are off. @param {string[]} modified the safety switches that are off */
