@@ -1,0 +1,38 @@
+"""The table of drivers. Importing this module loads no driver and no client library."""
+
+from __future__ import annotations
+
+import importlib
+import os
+from typing import TYPE_CHECKING, Any
+
+from server.real.problems import NotInstalled, ServerProblem
+
+if TYPE_CHECKING:
+    from server.real.cluster import RealCluster
+
+DRIVERS = {
+    "postgresql": "server.real.postgresql:PostgresqlCluster",
+}
+"""The class that drives each system."""
+
+
+def driver(name: str) -> type[RealCluster]:
+    """Return a system's driver. Raises `ServerProblem`, or `NotInstalled` if it lacks a library."""
+    if name not in DRIVERS:
+        raise ServerProblem(f"There's no driver for {name}. Choose one of {', '.join(DRIVERS)}.")
+    if os.name != "posix":
+        raise NotInstalled("Real servers need Linux or macOS. On Windows, use WSL.")
+    module, _, attribute = DRIVERS[name].partition(":")
+    try:
+        found: type[RealCluster] = getattr(importlib.import_module(module), attribute)
+    except ModuleNotFoundError as problem:
+        raise NotInstalled(
+            f"Couldn't find the Python library {problem.name}. Run pip install '.[real]' in your clone."
+        ) from None
+    return found
+
+
+def open_cluster(name: str, **options: Any) -> RealCluster:
+    """Return a cluster that runs inside a `with` statement. The options are those of `RealCluster`."""
+    return driver(name)(**options)
