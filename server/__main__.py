@@ -21,6 +21,7 @@ from pathlib import Path
 from time import sleep
 
 from server import paths
+from server.real.drivers import DRIVERS
 
 MEMORY = ":memory:"
 """With `--data :memory:`, rooms are lost when the server stops."""
@@ -106,6 +107,10 @@ def parser() -> argparse.ArgumentParser:
         "--off", action="append", default=[], metavar="SWITCH", help="a switch to turn off"
     )
     exploring.add_argument("--out", default=".", metavar="DIR", help="where to save runs with violations")
+    comparing = choices.add_parser("fidelity", help="compare the simulator with real servers on this machine")
+    comparing.add_argument("system", metavar="SYSTEM", help=", ".join(DRIVERS))
+    comparing.add_argument("cases", metavar="CASE", nargs="*", default=[], help="a number, name or file")
+    comparing.add_argument("--record", action="store_true", help="note version, date and count in the preset")
     add_lesson_actions(choices.add_parser("lessons", help="check, create or translate lessons"))
     return top
 
@@ -353,6 +358,10 @@ def delegate(flags: argparse.Namespace) -> int:
         from server import explore
 
         return explore.main(flags.seeds, flags.first, flags.protocol, flags.policy, flags.off, flags.out)
+    if flags.subcommand == "fidelity":
+        from server.real.fidelity import command as comparing
+
+        return comparing.main(flags.system, flags.cases, record=flags.record)
     if flags.subcommand == "lessons":
         from server.lessons.check import command as checking
 

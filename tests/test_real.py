@@ -143,7 +143,7 @@ def test_latency_delays_bytes_and_the_end_comes_after_them(wire: Wire) -> None:
 
 @pytest.mark.slow
 def test_postgresql_loses_a_write_and_its_old_primary_is_rewound() -> None:
-    with installed("postgresql") as cluster:
+    with installed("postgresql", parameters={"wal_retrieve_retry_interval": "100ms"}) as cluster:
         assert "read-only transaction" in answer(cluster, "write x 0 to B").says
         tell(cluster, "partition A | B C")
         assert answer(cluster, "write x 1").outcome == "ok"

@@ -22,6 +22,7 @@ from server.real.clients import RealClients, RealOperation
 from server.real.links import Pair, ProxyNetwork, Tap
 from server.real.problems import NotHere, ServerProblem, Unanswered, wait_for
 from server.real.scratch import Scratch, ServerProcess
+from server.systems import SYSTEMS
 
 CLIENTS = tuple(str(number + 1) for number in range(LIMITS.clients_max))
 GENERAL_SETTINGS = ("operation-timeout", "latency", "client-latency")
@@ -34,7 +35,7 @@ class RealCluster(ABC):
     title: ClassVar[str]
     """The system's name in a sentence."""
     refusals: ClassVar[Mapping[str, str]] = {}
-    """The reason why this system can't do something, by the command's first word."""
+    """The reason why this system can't do something, by a command's first word or a parameter's file."""
     policies: ClassVar[Mapping[str, str]] = {}
     """The system's own word for each policy that a single write can ask for (`write x 1 as async`)."""
     nodes: ClassVar[tuple[NodeId, ...]] = ("A", "B", "C")
@@ -122,6 +123,11 @@ class RealCluster(ABC):
         """Return the numbers of the writes that a running node has, including overwritten ones."""
 
     # --- some drivers have these --------------------------------------------------------------------
+
+    @classmethod
+    def preset(cls) -> str:
+        """Return the name of the preset that imitates this system."""
+        return cls.title.lower()
 
     def promote(self, node: NodeId) -> None:
         """Make a follower a leader, and tell nobody else."""
@@ -229,6 +235,9 @@ class RealCluster(ABC):
             cls.cannot(word)
         if (setting := getattr(command, "setting", None)) in SETTINGS and setting not in GENERAL_SETTINGS:
             refuse(f"{cls.title} has no setting called {setting}: only the simulator does.")
+        parameter = SYSTEMS[cls.preset()].parameters.get(setting) if setting else None
+        if parameter is not None and parameter.file in cls.refusals:
+            cls.cannot(parameter.file)
         if (policy := getattr(command, "replication", None)) not in (None, *cls.policies):
             refuse(f"In {cls.title}, a single write can't ask for {policy}.")
         if getattr(command, "shard", 0):
@@ -366,7 +375,8 @@ class RealCluster(ABC):
     def _set_setting(self, command: commands.SetSetting) -> None:
         if command.setting not in GENERAL_SETTINGS:
             nodes = self.select(command.node) if command.node else list(self.nodes)
-            self.configure(nodes, command.setting, str(command.value))
+            text = SYSTEMS[self.preset()].spelled(command.setting, command.value)
+            self.configure(nodes, command.setting, text)
             return
         check_value(command.setting, command.value)
         if command.node is not None:

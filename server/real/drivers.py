@@ -13,12 +13,14 @@ if TYPE_CHECKING:
 
 DRIVERS = {
     "postgresql": "server.real.postgresql:PostgresqlCluster",
+    "etcd": "server.real.etcd:EtcdCluster",
 }
 """The class that drives each system."""
 
 
 def driver(name: str) -> type[RealCluster]:
     """Return a system's driver. Raises `ServerProblem`, or `NotInstalled` if it lacks a library."""
+    name = "etcd" if name == "raft" else name  # That's what its preset is called.
     if name not in DRIVERS:
         raise ServerProblem(f"There's no driver for {name}. Choose one of {', '.join(DRIVERS)}.")
     if os.name != "posix":
@@ -28,7 +30,7 @@ def driver(name: str) -> type[RealCluster]:
         found: type[RealCluster] = getattr(importlib.import_module(module), attribute)
     except ModuleNotFoundError as problem:
         raise NotInstalled(
-            f"Couldn't find the Python library {problem.name}. Run pip install '.[real]' in your clone."
+            f"Couldn't find the Python library {problem.name}. Run pip install -e '.[real]' in your clone."
         ) from None
     return found
 

@@ -8,9 +8,11 @@ All proxies share one thread; the methods of `ProxyNetwork` are for the other th
 from __future__ import annotations
 
 import asyncio
+import os
+import socket
 import threading
 import time
-from collections.abc import Awaitable, Callable, Coroutine, Iterable
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -32,6 +34,17 @@ Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 Route = Callable[[Streams], Awaitable[tuple[Address, Endpoint]]]
 """Finds out which node a new connection is for, and where that node listens."""
 Result = TypeVar("Result")
+
+
+def free_ports() -> Iterator[int]:
+    """Yield ports for servers. They're below those of outgoing connections, so they're still free for a
+    restart. Each cluster begins at a random one."""
+    for port in range(10_000 + int.from_bytes(os.urandom(2)) % 20_000, 32_768):
+        try:
+            socket.create_server((LOOPBACK, port)).close()
+        except OSError:
+            continue
+        yield port
 
 
 class StreamWatcher(Protocol):

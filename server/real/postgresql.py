@@ -39,7 +39,7 @@ CONFIGURATION = {
     "max_connections": "250",  # Every hanging commit keeps a connection.
     "dynamic_shared_memory_type": "mmap",  # Files in the data folder, which the guard removes.
     "wal_keep_size": "256MB",
-    "wal_retrieve_retry_interval": "200ms",
+    "fsync": "off",  # Only a power failure could tell, and restarts are much faster.
     "checkpoint_timeout": "1h",
     "autovacuum": "off",
     "log_line_prefix": "",
@@ -67,6 +67,9 @@ class PostgresqlCluster(RealCluster):
     """The driver of PostgreSQL."""
 
     title = "PostgreSQL"
+    refusals: ClassVar[Mapping[str, str]] = {
+        "patroni.yml": "That needs Patroni, and these servers run without it."
+    }
     policies: ClassVar[Mapping[str, str]] = {
         "async": "local",
         "memory": "off",

@@ -112,6 +112,11 @@ class System:
             return command
         return SetParameter(command.setting, command.value, command.node, tuple(changes.items()))
 
+    def spelled(self, name: str, value: Value) -> str:
+        """Return a parameter's value as a real server takes it: `2000` for `2s`. Raises `CommandRefused`."""
+        settings = {each: self.defaults.value(each) for each in SETTINGS} | self._changes(name, value)
+        return str(self.parameters[name].from_settings(settings))
+
     def _changes(self, name: str, value: Value) -> dict[str, Value]:
         if name in self.fixed and value != self.defaults.value(name):
             raise CommandRefused(

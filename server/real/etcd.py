@@ -1,0 +1,179 @@
+"""Real etcd: three members, asked through the JSON gateway.
+
+Members call each other, so a proxy in front of one wouldn't cut it off. Instead, each member sends all its
+calls through a SOCKS proxy of its own. Go never uses a proxy for loopback, so the members advertise addresses
+that are reserved for documentation (RFC 5737). No packet ever goes there.
+"""
+
+from __future__ import annotations
+
+import json
+from base64 import b64decode, b64encode
+from collections.abc import Mapping
+from contextlib import closing
+from http.client import HTTPConnection, HTTPException
+from typing import Any, ClassVar
+
+from server.cluster.controller import refuse
+from server.cluster.messages import NodeId
+from server.real.clients import RealOperation
+from server.real.cluster import RealCluster
+from server.real.links import LOOPBACK, Streams, free_ports
+from server.real.problems import PATIENCE_SECONDS, NotHere, Unanswered, wait_for
+from server.real.programs import find_program, program_version
+
+ADVICE = "Install etcd 3.4 or later with apt install etcd-server or brew install etcd."
+PEER_URL = "http://192.0.2.1:{}"
+CONSISTENCY = "consistency"
+"""The one parameter that belongs to the client, as in `etcdctl get --consistency=s`."""
+QUESTION_SECONDS = 3.0
+"""How long a member may take to answer from its own memory."""
+
+
+class EtcdCluster(RealCluster):
+    """The driver of etcd."""
+
+    title = "etcd"
+    refusals: ClassVar[Mapping[str, str]] = {
+        "promote": "In etcd, only an election makes a leader. Use switchover, which is etcdctl move-leader.",
+        "rejoin": "An etcd member finds the new leader by itself.",
+        "rewind": "An etcd member discards conflicting entries by itself.",
+    }
+
+    @classmethod
+    def preset(cls) -> str:
+        """Return `raft`: the preset is named after the protocol."""
+        return "raft"
+
+    def find(self) -> str:
+        """Find etcd on PATH."""
+        self.program = find_program("etcd", ADVICE)
+        return program_version(self.program)
+
+    def start(self) -> None:
+        """Start the members, let them vote, and move the leadership to A."""
+        ports = free_ports()
+        self._client_ports = {node: next(ports) for node in self.nodes}
+        self._peer_ports = {node: next(ports) for node in self.nodes}
+        self._proxy_ports = {node: self.links.gateway(node, self._route) for node in self.nodes}
+        self.boot(*self.nodes)
+        self.switchover(self.nodes[0])
+        wait_for(lambda: all(self._call(node, "kv/range", key="AA==") for node in self.nodes), "a first read")
+
+    async def _route(self, streams: Streams) -> tuple[NodeId, int]:
+        """Answer the handshake of SOCKS 5 (RFC 1928), whose request ends with the port to connect to."""
+        reader, writer = streams
+        _, method_count = await reader.readexactly(2)
+        await reader.readexactly(method_count)
+        writer.write(b"\5\0")
+        port = int.from_bytes((await reader.readexactly(10))[-2:])
+        writer.write(b"\5\0\0\1" + bytes(6))
+        for node in self.nodes:
+            if self._peer_ports[node] == port:
+                return node, port
+        raise ConnectionRefusedError
+
+    def launch(self, node: NodeId) -> None:
+        """Start a member."""
+        peers = {name: PEER_URL.format(port) for name, port in self._peer_ports.items()}
+        client_url = f"http://{LOOPBACK}:{self._client_ports[node]}"
+        flags = {
+            "name": node,
+            "data-dir": node,
+            "listen-client-urls": client_url,
+            "advertise-client-urls": client_url,
+            "listen-peer-urls": f"http://{LOOPBACK}:{self._peer_ports[node]}",
+            "initial-advertise-peer-urls": peers[node],
+            "initial-cluster": ",".join(f"{name}={url}" for name, url in peers.items()),
+        }
+        if self.version.startswith("3.4."):
+            flags["pre-vote"] = "true"  # It's the default since 3.5.
+        flags |= {name: text for name, text in self.parameters.items() if name != CONSISTENCY}
+        arguments = [f"--{name}={text}" for name, text in flags.items()]
+        environment = {"HTTP_PROXY": f"socks5://{LOOPBACK}:{self._proxy_ports[node]}"}
+        self.processes[node] = self.scratch.spawn(node, [self.program, *arguments], environment)
+
+    def is_ready(self, node: NodeId) -> bool:
+        """Return whether a member talks to its peers. It serves clients only once it has found a majority."""
+        return bool(_request(self._peer_ports[node], "/version", None, QUESTION_SECONDS))
+
+    def _call(self, node: NodeId, path: str, seconds: float = QUESTION_SECONDS, **fields: Any) -> Any:
+        return _request(self._client_ports[node], f"/v3/{path}", json.dumps(fields), seconds)
+
+    def attempt(self, node: NodeId, operation: RealOperation) -> str | None:
+        """Read a key, or change it and note the operation's number in one transaction."""
+        key = _encoded(f"store/{operation.key}")
+        if operation.kind == "read":
+            is_local = self.parameters.get(CONSISTENCY) == "s"
+            found = self._call(node, "kv/range", PATIENCE_SECONDS, key=key, serializable=is_local)
+            return _decoded(found["kvs"][0].get("value", "")) if "kvs" in found else None
+        if operation.value is None:
+            change = {"request_delete_range": {"key": key}}
+        else:
+            change = {"request_put": {"key": key, "value": _encoded(operation.value)}}
+        note = {"request_put": {"key": _encoded(f"writes/{operation.number}")}}
+        self._call(node, "kv/txn", PATIENCE_SECONDS, success=[change, note])
+        return None
+
+    def leads(self, node: NodeId) -> bool:
+        """Return whether a member names itself as the leader."""
+        status = self._call(node, "maintenance/status")
+        return bool(status.get("leader") == status["header"]["member_id"])
+
+    def term(self, node: NodeId) -> int:
+        """Return a member's Raft term."""
+        return int(self._call(node, "maintenance/status")["raftTerm"])
+
+    def store(self, node: NodeId) -> dict[str, str]:
+        """Return what a serializable read sees."""
+        return self._below(node, "store")
+
+    def written(self, node: NodeId) -> set[int]:
+        """Return the writes that a member has applied."""
+        return set(map(int, self._below(node, "writes")))
+
+    def _below(self, node: NodeId, prefix: str) -> dict[str, str]:
+        first, end = _encoded(f"{prefix}/"), _encoded(f"{prefix}0")  # In ASCII, 0 follows the slash.
+        found = self._call(node, "kv/range", key=first, range_end=end, serializable=True).get("kvs", ())
+        return {_decoded(each["key"]).partition("/")[2]: _decoded(each.get("value", "")) for each in found}
+
+    def switchover(self, node: NodeId) -> None:
+        """Transfer the leadership, as `etcdctl move-leader` does."""
+
+        def has_moved() -> bool:
+            if (leader := self.leader()) is not None and leader != node:
+                member = self._call(node, "maintenance/status")["header"]["member_id"]
+                self._call(leader, "maintenance/transfer-leadership", targetID=member)
+            return leader == node
+
+        wait_for(has_moved, f"{node} to become the leader")
+
+    def configure(self, nodes: list[NodeId], name: str, text: str) -> None:
+        """Change how clients read. The members' own settings are flags."""
+        if name != CONSISTENCY:
+            refuse(f"etcd reads --{name} only when it starts. Start a new cluster to change it.")
+        self.parameters[name] = text
+
+
+def _request(port: int, path: str, body: str | None, seconds: float) -> Any:
+    """Return a member's answer. After an error, a proposal may still commit, so its outcome is unknown."""
+    try:
+        with closing(HTTPConnection(LOOPBACK, port, timeout=seconds)) as connection:
+            connection.request("GET" if body is None else "POST", path, body)
+            response = connection.getresponse()
+            answer = json.load(response)
+    except ConnectionRefusedError:
+        raise NotHere("connection refused") from None
+    except (OSError, HTTPException, ValueError) as problem:
+        raise Unanswered(str(problem)) from None
+    if response.status != 200:
+        raise Unanswered(answer.get("message", response.reason))
+    return answer
+
+
+def _encoded(text: str) -> str:
+    return b64encode(text.encode()).decode()
+
+
+def _decoded(text: str) -> str:
+    return b64decode(text).decode()

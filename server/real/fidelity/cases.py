@@ -1,0 +1,173 @@
+"""Plays one case in the simulator, and then line by line on real servers.
+
+Real servers are as slow as the machine is busy, so they get extra time wherever they're asked something.
+Extra time can't make a wrong outcome right: a lost write stays lost, and an operation ends only once.
+"""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+from server.cluster.commands import Command, CommandRefused, SetSetting
+from server.cluster.controller import refuse
+from server.cluster.settings import SECOND
+from server.language import Expect, Expression, Wait, WaitUntil
+from server.real.cluster import GENERAL_SETTINGS, RealCluster
+from server.real.fidelity.outcomes import Invisible, Outcomes, real_outcomes, simulated_outcomes
+from server.real.problems import ServerProblem, comes_true
+from server.run.run import END_US, Run
+from server.run.scenario import ScriptLine, load_text, read_scenario
+
+EXTRA_SECONDS = 5.0
+"""How much later than the simulator the servers may reach a state."""
+WAITING_FACTOR = 6
+"""A `wait until` and the end of a case get that many times more."""
+SETTLING_US = 1 * SECOND
+"""The time between the last line and the final comparison."""
+LENGTH_US_MAX = 90 * SECOND
+EXCUSE = re.compile(r"^# Not driven: (.+)$", re.MULTILINE)
+"""A comment for a case that real servers can't play, although they know its commands: a power failure."""
+
+
+class ComparedRow(NamedTuple):
+    """One thing that both clusters were asked."""
+
+    subject: str
+    real: str | None
+    """The servers' answer, or None if they don't show it."""
+    simulated: str
+    remark: str = ""
+
+    @property
+    def differs(self) -> bool:
+        """True if both have answered, and not the same."""
+        return self.real not in (None, self.simulated)
+
+
+class _PlayedLine(NamedTuple):
+    line: ScriptLine
+    after: Outcomes
+    held: bool
+
+
+class DrivenCase:
+    """A case that the simulator has played."""
+
+    def __init__(self, path: Path, driver: type[RealCluster]) -> None:
+        """Read and simulate a case. Raises `CommandRefused` if the file is bad."""
+        text = load_text(path)
+        self.scenario, self.driver = read_scenario(text, path.name), driver
+        if self.scenario.system != driver.preset():
+            refuse(f"{path.name} isn't a case for {driver.title}: it needs system: {driver.preset()}.")
+        run = Run(scenario=self.scenario)
+        settings = run.simulation.settings
+        # The servers get only what the case sets, so the preset's defaults are compared, too.
+        values = run.system.values(settings)
+        self._parameters = {name: str(values[name]) for name in values if name in self.scenario.settings}
+        self._setup = [SetSetting(name, settings.value(name)) for name in GENERAL_SETTINGS]
+        self._played = list(_simulate(run))
+        run.advance(run.now_us + SETTLING_US)
+        self._end = simulated_outcomes(run)
+        excuse = EXCUSE.search(text)
+        self.obstacle = excuse[1] if excuse else self._find_obstacle(run.now_us)
+        """The reason why real servers can't play it, or an empty text."""
+
+    def _find_obstacle(self, length_us: int) -> str:
+        if tuple(self._end.states) != self.driver.nodes:
+            return f"A real cluster has exactly the nodes {', '.join(self.driver.nodes)}."
+        try:
+            for name, value in self.scenario.settings.items():
+                if name not in ("system", "nodes", "clients") and (name, value) != ("retries", 0):
+                    self.driver.check(SetSetting(name, value))
+            for line, after, _ in self._played:
+                if line.at_us is not None:
+                    return f"Real servers can't keep the exact time of {line.text}."
+                if isinstance(line.action, Command):
+                    self.driver.check(line.action)
+                elif isinstance(line.action, WaitUntil):
+                    after.satisfy(line.action.expression)
+        except CommandRefused as problem:
+            return str(problem)
+        except Invisible:
+            return f"The servers don't show what this line needs: {line.text}."
+        return f"It would take {length_us // SECOND} s." if length_us > LENGTH_US_MAX else ""
+
+    def drive(self) -> list[ComparedRow]:
+        """Play the case on a new real cluster. Raises `ServerProblem` or `CommandRefused` if none starts."""
+        with self.driver(self._parameters) as cluster:
+            for command in self._setup:
+                cluster.execute(command)
+            player, rows = _RealPlayer(cluster), list[ComparedRow]()
+            for played in self._played:
+                try:
+                    rows += player.play(played)
+                except (CommandRefused, ServerProblem) as problem:
+                    return [*rows, ComparedRow(played.line.text, "refused", "done", str(problem))]
+                if rows and rows[-1].differs:  # The later lines rely on this one.
+                    return [*rows, *player.beside(played.after)]
+            time.sleep(SETTLING_US / SECOND)
+            player.catch_up(self._end, EXTRA_SECONDS * WAITING_FACTOR)
+            return [*rows, *player.beside(self._end)]
+
+
+def _simulate(run: Run) -> Iterator[_PlayedLine]:
+    for number, line in enumerate(run.script.script):
+        while run.script.next_line == number:
+            run.script.advance(END_US, 1)
+        held = all(each.held for each in run.script.expectations if each.line == number)
+        yield _PlayedLine(line, simulated_outcomes(run), held)
+
+
+class _RealPlayer:
+    def __init__(self, cluster: RealCluster) -> None:
+        self.cluster = cluster
+        self.seen = real_outcomes(cluster, [])
+
+    def play(self, played: _PlayedLine) -> Iterator[ComparedRow]:
+        action = played.line.action
+        if isinstance(action, Command):
+            self.cluster.execute(action)
+        elif isinstance(action, Wait):
+            time.sleep(action.time_us / SECOND)
+            self.catch_up(played.after, EXTRA_SECONDS)
+        elif isinstance(action, Expect):
+            yield self._ask(played, action.expression, EXTRA_SECONDS)
+        elif isinstance(action, WaitUntil):
+            seconds = max(action.within_us / SECOND, EXTRA_SECONDS * WAITING_FACTOR)
+            yield self._ask(played, action.expression, seconds)
+
+    def _ask(self, played: _PlayedLine, condition: Expression, seconds: float) -> ComparedRow:
+        try:
+            real = "yes" if self._reaches(lambda: self.seen.satisfy(condition), seconds) else "no"
+        except Invisible:
+            real = None
+        return ComparedRow(played.line.text, real, "yes" if played.held else "no")
+
+    def catch_up(self, simulated: Outcomes, seconds: float) -> None:
+        """Give the servers time to get where the simulator is, unless an operation has ended differently."""
+
+        def is_decided() -> bool:
+            pairs = zip(self.seen.operations, simulated.operations, strict=False)
+            has_strayed = any(real != other and real.outcome != "pending" for real, other in pairs)
+            return has_strayed or self.seen.table() == simulated.table()
+
+        self._reaches(is_decided, seconds)
+
+    def _reaches(self, condition: Callable[[], bool], seconds: float) -> bool:
+        def look() -> bool:
+            self.seen = real_outcomes(self.cluster, self.seen.lost)
+            return condition()
+
+        return comes_true(look, seconds)
+
+    def beside(self, outcomes: Outcomes) -> Iterator[ComparedRow]:
+        """Yield the servers' last answers beside the simulator's."""
+        real, simulated = self.seen.table(), outcomes.table()
+        remarks = dict(zip(real, (each.says for each in self.cluster.clients.operations), strict=False))
+        for subject in real | simulated:
+            answers = real.get(subject, "absent"), simulated.get(subject, "absent")
+            yield ComparedRow(subject, *answers, remarks.get(subject, ""))
