@@ -86,6 +86,14 @@ class LimitReached(Event):
     says: str
 
 
+@dataclass(slots=True)
+class Remark(Event):
+    """Something that only a run with real servers has, such as a server's own error. It describes itself."""
+
+    name = "server.remarked"
+    says: str
+
+
 # --- machines ------------------------------------------------------------------------------------
 
 

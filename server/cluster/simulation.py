@@ -7,38 +7,31 @@ the order of a set; only `step` and `run_until` advance time. Read `trace` to se
 
 from __future__ import annotations
 
-import hashlib
 import heapq
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from random import Random
-from typing import Any, Protocol
+from typing import Protocol
 
 from server.cluster.actors import Actor
+from server.cluster.chronicle import Chronicle
 from server.cluster.client import Client
 from server.cluster.commands import Command
 from server.cluster.controller import Controller
 from server.cluster.events import (
     ActorAdded,
-    CommandAccepted,
-    Event,
     NodeAdded,
     NodeRemoved,
     ReplicaAdded,
-    SettingChanged,
 )
-from server.cluster.leadership import DECISIVE, Leadership
 from server.cluster.machine import Node
 from server.cluster.messages import Address, ClientId, NodeId
 from server.cluster.network import Network
 from server.cluster.protocols import PROTOCOLS
 from server.cluster.replica import Replica
-from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings
+from server.cluster.settings import NODE_LETTERS, Settings
 from server.cluster.shards.placement import Placement
 from server.cluster.shards.resharding import Router
 from server.cluster.shards.spreading import first_replicas, more_replicas
-
-FINGERPRINT_EVENTS = 500
-"""How many events a fingerprint takes in between two pauses."""
 
 
 class Due(Protocol):
@@ -82,21 +75,12 @@ class Timer:
             self.action()
 
 
-class Simulation:
+class Simulation(Chronicle):
     """One cluster, its network and its clients."""
 
     def __init__(self, settings: Settings | None = None, seed: int = 1) -> None:
-        self.settings = settings or Settings()
+        super().__init__(settings or Settings())
         self.seed = seed
-        self.now_us = 0
-        self.trace: list[Event] = []
-        """All events so far, or the newest of them: see `forget`."""
-        self.event_count = 0
-        """How many events there have been."""
-        self.first_sequence = 0
-        """The sequence number of the first event in `trace`."""
-        self.cause: int | None = None
-        """The event that caused what is happening now; stamped on everything recorded."""
         self.placements: list[Placement] = []
         """By shard."""
         self.nodes: dict[NodeId, Node] = {}
@@ -107,21 +91,17 @@ class Simulation:
         self.clients: dict[ClientId, Client] = {}
         self.actors: dict[Address, Actor] = {}
         """The actors that are neither nodes nor clients."""
-        self.leadership = Leadership()
         self.router = Router(self)
         self.network = Network(self)
         self.controller = Controller(self)
         self._queue: list[tuple[int, int, Due]] = []
         self._queued_count = 0
         self._streams: dict[str, Random] = {}
-        self.operation_count = 0
         self._load_value = 0
         self._begin()
 
     def _begin(self) -> None:
-        for name, row in SETTINGS.items():
-            if row.applies_to(self.settings.protocol):
-                self.record(SettingChanged(name, self.settings.value(name), None))
+        self.record_settings()
         settings = self.settings
         names = NODE_LETTERS[: settings.nodes]
         placed = first_replicas(settings.shards, names, settings.replication_factor or settings.nodes)
@@ -195,47 +175,6 @@ class Simulation:
         self._queued_count += 1
         heapq.heappush(self._queue, (self.now_us + delay_us, self._queued_count, timer))
         return timer
-
-    # --- the record ---------------------------------------------------------------------------------
-
-    def record(self, event: Event) -> int:
-        """Stamp an event, add it to the trace and return its sequence number."""
-        event.sequence = sequence = self.event_count
-        self.event_count = sequence + 1
-        event.at_us = self.now_us
-        event.cause = self.cause
-        self.trace.append(event)
-        if type(event) in DECISIVE:
-            self.leadership.observe(event)
-        return sequence
-
-    def accept(self, command: Command) -> None:
-        """Record an accepted command; it becomes the cause of what follows."""
-        self.cause = self.record(CommandAccepted(command))
-
-    def forget(self, count: int) -> None:
-        """Let go of the oldest events in `trace`. Nothing in the cluster depends on them."""
-        del self.trace[:count]
-        self.first_sequence += count
-
-    def __getstate__(self) -> dict[str, Any]:
-        """Return what a copy of the run needs to go on: everything except past events."""
-        return {**self.__dict__, "trace": [], "first_sequence": self.event_count}
-
-    def trace_sha256(self) -> str:
-        """Return a fingerprint of the whole trace: equal inputs give equal fingerprints on any machine."""
-        *_, fingerprint = self.fingerprints()
-        return fingerprint
-
-    def fingerprints(self) -> Iterator[str]:
-        """Work out `trace_sha256` with pauses, in which the run may go on. The last one yielded counts."""
-        digest = hashlib.sha256()
-        for event in self.trace:
-            if event.sequence % FINGERPRINT_EVENTS == 0:
-                yield ""
-            digest.update(event.line().encode())
-            digest.update(b"\n")
-        yield digest.hexdigest()
 
     # --- randomness ---------------------------------------------------------------------------------
 

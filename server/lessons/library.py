@@ -45,6 +45,7 @@ class Broken:
 
 
 CASES = "systems/*/*.yaml"
+RECORDINGS = "recordings/*.jsonl"
 T = TypeVar("T")
 Stamp = tuple[int, int]
 
@@ -142,7 +143,7 @@ class Library:
             return False
         self._stamps = stamps
         self.broken = []
-        self.scenarios = self._all("scenes/*.yaml", _scene)
+        self.scenarios = self._all("scenes/*.yaml", _scene) | self._all(RECORDINGS, _recording)
         self.cases = self._all(CASES, _case)
         for kind, pattern in KINDS.items():
             found = self._all(pattern, lambda path, kind=kind: _named(load_lesson(path, kind)))  # type: ignore[misc]
@@ -182,7 +183,7 @@ class Library:
                 self.overlays.setdefault(overlay.lesson, {})[language] = overlay
 
     def _patterns(self) -> list[str]:
-        return ["scenes/*.yaml", CASES, *KINDS.values(), "misconceptions.yaml", "glossary.yaml"]
+        return ["scenes/*.yaml", RECORDINGS, CASES, *KINDS.values(), "misconceptions.yaml", "glossary.yaml"]
 
     def _all(self, pattern: str, read: Callable[[Path], tuple[str, T]]) -> dict[str, T]:
         found: dict[str, T] = {}
@@ -268,6 +269,10 @@ def scene_id(path: Path) -> str:
 def _case(path: Path) -> tuple[str, Scenario]:
     name, scenario = _scene(path)
     return f"{path.parent.name}-{name}", scenario
+
+
+def _recording(path: Path) -> tuple[str, Scenario]:
+    return scene_id(path), load_scenario(path)
 
 
 def _scene(path: Path) -> tuple[str, Scenario]:

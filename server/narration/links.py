@@ -208,5 +208,5 @@ _SENTENCES: dict[type[Event], _Sentence] = {
 def describe(event: Event) -> Telling:
     """Return a sentence for any event; the precise form adds all its facts."""
     facts = ", ".join(f"{name} {value}" for name, value in event.facts().items() if name != "message")
-    plain = _SENTENCES[type(event)](event)
+    plain = event.says if isinstance(event, events.Remark) else _SENTENCES[type(event)](event)
     return info(plain, f"{plain} ({event.name}: {facts})" if facts else plain)

@@ -18,8 +18,11 @@ from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
 from server.run.scenario import Scenario, check_seed
 from server.run.start import OWN, Start
+from server.run.twin import TWIN, Twin
 from server.sharing.exchange import own_scenario
 from server.systems import SYSTEMS, TEXTBOOK, system_named
+
+LIVE = "live-"
 
 
 class Catalogue:
@@ -27,6 +30,8 @@ class Catalogue:
 
     def __init__(self, library: Library) -> None:
         self.library = library
+        self.live: dict[str, Scenario] = {}
+        """The runs of real servers on this machine. Each name is `LIVE` and a secret."""
 
     @property
     def scenarios(self) -> Mapping[str, Scenario]:
@@ -40,6 +45,14 @@ class Catalogue:
     def _start_one(self, start: Start) -> Run:
         if start.lesson is not None:
             return self.start_lesson(start, start.lesson)
+        name = start.scenario or ""
+        real = self.live.get(name.removesuffix(TWIN)) or self.scenarios.get(name.removesuffix(TWIN))
+        if real is not None and real.tape is not None:
+            return (
+                Twin(real, real.tape, name) if name.endswith(TWIN) else Run(scenario=real, scenario_id=name)
+            )
+        if name.startswith(LIVE) and name not in self.scenarios:
+            raise CommandRefused("The real servers that you were watching have stopped.")
         scenario = self._scenario(start)
         seed = scenario.seed if start.seed is None else check_seed(start.seed)
         scenario = replace(scenario, seed=seed, settings={**scenario.settings, **start.settings})
@@ -116,6 +129,7 @@ class Catalogue:
                 ],
             }
             for name, scenario in self.scenarios.items()
+            if scenario.tape is None
         ]
 
 

@@ -216,7 +216,9 @@ class Room:
         pause."""
         elapsed = min(max(0.0, wall - self.wall), self.limits.catch_up_seconds)
         self.wall = wall
-        if self.playing:
+        if self.playing and self.run.real_now_us is not None:
+            self.target_us = self.run.real_now_us
+        elif self.playing:
             start_us = max(self.target_us, self.run.now_us)
             hop = self._hop(start_us)
             self.target_us = start_us + elapsed * self._rate(start_us) * MICROSECONDS
@@ -226,7 +228,7 @@ class Room:
     @property
     def _pace(self) -> Hop | None:
         """The newest hop that may set the pace. A run in real time slows down at any speed."""
-        if not self.follows:
+        if not self.follows or self.run.real_now_us is not None:
             return None
         return self.run.state.get("pace") or (self.run.moment if self.speed <= 1 else None)
 
@@ -236,6 +238,8 @@ class Room:
 
     def _rate(self, at_us: float) -> float:
         """Return how many virtual seconds pass in a second."""
+        if self.run.real_now_us is not None:
+            return 1.0
         hop = self._hop(at_us)
         if hop is None:
             return self.speed

@@ -96,8 +96,10 @@ class Lane:
             del self.latencies_us[:-LATENCIES_MAX]
 
     def _count_leaderless(self, at_us: int) -> None:
-        leader = self.run.simulation.leader()
-        if leader is None or leader.state != "up":  # A paused leader doesn't answer.
+        leader = self.run.state["leaders"][0]
+        if (
+            leader is None or self.run.state["nodes"][leader]["state"] != "up"
+        ):  # A paused leader doesn't answer.
             if self.leaderless_since_us is None:
                 self.leaderless_since_us = at_us
         elif self.leaderless_since_us is not None:
@@ -136,6 +138,7 @@ class Lanes:
         # A comparison has no script, and it's part of no lesson.
         self.script_frame, self.script_done, self.script_broken = None, 0, list[int]()
         self.lesson, self.results, self.memory = None, 0, dict[str, Any]()
+        self.real_now_us = None
         self.lanes: list[Lane] = []
         for number, own in enumerate(start.lanes, 1):
             settings = {**start.settings, **own}

@@ -379,10 +379,41 @@ class ReshardingState(TypedDict):
     is_done: bool
 
 
+class BeliefState(TypedDict):
+    """A real server's view of the cluster."""
+
+    says: str
+    truth: str
+    """The facts that it hasn't noticed; empty if it's right."""
+
+
+class RealState(TypedDict):
+    """The real servers behind a run, and how much their watcher can see."""
+
+    server: str
+    seen: list[str]
+    inferred: list[str]
+    unseen: list[str]
+    beliefs: dict[str, BeliefState]
+
+
+class DifferenceState(TypedDict):
+    """One question that real servers and their simulated twin answer differently."""
+
+    about: str
+    real: str
+    simulated: str
+    actor: str | None
+    expectation: str | None
+
+
 class ClusterState(TypedDict):
     """The visible state at one moment."""
 
     run: RunFacts
+    real: NotRequired[RealState]
+    differences: NotRequired[list[DifferenceState]]
+    """In the twin of a real run, once there has been one."""
     settings: dict[str, Setting]
     nodes: dict[str, NodeState]
     others: list[str]

@@ -26,6 +26,7 @@ from server.cluster.events import (
     NodeAdded,
     NodeRemoved,
     ReadAnswered,
+    Remark,
     ReplicaAdded,
     SettingChanged,
 )
@@ -39,10 +40,11 @@ from server.language import (
     parse,
     print_command,
 )
-from server.language.facts import Facts
+from server.language.facts import Facts, replicas_of
 from server.narration import Narrator, Telling, course, describe
 from server.run.branches import TimedCommand
 from server.run.document import ConfigurationState
+from server.run.feed import Feed
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
 from server.run.meter import Meter
 from server.run.moments import Hop, Moments
@@ -107,7 +109,9 @@ class Run:
         """Settings that commands no longer change, because this run measures what they do."""
         self.plain_operation: int | None = None
         """The operation that loses its own acknowledge policy, because this run measures another one."""
-        self.simulation = Simulation(settings_of(self.scenario.settings), self.scenario.seed)
+        self.feed = None if self.scenario.tape is None else Feed(self.scenario.tape)
+        """The events of real servers, if they take the simulation's place."""
+        self.simulation = self.feed or Simulation(settings_of(self.scenario.settings), self.scenario.seed)
         self.picture = Picture(self.scenario.seed, self.scenario.system, operations_shown)
         self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""
@@ -146,6 +150,11 @@ class Run:
     def now_us(self) -> int:
         """Virtual time."""
         return self.simulation.now_us
+
+    @property
+    def real_now_us(self) -> int | None:
+        """The time that the run has to keep up with, if servers that are running set its pace."""
+        return self.feed.tape.now_us if self.feed is not None and self.feed.tape.is_live else None
 
     @property
     def event_count(self) -> int:
@@ -420,6 +429,8 @@ class Run:
     def _link(self, event: Event) -> dict[str, Any]:
         """Return one event with its plain and its precise caption."""
         told = self._tellings.get(event.sequence) or describe(event)
+        if self.feed is not None and event.sequence not in self._tellings:
+            told = self.feed.marked(event, told) or told
         plain, precise = map(self.system.wording.say, (told.plain, told.precise))
         if isinstance(event, CommandAccepted):
             plain = precise = f"Command: {print_command(event.command)}."
@@ -468,6 +479,9 @@ class Run:
             self._lasting[event.sequence] = event
         patches = self.picture.observe(event)
         telling = self.narrator.tell(event)  # Reads the judges' model as it was before the event.
+        if self.feed is not None:
+            patches = patches + self.feed.amend(self.picture, event)
+            telling = self.feed.marked(event, telling)
         findings = self.judges.observe(event)
         for finding in findings:
             if finding.promise == "durable":
@@ -484,7 +498,7 @@ class Run:
             text, precise = self.system.wording.say(text), self.system.wording.say(precise)
             self._tellings[event.sequence] = Telling(text, precise, tone or "info")
             self.told_count += 1
-        if findings or type(event) in _AMENDED:
+        if findings or type(event) in _AMENDED or isinstance(event, Remark):
             patches += self._amendments(event, findings)
         if self.judges.verdicts() is not self._verdicts:
             patches += self._changed_verdicts()
@@ -575,7 +589,10 @@ class Run:
         Computing the trace's hash is slow for a long run, so you can pass it in.
         """
         simulation = self.simulation
-        shards = [self._shard_document(shard) for shard in range(simulation.router.shard_count)]
+        if isinstance(simulation, Feed):
+            shards = [_watched_document(self.state)]
+        else:
+            shards = [self._shard_document(simulation, each) for each in range(simulation.router.shard_count)]
         return {
             "title": self.scenario.title,
             "system": self.scenario.system,
@@ -585,7 +602,7 @@ class Run:
             "end_ms": _milliseconds(simulation.now_us),
             "trace_sha256": trace_sha256 or simulation.trace_sha256(),
             **shards[0],
-            "nodes": {name: {"state": node.state} for name, node in simulation.nodes.items()}
+            "nodes": {name: {"state": node["state"]} for name, node in self.state["nodes"].items()}
             | shards[0]["nodes"],
             **({"shards": shards} if len(shards) > 1 else {}),
             "operations": [_operation_document(each) for each in self.picture.state["operations"].values()],
@@ -593,8 +610,8 @@ class Run:
             "expectations": [{"text": each.text, "held": each.held} for each in self.script.expectations],
         }
 
-    def _shard_document(self, shard: int) -> dict[str, Any]:
-        replicas = self.simulation.replicas(shard)
+    def _shard_document(self, simulation: Simulation, shard: int) -> dict[str, Any]:
+        replicas = simulation.replicas(shard)
         return {
             "leader": self.simulation.leadership.leader(shard),
             "term": max(replica.term for replica in replicas),
@@ -656,6 +673,24 @@ def _replica_document(replica: Replica) -> dict[str, Any]:
     }
 
 
+def _watched_document(state: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the shard of real servers. With no actors to ask, logs have only their newest entries."""
+    nodes = {
+        name: {
+            "state": state["nodes"][name]["state"],
+            **{field: replica[field] for field in ("role", "term", "commit_index", "applied_index")},
+            **{field: [_entry_document(each) for each in replica[field]] for field in ("log", "discarded")},
+            "store": {key: each["value"] for key, each in sorted(replica["store"].items())},
+        }
+        for name, replica in replicas_of(state, 0).items()
+    }
+    return {
+        "leader": state["leaders"][0],
+        "term": max(each["term"] for each in nodes.values()),
+        "nodes": nodes,
+    }
+
+
 def _operation_document(operation: Mapping[str, Any]) -> dict[str, Any]:
     names = ("id", "client", "kind", "key", "value")
     return {
@@ -682,6 +717,8 @@ def run_file(path: Path, as_json: bool, out: TextIO = sys.stdout) -> int:
         return 2
     try:
         run.play_script()
+        if run.feed is not None:
+            run.advance(run.feed.tape.now_us)
     except CommandRefused as problem:
         print(f"{path.name}: {problem}", file=sys.stderr)
         return 2

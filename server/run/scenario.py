@@ -6,7 +6,8 @@ A file is read and checked in full before anything runs. Errors name the file, t
 
 from __future__ import annotations
 
-from collections.abc import Generator, Mapping
+from collections.abc import Generator, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import count
 from pathlib import Path
@@ -28,6 +29,8 @@ from server.language import (
     read_time,
     spoken_time,
 )
+from server.run.state import Picture
+from server.run.tape import FORMAT, SUFFIX, Tape, read_line
 from server.systems import TEXTBOOK, settings_of, system_named, system_of
 
 if TYPE_CHECKING:
@@ -37,6 +40,7 @@ Result = TypeVar("Result")
 
 FILE_BYTES_MAX = 256 * 1024
 """The largest scenario file accepted."""
+RECORDING_BYTES_MAX = 32 * 1024 * 1024
 NESTING_MAX = 20
 """How deeply values in a scenario file can be nested."""
 PLAIN_TAGS = {f"tag:yaml.org,2002:{kind}" for kind in ("str", "merge", "value")}
@@ -77,6 +81,8 @@ class Scenario:
     """Stored values by public name, already checked. They include `system` and its parameters, so that
     whatever can vary a setting can also vary the system."""
     script: tuple[ScriptLine, ...] = ()
+    tape: Tape | None = None
+    """The events of real servers, if the run plays those instead of simulating."""
 
     @property
     def system(self) -> str:
@@ -91,18 +97,55 @@ class Scenario:
 
 def load_scenario(path: Path) -> Scenario:
     """Read a scenario file. Raises `CommandRefused` with the file's name, the field and the reason."""
+    if path.suffix == SUFFIX:
+        return read_recording(load_text(path, RECORDING_BYTES_MAX), path.name)
     return read_scenario(load_text(path), path.name)
 
 
-def load_text(path: Path) -> str:
+def begin_recording(fields: Mapping[str, Any]) -> tuple[Scenario, Tape]:
+    """Return a scenario with these fields and its tape, which is still empty. Raises `CommandRefused`."""
+    scenario = finish(building_scenario(fields, tuple(FORMAT)))
+    tape = Tape(system_of(scenario.settings), settings_of(scenario.settings))
+    return replace(scenario, tape=tape), tape
+
+
+def read_recording(text: str, name: str) -> Scenario:
+    """Read a recorded real run, as `tape.py` describes it. Errors refer to it as `name`."""
+    first, *lines = text.strip().split("\n")
+    number = 1
+    try:
+        if not FORMAT.items() <= (fields := read_line(first)).items():
+            raise CommandRefused("this isn't a recording that this version can play.")
+        scenario, tape = begin_recording(fields)
+        for line in lines:
+            number += 1
+            tape.add(read_line(line))
+    except CommandRefused as problem:
+        raise CommandRefused(f"{name}, line {number}: {problem}") from None
+    picture = Picture(scenario.seed)
+    with suppress(LookupError, TypeError, ValueError, AttributeError):
+        for event in tape.trace:
+            picture.observe(event)
+        if picture.state["nodes"]:
+            return scenario
+    raise CommandRefused(f"{name}: its events don't fit together. Record the run again.")
+
+
+def write_recording(scenario: Scenario) -> Iterator[str]:
+    """Return the lines that `read_recording` reads. Raises `CommandRefused` for a simulated run."""
+    if scenario.tape is None:
+        raise CommandRefused("Only real servers need a recording. Download this run's scenario file instead.")
+    fields = {"title": scenario.title, "about": scenario.about, "system": scenario.system}
+    return scenario.tape.lines({**fields, "settings": scenario.printed_settings})
+
+
+def load_text(path: Path, bytes_max: int = FILE_BYTES_MAX) -> str:
     """Return the text of a scenario file. Raises `CommandRefused` with the file's name and the reason."""
     try:
         with path.open("rb") as file:  # Some files have no size and no end.
-            content = file.read(FILE_BYTES_MAX + 1)
-        if len(content) > FILE_BYTES_MAX:
-            raise CommandRefused(
-                f"{path.name}: the file is too large. The limit is {FILE_BYTES_MAX // 1024} KiB."
-            )
+            content = file.read(bytes_max + 1)
+        if len(content) > bytes_max:
+            raise CommandRefused(f"{path.name}: the file is too large. The limit is {bytes_max // 1024} KiB.")
         return content.decode("utf-8")
     except OSError as problem:
         raise CommandRefused(f"{path}: {problem.strerror}.") from None

@@ -19,6 +19,7 @@ from server.narration.waiting import awaited_for
 from server.narration.words import spoken
 from server.run.branches import TimedCommand
 from server.run.comparison import AnyRun
+from server.run.feed import UNCHANGEABLE
 from server.run.frames import State, StepFrame
 from server.run.replay import give
 from server.run.run import Run
@@ -83,6 +84,8 @@ def find_write(run: AnyRun, operation: int) -> TrackedWrite:
         raise CommandRefused(
             "Each run of a comparison has its own writes. Open one of them in the playground."
         )
+    if run.feed is not None:
+        raise CommandRefused(UNCHANGEABLE)
     life = run.judges.ledger.lives.get(operation)
     if life is None or not life.is_mutation:
         raise CommandRefused(f"Operation {operation} isn't a write of this run. Choose one from the ledger.")

@@ -52,7 +52,8 @@ def share(run: AnyRun, look_us: int | None = None) -> tuple[str, str]:
 
     Raises `CommandRefused` if the run doesn't fit into a link or hasn't reached that moment."""
     shared = links.shared_run(_single(run), look_us)
-    return links.write_link(shared), links.describe(shared)
+    caveat = " It gives these commands to the simulator, not to real servers." if _single(run).feed else ""
+    return links.write_link(shared), links.describe(shared) + caveat
 
 
 def export(run: AnyRun, name: str) -> tuple[str, Iterator[str]]:

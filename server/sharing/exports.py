@@ -11,7 +11,8 @@ from dataclasses import dataclass
 
 from server.cluster.commands import CommandRefused
 from server.run.run import Run
-from server.run.scenario import write_scenario
+from server.run.scenario import write_recording, write_scenario
+from server.run.twin import Twin
 from server.sharing.links import scenario_of, shared_run
 from server.sharing.mermaid import write_mermaid
 from server.sharing.shiviz import write_shiviz
@@ -36,8 +37,17 @@ def scenario_file(run: Run) -> Iterator[str]:
     shared = shared_run(run)
     title, about = run.scenario.title, run.scenario.about
     named = scenario_of(shared, title if title != "Untitled" else f"Run with seed {shared.seed}", about)
+    purpose = "replay this run exactly" if run.feed is None else "give the simulator the same commands"
+    yield write_scenario(named, f"Follow the Leader. To {purpose}:\npython -m server run THIS_FILE")
+
+
+def case_file(run: Run) -> Iterator[str]:
+    """Write a twin's run as a case for the comparison with real servers."""
+    if not isinstance(run, Twin):
+        raise CommandRefused("Only the twin of a real run can be saved as a case.")
+    system = run.scenario.system
     yield write_scenario(
-        named, "Follow the Leader. To replay this run exactly:\npython -m server run THIS_FILE"
+        run.case(), f"Put this into lessons/systems/{system}/ and run:\npython -m server fidelity {system}"
     )
 
 
@@ -48,13 +58,18 @@ KINDS: dict[str, FileKind] = {
     "sequence.mmd": FileKind("text/plain", write_mermaid),
 }
 """Every kind of exported file, by its name."""
+REAL_KINDS: dict[str, FileKind] = {
+    "recording.jsonl": FileKind("application/jsonl", lambda run: write_recording(run.scenario)),
+    "case.yaml": FileKind("application/yaml", case_file, lists_events=False),
+}
+"""The files that only a real run or its twin has."""
 
 
 def export(run: Run, name: str) -> tuple[str, Iterator[str]]:
     """Return an exported file's media type and its text in pieces.
 
     Raises `CommandRefused` if there's no such export or the run is too long for it."""
-    kind = KINDS.get(name)
+    kind = (KINDS | REAL_KINDS).get(name)
     if kind is None:
         raise CommandRefused(f"There is no export called {name[:40]}. Exports: {', '.join(KINDS)}.")
     if kind.lists_events and run.event_count > EVENTS_MAX:

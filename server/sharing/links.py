@@ -35,6 +35,7 @@ from server.cluster.commands import Command, CommandRefused
 from server.cluster.settings import LIMITS, SAFETY_SWITCHES, SETTINGS
 from server.language import Wait, parse, print_command, print_value, read_time
 from server.run.branches import TimedCommand
+from server.run.feed import Feed
 from server.run.run import Run
 from server.run.scenario import LINES_MAX, Scenario, ScriptLine, check_seed, read_settings
 from server.systems import TEXTBOOK, system_named, system_of
@@ -75,7 +76,7 @@ def shared_run(run: Run, look_us: int | None = None) -> SharedRun:
         run.scenario.system,
         run.scenario.seed,
         _without_defaults(run.scenario.settings),
-        tuple(run.commands),
+        tuple(run.commands) if run.feed is None else _given(run.feed),
         run.now_us,
         look_us,
     )
@@ -88,6 +89,12 @@ def _without_defaults(values: Mapping[str, str | int | bool]) -> dict[str, str |
     if any(name not in SETTINGS for name in given):
         return given  # A default may be there to override part of a parameter.
     return {name: value for name, value in given.items() if value != system.defaults.value(name)}
+
+
+def _given(feed: Feed) -> tuple[TimedCommand, ...]:
+    """Return the commands that real servers have had so far."""
+    given = (each for each in feed.tape.commands if each.sequence < feed.event_count)
+    return tuple(TimedCommand(each.at_us, print_command(each.command)) for each in given)
 
 
 # --- links ---------------------------------------------------------------------------------------

@@ -24,7 +24,7 @@ def write_mermaid(run: Run) -> Iterator[str]:
     """Write the diagram in pieces."""
     trace = run.simulation.trace
     count = len(trace)
-    clients = list(run.simulation.clients)
+    clients = list(run.state["clients"])
     nodes = list(dict.fromkeys(event.node for event in trace[:count] if isinstance(event, events.NodeAdded)))
     scenario = run.scenario
     yield (
@@ -32,9 +32,9 @@ def write_mermaid(run: Run) -> Iterator[str]:
         "Heartbeats and their answers are left out.\nsequenceDiagram\n"
     )
     yield "".join(f"  participant {_actor(client)} as Client {client}\n" for client in clients)
-    yield "".join(f"  participant {node}\n" for node in (*run.simulation.actors, *nodes))
+    yield "".join(f"  participant {node}\n" for node in (*run.state["others"], *nodes))
     everybody = f"{_actor(clients[0]) if clients else nodes[0]},{nodes[-1]}"
-    drawing = _Drawing(everybody, len(run.simulation.placements) > 1)
+    drawing = _Drawing(everybody, len(run.state["leaders"]) > 1)
     drawn = left_out = left_at_us = 0
     for start in range(0, count, _EVENTS_PER_PIECE):
         lines: list[str] = []

@@ -332,9 +332,37 @@ interface ReshardingState {
   is_done: boolean;
 }
 
+/** A real server's view of the cluster. */
+interface BeliefState {
+  says: string;
+  /** The facts that it hasn't noticed; empty if it's right. */
+  truth: string;
+}
+
+/** The real servers behind a run, and how much their watcher can see. */
+interface RealState {
+  server: string;
+  seen: string[];
+  inferred: string[];
+  unseen: string[];
+  beliefs: Record<string, BeliefState>;
+}
+
+/** One question that real servers and their simulated twin answer differently. */
+interface DifferenceState {
+  about: string;
+  real: string;
+  simulated: string;
+  actor: string | null;
+  expectation: string | null;
+}
+
 /** The visible state at one moment. */
 interface ClusterState {
   run: RunFacts;
+  real?: RealState;
+  /** In the twin of a real run, once there has been one. */
+  differences?: DifferenceState[];
   settings: Record<string, string | number | boolean>;
   nodes: Record<string, NodeState>;
   /** The addresses of actors that are neither nodes nor clients, such as `controller`. */

@@ -22,6 +22,7 @@ from server.lessons.fields import Commands
 from server.lessons.play import LessonPlay
 from server.lessons.records import Step
 from server.lessons.session import Act
+from server.run.feed import UNCHANGEABLE, Feed
 
 if TYPE_CHECKING:
     from server.lessons.check.player import Player
@@ -138,8 +139,8 @@ class _Goal:
 def _make_whole(play: LessonPlay) -> None:
     """Repair everything, then let the run continue."""
     lines = ["heal"]
-    for name, node in play.simulation.nodes.items():
-        lines += {"dead": [f"restart {name}"], "paused": [f"resume {name}"]}.get(node.state, [])
+    for name, node in play.state["nodes"].items():
+        lines += {"dead": [f"restart {name}"], "paused": [f"resume {name}"]}.get(node["state"], [])
     for text in lines:
         try:
             play.command(text)
@@ -153,6 +154,8 @@ class _Hand:
 
     def __init__(self, play: LessonPlay) -> None:
         self.play = play
+        if isinstance(play.simulation, Feed):
+            raise CommandRefused(UNCHANGEABLE)
         self.simulation = play.simulation
 
     @property

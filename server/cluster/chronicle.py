@@ -1,0 +1,79 @@
+"""The numbered events of one run, whether a simulation or real servers produce them."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator
+from typing import Any
+
+from server.cluster.commands import Command
+from server.cluster.events import CommandAccepted, Event, SettingChanged
+from server.cluster.leadership import DECISIVE, Leadership
+from server.cluster.settings import SETTINGS, Settings
+
+FINGERPRINT_EVENTS = 500
+"""How many events a fingerprint takes in between two pauses."""
+
+
+class Chronicle:
+    """A clock and the trace up to it."""
+
+    def __init__(self, settings: Settings) -> None:
+        self.settings = settings
+        self.now_us = 0
+        self.trace: list[Event] = []
+        """All events so far, or the newest of them: see `forget`."""
+        self.event_count = 0
+        """How many events there have been."""
+        self.first_sequence = 0
+        """The sequence number of the first event in `trace`."""
+        self.cause: int | None = None
+        """The event that caused what is happening now; stamped on everything recorded."""
+        self.leadership = Leadership()
+        self.operation_count = 0
+        """How many operations simulated clients have started."""
+
+    def record_settings(self) -> None:
+        """Record every setting that the run's protocol has."""
+        for name, row in SETTINGS.items():
+            if row.applies_to(self.settings.protocol):
+                self.record(SettingChanged(name, self.settings.value(name), None))
+
+    def record(self, event: Event) -> int:
+        """Stamp an event, add it to the trace and return its sequence number."""
+        event.sequence = sequence = self.event_count
+        self.event_count = sequence + 1
+        event.at_us = self.now_us
+        event.cause = self.cause
+        self.trace.append(event)
+        if type(event) in DECISIVE:
+            self.leadership.observe(event)
+        return sequence
+
+    def accept(self, command: Command) -> None:
+        """Record an accepted command; it becomes the cause of what follows."""
+        self.cause = self.record(CommandAccepted(command))
+
+    def forget(self, count: int) -> None:
+        """Let go of the oldest events in `trace`. Nothing in the cluster depends on them."""
+        del self.trace[:count]
+        self.first_sequence += count
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Return what a copy of the run needs to go on: everything except past events."""
+        return {**self.__dict__, "trace": [], "first_sequence": self.event_count}
+
+    def trace_sha256(self) -> str:
+        """Return a fingerprint of the whole trace: equal inputs give equal fingerprints on any machine."""
+        *_, fingerprint = self.fingerprints()
+        return fingerprint
+
+    def fingerprints(self) -> Iterator[str]:
+        """Work out `trace_sha256` with pauses, in which the run may go on. The last one yielded counts."""
+        digest = hashlib.sha256()
+        for event in self.trace:
+            if event.sequence % FINGERPRINT_EVENTS == 0:
+                yield ""
+            digest.update(event.line().encode())
+            digest.update(b"\n")
+        yield digest.hexdigest()
