@@ -101,7 +101,7 @@ def parser() -> argparse.ArgumentParser:
     exploring = choices.add_parser("explore", help="inject random faults and check each run's guarantees")
     exploring.add_argument("--seeds", default="200", metavar="N", help="how many runs (default: %(default)s)")
     exploring.add_argument("--from", dest="first", default="0", metavar="SEED", help="default: %(default)s")
-    exploring.add_argument("--protocol", default="votes", help="votes (the default) or primary")
+    exploring.add_argument("--protocol", default="votes", help="votes (the default), primary or fetch")
     exploring.add_argument("--policy", default="all", help="a value of the replication setting, or all")
     exploring.add_argument(
         "--off", action="append", default=[], metavar="SWITCH", help="a switch to turn off"

@@ -37,6 +37,10 @@ class Actor:
     def check(self, command: Command) -> None:
         """Raise `CommandRefused` if a command makes no sense in a cluster with this actor."""
 
+    def carry_out(self, command: Command) -> bool:
+        """Carry out a command if it's this actor's job, and return whether it is. Raises `CommandRefused`."""
+        return False
+
     def send(self, target: NodeId, shard: int, message: Signal) -> None:
         """Send a message to a node's replica of a shard."""
         self.simulation.network.send(self.address, target, shard, message)

@@ -29,7 +29,7 @@ from server.cluster.messages import (
     NodeId,
     Seen,
 )
-from server.cluster.settings import LIMITS
+from server.cluster.settings import FETCH_POLICIES, LIMITS
 
 if TYPE_CHECKING:
     from server.cluster.simulation import Simulation, Timer
@@ -102,6 +102,8 @@ class Client:
         """Start a write, cas or delete at `target`, or at the believed leader if it's `None`.
 
         `replication` is its own acknowledge policy, if it has one."""
+        if self.simulation.settings.protocol == "fetch":
+            replication = replication or FETCH_POLICIES[self.simulation.settings.wait_for]
         pending = self._open(kind, key, value, expected, leader_only=True, replication=replication)
         pending.is_pinned = target is not None
         self._start(pending, target or self.discovery.leader(pending.shard))
@@ -219,7 +221,7 @@ class Client:
             case "read only" if self.discovery.follows_redirects and not pending.is_pinned:
                 # A client that knows all nodes tries the next one (libpq: `target_session_attrs`).
                 self._on_refusal(pending, source, message)
-            case "disconnected":
+            case "disconnected" | "deposed" | "too few after append":
                 if message.attempt == pending.attempt and pending.timer is not None:
                     pending.timer.cancel()
                     self.on_timeout(pending.operation)
@@ -326,6 +328,9 @@ class Client:
         self._end(pending, "unknown" if pending.unanswered else "failed", None, 0, None)
 
     def _wait_for_answer(self, pending: Pending) -> None:
+        if pending.replication == "nobody":
+            pending.timer = self.simulation.set_timer(0, partial(self.give_up, pending), None)
+            return
         pending.timer = self.simulation.set_timer(
             self.simulation.settings.operation_timeout_us, partial(self.on_timeout, pending.operation), None
         )

@@ -48,6 +48,8 @@ class Controller:
         """Carry out one command. Raises `CommandRefused`."""
         for actor in self.simulation.actors.values():
             actor.check(command)
+            if actor.carry_out(command):
+                return
         action: Callable[[Any], None] = getattr(self, _ACTIONS[type(command)])
         action(command)
 
@@ -80,7 +82,7 @@ class Controller:
             if text is not None:
                 self._check_text(text, "value", LIMITS.value_characters_max)
         if command.replication is not None:
-            check_value("replication", command.replication)
+            self.simulation.settings.check_own_policy(command.replication)
         self.simulation.accept(command)
         client.write(kind, command.key, value, expected, target, command.replication)
 
@@ -353,12 +355,12 @@ class Controller:
     def promote(self, command: commands.Promote) -> None:
         """Make a node the leader without an election, in a new term. If the old leader's lease relies on it,
         it first waits for the end of that."""
-        replica = self._successor(command.node, command.shard)
+        replica = self.successor(command.node, command.shard)
         self._refuse_if_members_are_news(replica.placement)
         self.simulation.accept(command)
         replica.promote(replica.placement.issue_term())
 
-    def _successor(self, selector: str, shard: int) -> Replica:
+    def successor(self, selector: str, shard: int) -> Replica:
         """Return the named replica of a shard, if it can become the leader."""
         count = self.simulation.router.shard_count
         if not 0 <= shard < count:
@@ -403,7 +405,7 @@ class Controller:
 
     def _hand_over(self, command: Command, successors: Mapping[int, str]) -> None:
         pairs = [
-            (self._successor(node, shard), self._free_leader(shard)) for shard, node in successors.items()
+            (self.successor(node, shard), self._free_leader(shard)) for shard, node in successors.items()
         ]
         self.simulation.accept(command)
         is_decreed = self.simulation.settings.failover == "manual"

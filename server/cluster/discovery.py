@@ -1,6 +1,7 @@
 """How a client finds the leader of each shard: the `discovery` setting.
 
 - `redirects`: the client knows all nodes. It believes what they answer, and forgets a leader that's silent.
+  Where followers fetch, it also asks for metadata when it can't connect to its leader. That takes no time.
 - `names`: the client knows one name per shard, as in DNS. The name moves to a new leader at once, but the
   client keeps using its last lookup until `name-cache` is over. A lookup takes no time.
 - `proxy`: a proxy on the client's machine checks the nodes once per heartbeat, as HAProxy does with Patroni.
@@ -52,6 +53,8 @@ class Discovery:
         """Return the believed leader of a shard or, without one, the next node to ask."""
         if self._cached_until_us and self._cached_until_us[shard] <= self.simulation.now_us:
             self._look_up(shard)
+        if self.simulation.settings.protocol == "fetch" and self.follows_redirects:
+            self._refresh_metadata(shard)
         return self.leaders[shard] or self.client.balancer.next_in_turn(shard)
 
     def _believe(self, shard: int, node: NodeId | None) -> None:
@@ -79,6 +82,12 @@ class Discovery:
         if node == self.leaders[shard] and self.follows_redirects:
             self._believe(shard, None)
 
+    def _refresh_metadata(self, shard: int) -> None:
+        """Switch to the newest leader in reach, unless the known one still claims to lead."""
+        claims = self._claims(shard)
+        if claims and all(node != self.leaders[shard] for _, node in claims):
+            self._believe(shard, max(claims)[1])
+
     # --- names --------------------------------------------------------------------------------------
 
     def _look_up(self, shard: int) -> None:
@@ -102,8 +111,13 @@ class Discovery:
 
     def _healthy_leader(self, shard: int) -> NodeId | None:
         """Return the node that answers a check as the leader. If several do, the highest term wins."""
+        claims = self._claims(shard)
+        return max(claims)[1] if claims else None
+
+    def _claims(self, shard: int) -> list[tuple[int, NodeId]]:
+        """Return the term and name of each node in reach that says it leads."""
         network = self.simulation.network
-        claims = [
+        return [
             (replica.term, replica.machine.name)
             for replica in self.simulation.replicas(shard)
             if replica.role.name == "leader"
@@ -111,7 +125,6 @@ class Discovery:
             and replica.machine.name not in network.fenced
             and not any(link.is_cut for link in network.both_ways(self.client.name, replica.machine.name))
         ]
-        return max(claims)[1] if claims else None
 
     def _switch(self, shard: int, node: NodeId) -> None:
         """Send requests to another node, and close the connections to the last one (HAProxy:

@@ -396,7 +396,8 @@ class VoteCounted(Event):
 @dataclass(slots=True)
 class LeaderStarted(Event):
     """A replica became leader. `how`: `initial`, `elected`, `promoted` (by an operator), `handed over`
-    (planned, manual failover) or `resumed` (a restarted leader that wasn't replaced, manual failover)."""
+    (planned, manual failover), `resumed` (a restarted leader that wasn't replaced, manual failover) or
+    `appointed` (by the controller)."""
 
     name = "leader.started"
     node: NodeId
@@ -473,6 +474,49 @@ class HandOverEnded(Event):
     node: NodeId
     shard: int
     successor: NodeId
+
+
+@dataclass(slots=True)
+class RegistrationChanged(Event):
+    """The controller fenced a node because its session ended, or unfenced it."""
+
+    name = "registration.changed"
+    member: NodeId
+    is_active: bool
+
+
+@dataclass(slots=True)
+class AssignmentChanged(Event):
+    """The controller changed its record of a shard; the nodes hear of it later. `reason`: `created`,
+    `silent`, `returned`, `crashed`, `lagging`, `caught up`, `operator`, `preferred`, `review`, `minimum`."""
+
+    name = "assignment.changed"
+    shard: int
+    leader: NodeId | None
+    term: int
+    replicas: tuple[NodeId, ...]
+    in_sync: tuple[NodeId, ...]
+    eligible: tuple[NodeId, ...]
+    reason: str
+
+
+@dataclass(slots=True)
+class InSyncLearned(Event):
+    """A leader's view of the in-sync set changed."""
+
+    name = "insync.learned"
+    node: NodeId
+    shard: int
+    in_sync: tuple[NodeId, ...]
+    awaited: tuple[NodeId, ...]
+    """The followers that it waits for: those in sync, and those about to join."""
+    is_frozen: bool
+    """True if too few are in sync to commit anything."""
+
+    @property
+    def condition(self) -> Condition:
+        """The followers that must have an entry before it's committed."""
+        return Condition(len(self.awaited), self.awaited)
 
 
 # --- the log and the store -----------------------------------------------------------------------

@@ -46,17 +46,18 @@ class Members(NamedTuple):
         voters, learners = self
         for node in (*voters, *learners):
             if node not in wanted:
-                return f"−{node}", Members(_without(voters, node), _without(learners, node))
+                return f"−{node}", Members(without(voters, node), without(learners, node))
         for node in learners:
             if node in level:
-                return f"✓{node}", Members((*voters, node), _without(learners, node))
+                return f"✓{node}", Members((*voters, node), without(learners, node))
         for node in wanted:
             if node not in voters and node not in learners:
                 return f"+{node}", Members(voters, (*learners, node))
         return None
 
 
-def _without(nodes: tuple[NodeId, ...], leaving: NodeId) -> tuple[NodeId, ...]:
+def without(nodes: tuple[NodeId, ...], leaving: NodeId) -> tuple[NodeId, ...]:
+    """Return the nodes except one."""
     return tuple(node for node in nodes if node != leaving)
 
 
@@ -358,7 +359,8 @@ class ClientReply(NamedTuple):
     `gone` (another entry has taken the place of the one that the session relies on); `moved` (the
     key is in another shard, or on its way there); `failed` (certainly not done at all); `read only` (like
     `refused`, from a node that doesn't redirect); `warning` (done, but perhaps not replicated); `cancelled`
-    (certainly not done); `disconnected` (the connection ended, so it may or may not be done)."""
+    (certainly not done); `disconnected` (the connection ended, so it may or may not be done); `deposed` and
+    `too few after append` (it's in the log, but the leader has stopped waiting for it)."""
     value: str | None
     """The value a read found, or the one a failed `cas` found instead."""
     version: int
@@ -384,7 +386,9 @@ class ClientReply(NamedTuple):
             return self.outcome
         if self.outcome == "refused":
             return f"ask {self.leader}" if self.leader else "no leader"
-        if self.outcome == "too few":
+        if self.outcome == "deposed":
+            return "not leader"
+        if self.outcome in ("too few", "too few after append"):
             return "too few in sync"
         if self.outcome == "busy":
             return "too busy"
@@ -424,8 +428,15 @@ NodeMessage = (
 """Messages between nodes."""
 Message = NodeMessage | ImportKeys | ClientRequest | CancelRequest | ClientReply | Signal
 
+
+def entries_of(message: Message) -> tuple[LogEntry, ...]:
+    """Return the log entries that a message carries."""
+    return getattr(message, "entries", ())
+
+
 MESSAGE_KINDS = (
     "append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "keys",
+    "fetch", "records", "alter", "metadata",
     "write", "read", "cas", "delete", "cancel", "ok", "refused",
 )  # fmt: skip
 """Every value that `kind` can take: the words that `drop next …` understands."""

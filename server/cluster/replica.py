@@ -53,6 +53,7 @@ from server.cluster.settings import LIMITS, Settings
 if TYPE_CHECKING:
     from server.cluster.actors import Actor
     from server.cluster.machine import Node
+    from server.cluster.protocols.fetch.leader import FetchLeader
     from server.cluster.protocols.leader import Leader
     from server.cluster.simulation import Timer
 
@@ -68,6 +69,8 @@ class Replica:
 
     needs_majority = True
     """True if a majority must agree on who belongs to the cluster."""
+    applies_unflushed = False
+    """True if entries can be read before they're on disk."""
 
     def __init__(self, machine: Node, shard: int) -> None:
         self.machine = machine
@@ -94,7 +97,7 @@ class Replica:
         self.leader: NodeId | None = None
         """The leader of this term, as far as this replica knows."""
         self.applied_index = 0
-        """Invariant: applied_index <= flushed_index."""
+        """Invariant: applied_index <= flushed_index, unless `applies_unflushed`."""
         self.store: dict[str, tuple[str, int, int]] = {}
         """key → (value, index, term of the entry that wrote it)."""
         self.deleted: dict[str, int] = {}
@@ -179,7 +182,7 @@ class Replica:
 
     # --- roles and terms ----------------------------------------------------------------------------
 
-    def make_leader(self) -> Leader:
+    def make_leader(self) -> Leader | FetchLeader:
         """Return the role of a leader in this protocol."""
         raise NotImplementedError
 
@@ -280,12 +283,13 @@ class Replica:
 
     def apply(self) -> None:
         """Apply entries in order, as far as the role allows them to be read."""
-        if self._apply is not None or self.applied_index == self.log.flushed_index:
+        stored_index = self.log.last_index if self.applies_unflushed else self.log.flushed_index
+        if self._apply is not None or self.applied_index == stored_index:
             return
         delay_us, capacity = self.machine.settings.apply_us, self.machine.settings.capacity
         log = self.log
-        while self.applied_index < log.flushed_index and self.applied_index < self.role.readable_index():
-            work_count = self._count_work() if capacity else 0
+        while self.applied_index < stored_index and self.applied_index < self.role.readable_index():
+            work_count = self._count_work(stored_index) if capacity else 0
             # If the capacity is limited, the time for a write includes applying it. Were it to wait in the
             # queue once more for each entry, a busy leader would apply hardly any.
             if work_count or (
@@ -298,15 +302,13 @@ class Replica:
             self._apply_next()
             self.role.on_applied()
 
-    def _count_work(self) -> int:
+    def _count_work(self, stored_index: int) -> int:
         """Return how many entries to apply in one turn at a machine of limited capacity: one more than there
         are requests waiting. With one each turn, a full queue would spare a follower nearly all its
         writes."""
         assert self.machine.inbox is not None
         first = self.applied_index + 1
-        last = min(
-            first + self.machine.inbox.requests_waiting, self.log.flushed_index, self.role.readable_index()
-        )
+        last = min(first + self.machine.inbox.requests_waiting, stored_index, self.role.readable_index())
         return len(list(takewhile(self._is_new_work, range(first, last + 1))))
 
     def _is_new_work(self, index: int) -> bool:
@@ -389,7 +391,7 @@ class Replica:
     def _shorten_log(self) -> None:
         """Once the log is a tenth too long, put its oldest entries behind the snapshot."""
         log, kept = self.log, self.machine.settings.keep_log
-        index = min(self.applied_index, self.commit_index, log.last_index - kept)
+        index = min(self.applied_index, self.commit_index, log.flushed_index, log.last_index - kept)
         if index - log.snapshot_index <= kept // 10:
             return
         store, deleted = self.store, self.deleted

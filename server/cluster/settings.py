@@ -115,6 +115,15 @@ class Settings:
     standby_writes: str = "redirect"
     apply_delay_us: int = 0
     failover: str = "automatic"
+    wait_for: str = "in-sync"
+    min_in_sync: int = 1
+    strict_minimum: bool = True
+    lag_timeout_us: int = 30 * SECOND
+    session_timeout_us: int = 9 * SECOND
+    fetch_wait_us: int = 500 * MILLISECOND
+    unclean_election: bool = False
+    eligible_leaders: bool = True
+    preferred_leader: bool = True
     reads: str = "leader"
     leader_reads: str = "plain"
     session: str = "none"
@@ -194,6 +203,8 @@ class Settings:
             raise CommandRefused(
                 "With the protocol primary, nobody votes: failover must be manual, and leader-reads plain."
             )
+        if self.protocol == "fetch":
+            self._check_fetch()
         if self.replication_factor > self.nodes:
             raise CommandRefused(
                 f"A replication factor of {self.replication_factor} needs as many nodes, and there are only "
@@ -209,6 +220,35 @@ class Settings:
         if self.reads not in READ_ROUTES and self.reads not in NODE_LETTERS[: LIMITS.nodes_max]:
             raise CommandRefused(f"Reads can't go to {self.reads}.")
 
+    def _check_fetch(self) -> None:
+        if self.session == "bounded-staleness":
+            raise CommandRefused(
+                "A follower that fetches can't tell how stale it is: choose another session."
+            )
+        defaults = Settings()
+        for name in NOT_IN_FETCH:
+            if self.value(name) != defaults.value(name):
+                raise CommandRefused(f"{name} doesn't apply here: followers fetch, and a controller elects.")
+
+    def check_own_policy(self, policy: str) -> None:
+        """Refuse a policy that a single write can't have in this protocol."""
+        if self.protocol != "fetch":
+            check_value("replication", policy)
+        elif policy not in FETCH_POLICIES.values():
+            raise CommandRefused(
+                "Here a write waits for nobody (as 0), the leader (as 1) or the ISR (as all)."
+            )
+
+
+FETCH_POLICIES = {"nobody": "nobody", "leader": "async", "in-sync": "sync"}
+"""The policy that a client gives its writes, for each value of `wait-for`."""
+NOT_IN_FETCH = (
+    "replication", "level", "semi-sync-followers", "semi-sync-nodes", "semi-sync-order", "semi-sync-timeout",
+    "failover", "leader-reads", "election-timeout-min", "election-timeout-max", "window", "fencing",
+    "vote-check", "majority", "truncate-on-rejoin", "commit-only-own-term", "lease-step-down", "pre-vote",
+    "quorum-check",
+)  # fmt: skip
+"""Settings that every run records, but that the protocol `fetch` has no use for."""
 
 READ_ROUTES = ("leader", "any", "round-robin", "least-busy", "best-of-two", "nearest", "sticky")
 """Ways to choose the node for a read, besides naming one."""
@@ -233,9 +273,9 @@ _TABLE = (
             "gets an equal "
             "part of the alphabet."),
     Setting("protocol", "protocol", "choice",
-            "Who decides which node leads: the nodes themselves, and all obey the newest leader (votes), or "
-            "only people, and an old leader knows nothing of a new one (primary).",
-            choices=("votes", "primary"), is_fixed=True),
+            "Who decides which node leads: the nodes themselves, and all obey the newest leader (votes); "
+            "only people, and an old leader knows nothing of a new one (primary); or a controller (fetch).",
+            choices=("votes", "primary", "fetch"), is_fixed=True),
     Setting("replication", "replication", "choice",
             "When the leader answers OK: right away (async), or once some followers (semi-sync), a majority "
             "of nodes (quorum) or all followers (sync) have the write.",
@@ -273,6 +313,31 @@ _TABLE = (
     Setting("failover", "failover", "choice",
             "How a dead leader is replaced: by an operator (manual) or by an election (automatic).",
             choices=("manual", "automatic")),
+    Setting("wait-for", "wait_for", "choice",
+            "Who must have a write before its client goes on: nobody, the leader, or all replicas in sync.",
+            choices=tuple(FETCH_POLICIES), protocols=("fetch",)),
+    Setting("min-in-sync", "min_in_sync", "number",
+            "With fewer replicas in sync, counting itself, the leader refuses writes that wait for them.",
+            minimum=1, maximum=LIMITS.nodes_max, protocols=("fetch",)),
+    Setting("strict-minimum", "strict_minimum", "switch",
+            "Nothing is committed while fewer than min-in-sync replicas are in sync (Kafka 3.7 and later).",
+            is_fixed=True, protocols=("fetch",)),
+    Setting("lag-timeout", "lag_timeout_us", "time", "How long a follower can be behind and stay in sync.",
+            minimum=100 * MILLISECOND, maximum=600 * SECOND, protocols=("fetch",)),
+    Setting("session-timeout", "session_timeout_us", "time",
+            "How long the controller waits for a node's heartbeat before it fences the node.",
+            minimum=100 * MILLISECOND, maximum=600 * SECOND, protocols=("fetch",)),
+    Setting("fetch-wait", "fetch_wait_us", "time", "How long a fetch waits at the leader for new entries.",
+            minimum=10 * MILLISECOND, maximum=30 * SECOND, protocols=("fetch",)),
+    Setting("unclean-election", "unclean_election", "switch",
+            "If no replica in sync is left, the controller elects one that may lack committed entries.",
+            protocols=("fetch",)),
+    Setting("eligible-leaders", "eligible_leaders", "switch",
+            "A replica can still be elected if it fell out of sync when nothing more could be committed.",
+            is_fixed=True, protocols=("fetch",)),
+    Setting("preferred-leader", "preferred_leader", "switch",
+            "Every five minutes, the controller gives each shard back to its first replica.",
+            protocols=("fetch",)),
     Setting("reads", "reads", "choice",
             "The node that reads go to when the command doesn't name one.",
             choices=(*READ_ROUTES, *NODE_LETTERS)),

@@ -10,6 +10,7 @@ from random import Random
 
 from server.cluster import CommandRefused, Settings, commands
 from server.explore.chaos import NODES_MAX, Chaos, draw_capacity, draw_settings
+from server.explore.fetching import FetchChaos, draw_fetch_settings
 from server.explore.promises import promises_of, row_of
 from server.explore.trial import Breach, Move, Trial
 
@@ -76,12 +77,14 @@ def play_seed(policy: str, seed: int, switched_off: Sequence[str] = (), protocol
     values |= draw_capacity(Random(f"{seed}/capacity/{policy}"))
     if protocol == "primary":
         values |= {"protocol": protocol, "failover": "manual", "leader-reads": "plain"}
+    if protocol == "fetch":
+        values = draw_fetch_settings(policy, random, values)
     settings = Settings().with_values(values)
     nodes_max = min(NODES_MAX, settings.nodes + max(0, int(random.random() * 4) - 1))
     trial = Trial(settings, seed)
     entry_count = 0
     try:
-        Chaos(trial, random, nodes_max).play()
+        (FetchChaos if protocol == "fetch" else Chaos)(trial, random, nodes_max).play()
         entry_count = len(trial.entries)
         trial.settle()
         trial.judge_histories(promises_of(settings, nodes_max, _has_promotion(trial.entries)))

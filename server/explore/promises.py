@@ -18,6 +18,8 @@ These are the reasons for the rows, with automatic failover at level `flushed` o
   writes only if the leader first proves that it still leads, or has a lease.
 - A session's token names an entry, so it's reliable only if readable entries are never replaced. That's true
   under `quorum`, where nodes show only committed entries.
+- With the protocol `fetch`, every replica that can win a clean election has every committed entry. That only
+  holds if no crash takes an entry away: replicas confirm entries before they flush them.
 """
 
 from __future__ import annotations
@@ -58,6 +60,8 @@ PROMISES: dict[str, dict[str, str]] = {
     "semi-sync": _COMMITTED,
     "semi-sync majority": _DURABLE,
     "sync": {**_DURABLE, **_COMMITTED_FIRST},
+    "unclean": _ALWAYS,
+    "in-sync": _QUORUM,
     "quorum": _QUORUM,
     "quorum proven reads": {
         **_QUORUM,
@@ -92,6 +96,8 @@ ROWS: dict[str, str] = {
     "semi-sync": "fewer nodes than a majority are enough",
     "semi-sync majority": "the leader and enough followers to make a majority",
     "sync": "every node has all acknowledged writes",
+    "unclean": "the controller may elect a replica that is out of sync",
+    "in-sync": "every replica in sync has all acknowledged writes",
     "quorum": "a majority has all acknowledged writes",
     "quorum proven reads": "the same, and a leader proves that it leads before it answers a read",
 }
@@ -104,6 +110,10 @@ def row_of(settings: Settings, nodes_max: int, has_promotion: bool = False) -> s
         return "manual"
     if has_promotion:
         return "promoted"
+    if settings.protocol == "fetch":
+        if settings.unclean_election or settings.flush_us:
+            return "unclean" if settings.unclean_election else "received"
+        return "in-sync" if settings.wait_for == "in-sync" else "async"
     if settings.level == "received":
         return "received"
     if settings.replication == "semi-sync" and settings.semi_sync_timeout_us:

@@ -12,7 +12,7 @@ from typing import TextIO
 
 from server.cluster import CommandRefused
 from server.cluster.protocols import PROTOCOLS
-from server.cluster.settings import SAFETY_SWITCHES
+from server.cluster.settings import NOT_IN_FETCH, SAFETY_SWITCHES
 from server.explore.case import Case, Played, play_seed
 from server.explore.promises import POLICIES, PROMISES, ROWS, SENTENCES
 from server.explore.shrink import shrink
@@ -116,6 +116,8 @@ def read_plan(seeds: str, first: str, protocol: str, policy: str, off: Sequence[
     for name in off:
         if name not in SAFETY_SWITCHES:
             raise CommandRefused(f"--off must be one of {', '.join(SAFETY_SWITCHES)}, not {name!r}.")
+        if protocol == "fetch" and name in NOT_IN_FETCH:
+            raise CommandRefused(f"--off: the protocol fetch has no switch {name}.")
     folder = Path(out)
     if not folder.is_dir():
         raise CommandRefused(f"--out: the folder {out} doesn't exist.")

@@ -91,6 +91,18 @@ class Facts:
             return int(self.replica(leader)["term"])
         return max((replica["term"] for replica in self._replicas(shard).values()), default=0)
 
+    def in_sync(self, shard: int = 0) -> list[str]:
+        """Return the controller's in-sync set or, without a controller, the running nodes with no lag."""
+        nodes = [_in_shard(letter, int(shard)) for letter in self._replicas(shard)]
+        if self.state.get("assignments"):
+            return [node for node in nodes if node in self.state["assignments"][int(shard)]["in_sync"]]
+        return [node for node in nodes if self.machine(node)["state"] == "up" and self.lag(node) == 0]
+
+    def high_watermark(self, shard: int = 0) -> int | None:
+        """Return how many entries the leader knows to be committed; None without a leader."""
+        leader = self.leader(shard)
+        return None if leader is None else int(self.replica(leader)["commit_index"])
+
     def freshest(self) -> str | None:
         """Return the running voter, other than the leader, with the most complete log.
 

@@ -328,9 +328,12 @@ def read_setting(name: str, text: str, system: System = TEXTBOOK) -> tuple[str, 
 def _read_replication(cursor: Cursor) -> Values:
     word = cursor.peek(cursor.system.per_write)
     for system in SYSTEMS.values():
-        if word is not None and word.text.lower() in system.per_write:
+        if word is not None and (text := word.text.lower()) in (
+            *system.per_write,
+            *system.per_write.values(),
+        ):
             cursor.next += 1
-            return (system.per_write[word.text.lower()],)
+            return (system.per_write.get(text, text),)
     return (_read_value_of(SETTINGS["replication"], cursor),)
 
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
-from server.cluster.messages import AppendEntries, LogEntry, NodeId
+from server.cluster.messages import LogEntry, NodeId, entries_of
 from server.narration.words import counted, listed
 
 _WAITED_FOR = {
@@ -20,6 +20,8 @@ _WAITED_FOR = {
     "semi-sync": "Under semi-sync, it waits for a set number of followers, whichever confirm first.",
     "quorum": "Under quorum, it waits for a majority.",
     "sync": "Under sync, it waits for every follower.",
+    "fetch async": "With acks=1, it doesn't wait for any follower.",
+    "fetch sync": "With acks=all, it waits for the replicas that are in sync, however few they are.",
 }
 
 
@@ -56,6 +58,7 @@ class _Course:
     is_lost: bool
     links: dict[int, str] = field(default_factory=dict)
     """The sentence to add to each event, by sequence number."""
+    protocol: str = ""
     policy: str = "async"
     entry: LogEntry | None = None
     leader: NodeId = ""
@@ -101,6 +104,8 @@ class _Course:
     def on_setting(self, event: events.SettingChanged) -> None:
         if event.setting == "replication":
             self.policy = str(event.value)
+        elif event.setting == "protocol":
+            self.protocol = str(event.value)
 
     def on_added(self, event: events.NodeAdded | events.ReplicaAdded) -> None:
         if isinstance(event, events.ReplicaAdded) or self.shard in event.shards:
@@ -132,6 +137,8 @@ class _Course:
         """Note an event that names the operation."""
         if event.operation == self.operation:
             self.links[event.sequence] = ""
+            if self.protocol == "fetch" and isinstance(event, events.OperationStarted):
+                self.policy = f"fetch {event.replication}"
             self.has_answer |= isinstance(event, events.OperationEnded)
 
     def on_appended(self, event: events.EntryAppended) -> None:
@@ -155,9 +162,9 @@ class _Course:
     # --- replication ---------------------------------------------------------------------------------
 
     def on_sent(self, event: events.MessageSent) -> None:
-        if event.source != self.leader or not isinstance(event.message, AppendEntries):
+        if event.source != self.leader:
             return
-        if any(self._is_it(entry) for entry in event.message.entries):
+        if any(self._is_it(entry) for entry in entries_of(event.message)):
             self.flights[event.message_id] = event.target
             self.sent_to[event.target] = None
             slow = self.slow.get((event.source, event.target))
@@ -218,6 +225,9 @@ class _Course:
     def on_vote(self, event: events.VoteGranted) -> None:
         self.elections.setdefault((event.candidate, event.term), []).append(event.sequence)
 
+    def on_assignment(self, event: events.AssignmentChanged) -> None:
+        self.elections.setdefault((event.leader or "", event.term), [event.sequence])
+
     def on_leader(self, event: events.LeaderStarted) -> None:
         explains = self.is_lost or (self.has_ended and self.successor is None)
         if not explains or event.how == "initial":
@@ -228,6 +238,7 @@ class _Course:
 
 _FOLDS: dict[type[Event], Any] = {
     events.SettingChanged: _Course.on_setting,
+    events.AssignmentChanged: _Course.on_assignment,
     events.NodeAdded: _Course.on_added,
     events.ReplicaAdded: _Course.on_added,
     events.NodeRemoved: _Course.on_removed,

@@ -153,6 +153,14 @@ _SENTENCES: dict[type[Event], _Sentence] = {
         if event.leader is None
         else f"{event.node} now follows {event.leader} in term {event.term}."
     ),
+    events.RegistrationChanged: lambda event: (
+        f"The controller {'unfences' if event.is_active else 'fences'} {event.member}."
+    ),
+    events.AssignmentChanged: lambda event: (
+        f"The controller decides that {event.leader or 'nobody'} leads, with "
+        f"{listed(event.in_sync or ('nobody',))} in sync."
+    ),
+    events.InSyncLearned: lambda event: f"{event.node} counts {listed(event.in_sync)} as in sync.",
     events.HandOverStarted: lambda event: f"{event.node} starts handing over to {event.successor}.",
     events.HandOverEnded: lambda event: f"{event.node} gives up handing over to {event.successor}.",
     events.StandbyDiverged: lambda event: (

@@ -72,6 +72,10 @@ class Memory:
         self.semi_sync: dict[tuple[NodeId, int], Condition | None] = {}
         """The followers that a leader's semi-sync waits for, by node and shard, unless its settings say
         it."""
+        self.assignments: dict[int, events.AssignmentChanged] = {}
+        """The controller's last decision about each shard; empty if there's no controller."""
+        self.in_sync: dict[tuple[NodeId, int], events.InSyncLearned] = {}
+        """Each leader's view of the in-sync set, by node and shard."""
         self.said: dict[tuple[Any, ...], None] = {}
         """Captions not to repeat, such as that nothing gets through a cut link."""
         self._leadership = Leadership()
@@ -112,7 +116,7 @@ class Memory:
 
     def holders(self, index: int, term: int, shard: int) -> list[NodeId]:
         """Return the voters that have an entry: on disk, or just in memory at level `received`."""
-        is_memory_enough = self.settings.get("level") == "received"
+        is_memory_enough = self.settings.get("level") == "received" or bool(self.assignments)
         found = []
         for node, is_voter in self.placed[shard].items():
             replica = self.replica(node, shard)
@@ -198,6 +202,10 @@ class Memory:
                     self.placed[shard][event.node] = event.is_voter
             case events.ReplicaAdded():
                 self.placed[event.shard][event.node] = event.is_voter
+            case events.AssignmentChanged():
+                self.assignments[event.shard] = event
+            case events.InSyncLearned():
+                self.in_sync[event.node, event.shard] = event
             case events.NodeAdmitted():
                 self.placed[event.shard][event.node] = True
             case events.NodeDismissed():

@@ -10,12 +10,13 @@ from collections.abc import Iterable
 
 from server.cluster.events import Event, OperationEnded
 from server.guarantees import Finding, Judges
-from server.narration import operations, replication, shards, standbys, surroundings
+from server.narration import fetching, operations, replication, shards, standbys, surroundings
 from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.words import Telling
 
 _TELLERS = {**surroundings.TELLERS, **replication.TELLERS, **operations.TELLERS, **standbys.TELLERS}
 _SHARDED_TELLERS = {**_TELLERS, **shards.TELLERS}
+_TOLD = frozenset({*_SHARDED_TELLERS, *fetching.TELLERS})
 
 
 class Narrator:
@@ -36,18 +37,20 @@ class Narrator:
 
     def tell(self, event: Event) -> Telling | None:
         """Return the event's caption, or None if it isn't worth one."""
-        telling = self._caption(event) if type(event) in _SHARDED_TELLERS else None
+        telling = self._caption(event) if type(event) in _TOLD else None
         self.memory.observe(event)
         return telling
 
     def _caption(self, event: Event) -> Telling | None:
         memory = self.memory
+        own = fetching.TELLERS.get(type(event)) if memory.assignments else None
         if not memory.is_sharded:
-            teller = _TELLERS.get(type(event))
+            teller = own or _TELLERS.get(type(event))
             return teller(memory, event) if teller is not None else None
         shard = getattr(event, "shard", None)
         memory.shard, count = shard or 0, memory.cluster.shard_count
-        telling = _SHARDED_TELLERS[type(event)](memory, event) if memory.shard < count else None
+        teller = own or _SHARDED_TELLERS.get(type(event))
+        telling = teller(memory, event) if teller is not None and memory.shard < count else None
         if telling is None or shard is None or count == 1:
             return telling
         return Telling(f"Shard {shard}: {telling.plain}", f"Shard {shard}: {telling.precise}", telling.tone)

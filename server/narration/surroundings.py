@@ -7,7 +7,7 @@ from typing import Any
 
 from server.cluster import commands, events
 from server.cluster.events import Event
-from server.cluster.messages import AppendEntries, LogEntry, Signal
+from server.cluster.messages import AppendEntries, LogEntry, Signal, entries_of
 from server.cluster.settings import SETTINGS
 from server.narration.memory import Memory
 from server.narration.words import (
@@ -188,9 +188,9 @@ def _still_flying(memory: Memory, node: str) -> str:
     targets: dict[str, None] = {}
     for sent in memory.messages.values():
         target, message = sent.target, sent.message
-        if sent.source != node or not isinstance(message, AppendEntries) or (node, target) in memory.cuts:
+        if sent.source != node or (node, target) in memory.cuts:
             continue
-        for entry in message.entries:
+        for entry in entries_of(message):
             if memory.state(target) == "up" and memory.replica(target).term_at(entry.index) != entry.term:
                 carried[entry.label] = entry
                 targets[target] = None

@@ -65,6 +65,8 @@ def _condition(memory: Memory, leader: NodeId, entry: LogEntry, shard: int) -> C
     rule = SemiSync(int(settings.get("semi-sync-followers", 1)), str(settings.get("semi-sync-nodes", "all")))
     followers = tuple(node for node, is_voter in memory.placed[shard].items() if is_voter and node != leader)
     own = None if operation is None else operation.replication
+    if (leader, shard) in memory.in_sync:
+        return memory.in_sync[leader, shard].condition if own == "sync" else Condition(0, ())
     policy = own or str(settings.get("replication", "async"))
     return condition_of(policy, followers, rule, memory.semi_sync.get((leader, shard)))
 

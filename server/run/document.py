@@ -84,6 +84,8 @@ class ReplicaState(TypedDict):
     discarded: list[DiscardedEntry]
     progress: dict[str, ProgressState]
     """The leader's view of each follower."""
+    in_sync: NotRequired[list[str]]
+    """The in-sync set as it last knew it while leading, if followers fetch."""
     semi_sync: ConditionState | None
     """The followers that this leader's semi-sync waits for, unless its settings say it."""
 
@@ -209,6 +211,10 @@ class MessageState(TypedDict):
         "vote",
         "hand-over",
         "keys",
+        "fetch",
+        "records",
+        "alter",
+        "metadata",
         "write",
         "read",
         "cas",
@@ -407,6 +413,18 @@ class DifferenceState(TypedDict):
     expectation: str | None
 
 
+class AssignmentState(TypedDict):
+    """The controller's record of one shard."""
+
+    leader: str | None
+    term: int
+    replicas: list[str]
+    """In the order in which elections try them."""
+    in_sync: list[str]
+    eligible: list[str]
+    """Replicas that are out of sync but have every committed entry."""
+
+
 class ClusterState(TypedDict):
     """The visible state at one moment."""
 
@@ -418,6 +436,8 @@ class ClusterState(TypedDict):
     nodes: dict[str, NodeState]
     others: list[str]
     """The addresses of actors that are neither nodes nor clients, such as `controller`."""
+    assignments: list[AssignmentState]
+    """By shard; empty if there's no controller."""
     next_node: str | None
     """The name of the next new node; `None` when all names are taken. No name is ever used twice."""
     leaders: list[str | None]

@@ -15,7 +15,7 @@ from typing import Any, Literal
 
 from server.cluster import events
 from server.cluster.inbox import AVERAGE_US
-from server.cluster.messages import AppendEntries, ClientRequest
+from server.cluster.messages import ClientRequest, entries_of
 from server.cluster.settings import SECOND
 from server.guarantees import Judges
 from server.run.document import FlowState, OutcomeRates, RefusalState, TrafficSample
@@ -76,8 +76,8 @@ class Meter:
         message = event.message
         if isinstance(message, ClientRequest):
             counts.sent[event.source, event.target, event.shard, _kind(message.kind)] += 1
-        elif isinstance(message, AppendEntries) and message.entries:
-            counts.sent[event.source, event.target, event.shard, "write"] += len(message.entries)
+        elif entries := entries_of(message):
+            counts.sent[event.source, event.target, event.shard, "write"] += len(entries)
 
     def _on_refused(self, event: events.RequestRefused, counts: Counts) -> None:
         knows_nobody = event.reason == "not leader" and event.leader is None

@@ -25,7 +25,7 @@ WAITING_RATE = 3.0
 WAITING_US_MAX = 60_000_000
 """After this long, only a person can end a wait, so time passes normally again."""
 
-_ELECTING = ("vote-request", "vote", "hand-over")
+_ELECTING = ("vote-request", "vote", "hand-over", "alter", "metadata")
 _RENEWING = frozenset({events.CommandAccepted, events.LeaderStarted})
 """Events after which a repeated message may have another effect than before."""
 

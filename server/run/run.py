@@ -45,6 +45,7 @@ from server.narration import Narrator, Telling, course, describe
 from server.run.branches import TimedCommand
 from server.run.document import ConfigurationState
 from server.run.feed import Feed
+from server.run.fetching import FetchMoments, FetchPicture
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
 from server.run.meter import Meter
 from server.run.moments import Hop, Moments
@@ -112,10 +113,12 @@ class Run:
         self.feed = None if self.scenario.tape is None else Feed(self.scenario.tape)
         """The events of real servers, if they take the simulation's place."""
         self.simulation = self.feed or Simulation(settings_of(self.scenario.settings), self.scenario.seed)
-        self.picture = Picture(self.scenario.seed, self.scenario.system, operations_shown)
+        is_fetch = self.simulation.settings.protocol == "fetch"
+        picture, moments = (FetchPicture, FetchMoments) if is_fetch else (Picture, Moments)
+        self.picture = picture(self.scenario.seed, self.scenario.system, operations_shown)
         self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""
-        self.moments = Moments(self.picture.state, self.pacer is not None)
+        self.moments = moments(self.picture.state, self.pacer is not None)
         self.judges = Judges()
         self.meter = Meter(self.picture, self.judges)
         self.narrator = Narrator(self.judges)

@@ -76,6 +76,7 @@ class Picture:
             "settings": {},
             "nodes": {},
             "others": [],
+            "assignments": [],
             "links": {},
             "groups": None,
             "clients": {},

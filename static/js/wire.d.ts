@@ -74,6 +74,8 @@ interface Replica {
   discarded: DiscardedEntry[];
   /** The leader's view of each follower. */
   progress: Record<string, Progress>;
+  /** The in-sync set as it last knew it while leading, if followers fetch. */
+  in_sync?: string[];
   /** The followers that this leader's semi-sync waits for, unless its settings say it. */
   semi_sync: ConditionState | null;
 }
@@ -183,7 +185,7 @@ interface MessageState {
   shard: number;
   /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
   lane: number | null;
-  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "keys" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
+  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "keys" | "fetch" | "records" | "alter" | "metadata" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
   source: string;
   target: string;
   sent_us: number;
@@ -357,6 +359,17 @@ interface DifferenceState {
   expectation: string | null;
 }
 
+/** The controller's record of one shard. */
+interface AssignmentState {
+  leader: string | null;
+  term: number;
+  /** In the order in which elections try them. */
+  replicas: string[];
+  in_sync: string[];
+  /** Replicas that are out of sync but have every committed entry. */
+  eligible: string[];
+}
+
 /** The visible state at one moment. */
 interface ClusterState {
   run: RunFacts;
@@ -367,6 +380,8 @@ interface ClusterState {
   nodes: Record<string, NodeState>;
   /** The addresses of actors that are neither nodes nor clients, such as `controller`. */
   others: string[];
+  /** By shard; empty if there's no controller. */
+  assignments: AssignmentState[];
   /** The name of the next new node; `None` when all names are taken. No name is ever used twice. */
   next_node: string | null;
   /** By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't noticed. */

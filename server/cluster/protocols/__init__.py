@@ -1,12 +1,13 @@
 """Replication protocols: how replicas copy a log and agree on who leads.
 
 `leader` and `follower` copy a log by sending it. `votes` adds elections; in `primary`, people decide who
-leads.
+leads. In `fetch`, followers ask for the log, and a controller decides.
 """
 
+from server.cluster.protocols.fetch.replica import FetchReplica
 from server.cluster.protocols.primary.replica import PrimaryReplica
 from server.cluster.protocols.votes.replica import RaftReplica
 from server.cluster.replica import Replica
 
-PROTOCOLS: dict[str, type[Replica]] = {"votes": RaftReplica, "primary": PrimaryReplica}
+PROTOCOLS: dict[str, type[Replica]] = {"votes": RaftReplica, "fetch": FetchReplica, "primary": PrimaryReplica}
 """The class of replica for each value of the `protocol` setting."""

@@ -21,6 +21,7 @@ class Placement:
     def __init__(self, simulation: Simulation, shard: int, nodes: tuple[NodeId, ...]) -> None:
         self.simulation = simulation
         self.shard = shard
+        self.first_order = nodes
         self.first_leader = nodes[0]
         self.first_members = Members(tuple(sorted(nodes)))
         """The members before any log entry about them."""

@@ -1,0 +1,155 @@
+"""The visible state and the key moments of a cluster whose followers fetch."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+from typing import Any
+
+from server.cluster import events
+from server.cluster.acknowledge import Awaited
+from server.cluster.events import Event
+from server.cluster.messages import ClientReply
+from server.cluster.protocols.fetch.messages import CONTROLLER, Fetch, Records
+from server.guarantees import Finding
+from server.narration.fetching import ERRORS, decision
+from server.narration.words import entry_text, listed
+from server.run.moments import CONFIRMING, COPYING, CRASH_US, SAVING, Moments
+from server.run.state import Document, Patch, Picture
+
+
+class FetchPicture(Picture):
+    """Adds the controller's assignments, and what each leader knows from fetches."""
+
+    @cached_property
+    def _fetches(self) -> dict[int, tuple[int, Fetch]]:
+        """The fetches in flight with their shards, by message."""
+        return {}
+
+    @cached_property
+    def _views(self) -> dict[tuple[str, int], events.InSyncLearned]:
+        """The followers that each leader waits for, by node and shard."""
+        return {}
+
+    def observe(self, event: Event) -> list[Patch]:
+        """Fold one event in, and return what changed."""
+        super().observe(event)
+        match event:
+            case events.MessageSent(message=Fetch() as fetch):
+                self._fetches[event.message_id] = event.shard, fetch
+                self._show_on_lane(event, event.target, fetch.term, fetch.new_count)
+            case events.MessageSent(message=Records() as records):
+                count = 1 if records.snapshot else len(records.entries)
+                self._show_on_lane(event, event.source, records.term, count)
+                if records.is_refused or records.diverging:
+                    self._set(["messages", str(event.message_id), "success"], False)
+            case events.MessageDelivered() if event.message_id in self._fetches:
+                self._on_fetch(event.source, event.target, *self._fetches.pop(event.message_id))
+            case events.MessageDropped():
+                self._fetches.pop(event.message_id, None)
+            case events.AssignmentChanged():
+                shown = {name: list(getattr(event, name)) for name in ("replicas", "in_sync", "eligible")}
+                assignments = list(self.state["assignments"])
+                assignments[event.shard : event.shard + 1] = [
+                    {"leader": event.leader, "term": event.term, **shown}
+                ]
+                self._set(["assignments"], assignments)
+            case events.InSyncLearned():
+                self._views[event.node, event.shard] = event
+                self._set(["nodes", event.node, "replicas", event.shard, "in_sync"], list(event.in_sync))
+                self._note_waiting()
+        return self._patches
+
+    def _show_on_lane(self, event: events.MessageSent, leader: str, term: int, count: int) -> None:
+        lane = self.state["nodes"][leader]["replicas"][event.shard]["lane"]
+        for field, value in (("lane", lane), ("term", term), ("count", count)):
+            self._set(["messages", str(event.message_id), field], value)
+
+    def _on_fetch(self, follower: str, leader: str, shard: int, fetch: Fetch) -> None:
+        """Note how much a follower has, if its log agrees with the leader's."""
+        replica, index = self.state["nodes"][leader]["replicas"][shard], fetch.last_index
+        log = replica["log"]
+        position = index - (log[0]["index"] if log else 1)
+        agrees = position < 0 or (position < len(log) and log[position]["term"] == fetch.last_term)
+        if replica["role"] == "leader" and replica["term"] == fetch.term and agrees:
+            for field, value in (("next", index + 1), ("match", index), ("held", index)):
+                self._set_progress(leader, shard, follower, field, value)
+            self._note_waiting()
+
+    def _awaited(self, operation: Document) -> Awaited | None:
+        """Return the followers whose fetch a write waits for, or those that would have to rejoin."""
+        leader, shard = operation["target"], operation["shard"]
+        replica, view = self.state["nodes"][leader]["replicas"][shard], self._views.get((leader, shard))
+        if view is None or operation["replication"] != "sync" or replica["role"] != "leader":
+            return None
+        if view.is_frozen:
+            replicas = self.state["assignments"][shard]["replicas"]
+            needed = min(self.state["settings"]["min-in-sync"], len(replicas))
+            return Awaited(needed - len(view.in_sync), tuple(sorted({*replicas} - {*view.in_sync})))
+        holders = [node for node, known in replica["progress"].items() if known["held"] >= operation["index"]]
+        return view.condition.awaited(holders)
+
+
+class FetchMoments(Moments):
+    """Tells a write as a fetch's answer and the next fetch, and a failover as the controller's decision."""
+
+    @cached_property
+    def _assignments(self) -> dict[int, events.AssignmentChanged]:
+        return {}
+
+    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> bool:
+        """Take in an event and what the judges found. Return whether `hop` changed."""
+        before = self.hop
+        self._shard = getattr(event, "shard", None)
+        match event:
+            case events.MessageSent(message=Records() as records):
+                self._on_records_sent(event, records)
+            case events.MessageSent(message=Fetch() as fetch):
+                self._on_fetch_sent(event, fetch)
+            case events.AssignmentChanged():
+                self._on_assignment(event)
+            case events.NodeKilled():
+                self._tell_silence(event, event.node, f"{event.node} crashes.")
+                self._on_findings(event, findings)
+            case _:
+                super().observe(event, findings)
+        return self.hop is not before
+
+    def _on_records_sent(self, event: events.MessageSent, records: Records) -> None:
+        operation = self._followed(self._operation)
+        entry = next((each for each in records.entries if each.operation == self._operation), None)
+        if operation and entry and operation["waits_for"] and self._phase in (SAVING, COPYING):
+            targets = self._gather(("copies", self._operation, event.source), event.target)
+            self._phase = COPYING
+            fetch = "fetches" if len(targets) == 1 else "fetch"
+            text = f"{listed(targets)} {fetch} {entry_text(entry)} from {event.source}."
+            self._show(event, text, [event.source, *targets], event.arrives_at_us)
+
+    def _on_fetch_sent(self, event: events.MessageSent, fetch: Fetch) -> None:
+        operation = self._followed(self._operation)
+        if operation is None or self._phase != CONFIRMING or event.shard != operation["shard"]:
+            return
+        if fetch.last_index - fetch.new_count < operation["index"] <= fetch.last_index:
+            sources = self._gather(("confirmations", self._operation), event.source)
+            text = f"The next fetch tells {event.target} that the record has reached {listed(sources)}."
+            self._show(event, text, [*sources, event.target], event.arrives_at_us)
+
+    def _on_assignment(self, event: events.AssignmentChanged) -> None:
+        telling = decision(self._assignments.get(event.shard), event)
+        self._assignments[event.shard] = event
+        if telling is not None:
+            place, until_us = [event.leader or CONTROLLER], event.at_us + self._scaled(CRASH_US)
+            self._show(event, telling.plain, place, until_us, tone=telling.tone, is_about_cluster=True)
+
+    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
+        if message.outcome in ERRORS:
+            return f"{node} answers {ERRORS[message.outcome]}."
+        if message.outcome == "ok" and operation["kind"] == "read":
+            key = operation["key"]
+            found = f"nothing for {key}" if message.value is None else f"{key}={message.value}"
+            return f"{node} finds {found} below its high watermark."
+        if message.outcome == "ok" and operation["replication"] == "sync":
+            if len(self._holders) == 1:
+                return f"{node} is the only replica in sync, so it says OK."
+            return f"Every replica in the ISR has the record, so {node} says OK."
+        return super()._answer(node, message, operation)
