@@ -84,7 +84,7 @@ REFUSED = {
     "tab": ("script:\n\t- write x 1", "line 2: this is not YAML"),
     "not a mapping": ("- write x 1", "a scenario is a mapping"),
     "empty": ("", "a scenario is a mapping"),
-    "bad system": ("system: oracle", "system: 'oracle' is not known. Systems: textbook."),
+    "bad system": ("system: oracle", "system: there's no system 'oracle'. Systems: textbook,"),
     "seed a word": ("seed: seven", "seed: a whole number from 0 to "),
     "seed negative": ("seed: -1", "seed: a whole number"),
     "seed a fraction": ("seed: 1.5", "seed: a whole number"),

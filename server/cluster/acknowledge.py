@@ -6,11 +6,15 @@ they name the same followers that the leader waits for.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container
+from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from server.cluster.messages import NodeId
+
+LOCAL_LEVELS = ("memory", "local")
+"""The values of `commit-level` that wait for no follower."""
+COMMIT_LEVELS = (*LOCAL_LEVELS, "received", "flushed", "applied")
 
 
 class Awaited(NamedTuple):
@@ -36,6 +40,20 @@ class Condition(NamedTuple):
         missing = tuple(node for node in self.nodes if node not in holders)
         more = self.needed - (len(self.nodes) - len(missing))
         return Awaited(more, missing) if more > 0 else None
+
+
+class SenderRow(NamedTuple):
+    """A streaming primary's view of one connected standby. The last four fields are log indexes."""
+
+    standby: NodeId
+    state: str
+    """`catchup` or `streaming`."""
+    sync_state: str
+    """`async`, `potential`, `sync` or `quorum`."""
+    sent: int
+    write: int
+    flush: int
+    replay: int
 
 
 class SemiSync(NamedTuple):
@@ -92,3 +110,15 @@ def condition_of(
     if adjusted is not None and replication == "semi-sync":
         return adjusted
     return ACKNOWLEDGE_POLICIES[replication].condition(followers, semi_sync)
+
+
+def policy_and_level(settings: Mapping[str, object], own: str | None = None) -> tuple[str, str]:
+    """Return the `replication` and `level` that apply to a write, given its leader's settings by name and
+    the word after its `as`."""
+    level = str(settings.get("commit-level" if settings.get("streaming") else "level", "flushed"))
+    if own in COMMIT_LEVELS:
+        level = own
+        own = None
+    if level in LOCAL_LEVELS:
+        return "async", "flushed"
+    return own or str(settings.get("replication", "async")), level

@@ -460,7 +460,7 @@ class Controller:
         others = [leader for leader in leaders if leader.machine is not node]
         if not others:
             refuse(f"{node.name} is the leader: the others' logs are compared with its own.")
-        if node.state != "up":
+        if node.state == "paused" or (node.state == "dead" and not node.settings.streaming):
             refuse(f"{node.name} is {node.state}: restart or resume it first.")
         if not isinstance(others[0], PrimaryReplica):
             refuse(f"{node.name} does that by itself as soon as it follows {others[0].machine.name}.")

@@ -13,7 +13,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, fields
 from typing import Any, ClassVar
 
-from server.cluster.acknowledge import Condition
+from server.cluster.acknowledge import Condition, SenderRow
 from server.cluster.commands import Command
 from server.cluster.messages import Address, ClientId, LogEntry, Message, NodeId
 
@@ -567,7 +567,7 @@ class CommitAdvanced(Event):
 @dataclass(slots=True)
 class EntryApplied(Event):
     """An entry was applied to this replica's store. `changed` is false for a `noop` and for a `cas` that
-    found another value."""
+    found another value. If the entry was revealed before, it has no `key` and changes nothing."""
 
     name = "entry.applied"
     node: NodeId
@@ -577,6 +577,21 @@ class EntryApplied(Event):
     key: str | None
     value: str | None
     """The key's value now; `None` when it has none."""
+    changed: bool
+
+
+@dataclass(slots=True)
+class EntryRevealed(Event):
+    """A streaming primary made an entry readable before it was flushed, or while an earlier one still waits.
+    The fields are those of `entry.applied`, which follows when it's this entry's turn."""
+
+    name = "entry.revealed"
+    node: NodeId
+    shard: int
+    index: int
+    term: int
+    key: str | None
+    value: str | None
     changed: bool
 
 
@@ -751,6 +766,28 @@ class SemiSyncAdjusted(Event):
     its settings name."""
     is_refusing: bool = False
     """True if it refuses new writes, because too few followers are in sync."""
+
+
+@dataclass(slots=True)
+class SendersChanged(Event):
+    """A standby connected to a streaming primary or lost its connection, or its state there changed."""
+
+    name = "senders.changed"
+    node: NodeId
+    shard: int
+    senders: tuple[SenderRow, ...]
+
+
+@dataclass(slots=True)
+class WriteBlocked(Event):
+    """A write can't go into the log yet."""
+
+    name = "write.blocked"
+    node: NodeId
+    shard: int
+    operation: int
+    locked_by: int | None
+    """The index of the waiting entry that has locked its key; `None` if the leader is still replaying."""
 
 
 @dataclass(slots=True)

@@ -16,7 +16,7 @@ from server.cluster.events import NodeKilled, NodePaused, NodeRestarted, NodeRes
 from server.cluster.inbox import Inbox
 from server.cluster.messages import Address, Message, NodeId
 from server.cluster.network import Envelope
-from server.cluster.protocols import PROTOCOLS
+from server.cluster.protocols import replica_class
 from server.cluster.settings import Settings
 
 if TYPE_CHECKING:
@@ -57,7 +57,7 @@ class Node:
 
     def host(self, shard: int) -> Replica:
         """Add an empty replica of a shard, and return it."""
-        self.replicas[shard] = PROTOCOLS[self.settings.protocol](self, shard)
+        self.replicas[shard] = replica_class(self.settings)(self, shard)
         return self.replicas[shard]
 
     # --- services for replicas ------------------------------------------------------------------------

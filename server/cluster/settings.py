@@ -10,6 +10,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, fields, replace
 
+from server.cluster.acknowledge import COMMIT_LEVELS
 from server.cluster.commands import CommandRefused
 from server.cluster.shards.routing import Routing
 
@@ -45,6 +46,8 @@ class Limits:
     """Requests waiting for one busy node if `queue` is `none`; further ones are refused."""
     reads_waiting_max: int = 2_000
     """Reads waiting at one replica; after that, the oldest is dropped, as its client gave up long ago."""
+    writes_waiting_max: int = 100
+    """Unfinished writes at a streaming primary (PostgreSQL: `max_connections`); further ones are refused."""
     key_characters_max: int = 16
     value_characters_max: int = 32
     load_per_second_max: int = 5_000
@@ -114,6 +117,12 @@ class Settings:
     cancel: str = "local"
     standby_writes: str = "redirect"
     apply_delay_us: int = 0
+    streaming: bool = False
+    commit_level: str = "flushed"
+    lazy_flush_us: int = 200 * MILLISECOND
+    sender_timeout_us: int = 60 * SECOND
+    receiver_timeout_us: int = 60 * SECOND
+    reconnect_interval_us: int = 5 * SECOND
     failover: str = "automatic"
     wait_for: str = "in-sync"
     min_in_sync: int = 1
@@ -205,6 +214,10 @@ class Settings:
             )
         if self.protocol == "fetch":
             self._check_fetch()
+        if self.streaming and (self.shards, self.replication_factor) != (1, 0):
+            raise CommandRefused("Streaming replication copies a whole server, so it can't have shards.")
+        if self.streaming and (self.level != "flushed" or self.semi_sync_timeout_us):
+            raise CommandRefused("With streaming, use commit-level instead of level and semi-sync-timeout.")
         if self.replication_factor > self.nodes:
             raise CommandRefused(
                 f"A replication factor of {self.replication_factor} needs as many nodes, and there are only "
@@ -232,6 +245,8 @@ class Settings:
 
     def check_own_policy(self, policy: str) -> None:
         """Refuse a policy that a single write can't have in this protocol."""
+        if self.streaming and policy in COMMIT_LEVELS:
+            return
         if self.protocol != "fetch":
             check_value("replication", policy)
         elif policy not in FETCH_POLICIES.values():
@@ -310,6 +325,27 @@ _TABLE = (
     Setting("apply-delay", "apply_delay_us", "time",
             "How old a write must be before a follower applies it. The follower still stores it at once.",
             minimum=0, maximum=LIMITS.time_us_max, per_node=True, protocols=("primary",)),
+    Setting("streaming", "streaming", "switch",
+            "Followers open connections to their leader, and a waiting write blocks only its own key.",
+            is_fixed=True, protocols=("primary",)),
+    Setting("commit-level", "commit_level", "choice",
+            "With streaming, how far a write must get before the OK: into the leader's memory, onto its disk "
+            "(local), or to the followers it waits for (received, flushed, applied).",
+            choices=COMMIT_LEVELS, per_node=True, protocols=("primary",)),
+    Setting("lazy-flush", "lazy_flush_us", "time",
+            "With commit-level memory, how long the leader may wait before it flushes a write.",
+            minimum=MILLISECOND, maximum=10 * SECOND, per_node=True, protocols=("primary",)),
+    Setting("sender-timeout", "sender_timeout_us", "time",
+            "With streaming, how long a leader keeps the connection to a silent follower.",
+            minimum=10 * MILLISECOND, maximum=3600 * SECOND, zero="none", per_node=True,
+            protocols=("primary",)),
+    Setting("receiver-timeout", "receiver_timeout_us", "time",
+            "With streaming, how long a follower keeps the connection to a silent leader.",
+            minimum=10 * MILLISECOND, maximum=3600 * SECOND, zero="none", per_node=True,
+            protocols=("primary",)),
+    Setting("reconnect-interval", "reconnect_interval_us", "time",
+            "How long a follower that has lost its connection waits between attempts to get it back.",
+            minimum=10 * MILLISECOND, maximum=3600 * SECOND, per_node=True, protocols=("primary",)),
     Setting("failover", "failover", "choice",
             "How a dead leader is replaced: by an operator (manual) or by an election (automatic).",
             choices=("manual", "automatic")),

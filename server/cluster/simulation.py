@@ -26,7 +26,7 @@ from server.cluster.events import (
 from server.cluster.machine import Node
 from server.cluster.messages import Address, ClientId, NodeId
 from server.cluster.network import Network
-from server.cluster.protocols import PROTOCOLS
+from server.cluster.protocols import replica_class
 from server.cluster.replica import Replica
 from server.cluster.settings import NODE_LETTERS, Settings
 from server.cluster.shards.placement import Placement
@@ -110,7 +110,7 @@ class Simulation(Chronicle):
             self._power_on(name, is_voter=True)
         for number in range(1, settings.clients + 1):
             self.clients[str(number)] = Client(self, str(number))
-        for kind in PROTOCOLS[settings.protocol].actors(settings):
+        for kind in replica_class(settings).actors(settings):
             self.actors[kind.address] = kind(self)
             self.record(ActorAdded(kind.address))
         for placement in self.placements:

@@ -11,7 +11,9 @@ from random import Random
 from server.cluster import CommandRefused, Settings, commands
 from server.explore.chaos import NODES_MAX, Chaos, draw_capacity, draw_settings
 from server.explore.fetching import FetchChaos, draw_fetch_settings
+from server.explore.moves import pick
 from server.explore.promises import promises_of, row_of
+from server.explore.streaming import STREAMING
 from server.explore.trial import Breach, Move, Trial
 
 SETTLED = ("available", "copies_agree")
@@ -77,6 +79,8 @@ def play_seed(policy: str, seed: int, switched_off: Sequence[str] = (), protocol
     values |= draw_capacity(Random(f"{seed}/capacity/{policy}"))
     if protocol == "primary":
         values |= {"protocol": protocol, "failover": "manual", "leader-reads": "plain"}
+        if seed % 2:
+            values |= {name: pick(random, choices) for name, choices in STREAMING.items()}
     if protocol == "fetch":
         values = draw_fetch_settings(policy, random, values)
     settings = Settings().with_values(values)

@@ -11,9 +11,11 @@ from random import Random
 from typing import Protocol, TypeVar
 
 from server.cluster import Simulation, commands, events
+from server.cluster.acknowledge import COMMIT_LEVELS
 from server.cluster.commands import Command
 from server.cluster.settings import MILLISECOND, NODE_LETTERS
 from server.explore.promises import proves_reads
+from server.explore.streaming import STREAMING_SWITCHED
 
 GAPS = 48
 """Number of pauses between moves in one run."""
@@ -166,6 +168,8 @@ class Moves:
         before = self._values_written.get(key)
         write = self._next_write(key, client, to)
         own_policy = "sync" if self._chance(5) else None  # Strict enough for every promise.
+        if self.settings.streaming and self._chance(30):
+            own_policy = self._pick(COMMIT_LEVELS)
         if kind == "cas":
             return commands.CompareAndSet(key, before, write.value, client, to, own_policy)
         return replace(write, replication=own_policy)
@@ -385,7 +389,10 @@ class Moves:
 
     def _change_setting(self) -> None:
         """Switch the acknowledge policy, or one of `SWITCHED`."""
-        if self._chance(40):
+        if self.settings.streaming and self._chance(70):
+            name, node = self._pick(tuple(STREAMING_SWITCHED)), self._pick((None, "leader", self._any_node()))
+            self._do(commands.SetSetting(name, self._pick(STREAMING_SWITCHED[name]), node))
+        elif self._chance(40):
             self._do(commands.SetSetting("replication", self._pick(AS_SAFE[self.settings.replication])))
         else:
             name = self._pick(tuple(SWITCHED))

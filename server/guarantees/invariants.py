@@ -216,6 +216,8 @@ class Invariants:
         replication = own_policy or settings.get("replication")
         if replication not in ("quorum", "sync") or settings.get("level") == "received":
             return []
+        if settings.get("streaming"):
+            return []  # Its commits overtake each other, so no index can say which are done.
         self.acknowledged_is_committed.judge()
         if record is not None and record.committed_us is not None:
             return []

@@ -250,13 +250,14 @@ class Judges:
         before, replica.commit_index = replica.commit_index, event.index
         self._findings += self.invariants.commit_advanced(shard, replica, before, event.at_us)
 
-    def _on_entry_applied(self, event: events.EntryApplied) -> None:
+    def _on_entry_applied(self, event: events.EntryApplied | events.EntryRevealed) -> None:
         shard = self.cluster.shard(event.shard)
         replica = shard.replica(event.node)
-        replica.applied_index = event.index
+        if type(event) is events.EntryApplied:
+            replica.applied_index = event.index
         record = replica.log.get(event.index)
         key = event.key
-        if record is not None:
+        if record is not None and (key is not None or record.entry.key is None):  # Unless it was revealed.
             copy = record.copies.get(event.node)
             if copy is not None:
                 copy.applied_us = event.at_us
@@ -369,6 +370,7 @@ _HANDLERS: dict[type[events.Event], Callable[[Judges, Any], None]] = {
     events.LogFlushed: Judges._on_log_flushed,
     events.CommitAdvanced: Judges._on_commit_advanced,
     events.EntryApplied: Judges._on_entry_applied,
+    events.EntryRevealed: Judges._on_entry_applied,
     events.LogTruncated: Judges._on_log_truncated,
     events.SnapshotInstalled: Judges._on_snapshot_installed,
     events.StoreRebuilt: Judges._on_store_rebuilt,

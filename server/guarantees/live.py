@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from itertools import takewhile
 
-from server.cluster.events import EntryApplied
+from server.cluster.events import EntryApplied, EntryRevealed
 from server.guarantees.findings import Finding, Verdict
 from server.guarantees.ledger import Ledger, Life
 from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_key
@@ -123,7 +123,11 @@ class LiveLinearizability:
         return self._search(key, EXPLORED_LIVE_MAX)
 
     def cas_applied(
-        self, shard: ObservedShard, replica: ObservedReplica, record: Record, event: EntryApplied
+        self,
+        shard: ObservedShard,
+        replica: ObservedReplica,
+        record: Record,
+        event: EntryApplied | EntryRevealed,
     ) -> None:
         """Check whether the result of a cas agrees with the log before it."""
         before = replica.log.get(record.index - 1)

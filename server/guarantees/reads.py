@@ -110,7 +110,7 @@ class Reads:
         shard = self.cluster.shard(event.shard)
         replica = shard.replica(event.node)
         record = shown_record(shard, replica, event.key, event.version, event.applied_index)
-        state = shard.last_applied(replica, event.applied_index)
+        state = shard.last_applied(replica, max(event.applied_index, event.version))
         if state is not None or event.applied_index == 0:  # Otherwise nothing is known about it.
             if life.answers is None:
                 life.answers = []

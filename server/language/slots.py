@@ -337,6 +337,12 @@ def _read_replication(cursor: Cursor) -> Values:
     return (_read_value_of(SETTINGS["replication"], cursor),)
 
 
+def _print_replication(policy: str) -> str:
+    """Return the textbook's word for a write's own policy or, if it has none, a real system's."""
+    words = (word for system in SYSTEMS.values() for word, own in system.per_write.items() if own == policy)
+    return policy if policy in SETTINGS["replication"].choices else next(words, policy)
+
+
 def print_value(name: str, value: str | int | bool) -> str:
     """Return a stored value as a user writes it: the inverse of `read_setting`."""
     if name not in SETTINGS:
@@ -494,7 +500,7 @@ SLOTS: dict[str, Slot] = {
     "key": Slot("<key>", _read_key, _WORD),
     "value": Slot("<value>", _read_value, _WORD),
     "expected": Slot("<expected>", _read_expected, one(lambda value: "none" if value is None else value)),
-    "replication": Slot("<policy>", _read_replication, _WORD),
+    "replication": Slot("<policy>", _read_replication, one(_print_replication)),
     "client": Slot("<client>", _read_client, _WORD),
     "shard": Slot("<shard>", _read_shard, _WORD),
     "letter": Slot("<letter>", _read_letter, _WORD),

@@ -201,6 +201,11 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     events.RequestDeduplicated: lambda event: (
         f"{event.node} already has this write at index {event.index}, so it doesn't add it again."
     ),
+    events.SendersChanged: lambda event: (
+        f"{event.node} has {counted(len(event.senders), 'connection')} to followers."
+    ),
+    events.WriteBlocked: lambda event: f"Operation {event.operation} has to wait on {event.node}.",
+    events.EntryRevealed: lambda event: f"{event.node} makes entry {event.index} readable out of turn.",
     events.WaitCancelled: lambda event: f"{event.node} stops waiting for copies of entry {event.index}.",
     events.WriteAcknowledged: lambda event: (
         f"{event.node} answers OK for entry {event.index}, which is on {listed(event.held_by)}."

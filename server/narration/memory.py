@@ -10,7 +10,7 @@ from collections import defaultdict
 from typing import Any
 
 from server.cluster import events
-from server.cluster.acknowledge import Condition
+from server.cluster.acknowledge import Condition, SenderRow
 from server.cluster.commands import Command
 from server.cluster.events import Event, MessageSent
 from server.cluster.leadership import DECISIVE, Leadership
@@ -78,6 +78,8 @@ class Memory:
         """Each leader's view of the in-sync set, by node and shard."""
         self.said: dict[tuple[Any, ...], None] = {}
         """Captions not to repeat, such as that nothing gets through a cut link."""
+        self.senders: dict[NodeId, dict[NodeId, SenderRow]] = {}
+        """The standbys that are connected to each streaming primary."""
         self._leadership = Leadership()
 
     # --- questions ---
@@ -180,7 +182,10 @@ class Memory:
                 self.votes[event.node, event.shard] = event.term, event.candidate
             case events.SemiSyncAdjusted():
                 self.semi_sync[event.node, event.shard] = event.condition
+            case events.SendersChanged():
+                self.senders[event.node] = {row.standby: row for row in event.senders}
             case events.LeaderStarted():
+                self.senders.pop(event.node, None)
                 self.semi_sync.pop((event.node, event.shard), None)
                 # The run opens as if everyone had voted for the first leader.
                 for node in self.voters if event.how == "initial" else (event.node,):

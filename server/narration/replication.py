@@ -190,7 +190,9 @@ def _diverged(memory: Memory, event: events.StandbyDiverged) -> Telling:
     return bad(plain, f"{node}'s log differs from {primary}'s at entry {event.index}: rewind {node}.")
 
 
-def _semi_sync_adjusted(memory: Memory, event: events.SemiSyncAdjusted) -> Telling:
+def _semi_sync_adjusted(memory: Memory, event: events.SemiSyncAdjusted) -> Telling | None:
+    if memory.settings.get("streaming"):
+        return None  # The caption about its connections says it.
     node, condition = event.node, event.condition
     if condition is None:
         return good(f"Enough followers have caught up, so {node} waits for them again before it says OK.")
@@ -220,6 +222,8 @@ def _hand_over_ended(memory: Memory, event: events.HandOverEnded) -> Telling:
 def _appended(memory: Memory, event: events.EntryAppended) -> Telling | None:
     entry = event.entry
     where = f"{event.node} appended entry {entry.index} (term {entry.term}): {entry.label}"
+    if entry.kind == "noop" and memory.settings.get("streaming"):
+        return info(f"{event.node} marks the point in its log where term {entry.term} branches off.", where)
     if entry.kind == "noop":
         return info(
             f"{event.node} begins its term with an empty entry. Once that's committed, so is all before it.",
@@ -259,7 +263,7 @@ def _members_changed(memory: Memory, leader: str, entry: LogEntry, where: str) -
 def _committed(memory: Memory, event: events.CommitAdvanced) -> Telling | None:
     """Tell of a commit on the leader only: followers learn of it later."""
     replica = memory.replica(event.node, event.shard)
-    if not replica.is_leader:
+    if not replica.is_leader or memory.settings.get("streaming"):
         return None
     records = [replica.log.get(index) for index in range(replica.commit_index + 1, event.index + 1)]
     entries = [record.entry for record in records if record is not None]
@@ -283,7 +287,7 @@ def _held(memory: Memory, holders: list[str], them: str) -> str:
 
 
 def _applied(memory: Memory, event: events.EntryApplied) -> Telling | None:
-    if event.changed:
+    if event.changed or event.key is None:
         return None
     replica = memory.replica(event.node, event.shard)
     record = replica.log.get(event.index)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from server.cluster.acknowledge import Condition, SemiSync, condition_of
+from server.cluster.acknowledge import Condition, SemiSync, condition_of, policy_and_level
 from server.cluster.messages import LogEntry, NodeId
 from server.guarantees import Life
 from server.narration.memory import Memory
@@ -12,7 +12,7 @@ from server.narration.words import counted, listed
 def awaited(memory: Memory, leader: NodeId, entry: LogEntry, shard: int) -> str:
     """Return the followers that must still store an entry before its leader answers OK: `C (dead)`, `1 more
     of B and C`. Return an empty text if there are none, or if the events don't tell."""
-    if memory.settings.get("level") == "applied":
+    if policy_and_level(memory.cluster.settings_of(leader))[1] == "applied":
         return ""
     condition = _condition(memory, leader, entry, shard)
     return _named(memory, leader, condition, memory.holders(entry.index, entry.term, shard))
@@ -67,7 +67,7 @@ def _condition(memory: Memory, leader: NodeId, entry: LogEntry, shard: int) -> C
     own = None if operation is None else operation.replication
     if (leader, shard) in memory.in_sync:
         return memory.in_sync[leader, shard].condition if own == "sync" else Condition(0, ())
-    policy = own or str(settings.get("replication", "async"))
+    policy, _ = policy_and_level(settings, own)
     return condition_of(policy, followers, rule, memory.semi_sync.get((leader, shard)))
 
 

@@ -28,7 +28,7 @@ class EntryState(TypedDict):
 class DiscardedEntry(EntryState):
     """An entry that a replica has discarded."""
 
-    reason: Literal["conflict", "crash"]
+    reason: Literal["conflict", "crash", "rewind"]
 
 
 class StoredValue(TypedDict):
@@ -48,6 +48,17 @@ class ProgressState(TypedDict):
     """The last entry up to which both logs are known to match."""
     held: int
     """The last entry that the leader knows this follower holds at the level that counts towards an OK."""
+
+
+class SenderState(TypedDict):
+    """A streaming primary's view of one connected standby, with log indexes as positions."""
+
+    state: Literal["catchup", "streaming"]
+    sync_state: Literal["async", "potential", "sync", "quorum"]
+    sent: int
+    write: int
+    flush: int
+    replay: int
 
 
 class ReplicaState(TypedDict):
@@ -86,6 +97,8 @@ class ReplicaState(TypedDict):
     """The leader's view of each follower."""
     in_sync: NotRequired[list[str]]
     """The in-sync set as it last knew it while leading, if followers fetch."""
+    senders: NotRequired[dict[str, SenderState]]
+    """The standbys that are connected to it, once it has been a streaming primary."""
     semi_sync: ConditionState | None
     """The followers that this leader's semi-sync waits for, unless its settings say it."""
 
@@ -215,6 +228,8 @@ class MessageState(TypedDict):
         "records",
         "alter",
         "metadata",
+        "connect",
+        "close",
         "write",
         "read",
         "cas",

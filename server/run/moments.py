@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from server.cluster import commands, events
+from server.cluster.acknowledge import policy_and_level
 from server.cluster.events import Event
 from server.cluster.messages import (
     AppendEntries,
@@ -333,7 +334,8 @@ class Moments:
             return
         if event.shard != operation["shard"]:
             return
-        if message.flushed_index < operation["index"] and self._state["settings"]["level"] != "received":
+        _, level = self._policy(event.target, operation)
+        if getattr(message, f"{level}_index") < operation["index"]:
             return
         sources = self._gather(("confirmations", self._operation), event.source)
         text = f"{_some(sources, 'The followers')} {_verb('confirm', sources)} {_noun(operation)}."
@@ -388,6 +390,10 @@ class Moments:
         until_us = operation["called_us"] + self._state["settings"]["operation-timeout"]
         self._show(event, text, place, until_us, tone="bad", is_quiet=True)
 
+    def _policy(self, leader: str, operation: Mapping[str, Any]) -> tuple[str, str]:
+        own = self._state["nodes"].get(leader, {}).get("settings", {})
+        return policy_and_level({**self._state["settings"], **own}, operation["replication"])
+
     def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
         """Say what a node answers, and which rule allows it to."""
         noun, key = _noun(operation), operation["key"]
@@ -414,7 +420,7 @@ class Moments:
             return f"{key} has another value, so {node} changes nothing."
         others = [holder for holder in self._holders if holder != node]
         followers = [name for name in self._voters if name != node]
-        match operation["replication"] or self._state["settings"]["replication"]:
+        match self._policy(node, operation)[0]:
             case "async":
                 return f"{node} says OK without waiting for {_some(followers, 'the others')}."
             case "quorum":
@@ -428,7 +434,8 @@ class Moments:
     # --- crashes, elections and losses --------------------------------------------------------------
 
     def _on_node_killed(self, event: events.NodeKilled) -> None:
-        self._tell_silence(event, event.node, f"{event.node} loses power.")
+        dies = "crashes" if self._state["settings"].get("streaming") else "loses power"
+        self._tell_silence(event, event.node, f"{event.node} {dies}.")
 
     def _on_node_paused(self, event: events.NodePaused) -> None:
         self._tell_silence(event, event.node, f"{event.node} freezes. To the others, it looks dead.")

@@ -15,7 +15,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from server.cluster import commands, events
-from server.cluster.acknowledge import Awaited, Condition, SemiSync, condition_of
+from server.cluster.acknowledge import Awaited, Condition, SemiSync, condition_of, policy_and_level
 from server.cluster.events import Event
 from server.cluster.leadership import DECISIVE, Leadership
 from server.cluster.messages import (
@@ -32,6 +32,7 @@ from server.cluster.messages import (
 )
 from server.cluster.settings import NODE_LETTERS, SAFETY_SWITCHES
 from server.language.facts import replicas_of
+from server.run.senders import SenderSurvey
 from server.run.shards import ShardSurvey
 
 Patch = list[Any]
@@ -94,6 +95,7 @@ class Picture:
         self._leadership = Leadership()
         self._survey = ShardSurvey(self.state)
         self._is_sharded = False
+        self._senders = SenderSurvey(self.state)
         self._follower_counts: Counter[int] = Counter()
         self._asking: dict[tuple[str, int], int] = {}
         """When each follower that's asking for votes ahead of an election last began to (pre-vote)."""
@@ -126,6 +128,9 @@ class Picture:
             self._note_roles(event)
         if type(event) in _CHANGE_WAITING:
             self._note_waiting()
+        if "streaming" in self.state["settings"]:
+            for path, shown in self._senders.observe(event):
+                self._set(path, shown)
         if self._is_sharded and self._survey.observe(event):
             for name, value in (("shards", self._survey.shards()), ("resharding", self._survey.resharding)):
                 if value != self.state[name]:
@@ -360,7 +365,7 @@ class Picture:
             shown["success"] = message.success
             if message.success:
                 held = {"received": message.received_index, "flushed": message.flushed_index}
-                held_index = held.get(self.state["settings"]["level"], message.applied_index)
+                held_index = held.get(policy_and_level(self.state["settings"])[1], message.applied_index)
                 shown["count"] = max(
                     0, held_index - self._told_index(event.source, event.target, event.shard)
                 )
@@ -599,8 +604,9 @@ class Picture:
     def _on_commit(self, event: events.CommitAdvanced) -> None:
         self._set_replica(event.node, event.shard, "commit_index", event.index)
 
-    def _on_applied(self, event: events.EntryApplied) -> None:
-        self._set_replica(event.node, event.shard, "applied_index", event.index)
+    def _on_applied(self, event: events.EntryApplied | events.EntryRevealed) -> None:
+        if type(event) is events.EntryApplied:
+            self._set_replica(event.node, event.shard, "applied_index", event.index)
         if event.changed and event.key is not None:
             path = ["nodes", event.node, "replicas", event.shard, "store", event.key]
             if event.value is None:
@@ -655,25 +661,27 @@ class Picture:
         """Return what an appended write waits for; None if its entry has no leader any more."""
         settings, nodes, shard = self.state["settings"], self.state["nodes"], operation["shard"]
         leader = self.state["leaders"][shard]
-        mark = {"flushed": "flushed_index", "applied": "applied_index"}.get(settings["level"])
+        if leader is None:
+            return None
+        settings = {**settings, **own} if (own := nodes[leader]["settings"]) else settings
+        replication, level = policy_and_level(settings, operation["replication"])
+        mark = {"flushed": "flushed_index", "applied": "applied_index"}.get(level)
 
-        def holds(node: str) -> bool:
+        def holds(node: str, mark: str | None = mark) -> bool:
             replica = nodes[node]["replicas"][shard]
             log, index = replica["log"], operation["index"]
             position = index - log[0]["index"] if log else 0
             has_entry = 0 <= position < len(log) and log[position]["term"] == operation["term"]
             return has_entry and (mark is None or index <= replica[mark])
 
-        if leader is None or not holds(leader):
+        if not holds(leader, mark and "flushed_index"):
             return None
         followers = tuple(
             name for name, each in replicas_of(self.state, shard).items() if each["voter"] and name != leader
         )
-        settings = {**settings, **nodes[leader]["settings"]}
         rule = SemiSync(settings["semi-sync-followers"], settings["semi-sync-nodes"])
         shown = nodes[leader]["replicas"][shard]["semi_sync"]
         adjusted = None if shown is None else Condition(shown["needed"], tuple(shown["nodes"]))
-        replication = operation["replication"] or settings["replication"]
         condition = condition_of(replication, followers, rule, adjusted)
         return condition.awaited([name for name in followers if holds(name)])
 
@@ -794,6 +802,7 @@ _FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
     events.LogFlushed: Picture._on_flushed,
     events.CommitAdvanced: Picture._on_commit,
     events.EntryApplied: Picture._on_applied,
+    events.EntryRevealed: Picture._on_applied,
     events.LogTruncated: Picture._on_truncated,
     events.SnapshotInstalled: Picture._on_snapshot,
     events.StoreRebuilt: Picture._on_rebuilt,
@@ -833,6 +842,7 @@ _CHANGE_WAITING = frozenset(
         events.LogFlushed,
         events.EntryApplied,
         events.SettingChanged,
+        events.SendersChanged,
         events.NodeAdmitted,
         events.NodeDismissed,
         events.NodeRemoved,

@@ -23,7 +23,7 @@ interface DiscardedEntry {
   expected: string | null;
   operation: number | null;
   label: string;
-  reason: "conflict" | "crash";
+  reason: "conflict" | "crash" | "rewind";
 }
 
 /** The value of a key, and the entry that set it. */
@@ -41,6 +41,16 @@ interface Progress {
   match: number;
   /** The last entry that the leader knows this follower holds at the level that counts towards an OK. */
   held: number;
+}
+
+/** A streaming primary's view of one connected standby, with log indexes as positions. */
+interface SenderState {
+  state: "catchup" | "streaming";
+  sync_state: "async" | "potential" | "sync" | "quorum";
+  sent: number;
+  write: number;
+  flush: number;
+  replay: number;
 }
 
 /** One node's replica of one shard. */
@@ -76,6 +86,8 @@ interface Replica {
   progress: Record<string, Progress>;
   /** The in-sync set as it last knew it while leading, if followers fetch. */
   in_sync?: string[];
+  /** The standbys that are connected to it, once it has been a streaming primary. */
+  senders?: Record<string, SenderState>;
   /** The followers that this leader's semi-sync waits for, unless its settings say it. */
   semi_sync: ConditionState | null;
 }
@@ -185,7 +197,7 @@ interface MessageState {
   shard: number;
   /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
   lane: number | null;
-  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "keys" | "fetch" | "records" | "alter" | "metadata" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
+  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "keys" | "fetch" | "records" | "alter" | "metadata" | "connect" | "close" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
   source: string;
   target: string;
   sent_us: number;

@@ -51,7 +51,7 @@ class PrimaryReplica(Replica):
             self.lead(message.successor_term, "handed over", ())
 
     def reject(self, client: Address, request: ClientRequest, error: str) -> None:
-        """Answer a write with the error `read only` or `cancelled`: it certainly wasn't done here."""
+        """Answer a write with an error, such as `read only`: it certainly wasn't done here."""
         self.record(RequestRefused, request.operation, error, None)
         self.send(client, ClientReply(request.operation, request.attempt, error, None, 0, None))
 

@@ -1,0 +1,32 @@
+"""The messages that open and close a standby's connection."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from server.cluster.messages import Signal
+
+
+@dataclass(frozen=True, slots=True)
+class StartReplication(Signal):
+    """A standby connects and asks for everything after the end of its log."""
+
+    kind = "connect"
+    last_index: int
+
+    @property
+    def says(self) -> str:
+        """The request."""
+        return f"a request for its log from entry {self.last_index + 1} on"
+
+
+@dataclass(frozen=True, slots=True)
+class CloseConnection(Signal):
+    """One end closes the connection. If its process has died, the operating system does that for it."""
+
+    kind = "close"
+
+    @property
+    def says(self) -> str:
+        """The news."""
+        return "word that their connection is closed"
