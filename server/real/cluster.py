@@ -41,6 +41,8 @@ class RealCluster(ABC):
     nodes: ClassVar[tuple[NodeId, ...]] = ("A", "B", "C")
     others: ClassVar[tuple[Address, ...]] = ()
     """Servers that hold no data but can be cut off."""
+    has_watermark: ClassVar[bool] = False
+    """True if `in_sync` and `high_watermark` mean the same as in the simulator, so they can be compared."""
 
     scratch: Scratch
     links: ProxyNetwork

@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
 DRIVERS = {
     "postgresql": "server.real.postgresql:PostgresqlCluster",
+    "kafka": "server.real.kafka.driver:KafkaCluster",
     "etcd": "server.real.etcd:EtcdCluster",
 }
 """The class that drives each system."""

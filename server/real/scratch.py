@@ -138,7 +138,7 @@ class Scratch:
     def copy(self, source: Path, name: str) -> Path:
         """Copy a folder for the servers."""
         target = self.root / name
-        shutil.copytree(source, target, copy_function=shutil.copy)
+        shutil.copytree(source, target)
         for path in target.rglob("*"):
             self._hand_over(path)
         return self._hand_over(target)
@@ -148,7 +148,7 @@ class Scratch:
         kept = cache_folder() / f"{name}-{hashlib.sha256(recipe.encode()).hexdigest()[:8]}"
         if os.access(kept, os.R_OK):
             return kept
-        built = self.root / "template"
+        built = self.root / f"new-{name}"
         build(built)
         with suppress(OSError):  # Another driver was faster, or there's no cache. This copy works anyway.
             kept.parent.mkdir(parents=True, exist_ok=True)

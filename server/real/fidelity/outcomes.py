@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field
+from contextlib import suppress
+from dataclasses import dataclass
 from typing import Any, NamedTuple, NoReturn, cast
 
+from server.cluster.commands import CommandRefused
 from server.cluster.messages import NodeId
+from server.cluster.protocols.fetch.messages import CONTROLLER
 from server.guarantees import Judges
 from server.language import Expression
 from server.language.facts import Facts
@@ -40,8 +43,9 @@ class Outcomes:
     """The nodes that believe they lead."""
     leader: NodeId | None
     lost: list[int]
-    positions: dict[str, Any] = field(default_factory=dict)
-    """The facts that only some systems have, by name."""
+    in_sync: list[NodeId] | None
+    """The controller's in-sync set, if there's a controller and a running node can ask it."""
+    high_watermark: int | None
 
     def table(self) -> dict[str, str]:
         """Return what's compared at the end of every case. An election's winner comes down to chance."""
@@ -52,6 +56,10 @@ class Outcomes:
             rows[title] = f"ok, {each.result or 'none'}" if has_value else each.outcome
         for node, store in self.stores.items():
             rows[f"store({node})"] = " ".join(f"{key}={store[key]}" for key in sorted(store)) or "empty"
+        if self.in_sync is not None:
+            rows["in_sync"] = " ".join(self.in_sync) or "none"
+        if self.high_watermark is not None:
+            rows["high_watermark"] = str(self.high_watermark)
         return rows | {"leaders": str(len(self.leaders))}
 
     def satisfy(self, condition: Expression) -> bool:
@@ -69,12 +77,21 @@ class Outcomes:
             replica = _Visible(role="leader" if node in self.leaders else "follower")
             if node in self.stores:
                 replica["store"] = {key: {"value": value} for key, value in self.stores[node].items()}
+            if node == self.leader and self.high_watermark is not None:
+                replica["commit_index"] = self.high_watermark
             nodes[node] = _Visible(state=state, replicas=[replica])
         operations = {
             str(number): _Visible(each._asdict(), id=number) for number, each in enumerate(self.operations, 1)
         }
         settings = _Visible(shards=1, sharding="hash", splits="even")
-        return _Visible(nodes=nodes, operations=operations, leaders=[self.leader], settings=settings)
+        assignment = _Visible() if self.in_sync is None else _Visible(in_sync=self.in_sync)
+        return _Visible(
+            nodes=nodes,
+            operations=operations,
+            leaders=[self.leader],
+            settings=settings,
+            assignments=[assignment],
+        )
 
 
 class _Visible(dict[str, Any]):
@@ -91,13 +108,22 @@ def simulated_outcomes(run: Run) -> Outcomes:
     """Look at a simulated cluster."""
     facts = run.facts()
     states = {node: facts.machine(node)["state"] for node in facts.nodes()}
+    has_controller, leader = bool(run.state.get("assignments")), facts.leader()
+    is_informed = has_controller and any(
+        state == "up"
+        and not facts.machine(node)["fenced"]
+        and not any(facts.link_facts(link).get("cut") for link in ((node, CONTROLLER), (CONTROLLER, node)))
+        for node, state in states.items()
+    )
     return Outcomes(
         [OperationOutcome(*(each[name] for name in OperationOutcome._fields)) for each in facts.operations()],
         states,
         {node: facts.values(node) for node in states if states[node] == "up"},
         [node for node in states if states[node] != "dead" and facts.replica(node)["role"] == "leader"],
-        facts.leader(),
+        leader,
         list(run.judges.lost),
+        facts.in_sync() if is_informed else None,
+        facts.high_watermark() if has_controller and leader and states[leader] == "up" else None,
     )
 
 
@@ -116,4 +142,11 @@ def real_outcomes(cluster: RealCluster, lost: list[int]) -> Outcomes:
             if each.kind != "read" and each.outcome == "ok" and number not in kept
         ]
     stores = {node: cluster.store(node) for node in cluster.running()}
-    return Outcomes(operations, dict(cluster.states), stores, cluster.leaders(), leader, lost)
+    in_sync = high_watermark = None
+    if cluster.has_watermark:
+        high_watermark = cluster.high_watermark()
+        with suppress(CommandRefused):
+            in_sync = cluster.in_sync()
+    return Outcomes(
+        operations, dict(cluster.states), stores, cluster.leaders(), leader, lost, in_sync, high_watermark
+    )

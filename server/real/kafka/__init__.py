@@ -1,0 +1,1 @@
+"""Real Kafka: `jars` finds it, `driver` runs it, and `protocol` talks to it."""
