@@ -157,9 +157,10 @@ class Client:
         pending.unanswered[pending.attempt] = pending.target = target
         self.balancer.sent(target)
         shard = pending.shard
+        is_for_any_role = pending.is_pinned and self.simulation.settings.transaction_ids != "none"
         request = ClientRequest(
             pending.operation, pending.attempt, pending.kind, pending.key,
-            pending.value, pending.expected, pending.leader_only,
+            pending.value, pending.expected, pending.leader_only and not is_for_any_role,
             self._token(shard) if pending.kind == "read" else NOTHING,
             self._staleness_bound_us() if pending.kind == "read" else None,
             pending.replication,

@@ -464,6 +464,8 @@ class Controller:
             refuse(f"{node.name} is {node.state}: restart or resume it first.")
         if not isinstance(others[0], PrimaryReplica):
             refuse(f"{node.name} does that by itself as soon as it follows {others[0].machine.name}.")
+        if not others[0].can_rewind:
+            refuse(f"This system has no tool to rewind {node.name}. Remove it, and add a fresh copy instead.")
         self.simulation.accept(command)
         for leader in others:
             replica = node.replicas[leader.shard]

@@ -599,7 +599,10 @@ class EntryRevealed(Event):
 class LogTruncated(Event):
     """Entries from `from_index` on were removed from this log. `reason`: `conflict` (they differ from the
     leader's log, Raft §5.3) or `crash` (they were never flushed). The flushed, committed and applied indexes
-    move back if needed; `store.rebuilt` follows if applied entries were removed."""
+    move back if needed; `store.rebuilt` follows if applied entries were removed.
+
+    With transaction IDs: `unapplied` (a relay log was deleted), `rollback` (crash recovery) or `errant` (the
+    leader doesn't have them, but their rows stay)."""
 
     name = "log.truncated"
     node: NodeId
@@ -608,6 +611,49 @@ class LogTruncated(Event):
     entries: tuple[LogEntry, ...]
     """The removed entries, oldest first."""
     reason: str
+
+
+@dataclass(slots=True)
+class ErrantWritten(Event):
+    """A follower applied a client's write and answered OK. The entry is in no log, so its index is 0.
+    `store.rebuilt` follows."""
+
+    name = "errant.written"
+    node: NodeId
+    shard: int
+    entry: LogEntry
+
+
+@dataclass(slots=True)
+class ReplicationStarted(Event):
+    """A follower with transaction IDs begins to receive and apply a leader's entries."""
+
+    name = "replication.started"
+    node: NodeId
+    shard: int
+    leader: NodeId
+
+
+@dataclass(slots=True)
+class ReplicationStopped(Event):
+    """Such a follower can't apply an entry (`reason`: `duplicate key`, `missing row`, `out of order`), or
+    can't get the next one (`purged`)."""
+
+    name = "replication.stopped"
+    node: NodeId
+    shard: int
+    reason: str
+    entry: LogEntry | None
+
+
+@dataclass(slots=True)
+class RelayLogAwaited(Event):
+    """Such a follower was promoted, and leads once it has applied the entries that it has received."""
+
+    name = "relay.awaited"
+    node: NodeId
+    shard: int
+    count: int
 
 
 @dataclass(slots=True)

@@ -169,6 +169,12 @@ class Settings:
     outstanding: int = 10
     arrivals: str = "even"
     keys: int = 3
+    transaction_ids: str = "none"
+    wait_point: str = "before-visible"
+    follower_confirms: bool = True
+    keep_unapplied: bool = True
+    recover_as: str = "before"
+    strict_order: bool = False
 
     @property
     def routing(self) -> Routing:
@@ -218,6 +224,7 @@ class Settings:
             raise CommandRefused("Streaming replication copies a whole server, so it can't have shards.")
         if self.streaming and (self.level != "flushed" or self.semi_sync_timeout_us):
             raise CommandRefused("With streaming, use commit-level instead of level and semi-sync-timeout.")
+        self._check_transaction_ids()
         if self.replication_factor > self.nodes:
             raise CommandRefused(
                 f"A replication factor of {self.replication_factor} needs as many nodes, and there are only "
@@ -233,6 +240,16 @@ class Settings:
         if self.reads not in READ_ROUTES and self.reads not in NODE_LETTERS[: LIMITS.nodes_max]:
             raise CommandRefused(f"Reads can't go to {self.reads}.")
 
+    def _check_transaction_ids(self) -> None:
+        if self.transaction_ids == "none":
+            for name, value in _NEED_IDS.items():
+                if self.value(name) == value:
+                    raise CommandRefused(f"That value of {name} needs a run with transaction-ids.")
+        elif self.shards > 1 or self.replication_factor:
+            raise CommandRefused("In this cluster, every node has all the data: it can't have shards.")
+        elif self.streaming:
+            raise CommandRefused("A run can have streaming or transaction-ids, but not both.")
+
     def _check_fetch(self) -> None:
         if self.session == "bounded-staleness":
             raise CommandRefused(
@@ -245,6 +262,8 @@ class Settings:
 
     def check_own_policy(self, policy: str) -> None:
         """Refuse a policy that a single write can't have in this protocol."""
+        if self.transaction_ids != "none":
+            raise CommandRefused("Semi-sync is a setting of the server here: a single write can't choose.")
         if self.streaming and policy in COMMIT_LEVELS:
             return
         if self.protocol != "fetch":
@@ -264,6 +283,11 @@ NOT_IN_FETCH = (
     "quorum-check",
 )  # fmt: skip
 """Settings that every run records, but that the protocol `fetch` has no use for."""
+
+_NEED_IDS = {
+    "standby-writes": "accept", "wait-point": "after-visible", "follower-confirms": False,
+    "keep-unapplied": False, "recover-as": "follower", "strict-order": True,
+}  # fmt: skip
 
 READ_ROUTES = ("leader", "any", "round-robin", "least-busy", "best-of-two", "nearest", "sticky")
 """Ways to choose the node for a read, besides naming one."""
@@ -313,15 +337,16 @@ _TABLE = (
     Setting("semi-sync-timeout", "semi_sync_timeout_us", "time",
             "How long a write waits for followers under semi-sync. After that, the leader answers OK without "
             "them until one has caught up. With none, the write waits as long as it takes.",
-            minimum=MILLISECOND, maximum=600 * SECOND, zero="none", per_node=True, per_node_in="primary"),
+            minimum=MILLISECOND, maximum=LIMITS.time_us_max, zero="none",
+            per_node=True, per_node_in="primary"),
     Setting("cancel", "cancel", "choice",
             "What cancelling a waiting write does: only its client stops waiting (local), or the leader "
             "keeps the write and either answers OK with a warning (warning) or hangs up (disconnect).",
             choices=("local", "warning", "disconnect"), protocols=("primary",)),
     Setting("standby-writes", "standby_writes", "choice",
-            "What a follower does with a write: it names the leader (redirect), or says that it's read-only "
-            "(error).",
-            choices=("redirect", "error"), per_node=True, protocols=("primary",)),
+            "What a follower does with a write: it names the leader (redirect), says that it's read-only "
+            "(error) or, if the command names it, keeps the write to itself (accept).",
+            choices=("redirect", "error", "accept"), per_node=True, protocols=("primary",)),
     Setting("apply-delay", "apply_delay_us", "time",
             "How old a write must be before a follower applies it. The follower still stores it at once.",
             minimum=0, maximum=LIMITS.time_us_max, per_node=True, protocols=("primary",)),
@@ -374,6 +399,25 @@ _TABLE = (
     Setting("preferred-leader", "preferred_leader", "switch",
             "Every five minutes, the controller gives each shard back to its first replica.",
             protocols=("fetch",)),
+    Setting("transaction-ids", "transaction_ids", "choice",
+            "How a follower tells its leader what it has: by its place in the log (none), the IDs of all its "
+            "writes (sets), or the ID of its last one (sequence). With IDs, it never undoes a write.",
+            choices=("none", "sets", "sequence"), is_fixed=True, protocols=("primary",)),
+    Setting("wait-point", "wait_point", "choice",
+            "Whether semi-sync waits for followers before or after readers on the leader can see the write.",
+            choices=("before-visible", "after-visible"), per_node=True, protocols=("primary",)),
+    Setting("follower-confirms", "follower_confirms", "switch", "A follower takes part in semi-sync.",
+            per_node=True, protocols=("primary",)),
+    Setting("keep-unapplied", "keep_unapplied", "switch",
+            "A follower that restarts keeps the entries that it had received but not applied.",
+            per_node=True, protocols=("primary",)),
+    Setting("recover-as", "recover_as", "choice",
+            "How a leader restarts: as it was (before), or as a follower that rolls back the writes that "
+            "readers couldn't see yet (follower).",
+            choices=("before", "follower"), per_node=True, protocols=("primary",)),
+    Setting("strict-order", "strict_order", "switch",
+            "A follower with a write of its own stops applying its leader's, even if they don't conflict.",
+            per_node=True, protocols=("primary",)),
     Setting("reads", "reads", "choice",
             "The node that reads go to when the command doesn't name one.",
             choices=(*READ_ROUTES, *NODE_LETTERS)),

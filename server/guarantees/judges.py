@@ -13,7 +13,7 @@ from server.guarantees.invariants import Invariants
 from server.guarantees.ledger import Ledger, Life
 from server.guarantees.linearizability import KeyVerdict
 from server.guarantees.live import LiveLinearizability
-from server.guarantees.observed import ObservedCluster
+from server.guarantees.observed import Copy, ObservedCluster, Record
 from server.guarantees.reads import ReadJudgement, Reads
 from server.guarantees.sessions import Sessions
 from server.guarantees.traffic import Traffic
@@ -261,6 +261,8 @@ class Judges:
             copy = record.copies.get(event.node)
             if copy is not None:
                 copy.applied_us = event.at_us
+            if replica.errant and replica.has_errant(record):
+                self.ledger.errant_logged(shard, replica, record)
             if record.is_effective is None:
                 record.is_effective = event.changed
             if record.entry.kind == "cas":
@@ -273,6 +275,8 @@ class Judges:
         shard = self.cluster.shard(event.shard)
         replica = shard.replica(event.node)
         removed = shard.truncate(replica, event.from_index, event.at_us, event.reason)
+        if event.reason == "errant":
+            replica.errant |= {record.entry.operation: record for record in removed}
         if replica is shard.authority:
             self.linearizability.truncated(shard, event.from_index)
         found = self.ledger.truncated(shard, replica, removed)
@@ -287,7 +291,22 @@ class Judges:
     def _on_store_rebuilt(self, event: events.StoreRebuilt) -> None:
         replica = self.cluster.shard(event.shard).replica(event.node)
         replica.applied_index, replica.commit_index = event.applied_index, event.commit_index
+        errant = {key: row for key, row in replica.store.items() if row[1] and replica.has_errant(row[1])}
         replica.store = {key: (value, replica.log.get(index)) for key, value, index, _ in event.store}
+        replica.store |= errant
+
+    def _on_errant_written(self, event: events.ErrantWritten) -> None:
+        shard, entry, at_us = self.cluster.shard(event.shard), event.entry, event.at_us
+        replica = shard.replica(event.node)
+        # It takes the place of the last applied entry, so it follows everything that entry follows.
+        index = replica.applied_index
+        record = Record(entry, index, replica.term_at(index), None, None, event.node, at_us, event.sequence)
+        record.copies[event.node] = Copy(at_us, at_us, at_us)
+        replica.errant[entry.operation] = record
+        replica.store[entry.key or ""] = (entry.value, record)
+        life, _ = self.ledger.entry_stored(shard, replica, record)
+        if life is not None:
+            self.ledger.confirmed(shard, life, event.node, at_us, record)
 
     # --- operations ------------------------------------------------------------------------------
 
@@ -374,6 +393,7 @@ _HANDLERS: dict[type[events.Event], Callable[[Judges, Any], None]] = {
     events.LogTruncated: Judges._on_log_truncated,
     events.SnapshotInstalled: Judges._on_snapshot_installed,
     events.StoreRebuilt: Judges._on_store_rebuilt,
+    events.ErrantWritten: Judges._on_errant_written,
     events.LoadChanged: Judges._on_load_changed,
     events.OperationStarted: Judges._on_operation_started,
     events.OperationRetried: Judges._on_operation_retried,

@@ -220,6 +220,14 @@ class Ledger:
             return life, self._judge(life, shard)
         return life, []
 
+    def errant_logged(self, shard: ObservedShard, replica: ObservedReplica, record: Record) -> None:
+        """Count a write only once, now that a node that had it outside its log has it in the log."""
+        del replica.errant[record.entry.operation]
+        life = self.lives.get(record.entry.operation or 0)
+        if life is not None and replica is shard.authority:
+            life.present -= 1
+            self._judge(life, shard)
+
     def truncated(
         self, shard: ObservedShard, replica: ObservedReplica, removed: list[Record]
     ) -> list[Finding]:
@@ -261,8 +269,8 @@ class Ledger:
         return findings
 
     def _shift(self, replica: ObservedReplica, common: int, change: int, touched: dict[int, Life]) -> None:
-        for index in range(common + 1, replica.last_index + 1):
-            record = replica.log.get(index)
+        logged = map(replica.log.get, range(common + 1, replica.last_index + 1))
+        for record in (*logged, *replica.errant.values()):
             if record is None or record.entry.operation is None:
                 continue
             life = self.lives.get(record.entry.operation)
@@ -338,6 +346,7 @@ class Ledger:
         return any(
             record.is_held() and (record.term >= shard.authority_term or shard.has_crashed_away(record))
             for record in life.records
+            if record.entry.index
         )
 
     def _list(self, life: Life, shard: ObservedShard) -> None:
@@ -432,6 +441,8 @@ def _why_lost(cluster: ObservedCluster, shard: ObservedShard, life: Life) -> str
     leader = shard.authority
     if record is None or leader is None or node is None:
         return f"{start}, but it was never in any log."
+    if record.entry.index == 0:
+        return f"{start}, a follower. Followers send nothing back, so {leader.node} doesn't have it."
     if leader.node == node:
         return f"{start}, {_own_crash(record, node, shard)}"
     had = _what_leader_had(record, leader.node)
@@ -446,7 +457,7 @@ def _own_crash(record: Record, node: NodeId, shard: ObservedShard) -> str:
     copy = record.copies.get(node)
     if copy is None or copy.gone_us is None:
         return "which never had it."
-    if copy.gone_because == "conflict":
+    if copy.gone_because != "crash":
         return f"which discarded it at {seconds(copy.gone_us)}."
     crash = f"which died at {seconds(copy.gone_us)} before the entry was on its disk"
     holders = [name for name, held in record.copies.items() if held.gone_us is None]

@@ -70,6 +70,12 @@ class ObservedReplica:
     is_leader: bool = False
     store: dict[str, tuple[str | None, Record | None]] = field(default_factory=dict)
     """The value of each key here and the entry that set it, including deletes."""
+    errant: dict[int | None, Record] = field(default_factory=dict)
+    """The writes that it has applied outside its log, by operation."""
+
+    def has_errant(self, record: Record) -> bool:
+        """Return whether it has applied this write outside its log."""
+        return record.entry.operation in self.errant
 
     def term_at(self, index: int) -> int:
         """Return the term of an entry, or 0 if there is no such entry."""

@@ -236,7 +236,7 @@ def shown_record(
 ) -> Record | None:
     """Return the entry that a read of `key` saw, which may be a delete, or `None` if there was none."""
     _, record = replica.store.get(key, (None, None))
-    if record is not None and record.index <= applied_index:
+    if record is not None and (record.index <= applied_index or replica.has_errant(record)):
         return record
     if version > 0:
         return replica.log.get(version)

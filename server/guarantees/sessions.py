@@ -221,7 +221,7 @@ class Sessions:
         if last is None or last.record is None:
             return []
         self.consistent_prefix.judge()
-        if shard.follows(shown.state, last.record):
+        if shard.follows(shown.state, last.record) or shard.replica(shown.node).has_errant(last.record):
             return []
         seen, seen_key = last.record, last.record.entry.key or ""
         first = f"Client {life.client} read {value_text(seen_key, last.value)} from {last.node}"
@@ -253,7 +253,8 @@ class Sessions:
             findings += self._judge_lost(session, life, shard)
         if session.unfollowed:
             findings += self._judge_unfollowed(session, life, shard)
-        if life.returned_sequence is not None and life.outcome == "ok":
+        is_passed_on = shard.authority is not None and shard.authority.has_errant(record)
+        if life.returned_sequence is not None and life.outcome == "ok" and not is_passed_on:
             findings += self._judge_late(session, life, shard)
         return findings
 

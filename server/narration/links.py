@@ -181,6 +181,10 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     events.LogTruncated: lambda event: (
         f"{event.node} discards {counted(len(event.entries), 'entry')}, starting at index {event.from_index}."
     ),
+    events.ErrantWritten: lambda event: f"{event.node}, a follower, commits {entry_text(event.entry)} alone.",
+    events.ReplicationStarted: lambda event: f"{event.node} starts to replicate from {event.leader}.",
+    events.ReplicationStopped: lambda event: f"{event.node} stops replicating ({event.reason}).",
+    events.RelayLogAwaited: lambda event: f"{event.node} applies what it has received before it leads.",
     events.StoreRebuilt: lambda event: f"{event.node} rebuilds its store from its log.",
     events.SnapshotInstalled: lambda event: f"{event.node} takes over {event.leader}'s snapshot.",
     events.OperationStarted: lambda event: (

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 
 from server.cluster.events import Event, OperationEnded
 from server.guarantees import Finding, Judges
-from server.narration import fetching, operations, replication, shards, standbys, surroundings
+from server.narration import binlog, fetching, operations, replication, shards, standbys, surroundings
 from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.words import Telling
 
@@ -37,7 +37,10 @@ class Narrator:
 
     def tell(self, event: Event) -> Telling | None:
         """Return the event's caption, or None if it isn't worth one."""
-        telling = self._caption(event) if type(event) in _TOLD else None
+        if type(event) in binlog.TELLERS and self.memory.settings.get("transaction-ids", "none") != "none":
+            telling = binlog.TELLERS[type(event)](self.memory, event)
+        else:
+            telling = self._caption(event) if type(event) in _TOLD else None
         self.memory.observe(event)
         return telling
 

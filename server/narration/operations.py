@@ -193,6 +193,8 @@ def _read(memory: Memory, event: events.ReadAnswered) -> Telling | None:
     if event.operation in memory.quiet:
         return None
     source = f"the value is from entry {event.version}" if event.version else "there is no value"
+    if event.value is not None and not event.version:
+        source = "the value is from an errant transaction"
     precise = f"{event.node} has applied its log up to {event.applied_index}; {source}."
     if event.value is None:
         return info(f"{event.node} looks up {event.key} in its own store and finds nothing.", precise)
@@ -225,7 +227,7 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
     if event.outcome == "failed":
         if told == "too few":
             return bad(f"{who} learns that {what} didn't happen: too few followers are in sync.", precise)
-        return _failed(event, who, operation, precise)
+        return _failed(event, who, operation, precise, told)
     if operation.kind == "read":
         if event.value is None:
             return good(
@@ -235,13 +237,13 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
     return good(f"{who} gets its OK for {what} after {after}.", precise)
 
 
-def _failed(event: events.OperationEnded, who: str, operation: Life, precise: str) -> Telling:
+def _failed(event: events.OperationEnded, who: str, operation: Life, precise: str, told: str) -> Telling:
     if event.node is None:
         return bad(
             f"{who} gives up on {operation.noun}: every node refused, so it definitely didn't happen.",
             precise,
         )
-    if not event.version:
+    if not event.version and told != "failed":
         return bad(f"{who} gives up on {operation.noun}: {event.node} has too much to do.", precise)
     was = "had no value" if event.value is None else f"was {event.value}"
     return bad(f"{who} learns that {operation.noun} didn't happen: {operation.key} {was}.", precise)

@@ -125,7 +125,7 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
             precise,
         )
     if event.how == "promoted":
-        lacks = _lacks(memory, node, event.shard)
+        lacks = missing_from(memory, node, event.shard)
         return Telling(
             f"The operator makes {node} leader of term {term}.{lacks}", precise, "bad" if lacks else "good"
         )
@@ -134,7 +134,7 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
     return good(f"{node} is still leader of term {term}: as far as it knows, nobody replaced it.", precise)
 
 
-def _lacks(memory: Memory, node: str, shard: int) -> str:
+def missing_from(memory: Memory, node: str, shard: int) -> str:
     """Say which node has the most entries that a promoted node is missing; empty if none has any."""
     own = memory.replica(node, shard).log
     worst, worst_count = "", 0

@@ -28,7 +28,7 @@ class EntryState(TypedDict):
 class DiscardedEntry(EntryState):
     """An entry that a replica has discarded."""
 
-    reason: Literal["conflict", "crash", "rewind"]
+    reason: Literal["conflict", "crash", "rewind", "unapplied", "rollback"]
 
 
 class StoredValue(TypedDict):
@@ -59,6 +59,15 @@ class SenderState(TypedDict):
     write: int
     flush: int
     replay: int
+
+
+class GtidState(TypedDict):
+    """A node's global transaction IDs: sets such as `A:1-3,B:1`, or positions such as `0-2-4`."""
+
+    retrieved: str
+    """The transactions in its log, applied or not."""
+    executed: str
+    """The transactions that it has applied, including errant ones."""
 
 
 class ReplicaState(TypedDict):
@@ -93,6 +102,12 @@ class ReplicaState(TypedDict):
     applied_index: int
     store: dict[str, StoredValue]
     discarded: list[DiscardedEntry]
+    gtids: NotRequired[GtidState]
+    """This and the next two are only there in a run with `transaction-ids`."""
+    errant: NotRequired[list[EntryState]]
+    """The newest writes that it has applied outside its log. Their rows in `store` have index 0."""
+    stopped: NotRequired[Literal["duplicate key", "missing row", "out of order", "diverged", "purged"] | None]
+    """The error that has stopped its applier (the first three) or its receiver."""
     progress: dict[str, ProgressState]
     """The leader's view of each follower."""
     in_sync: NotRequired[list[str]]

@@ -28,6 +28,7 @@ from server.cluster.messages import (
 )
 from server.guarantees import Finding
 from server.language.facts import replicas_of
+from server.narration.binlog import trouble
 from server.narration.standbys import ANSWERS
 from server.narration.words import listed, opening, spoken
 
@@ -540,7 +541,13 @@ class Moments:
             )
             self._show(event, text, [event.node], until_us, is_about_cluster=True)
 
+    def _on_trouble(self, event: Any) -> None:
+        if self._state["settings"].get("transaction-ids", "none") != "none" and (text := trouble(event)):
+            until_us = event.at_us + self._scaled(LOSS_US)
+            self._show(event, text, [event.node], until_us, tone="bad", is_about_cluster=True)
+
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
+        self._on_trouble(event)
         names = [entry.label for entry in event.entries if entry.key is not None]
         if event.reason == "conflict" and names:
             text = f"{event.node} drops {_writes(names)}: the new leader doesn't have {_them(names)}."
@@ -681,6 +688,10 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.OperationEnded: Moments._on_operation_ended,
     events.EntryAppended: Moments._on_entry_appended,
     events.EntryReceived: Moments._on_entry_received,
+    events.ErrantWritten: Moments._on_trouble,
+    events.ReplicationStopped: Moments._on_trouble,
+    events.StandbyDiverged: Moments._on_trouble,
+    events.RelayLogAwaited: Moments._on_trouble,
     events.WriteAcknowledged: Moments._on_write_acknowledged,
     events.ReadDeferred: Moments._on_read_deferred,
     events.MessageSent: Moments._on_message_sent,

@@ -34,6 +34,7 @@ from server.cluster.settings import NODE_LETTERS, SAFETY_SWITCHES
 from server.language.facts import replicas_of
 from server.run.senders import SenderSurvey
 from server.run.shards import ShardSurvey
+from server.run.transactions import GTID_EVENTS, Gtids
 
 Patch = list[Any]
 Document = dict[str, Any]
@@ -96,6 +97,7 @@ class Picture:
         self._survey = ShardSurvey(self.state)
         self._is_sharded = False
         self._senders = SenderSurvey(self.state)
+        self._gtids: Gtids | None = None
         self._follower_counts: Counter[int] = Counter()
         self._asking: dict[tuple[str, int], int] = {}
         """When each follower that's asking for votes ahead of an election last began to (pre-vote)."""
@@ -122,6 +124,8 @@ class Picture:
         fold = _FOLDS.get(type(event))
         if fold is not None:
             fold(self, event)
+        if self._gtids is not None and type(event) in GTID_EVENTS:
+            self._note_gtids(self._gtids, event)
         if type(event) in DECISIVE:
             self._note_leaders(event)
         if type(event) in _CHANGE_ROLES:
@@ -187,6 +191,8 @@ class Picture:
             self._set(["nodes", event.node, "settings", event.setting], event.value)
             return
         self._set(["settings", event.setting], event.value)
+        if event.setting == "transaction-ids" and event.value != "none":
+            self._gtids = Gtids(str(event.value))
         if event.setting in SAFETY_SWITCHES:
             is_off = [name for name in SAFETY_SWITCHES if self.state["settings"].get(name) is False]
             if is_off != self.state["run"]["modified"]:
@@ -620,7 +626,7 @@ class Picture:
         log = replica["log"]
         first_index = log[0]["index"] if log else event.from_index
         self._keep_first([*path, "log"], max(0, event.from_index - first_index))
-        for entry in event.entries[-DISCARDED_SHOWN:]:
+        for entry in event.entries[-DISCARDED_SHOWN:] if event.reason != "errant" else ():
             self._append([*path, "discarded"], {**_shown(entry), "reason": event.reason})
         if len(replica["discarded"]) > DISCARDED_SHOWN:
             self._drop_first([*path, "discarded"], len(replica["discarded"]) - DISCARDED_SHOWN)
@@ -635,6 +641,11 @@ class Picture:
         self._set_replica(event.node, event.shard, "log", behind[-SNAPSHOT_SHOWN:])
         for mark in ("flushed_index", "commit_index", "applied_index"):
             self._set_replica(event.node, event.shard, mark, event.index)
+
+    def _note_gtids(self, gtids: Gtids, event: Any) -> None:
+        path = ["nodes", event.node, "replicas", 0]
+        for name, value in gtids.observe(event).items():
+            self._set([*path, name], list(map(_shown, value)) if name == "errant" else value)
 
     def _on_rebuilt(self, event: events.StoreRebuilt) -> None:
         self._set_replica(event.node, event.shard, "applied_index", event.applied_index)

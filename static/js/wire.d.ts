@@ -23,7 +23,7 @@ interface DiscardedEntry {
   expected: string | null;
   operation: number | null;
   label: string;
-  reason: "conflict" | "crash" | "rewind";
+  reason: "conflict" | "crash" | "rewind" | "unapplied" | "rollback";
 }
 
 /** The value of a key, and the entry that set it. */
@@ -51,6 +51,14 @@ interface SenderState {
   write: number;
   flush: number;
   replay: number;
+}
+
+/** A node's global transaction IDs: sets such as `A:1-3,B:1`, or positions such as `0-2-4`. */
+interface GtidState {
+  /** The transactions in its log, applied or not. */
+  retrieved: string;
+  /** The transactions that it has applied, including errant ones. */
+  executed: string;
 }
 
 /** One node's replica of one shard. */
@@ -82,6 +90,12 @@ interface Replica {
   applied_index: number;
   store: Record<string, StoredValue>;
   discarded: DiscardedEntry[];
+  /** This and the next two are only there in a run with `transaction-ids`. */
+  gtids?: GtidState;
+  /** The newest writes that it has applied outside its log. Their rows in `store` have index 0. */
+  errant?: Entry[];
+  /** The error that has stopped its applier (the first three) or its receiver. */
+  stopped?: "duplicate key" | "missing row" | "out of order" | "diverged" | "purged" | null;
   /** The leader's view of each follower. */
   progress: Record<string, Progress>;
   /** The in-sync set as it last knew it while leading, if followers fetch. */

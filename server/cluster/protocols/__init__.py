@@ -5,6 +5,7 @@ leads. In `fetch`, followers ask for the log, and a controller decides.
 """
 
 from server.cluster.protocols.fetch.replica import FetchReplica
+from server.cluster.protocols.primary.binlog.replica import BinlogReplica
 from server.cluster.protocols.primary.replica import PrimaryReplica
 from server.cluster.protocols.primary.streaming.replica import StreamingReplica
 from server.cluster.protocols.votes.replica import RaftReplica
@@ -17,6 +18,8 @@ PROTOCOLS: dict[str, type[Replica]] = {"votes": RaftReplica, "fetch": FetchRepli
 
 def replica_class(settings: Settings) -> type[Replica]:
     """Return the class of replica for a run."""
+    if settings.transaction_ids != "none":
+        return BinlogReplica
     if settings.streaming:
         return StreamingReplica
     return PROTOCOLS[settings.protocol]

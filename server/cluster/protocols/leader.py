@@ -127,17 +127,22 @@ class Leader(Role):
         self._hand_over: Timer | None = None
 
     def start(self, how: str, votes: tuple[NodeId, ...]) -> None:
-        """Announce the leadership and begin the term with an empty entry: only an entry of this term can
-        commit those of earlier ones (Raft §5.4.2, §8). A run's first term has none before it."""
+        """Announce the leadership and begin the term."""
         replica = self.replica
         replica.record(LeaderStarted, replica.term, how, votes)
         self.replica.placement.show_members(self.machine.name, replica.members)
-        if replica.log.last_term != replica.term > 1:
-            self.own_index += 1
-            self._append(LogEntry(self.own_index, replica.term, "noop", None, None, None, None))
+        self.open_term(how)
         self._on_heartbeat_timer()
         replica.flush()
         self._advance()
+
+    def open_term(self, how: str) -> None:
+        """Append an empty entry: only an entry of this term can commit those of earlier ones (Raft §5.4.2,
+        §8). A run's first term has none before it."""
+        replica = self.replica
+        if replica.log.last_term != replica.term > 1:
+            self.own_index += 1
+            self._append(LogEntry(self.own_index, replica.term, "noop", None, None, None, None))
 
     # --- messages ---------------------------------------------------------------------------------
 

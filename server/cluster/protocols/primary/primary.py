@@ -21,7 +21,7 @@ class Primary(Leader):
         """The entries whose clients have cancelled the wait for standbys."""
 
     def _append(self, entry: LogEntry) -> None:
-        timed = TimedEntry(*entry)
+        timed = entry if isinstance(entry, TimedEntry) else TimedEntry(*entry)
         timed.written_us = self.machine.now_us
         super()._append(timed)
 

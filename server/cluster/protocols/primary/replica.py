@@ -29,6 +29,7 @@ class PrimaryReplica(Replica):
     """One replica of a primary and its standbys. A term is what PostgreSQL calls a timeline."""
 
     needs_majority = False
+    can_rewind = True
 
     def __init__(self, machine: Node, shard: int) -> None:
         super().__init__(machine, shard)

@@ -1,0 +1,103 @@
+"""The source: logs each change to a row and, under semi-sync, waits a limited time for replicas."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from server.cluster.acknowledge import Condition, SemiSync
+from server.cluster.messages import Address, ClientRequest, LogEntry, NodeId
+from server.cluster.protocols.leader import Progress
+from server.cluster.protocols.primary.binlog.messages import RowChange
+from server.cluster.protocols.primary.primary import Primary
+from server.cluster.protocols.standbys import Standbys
+
+if TYPE_CHECKING:
+    from server.cluster.protocols.primary.binlog.replica import BinlogReplica
+
+
+class SemiSyncReplicas(Standbys):
+    """The replicas that a source waits for: only those that have semi-sync turned on, too."""
+
+    def _rule(self) -> SemiSync:
+        rule, nodes = super()._rule(), self._machine.simulation.nodes
+        counted = rule.counted(self._leader.replica.voting_peers)
+        willing = [name for name in counted if name not in nodes or nodes[name].settings.follower_confirms]
+        return rule if len(willing) == len(counted) else SemiSync(rule.followers, ",".join(willing))
+
+    def _condition(self) -> Condition | None:
+        if self._machine.settings.replication != "semi-sync":
+            self._has_given_up = False  # Turning semi-sync off and on again starts it afresh.
+            return None
+        condition, rule = super()._condition(), self._rule()
+        if condition is None and rule != super()._rule():
+            return Condition(rule.followers, rule.counted(self._leader.replica.voting_peers))
+        return condition
+
+
+class BinlogSource(Primary):
+    """A primary with a binary log (MySQL manual, Semisynchronous Replication)."""
+
+    replica: BinlogReplica
+
+    def __init__(self, replica: BinlogReplica) -> None:
+        super().__init__(replica)
+        self.standbys = SemiSyncReplicas(self)
+        self.acknowledged_index = self.inherited_index  # Crash recovery commits what's in the binary log.
+        self.has_restarted = False
+        unapplied = map(replica.change, range(replica.applied_index + 1, replica.log.last_index + 1))
+        self._newest = {each.key: each.after for each in unapplied if each.operation not in replica.errant}
+        """The value of each row that this source has changed, whether readers can see it yet or not."""
+
+    def open_term(self, how: str) -> None:
+        """Pass errant transactions on: they've been in this node's binary log all along."""
+        self.has_restarted = how == "resumed"
+        for change in self.replica.errant_to_send():
+            entry = change._replace(index=self.replica.log.last_index + 1, term=self.replica.term)
+            super()._append(RowChange.of(entry, change.before))
+
+    def on_client_request(self, source: Address, request: ClientRequest) -> None:
+        """Refuse a write if this source is read-only; handle everything else as any leader does."""
+        if request.operation_kind != "read" and self._is_read_only():
+            self.replica.reject(source, request, "read only")
+            return
+        self.standbys.review()  # A replica may have turned semi-sync on or off.
+        super().on_client_request(source, request)
+
+    def _is_read_only(self) -> bool:
+        """Return whether writes are refused. Making a node the source opens it, but only until it restarts
+        and reads the configuration that all nodes share."""
+        is_meant = self.has_restarted or "standby_writes" in self.machine.overrides
+        return is_meant and self.machine.settings.standby_writes == "error"
+
+    def on_connect(self, peer: NodeId, last_index: int) -> None:
+        """Send a replica what it lacks, whatever it has confirmed before."""
+        if peer in self.progress:
+            progress = self.progress[peer] = Progress(min(last_index, self.replica.log.flushed_index) + 1)
+            if not self.replicate_to(peer, progress):
+                self._send_append(peer, progress.next_index, ())
+
+    def _append(self, entry: LogEntry) -> None:
+        change = RowChange.of(entry, self._newest.get(entry.key, self.replica.value_of(entry.key)))
+        self._newest[entry.key] = change.after
+        super()._append(change)
+
+    def reached_index(self, replication: str) -> int:
+        """Return how far a policy is met. A commit that has ended never waits again."""
+        return max(super().reached_index(replication), self.acknowledged_index)
+
+    def readable_index(self) -> int:
+        """Show a write after the wait (`AFTER_SYNC`), or before it (`AFTER_COMMIT`)."""
+        if self.machine.settings.wait_point == "after-visible":
+            return self.replica.log.flushed_index
+        return super().readable_index()
+
+    def _maybe_hand_over(self) -> None:
+        if self.answered_index == self.replica.log.last_index:  # Turning read-only waits for running commits.
+            super()._maybe_hand_over()
+
+    def stop(self) -> None:
+        """End the connections of the clients that still wait."""
+        super().stop()
+        for waiting in (*self.waiting.values(), *(own.waiting for own in self.own_policies.values())):
+            for client, request in waiting:
+                self.hang_up(client, request)
