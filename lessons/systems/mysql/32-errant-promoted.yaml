@@ -1,0 +1,19 @@
+title: A promotion spreads an errant transaction
+about: >-
+  Someone once wrote x=1 on B. When B becomes the source, C asks for every GTID that it lacks, and gets that
+  one too.
+system: mysql
+script:
+  - write x 1 to B
+  - wait until last_write.ok
+  - write y 2 to A
+  - wait until last_write.ok
+  - wait 500ms
+  - expect store(C).x == none
+  - kill A
+  - promote B
+  - rejoin C
+  - write z 3 to B
+  - wait until last_write.ok
+  - wait 2s
+  - expect store(C).z == 3 and store(C).x == 1
