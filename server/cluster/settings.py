@@ -256,6 +256,8 @@ class Settings:
                 "A follower that fetches can't tell how stale it is: choose another session."
             )
         defaults = Settings()
+        if self.replication != defaults.replication:
+            raise CommandRefused(CLIENT_CHOOSES)
         for name in NOT_IN_FETCH:
             if self.value(name) != defaults.value(name):
                 raise CommandRefused(f"{name} doesn't apply here: followers fetch, and a controller elects.")
@@ -276,6 +278,7 @@ class Settings:
 
 FETCH_POLICIES = {"nobody": "nobody", "leader": "async", "in-sync": "sync"}
 """The policy that a client gives its writes, for each value of `wait-for`."""
+CLIENT_CHOOSES = "Here the client chooses what a write waits for: set acks or wait-for."
 NOT_IN_FETCH = (
     "replication", "level", "semi-sync-followers", "semi-sync-nodes", "semi-sync-order", "semi-sync-timeout",
     "failover", "leader-reads", "election-timeout-min", "election-timeout-max", "window", "fencing",

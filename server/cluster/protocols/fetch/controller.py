@@ -19,7 +19,7 @@ from server.cluster.protocols.fetch.messages import (
     NodeHeartbeat,
     Registration,
 )
-from server.cluster.settings import SECOND
+from server.cluster.settings import CLIENT_CHOOSES, SECOND
 
 if TYPE_CHECKING:
     from server.cluster.simulation import Simulation, Timer
@@ -160,7 +160,7 @@ class MetadataController(Actor):
         if isinstance(command, commands.SetParameter):
             changed = [name for name, _ in command.changes]
         if "replication" in changed:
-            raise CommandRefused("Here the client chooses what a write waits for: set acks or wait-for.")
+            raise CommandRefused(CLIENT_CHOOSES)
         if any(name in ("shards", "sharding", "splits") for name in changed):
             raise CommandRefused("Entries never move between shards here. Start a new run to change that.")
 

@@ -70,8 +70,8 @@ class FetchLeader(Role):
         }
         self.proposal: AlterInSync | None = None
         """The change to the in-sync set that the controller hasn't answered yet."""
-        self.waiting: dict[int, list[tuple[Address, ClientRequest]]] = {}
-        """Writes that wait for the high watermark, by log index."""
+        self.waiting: dict[int, list[tuple[Address, ClientRequest, int]]] = {}
+        """Writes that wait for the high watermark, by log index, each with the time at which it expires."""
         self._recorded: tuple[object, ...] = ()
         self._lag_check: Timer | None = None
         self._lag_timeout_us = 0
@@ -100,7 +100,8 @@ class FetchLeader(Role):
         else:
             index = self._append(request)
             if request.replication == "sync" and index > replica.commit_index:
-                self.waiting.setdefault(index, []).append((source, request))
+                expires_us = self.machine.now_us + self.machine.settings.operation_timeout_us
+                self.waiting.setdefault(index, []).append((source, request, expires_us))
             elif request.replication != "nobody":
                 self._acknowledge(index, source, request)
             self._advance()
@@ -131,10 +132,15 @@ class FetchLeader(Role):
     def _send_error(self, source: Address, request: ClientRequest, outcome: str) -> None:
         self.replica.send(source, ClientReply(request.operation, request.attempt, outcome, None, 0, None))
 
+    def _take_waiting(self, index: int) -> list[tuple[Address, ClientRequest]]:
+        """Remove the writes that wait for an entry, and return those that haven't timed out."""
+        waiting, now_us = self.waiting.pop(index, ()), self.machine.now_us
+        return [(source, request) for source, request, expires_us in waiting if now_us < expires_us]
+
     def dismiss_clients(self) -> None:
         """Tell waiting clients that this node no longer leads. Their writes may still survive."""
-        for waiting in self.waiting.values():
-            for source, request in waiting:
+        for index in list(self.waiting):
+            for source, request in self._take_waiting(index):
                 self._send_error(source, request, "deposed")
 
     # --- fetches ----------------------------------------------------------------------------------
@@ -201,7 +207,7 @@ class FetchLeader(Role):
         ends = [self.progress[node].last_index for node in awaited]
         replica.advance_commit(min(ends, default=replica.log.last_index))
         for index in range(before + 1, replica.commit_index + 1):
-            for source, request in self.waiting.pop(index, ()):
+            for source, request in self._take_waiting(index):
                 if self._has_too_few:
                     self._send_error(source, request, "too few after append")
                 else:
