@@ -38,6 +38,9 @@ RACES = {
         write x 1 to A; wait 1s; expect last_write.outcome == pending""",
     "B leaves a large enough ISR": """set min.insync.replicas 2; pause B; wait 10s; write x 1; wait 1s;
         kill A; kill C; wait 10s; resume B; wait 3s; expect leader == none""",
+    "a replaced leader doesn't hear of a lower minimum": """set min.insync.replicas 3; pause C; wait 10s;
+        write x 1 as 1; wait 1s; partition A | B C; wait 10s; set min.insync.replicas 2; wait 1s;
+        expect node(A).commit_index == 0""",
     "the minimum drops": """set min.insync.replicas 3; pause B; pause C; wait 10s;
         set min.insync.replicas 1; write x 1; wait 1s; kill A; wait 10s; resume C; wait 3s;
         expect leader == none""",
@@ -92,9 +95,9 @@ MUTATIONS = [
     (MetadataController, "_on_heartbeat", "node not in self._sessions", "True", "restart-as-follower"),
     (MetadataController, "_register", "node in assignment.eligible", "False",
      "crashed-replica-is-not-eligible"),
-    (MetadataController, "on_settings_changed", "if assignment.eligible", "if False", "the minimum drops"),
+    (MetadataController, "on_settings_changed", ", eligible=()", "", "the minimum drops"),
     (elections, "choose_leader", "node in safe", "True", "only-the-isr-is-elected"),
-    (elections, "with_in_sync", "not has_too_few(after, settings)", "False", "B leaves a large enough ISR"),
+    (elections, "with_in_sync", "not after.has_too_few", "False", "B leaves a large enough ISR"),
 ]  # fmt: skip
 """A function, a rule in its source, the text that removes the rule, and the script that notices."""
 
@@ -148,7 +151,7 @@ def test_the_controller_stays_on_the_larger_side_unless_it_is_named(groups, lead
 
 
 def test_a_write_shows_whom_it_waits_for():
-    stuck = "set min.insync.replicas 3; cut A C; write x 1; write y 1 by 2 as 1"
+    stuck = "set min.insync.replicas 3; wait 1s; cut A C; write x 1; write y 1 by 2 as 1"
     for wait, in_sync in (("1s", ["A", "B", "C"]), ("5s", ["A", "B"])):
         state = played(f"{stuck}; wait {wait}").state
         assert [each["waits_for"] for each in state["operations"].values()] == [

@@ -85,7 +85,7 @@ class FetchPicture(Picture):
         if view.is_frozen:
             replicas = self.state["assignments"][shard]["replicas"]
             needed = min(self.state["settings"]["min-in-sync"], len(replicas))
-            return Awaited(needed - len(view.in_sync), tuple(sorted({*replicas} - {*view.in_sync})))
+            return Awaited(max(1, needed - len(view.in_sync)), tuple(sorted({*replicas} - {*view.in_sync})))
         holders = [node for node, known in replica["progress"].items() if known["held"] >= operation["index"]]
         return view.condition.awaited(holders)
 

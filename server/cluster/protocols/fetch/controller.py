@@ -45,7 +45,10 @@ class MetadataController(Actor):
 
     def __init__(self, simulation: Simulation) -> None:
         super().__init__(simulation)
-        self.assignments = [Assignment.first(each.first_order) for each in simulation.placements]
+        self.assignments = [
+            Assignment.first(each.first_order, simulation.settings.min_in_sync)
+            for each in simulation.placements
+        ]
         self.registrations = {
             name: Registration(name) for name, node in simulation.nodes.items() if node.replicas
         }
@@ -143,12 +146,12 @@ class MetadataController(Actor):
 
     def on_settings_changed(self) -> None:
         """Forget who is eligible if the minimum changes: the high watermark may move without them now."""
-        before, self._settings = self._settings, self.simulation.settings
-        if before.min_in_sync != self._settings.min_in_sync:
-            for shard, assignment in enumerate(self.assignments):
-                if assignment.eligible:
-                    self._elect(shard, assignment._replace(eligible=()), "minimum")
-            self._publish()
+        self._settings = self.simulation.settings
+        minimum = self._settings.min_in_sync
+        for shard, assignment in enumerate(self.assignments):
+            if assignment.minimum != minimum:
+                self._elect(shard, assignment._replace(minimum=minimum, eligible=()), "minimum")
+        self._publish()
 
     # --- commands ---------------------------------------------------------------------------------
 

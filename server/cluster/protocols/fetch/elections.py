@@ -9,11 +9,6 @@ from server.cluster.protocols.fetch.messages import Assignment
 from server.cluster.settings import Settings
 
 
-def has_too_few(assignment: Assignment, settings: Settings) -> bool:
-    """Return whether the in-sync set is below its minimum, which is at most the number of replicas."""
-    return len(assignment.in_sync) < min(settings.min_in_sync, len(assignment.replicas))
-
-
 def tracks_eligible(settings: Settings) -> bool:
     """Return whether replicas stay eligible. That's only safe if too few replicas can't commit."""
     return settings.eligible_leaders and settings.strict_minimum
@@ -27,7 +22,7 @@ def with_in_sync(before: Assignment, in_sync: tuple[NodeId, ...], settings: Sett
     if not tracks_eligible(settings):
         return before._replace(in_sync=in_sync or before.in_sync)
     after = before._replace(in_sync=in_sync, eligible=())
-    if not has_too_few(after, settings):
+    if not after.has_too_few:
         return after
     return after._replace(eligible=tuple(sorted({*before.in_sync, *before.eligible} - {*in_sync})))
 

@@ -15,7 +15,6 @@ from server.cluster.events import (
     WriteAcknowledged,
 )
 from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
-from server.cluster.protocols.fetch.elections import has_too_few
 from server.cluster.protocols.fetch.follower import BACKOFF_US
 from server.cluster.protocols.fetch.messages import CONTROLLER, AlterInSync, Fetch, Records, Registration
 from server.cluster.role import Role
@@ -182,7 +181,7 @@ class FetchLeader(Role):
 
     @property
     def _has_too_few(self) -> bool:
-        return has_too_few(self.replica.assignment, self.machine.settings)
+        return self.replica.assignment.has_too_few
 
     def _awaited(self) -> tuple[NodeId, ...]:
         """Return the followers that hold the high watermark back: all that the controller may count as in
@@ -272,7 +271,7 @@ class FetchLeader(Role):
             self._advance()
 
     def on_settings_changed(self) -> None:
-        """Follow a new lag timeout or minimum."""
+        """Follow a new lag timeout."""
         if self._lag_timeout_us != self.machine.settings.lag_timeout_us:
             self._lag_timeout_us = self.machine.settings.lag_timeout_us
             if self._lag_check is not None:

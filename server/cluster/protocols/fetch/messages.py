@@ -20,6 +20,8 @@ class Assignment(NamedTuple):
     replicas: tuple[NodeId, ...]
     """In the order in which elections try them."""
     in_sync: tuple[NodeId, ...]
+    minimum: int
+    """`min-in-sync`. It travels with the metadata, so a cut-off leader keeps its old value."""
     eligible: tuple[NodeId, ...] = ()
     """Replicas that are out of sync but have every committed entry (KIP-966)."""
     last_leader: NodeId | None = None
@@ -27,10 +29,15 @@ class Assignment(NamedTuple):
     version: int = 0
     """Grows with every change (the partition epoch)."""
 
+    @property
+    def has_too_few(self) -> bool:
+        """True if the in-sync set is below its minimum, which is at most the number of replicas."""
+        return len(self.in_sync) < min(self.minimum, len(self.replicas))
+
     @classmethod
-    def first(cls, replicas: tuple[NodeId, ...]) -> Assignment:
+    def first(cls, replicas: tuple[NodeId, ...], minimum: int) -> Assignment:
         """Return the record of a new shard: all replicas are in sync, and the first one leads."""
-        return cls(replicas[0], 1, replicas, tuple(sorted(replicas)))
+        return cls(replicas[0], 1, replicas, tuple(sorted(replicas)), minimum)
 
 
 class Registration(NamedTuple):

@@ -34,7 +34,7 @@ class FetchReplica(Replica):
 
     def __init__(self, machine: Node, shard: int) -> None:
         super().__init__(machine, shard)
-        self.assignment = Assignment.first(self.placement.first_order)
+        self.assignment = Assignment.first(self.placement.first_order, machine.settings.min_in_sync)
         """The controller's record of this shard, as this node last heard it."""
         self.registrations = {node: Registration(node) for node in self.assignment.replicas}
         self._version = 0
