@@ -14,6 +14,8 @@ if TYPE_CHECKING:
 DRIVERS = {
     "postgresql": "server.real.postgresql:PostgresqlCluster",
     "kafka": "server.real.kafka.driver:KafkaCluster",
+    "mariadb": "server.real.mariadb:MariadbCluster",
+    "mysql": "server.real.mysql:MysqlCluster",
     "etcd": "server.real.etcd:EtcdCluster",
 }
 """The class that drives each system."""
