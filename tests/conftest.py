@@ -59,6 +59,7 @@ class FakeRun:
         self.lesson: dict[str, Any] | None = None
         self.results = 0
         self.awaits_delivery = False
+        self.real_now_us = None
         self.moment: dict[str, Any] | None = None
         self.now_us = 0
         self.steps: list[StepFrame] = []
