@@ -396,8 +396,8 @@ class VoteCounted(Event):
 @dataclass(slots=True)
 class LeaderStarted(Event):
     """A replica became leader. `how`: `initial`, `elected`, `promoted` (by an operator), `handed over`
-    (planned, manual failover), `resumed` (a restarted leader that wasn't replaced, manual failover) or
-    `appointed` (by the controller)."""
+    (planned, manual failover), `resumed` (a restarted leader that wasn't replaced, manual failover),
+    `appointed` (by the controller) or `took key` (its agent did)."""
 
     name = "leader.started"
     node: NodeId
@@ -423,7 +423,7 @@ class PromotionDeferred(Event):
 @dataclass(slots=True)
 class LeaderStepped(Event):
     """A leader or candidate became a follower. `reason`: `higher term`, `lost election`, `hand-over`,
-    `operator`, `lease expired`, `no majority`, `removed` (it has removed itself from the members)."""
+    `operator`, `lease expired`, `no majority`, `no store`, `no key`, `removed` (from the members)."""
 
     name = "leader.stepped_down"
     node: NodeId
@@ -443,6 +443,29 @@ class LeaderRecognised(Event):
     shard: int
     term: int
     leader: NodeId | None
+
+
+@dataclass(slots=True)
+class LeaderKeyChanged(Event):
+    """The leader key of this node's agent was `taken`, `renewed` or `released`, or it has `expired`."""
+
+    name = "key.changed"
+    node: NodeId
+    reason: str
+    until_us: int | None
+    """When it will expire; `None` if it's free now."""
+
+
+@dataclass(slots=True)
+class KeyDeclined(Event):
+    """An agent leaves the free leader key alone. `reason`: its own `lag`, or a rival that's `ahead`, still a
+    `primary`, or the operator's `candidate`."""
+
+    name = "key.declined"
+    node: NodeId
+    shard: int
+    reason: str
+    rival: NodeId | None
 
 
 @dataclass(slots=True)

@@ -436,7 +436,7 @@ def entries_of(message: Message) -> tuple[LogEntry, ...]:
 
 MESSAGE_KINDS = (
     "append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "keys",
-    "fetch", "records", "alter", "metadata", "connect", "close",
+    "fetch", "records", "alter", "metadata", "connect", "close", "lease", "position",
     "write", "read", "cas", "delete", "cancel", "ok", "refused",
 )  # fmt: skip
 """Every value that `kind` can take: the words that `drop next …` understands."""

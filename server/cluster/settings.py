@@ -19,6 +19,9 @@ MILLISECOND = 1_000
 SECOND = 1_000_000
 """Microseconds in a second."""
 
+WRITE_BYTES = 128
+"""The size assumed for an entry where a setting counts bytes: about one small row and its commit record."""
+
 NODE_LETTERS = "ABCDEFGHI"
 """Names for nodes, in the order they're assigned."""
 
@@ -123,6 +126,12 @@ class Settings:
     sender_timeout_us: int = 60 * SECOND
     receiver_timeout_us: int = 60 * SECOND
     reconnect_interval_us: int = 5 * SECOND
+    agents: bool = False
+    key_lifetime_us: int = 30 * SECOND
+    agent_interval_us: int = 10 * SECOND
+    agent_timeout_us: int = 10 * SECOND
+    promotion_lag_bytes: int = 2**20
+    auto_rewind: bool = False
     failover: str = "automatic"
     wait_for: str = "in-sync"
     min_in_sync: int = 1
@@ -220,6 +229,8 @@ class Settings:
             )
         if self.protocol == "fetch":
             self._check_fetch()
+        if self.agents and not self.streaming:
+            raise CommandRefused("Agents only work with streaming: turn that on, too.")
         if self.streaming and (self.shards, self.replication_factor) != (1, 0):
             raise CommandRefused("Streaming replication copies a whole server, so it can't have shards.")
         if self.streaming and (self.level != "flushed" or self.semi_sync_timeout_us):
@@ -374,6 +385,21 @@ _TABLE = (
     Setting("reconnect-interval", "reconnect_interval_us", "time",
             "How long a follower that has lost its connection waits between attempts to get it back.",
             minimum=10 * MILLISECOND, maximum=3600 * SECOND, per_node=True, protocols=("primary",)),
+    Setting("agents", "agents", "switch",
+            "An agent beside each node does the operator's job. The node whose agent holds the leader key in "
+            "a coordination store leads.", is_fixed=True, protocols=("primary",)),
+    Setting("key-lifetime", "key_lifetime_us", "time", "How long the leader key lasts unless it's renewed.",
+            minimum=SECOND, maximum=3600 * SECOND, protocols=("primary",)),
+    Setting("agent-interval", "agent_interval_us", "time", "How often agents read or renew the leader key.",
+            minimum=SECOND, maximum=3600 * SECOND, protocols=("primary",)),
+    Setting("agent-timeout", "agent_timeout_us", "time",
+            "How long an agent tries to reach the store before it demotes its node.",
+            minimum=SECOND, maximum=3600 * SECOND, protocols=("primary",)),
+    Setting("promotion-lag", "promotion_lag_bytes", "number",
+            f"How many bytes a node may lag and still take the leader key. An entry counts as {WRITE_BYTES}.",
+            minimum=0, maximum=2**31 - 1, protocols=("primary",)),
+    Setting("auto-rewind", "auto_rewind", "switch",
+            "An agent discards entries that keep its node from following.", protocols=("primary",)),
     Setting("failover", "failover", "choice",
             "How a dead leader is replaced: by an operator (manual) or by an election (automatic).",
             choices=("manual", "automatic")),

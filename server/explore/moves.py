@@ -367,6 +367,8 @@ class Moves:
         self._hit(self._pick((leader, successor)))
 
     def _promote(self) -> None:
+        if self.settings.agents and self._do(commands.Cut(self._leader_or_any(), "store", self._chance(30))):
+            self.trial.advance(self.trial.now_us + self.settings.key_lifetime_us)
         self._do(commands.Promote(self._pick((self._any_node(), "freshest", "stalest"))))
 
     def _rejoin(self) -> None:

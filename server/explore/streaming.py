@@ -14,9 +14,20 @@ STREAMING_SWITCHED: dict[str, tuple[str | int | bool, ...]] = {
     "reconnect-interval": (500 * MILLISECOND, SECOND),
     "standby-writes": ("redirect", "error"),
     "cancel": ("warning", "disconnect"),
+    "promotion-lag": (0, 2**20),
+    "auto-rewind": (False, True),
     "semi-sync-order": ("any", "first"),
 }
 """The settings that can change in mid-run, and their values."""
 
-STREAMING = {**STREAMING_SWITCHED, "streaming": (True,), "level": ("flushed",), "semi-sync-timeout": (0,)}
+STREAMING = {
+    **STREAMING_SWITCHED,
+    "streaming": (True,),
+    "agents": (False, True),
+    "key-lifetime": (5 * SECOND,),
+    "agent-interval": (SECOND,),
+    "agent-timeout": (2 * SECOND,),
+    "level": ("flushed",),
+    "semi-sync-timeout": (0,),
+}
 """The values that a run can begin with."""

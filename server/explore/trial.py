@@ -152,6 +152,8 @@ class Trial:
         """Do the operator's part once hand-overs and leases are over: promote a node, and let all others
         follow it."""
         patience_us = 2 * self.simulation.settings.election_timeout_max_us
+        if self.simulation.settings.agents:
+            patience_us += self.simulation.settings.key_lifetime_us
         self.advance(self.now_us + patience_us)
         self.execute(commands.Promote("freshest"))
         self.advance(self.now_us + patience_us)

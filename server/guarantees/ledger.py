@@ -425,6 +425,7 @@ def _remove(rows: list[tuple[int, int]], row: tuple[int, int]) -> None:
 _HOW = {
     "elected": "elected at {time}",
     "promoted": "promoted by the operator at {time}",
+    "took key": "promoted by its agent at {time}",
     "appointed": "elected by the controller at {time}",
     "initial": "the leader from the start",
     "resumed": "leading again since {time}",

@@ -12,6 +12,7 @@ from typing import Any
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import InstallSnapshot, Signal
+from server.narration.agents import DEMOTIONS, key_sentence
 from server.narration.words import (
     Telling,
     capital,
@@ -60,7 +61,7 @@ _WHY_STEPPED = {
     "higher term": "it saw a higher term", "lost election": "it lost the election",
     "hand-over": "it's handing over", "operator": "the operator asked it to",
     "lease expired": "its lease ran out", "no majority": "no majority answers it",
-    "removed": "it leaves the cluster",
+    "removed": "it leaves the cluster", **DEMOTIONS,
 }  # fmt: skip
 
 
@@ -163,6 +164,8 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     events.InSyncLearned: lambda event: f"{event.node} counts {listed(event.in_sync)} as in sync.",
     events.HandOverStarted: lambda event: f"{event.node} starts handing over to {event.successor}.",
     events.HandOverEnded: lambda event: f"{event.node} gives up handing over to {event.successor}.",
+    events.LeaderKeyChanged: key_sentence,
+    events.KeyDeclined: key_sentence,
     events.StandbyDiverged: lambda event: (
         f"{event.node} stops copying {event.primary}: their logs differ at entry {event.index}."
     ),

@@ -10,11 +10,17 @@ from collections.abc import Iterable
 
 from server.cluster.events import Event, OperationEnded
 from server.guarantees import Finding, Judges
-from server.narration import binlog, fetching, operations, replication, shards, standbys, surroundings
+from server.narration import agents, binlog, fetching, operations, replication, shards, standbys, surroundings
 from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.words import Telling
 
-_TELLERS = {**surroundings.TELLERS, **replication.TELLERS, **operations.TELLERS, **standbys.TELLERS}
+_TELLERS = {
+    **surroundings.TELLERS,
+    **replication.TELLERS,
+    **operations.TELLERS,
+    **standbys.TELLERS,
+    **agents.TELLERS,
+}
 _SHARDED_TELLERS = {**_TELLERS, **shards.TELLERS}
 _TOLD = frozenset({*_SHARDED_TELLERS, *fetching.TELLERS})
 

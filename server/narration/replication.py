@@ -8,6 +8,7 @@ from typing import Any
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.cluster.messages import LogEntry, RequestVote, TimeoutNow
+from server.narration.agents import DEMOTIONS
 from server.narration.memory import Memory
 from server.narration.waiting import awaited, out_of_reach, trouble
 from server.narration.words import (
@@ -124,11 +125,10 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
             f"{node} receives votes from {listed(event.votes)}, {share} becomes leader of term {term}.",
             precise,
         )
-    if event.how == "promoted":
+    if event.how in ("promoted", "took key"):
+        who = f"The operator makes {node}" if event.how == "promoted" else f"{node}'s agent makes it"
         lacks = missing_from(memory, node, event.shard)
-        return Telling(
-            f"The operator makes {node} leader of term {term}.{lacks}", precise, "bad" if lacks else "good"
-        )
+        return Telling(f"{who} leader of term {term}.{lacks}", precise, "bad" if lacks else "good")
     if event.how == "handed over":
         return good(f"{node} takes over as planned and is now leader of term {term}.", precise)
     return good(f"{node} is still leader of term {term}: as far as it knows, nobody replaced it.", precise)
@@ -159,6 +159,8 @@ def _stepped(memory: Memory, event: events.LeaderStepped) -> Telling:
     is_rejoin = memory.caused_by_command(event, commands.Rejoin)
     if is_rejoin or event.reason == "operator":
         return info(f"{node} steps down and becomes a follower, as the operator asked.", precise)
+    if event.reason in DEMOTIONS:
+        return info(f"{node}'s agent restarts it read-only: {DEMOTIONS[event.reason]}.", precise)
     if event.reason == "hand-over":
         return info(f"{node} steps down so that its successor can take over.", precise)
     if event.reason == "lease expired":
@@ -179,6 +181,8 @@ def _recognised(memory: Memory, event: events.LeaderRecognised) -> Telling | Non
     if event.leader is None or memory.caused_by_delivery(event) is None:
         return None
     precise = f"{event.node} follows {event.leader} in term {event.term}."
+    if memory.settings.get("agents"):
+        return info(f"{event.node}'s agent points it at {event.leader}, which has the leader key.", precise)
     return info(f"{event.node} hears from {event.leader} and follows it.", precise)
 
 

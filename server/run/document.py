@@ -50,6 +50,13 @@ class ProgressState(TypedDict):
     """The last entry that the leader knows this follower holds at the level that counts towards an OK."""
 
 
+class LeaderKeyState(TypedDict):
+    """The key in the coordination store. Both fields are `None` while it's free."""
+
+    holder: str | None
+    until_us: int | None
+
+
 class SenderState(TypedDict):
     """A streaming primary's view of one connected standby, with log indexes as positions."""
 
@@ -245,6 +252,8 @@ class MessageState(TypedDict):
         "metadata",
         "connect",
         "close",
+        "lease",
+        "position",
         "write",
         "read",
         "cas",
@@ -464,6 +473,7 @@ class ClusterState(TypedDict):
     """In the twin of a real run, once there has been one."""
     settings: dict[str, Setting]
     nodes: dict[str, NodeState]
+    leader_key: NotRequired[LeaderKeyState]
     others: list[str]
     """The addresses of actors that are neither nodes nor clients, such as `controller`."""
     assignments: list[AssignmentState]

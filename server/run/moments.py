@@ -28,6 +28,7 @@ from server.cluster.messages import (
 )
 from server.guarantees import Finding
 from server.language.facts import replicas_of
+from server.narration.agents import DEMOTIONS, key_sentence
 from server.narration.binlog import trouble
 from server.narration.standbys import ANSWERS
 from server.narration.words import listed, opening, spoken
@@ -253,6 +254,7 @@ class Moments:
             return
         node = event.node
         because = {
+            **DEMOTIONS,
             "proof": f"{node} first checks with a majority that it still leads.",
             "session": f"{node} is behind what this client has seen, so it waits.",
             "staleness": f"{node} isn't sure its data is fresh enough, so it waits.",
@@ -459,6 +461,8 @@ class Moments:
         if ring_us is not None:
             waiting = f"{_some(others, 'The others')} {_verb('wait', others)} for {node}'s next heartbeat."
             self._then(waiting, others, ring_us, is_quiet=True)
+        elif (key := self._state.get("leader_key")) and key["holder"] == node:
+            self._then(f"{node}'s leader key has to expire first.", [node], key["until_us"], is_quiet=True)
 
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
         text = f"{event.node} is back, with what was on its disk."
@@ -517,12 +521,18 @@ class Moments:
         texts = {
             "elected": f"{event.node} has {count} of {voters} votes, a majority. It's the new leader.",
             "promoted": f"{event.node} is promoted. It's the leader now.",
+            "took key": f"{event.node} gets the leader key, so its agent promotes it.",
             "handed over": f"{event.node} takes over as leader.",
             "resumed": f"{event.node} leads on: nobody replaced it.",
         }
         if event.how in texts:
             text, until_us = texts[event.how], event.at_us + self._scaled(HOLD_US)
             self._show(event, text, [event.node], until_us, tone="good", is_about_cluster=True)
+
+    def _on_key(self, event: events.LeaderKeyChanged | events.KeyDeclined) -> None:
+        if event.reason not in ("renewed", "taken") and event.node in self._state["nodes"]:
+            until_us = event.at_us + self._scaled(HOLD_US)
+            self._show(event, key_sentence(event), [event.node], until_us, tone="vote", is_about_cluster=True)
 
     def _on_promotion_deferred(self, event: events.PromotionDeferred) -> None:
         text = f"{event.node} waits until the old leader's lease is over. Then it leads."
@@ -547,12 +557,12 @@ class Moments:
             self._show(event, text, [event.node], until_us, tone="bad", is_about_cluster=True)
 
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
-        self._on_trouble(event)
         names = [entry.label for entry in event.entries if entry.key is not None]
-        if event.reason == "conflict" and names:
+        if event.reason in ("conflict", "rewind") and names:
             text = f"{event.node} drops {_writes(names)}: the new leader doesn't have {_them(names)}."
             until_us = event.at_us + self._scaled(LOSS_US)
             self._show(event, text, [event.node], until_us, tone="bad", is_about_cluster=True)
+        self._on_trouble(event)
 
     def _on_findings(self, event: Event, findings: Sequence[Finding]) -> None:
         """Tell which acknowledged writes are lost."""
@@ -703,6 +713,8 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.VoteRefused: Moments._on_vote_refused,
     events.VoteCounted: Moments._on_vote_counted,
     events.LeaderStarted: Moments._on_leader_started,
+    events.LeaderKeyChanged: Moments._on_key,
+    events.KeyDeclined: Moments._on_key,
     events.PromotionDeferred: Moments._on_promotion_deferred,
     events.LeaderStepped: Moments._on_leader_stepped,
     events.LogTruncated: Moments._on_log_truncated,

@@ -1,4 +1,4 @@
-"""A streaming primary's own view of its standbys (PostgreSQL: `pg_stat_replication`), folded from events."""
+"""Streaming's part of the visible state: each primary's `pg_stat_replication`, and the agents' leader key."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from collections.abc import Iterator
 from typing import Any
 
 from server.cluster import events
-from server.cluster.messages import AppendEntries, AppendEntriesReply
+from server.cluster.messages import AppendEntries, AppendEntriesReply, Signal
 
 Change = tuple[list[Any], Any]
 """A path in the visible state, and its new value."""
 
 
 class SenderSurvey:
-    """Keeps `senders` up to date in the replicas of a visible state. Streaming has only one shard."""
+    """Keeps `senders` and `leader_key` up to date in a visible state. Streaming has only one shard."""
 
     def __init__(self, state: dict[str, Any]) -> None:
         self._state = state
@@ -34,6 +34,10 @@ class SenderSurvey:
                 )  # fmt: skip
             case events.MessageDropped():
                 self._replies.pop(event.message_id, None)
+            case events.MessageSent(message=Signal(is_routine=False)):
+                yield ["messages", str(event.message_id), "count"], 1
+            case events.LeaderKeyChanged(until_us=until_us):
+                yield ["leader_key"], {"holder": event.node if until_us else None, "until_us": until_us}
             case events.SendersChanged():
                 rows = [row._asdict() for row in event.senders]
                 yield _path(event.node), {row.pop("standby"): row for row in rows}

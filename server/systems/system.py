@@ -31,11 +31,15 @@ class ConfigurationFile:
     """The text before the first parameter, such as `[mysqld]`."""
     quote: str = ""
     """The mark around a value that isn't a single word."""
+    switch: str = ""
+    """For the file of an optional tool: the parameter that turns the tool on. It isn't a line of the file."""
+    lines: Mapping[str, str] = field(default_factory=dict)
+    """Replacements for `line`, by parameter."""
 
     def write(self, name: str, value: str) -> str:
         """Return the line that sets a parameter."""
         quote = "" if re.fullmatch(r"[\w.-]+", value) else self.quote
-        return self.line.format(name=name, value=f"{quote}{value}{quote}")
+        return self.lines.get(name, self.line).format(name=name, value=f"{quote}{value}{quote}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,6 +157,9 @@ class System:
                 raise CommandRefused(
                     f"{self.title} can't be set up that way. Use its setting {name} instead."
                 )
+            switch = self.files[self.parameters[name].file].switch
+            if values.get(switch) == "off" and value != self.parameters[name].default:
+                raise CommandRefused(f"{name} only applies with {switch} on. Start a new run with that.")
         for conflict in self.conflicts:
             if conflict.applies(values):
                 raise CommandRefused(conflict.says)
@@ -168,10 +175,12 @@ class System:
         """Return the text of the configuration files that give a real server these values."""
         parts = []
         for title, file in self.files.items():
+            if values.get(file.switch) == "off":
+                continue
             lines = [
                 file.write(name, value)
                 for name, value in values.items()
-                if value is not None and self.parameters[name].file == title
+                if value is not None and self.parameters[name].file == title and name != file.switch
             ]
             parts.append("\n".join(filter(None, (f"# {title}", file.header, *lines))))
         return "\n\n".join(parts)
@@ -186,6 +195,7 @@ class System:
                     for name in ("name", "kind", "default", "says", "source", "file")
                 },
                 "unit": getattr(each, "unit", ""),
+                "needs": self.files[each.file].switch,
                 "examples": each.examples,
                 "per_node": all(SETTINGS[name].per_node for name in each.settings),
                 "is_fixed": any(SETTINGS[name].is_fixed for name in each.settings),

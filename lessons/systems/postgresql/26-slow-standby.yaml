@@ -1,12 +1,12 @@
 title: A slow standby delays commits under FIRST, but not under ANY
 about: >-
-  A round trip to B takes 2 seconds. FIRST 1 waits for it although C is fast. ANY 1 takes whichever answers
+  A round trip to B takes 4 seconds. FIRST 1 waits for it although C is fast. ANY 1 takes whichever answers
   first.
 system: postgresql
 settings:
   synchronous_standby_names: FIRST 1 (b, c)
 script:
-  - latency A B 1s
+  - latency A B 2s
   - write x 1
   - wait 1s
   - expect last_write.outcome == pending
@@ -15,4 +15,4 @@ script:
   - write x 2
   - wait 500ms
   - expect last_write.outcome == ok
-  - wait 1s
+  - wait 2s

@@ -5,6 +5,7 @@ leads. In `fetch`, followers ask for the log, and a controller decides.
 """
 
 from server.cluster.protocols.fetch.replica import FetchReplica
+from server.cluster.protocols.primary.agents.replica import ManagedReplica
 from server.cluster.protocols.primary.binlog.replica import BinlogReplica
 from server.cluster.protocols.primary.replica import PrimaryReplica
 from server.cluster.protocols.primary.streaming.replica import StreamingReplica
@@ -21,5 +22,5 @@ def replica_class(settings: Settings) -> type[Replica]:
     if settings.transaction_ids != "none":
         return BinlogReplica
     if settings.streaming:
-        return StreamingReplica
+        return ManagedReplica if settings.agents else StreamingReplica
     return PROTOCOLS[settings.protocol]

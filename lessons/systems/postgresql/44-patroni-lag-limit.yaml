@@ -1,0 +1,14 @@
+title: maximum_lag_on_failover = 0 can still lose writes
+about: >-
+  The store only knows A's position at the last renewal. x=1 came after that, so the standbys seem up to date.
+system: postgresql
+settings:
+  patroni: on
+  maximum_lag_on_failover: 0
+script:
+  - cut A followers
+  - write x 1
+  - wait until last_write.outcome == ok within 5s
+  - kill A
+  - wait until leaders == 1 within 35s
+  - expect lost == 1

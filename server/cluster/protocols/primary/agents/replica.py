@@ -1,0 +1,73 @@
+"""A streaming replica that only its agent promotes, demotes and points at a primary."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from server.cluster.actors import Actor
+from server.cluster.messages import Address, NodeId, NodeMessage, Signal, TimeoutNow
+from server.cluster.protocols.primary.agents.agent import Agent
+from server.cluster.protocols.primary.agents.store import CoordinationStore
+from server.cluster.protocols.primary.standby import Standby
+from server.cluster.protocols.primary.streaming.replica import StreamingReplica
+from server.cluster.settings import Settings
+
+if TYPE_CHECKING:
+    from server.cluster.machine import Node
+
+
+class ManagedReplica(StreamingReplica):
+    """One server and its agent."""
+
+    def __init__(self, machine: Node, shard: int) -> None:
+        super().__init__(machine, shard)
+        self.agent = Agent(self)
+        self.agent.sleep()
+
+    @staticmethod
+    def actors(settings: Settings) -> tuple[type[Actor], ...]:
+        """Return the coordination store."""
+        return (CoordinationStore,)
+
+    def on_signal(self, source: Address, message: Signal) -> None:
+        """Pass a message to the server or to its agent. Each ignores the other's."""
+        super().on_signal(source, message)
+        self.agent.receive(source, message)
+
+    def on_message(self, source: NodeId, message: NodeMessage) -> None:
+        """Never lead without the key. Rewind a log that turns out to differ, if the settings allow it."""
+        if not isinstance(message, TimeoutNow):
+            super().on_message(source, message)
+        if isinstance(self.role, Standby) and self.role.has_diverged and self.machine.settings.auto_rewind:
+            primary = self.placement.leader()
+            if primary is not None and primary.machine.name == source == self.upstream:
+                self.role.has_diverged = False
+                self.rewind(primary.log)
+
+    def resume(self) -> None:
+        """Start read-only, whatever this server was before. The leader key decides the rest."""
+        self.follow(None, "")
+        self.agent.run_loop()
+
+    def demote(self, reason: str) -> None:
+        """Restart read-only. A clean shutdown first sends the whole log to the standbys it can reach."""
+        while self.log.flushed_index < self.log.last_index:
+            self.machine.disk.forget(self, 1)
+            self.on_flushed(self.log.last_index)
+        self.follow(None, reason)
+
+    def promote(self, term: int) -> None:
+        """Let this node take the free key, however far behind it is (`patronictl failover`)."""
+        self._name_candidate(self.machine.name)
+        self.agent.run_loop()
+
+    def make_way(self, successor: NodeId, order: TimeoutNow) -> None:
+        """Stop leading, and release the key for the successor (`patronictl switchover`)."""
+        self._name_candidate(successor)
+        self.follow(None, "hand-over")
+        self.agent.ask_store("release")
+
+    def _name_candidate(self, node: NodeId) -> None:
+        store = self.machine.simulation.actors[CoordinationStore.address]
+        assert isinstance(store, CoordinationStore)
+        store.candidate = node

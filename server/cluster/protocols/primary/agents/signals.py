@@ -1,0 +1,105 @@
+"""The messages that agents exchange with the coordination store and with each other."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from server.cluster.messages import NodeId, Signal
+
+
+@dataclass(frozen=True, slots=True)
+class KeyRequest(Signal):
+    """An agent asks the store about the leader key."""
+
+    kind = "lease"
+    number: int
+    action: str
+    """`read`, `renew`, `take` or `release`."""
+    term: int
+    position: int
+    is_primary: bool
+
+    @property
+    def label(self) -> str:
+        """The action."""
+        return f"{self.action} key"
+
+    @property
+    def says(self) -> str:
+        """The request."""
+        return f"a request to {self.action} the leader key"
+
+    @property
+    def is_routine(self) -> bool:
+        """True unless the key is to change hands."""
+        return self.action in ("read", "renew")
+
+
+@dataclass(frozen=True, slots=True)
+class KeyAnswer(Signal):
+    """The store says who has the leader key."""
+
+    kind = "lease"
+    is_answer = True
+    number: int
+    """The request that this answers; 0 tells the agents that watch the key of a change."""
+    holder: NodeId | None
+    term: int
+    position: int
+    """The end of the primary's log when it last renewed the key."""
+    candidate: NodeId | None
+    """The node that an operator wants as the next primary."""
+
+    @property
+    def label(self) -> str:
+        """The holder."""
+        return f"key: {self.holder or 'free'}"
+
+    @property
+    def says(self) -> str:
+        """The news."""
+        return f"word that {self.holder or 'nobody'} has the leader key"
+
+    @property
+    def is_routine(self) -> bool:
+        """True unless it announces a change."""
+        return self.number > 0
+
+
+@dataclass(frozen=True, slots=True)
+class PositionRequest(Signal):
+    """An agent asks another how much of the log its node has (`GET /patroni`)."""
+
+    kind = "position"
+    number: int
+
+    @property
+    def label(self) -> str:
+        """The question."""
+        return "position?"
+
+    @property
+    def says(self) -> str:
+        """The request."""
+        return "a request for its position in the log"
+
+
+@dataclass(frozen=True, slots=True)
+class PositionAnswer(Signal):
+    """An agent reports on its node."""
+
+    kind = "position"
+    is_answer = True
+    number: int
+    position: int
+    is_primary: bool
+
+    @property
+    def label(self) -> str:
+        """The position."""
+        return f"at {self.position}"
+
+    @property
+    def says(self) -> str:
+        """The report."""
+        return f"word that its log ends at entry {self.position}"
