@@ -65,7 +65,7 @@ class Pending:
         self.replication = replication
         self.is_background = False
         self.is_pinned = False
-        """True if the command named a node for this write."""
+        """True if the command named a node for this operation."""
         self.shard = 0
         self.target: NodeId = ""
         self.attempt = 0
@@ -119,7 +119,9 @@ class Client:
 
     def read_from(self, key: str, node: NodeId, leader_only: bool = False) -> None:
         """Start a read at one node; with `leader_only`, a node that isn't the leader refuses it."""
-        self._start(self._open("read", key, None, None, leader_only), node)
+        pending = self._open("read", key, None, None, leader_only)
+        pending.is_pinned = True
+        self._start(pending, node)
 
     def refuse_if_busy(self) -> None:
         """Refuse a new operation if too many are unfinished. Background traffic doesn't count."""
@@ -219,8 +221,7 @@ class Client:
                 self._on_lost_session(pending, source, message)
             case "refused":
                 self._on_refusal(pending, source, message)
-            case "read only" if self.discovery.follows_redirects and not pending.is_pinned:
-                # A client that knows all nodes tries the next one (libpq: `target_session_attrs`).
+            case "read only" | "down" if self.discovery.follows_redirects and not pending.is_pinned:
                 self._on_refusal(pending, source, message)
             case "disconnected" | "deposed" | "too few after append":
                 if message.attempt == pending.attempt and pending.timer is not None:
@@ -240,6 +241,12 @@ class Client:
         if message.leader is not None and may_follow:
             pending.redirect_count += 1
             self._resend(pending, message.leader, "redirected")
+        elif message.outcome != "refused" and pending.attempt < len(self.simulation.nodes):
+            # A client that knows all nodes tries the next one at once (libpq: `target_session_attrs`).
+            nodes = sorted(self.simulation.placements[pending.shard].nodes)
+            self._resend(
+                pending, next((each for each in nodes if each > source), nodes[0]), "no leader known"
+            )
         else:
             # There's no redirect to follow: ask again after half a heartbeat.
             action = partial(self.ask_again, pending.operation)

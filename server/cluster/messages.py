@@ -359,7 +359,7 @@ class ClientReply(NamedTuple):
     `gone` (another entry has taken the place of the one that the session relies on); `moved` (the
     key is in another shard, or on its way there); `failed` (certainly not done at all); `read only` (like
     `refused`, from a node that doesn't redirect); `warning` (done, but perhaps not replicated); `cancelled`
-    and `no connection` (certainly not done); `disconnected` (it may or may not be done); `deposed` and
+    and `no connection` and `down` (not done); `disconnected` (it may or may not be done); `deposed` and
     `too few after append` (it's in the log, but the leader has stopped waiting for it)."""
     value: str | None
     """The value a read found, or the one a failed `cas` found instead."""
@@ -382,7 +382,7 @@ class ClientReply(NamedTuple):
             return "OK" if self.value is None else f"OK {self.value}"
         if self.outcome == "warning":
             return "OK, warning"
-        if self.outcome in ("read only", "cancelled", "no connection", "disconnected"):
+        if self.outcome in ("read only", "cancelled", "no connection", "down", "disconnected"):
             return self.outcome
         if self.outcome == "refused":
             return f"ask {self.leader}" if self.leader else "no leader"

@@ -211,6 +211,7 @@ class Network:
             node.replicas[envelope.shard].receive(link.source, envelope.message)
         else:
             self.drop(envelope, "dead")
+            node.replicas[envelope.shard].on_undelivered(link.source, envelope.message)
 
     def enqueue(self, envelope: Envelope) -> None:
         """Record that a message has arrived and waits for a busy machine."""

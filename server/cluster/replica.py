@@ -139,6 +139,9 @@ class Replica:
         """Handle a message that only this protocol knows."""
         raise NotImplementedError
 
+    def on_undelivered(self, source: Address, message: Message) -> None:
+        """React to a message that finds this node dead. A machine without power says nothing."""
+
     def _is_first_copy(self, request: ClientRequest) -> bool:
         """Return whether to handle this attempt. As over a TCP connection, duplicates of a change are
         ignored, and so are attempts that a later one has overtaken. Otherwise, a refused attempt could still

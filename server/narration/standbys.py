@@ -15,6 +15,7 @@ ANSWERS = {
     "read only": "{node} is read-only, so it refuses {noun}.",
     "cancelled": "{node} hasn't written {noun} yet, so it can cancel it.",
     "no connection": "Waiting writes use all of {node}'s connections, so it refuses {noun}.",
+    "down": "{node} is down, so the connection is refused.",
     "warning": "{node} can't undo {noun}, so it says OK with a warning.",
     "disconnected": "The connection to {node} ends without an answer.",
 }
@@ -23,6 +24,7 @@ ENDINGS = {
     "read only": "{who} gets an error for {noun}: that node is read-only.",
     "cancelled": "{who} learns that {noun} was cancelled and didn't happen.",
     "no connection": "{who} gets an error for {noun}: there are too many clients already.",
+    "down": "{who} can't connect, so {noun} fails.",
     "warning": "{who} gets OK for {noun}, with a warning: it's committed locally, but may not be replicated.",
     "disconnected": "{who} loses its connection: {noun} may or may not have happened.",
 }

@@ -43,6 +43,12 @@ interface Progress {
   held: number;
 }
 
+/** The key in the coordination store. Both fields are `None` while it's free. */
+interface LeaderKeyState {
+  holder: string | null;
+  until_us: number | null;
+}
+
 /** A streaming primary's view of one connected standby, with log indexes as positions. */
 interface SenderState {
   state: "catchup" | "streaming";
@@ -211,7 +217,7 @@ interface MessageState {
   shard: number;
   /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
   lane: number | null;
-  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "keys" | "fetch" | "records" | "alter" | "metadata" | "connect" | "close" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
+  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "keys" | "fetch" | "records" | "alter" | "metadata" | "connect" | "close" | "lease" | "position" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
   source: string;
   target: string;
   sent_us: number;
@@ -404,6 +410,7 @@ interface ClusterState {
   differences?: DifferenceState[];
   settings: Record<string, string | number | boolean>;
   nodes: Record<string, NodeState>;
+  leader_key?: LeaderKeyState;
   /** The addresses of actors that are neither nodes nor clients, such as `controller`. */
   others: string[];
   /** By shard; empty if there's no controller. */

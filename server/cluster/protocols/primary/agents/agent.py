@@ -146,7 +146,7 @@ class Agent:
             if answer.is_primary or peer == self._candidate:
                 self._decline("primary" if answer.is_primary else "candidate", peer)
                 return
-            if answer.position > self._position:
+            if (answer.position or 0) > self._position:
                 self._decline("ahead", peer)
                 return
         self.ask_store("take")

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from server.cluster.actors import Actor
-from server.cluster.messages import Address, NodeId, NodeMessage, Signal, TimeoutNow
+from server.cluster.messages import Address, Message, NodeId, NodeMessage, Signal, TimeoutNow
 from server.cluster.protocols.primary.agents.agent import Agent
+from server.cluster.protocols.primary.agents.signals import PositionAnswer, PositionRequest
 from server.cluster.protocols.primary.agents.store import CoordinationStore
 from server.cluster.protocols.primary.standby import Standby
 from server.cluster.protocols.primary.streaming.replica import StreamingReplica
@@ -43,6 +44,12 @@ class ManagedReplica(StreamingReplica):
             if primary is not None and primary.machine.name == source == self.upstream:
                 self.role.has_diverged = False
                 self.rewind(primary.log)
+
+    def on_undelivered(self, source: Address, message: Message) -> None:
+        """Refuse another agent's connection, too, which spares it the timeout."""
+        super().on_undelivered(source, message)
+        if isinstance(message, PositionRequest):
+            self.send(source, PositionAnswer(message.number, None, is_primary=False))
 
     def resume(self) -> None:
         """Start read-only, whatever this server was before. The leader key decides the rest."""

@@ -91,15 +91,16 @@ class PositionAnswer(Signal):
     kind = "position"
     is_answer = True
     number: int
-    position: int
+    position: int | None
+    """`None` if the connection was refused."""
     is_primary: bool
 
     @property
     def label(self) -> str:
         """The position."""
-        return f"at {self.position}"
+        return "down" if self.position is None else f"at {self.position}"
 
     @property
     def says(self) -> str:
         """The report."""
-        return f"word that its log ends at entry {self.position}"
+        return "a refusal" if self.position is None else f"word that its log ends at entry {self.position}"

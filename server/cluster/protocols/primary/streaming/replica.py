@@ -6,7 +6,15 @@ from typing import TYPE_CHECKING
 
 from server.cluster.events import EntryApplied, EntryRevealed
 from server.cluster.log import ReplicatedLog
-from server.cluster.messages import Address, AppendEntriesReply, ClientRequest, NodeId, NodeMessage, Signal
+from server.cluster.messages import (
+    Address,
+    AppendEntriesReply,
+    ClientRequest,
+    Message,
+    NodeId,
+    NodeMessage,
+    Signal,
+)
 from server.cluster.protocols.primary.replica import PrimaryReplica
 from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
 from server.cluster.protocols.primary.streaming.signals import CloseConnection, StartReplication
@@ -45,6 +53,11 @@ class StreamingReplica(PrimaryReplica):
                 primary.standbys.close(source)
             case StreamingStandby() as standby, CloseConnection():
                 standby.on_closed(source)
+
+    def on_undelivered(self, source: Address, message: Message) -> None:
+        """Refuse a client's connection, as the operating system does after the server has crashed."""
+        if isinstance(message, ClientRequest) and self._is_first_copy(message):
+            self.reject(source, message, "down")
 
     # --- roles --------------------------------------------------------------------------------------
 

@@ -1,0 +1,135 @@
+"""Test streaming replication and agents where the cases in lessons/systems/postgresql can't look."""
+
+import pytest
+import yaml
+
+from server.cluster import CommandRefused
+from server.cluster.events import LeaderKeyChanged, LeaderStepped, WriteAcknowledged
+from server.cluster.settings import LIMITS, MILLISECOND, SECOND
+from server.language import parse, print_command
+from server.run.run import Run
+from server.run.scenario import read_scenario
+
+
+def played(script: str, standbys: str = "", **settings: object) -> Run:
+    """Return a run of PostgreSQL after some lines, separated by semicolons, whose expectations hold."""
+    settings |= {"synchronous_standby_names": standbys, "jitter": 0}
+    file = {"title": "Test", "system": "postgresql", "settings": settings, "script": script.split("; ")}
+    run = Run(scenario=read_scenario(yaml.safe_dump(file), "test"))
+    run.play_script()
+    assert [each.text for each in run.script.expectations if not each.held] == []
+    return run
+
+
+def senders(run: Run) -> dict:
+    """Return A's `pg_stat_replication`."""
+    return run.state["nodes"]["A"]["replicas"][0]["senders"]
+
+
+def times_us(run: Run, kind: type, **facts: object) -> list[int]:
+    """Return when the events of a kind happened that have these facts."""
+    trace = run.simulation.trace
+    return [each.at_us for each in trace if isinstance(each, kind) and facts.items() <= each.facts().items()]
+
+
+@pytest.mark.parametrize(
+    ("level", "waited_ms"),
+    [("off", 0), ("local", 10), ("remote_write", 12), ("on", 22), ("remote_apply", 122)],
+)
+def test_each_level_waits_for_one_more_step(level, waited_ms):
+    line = f"write x 1 as {level}"
+    run = played(f"latency clients 0ms; {line}; wait 1s", "b", latency="1ms", flush="10ms", apply="100ms")
+    assert times_us(run, WriteAcknowledged) == [waited_ms * MILLISECOND]
+    assert print_command(parse(line)) == line
+
+
+@pytest.mark.parametrize(
+    ("standbys", "fault", "states"),
+    [
+        ("", "heal", {"B": "async", "C": "async"}),
+        ("c", "heal", {"B": "async", "C": "sync"}),
+        ("c, b", "heal", {"B": "potential", "C": "sync"}),
+        ("ANY 1 (*)", "heal", {"B": "quorum", "C": "quorum"}),
+        ("b, c", "kill B", {"C": "sync"}),
+        ("b, c", "pause B; wait 58s", {"B": "sync", "C": "potential"}),
+        ("b, c", "cut A -> B; wait 62s", {"C": "sync"}),
+        ("b, c", "cut A B; kill A; restart A; heal; wait 3s", {"B": "sync", "C": "potential"}),
+        ("b, c", "kill A", {}),
+    ],
+)
+def test_the_primary_lists_its_connected_standbys(standbys, fault, states):
+    rows = senders(played(f"{fault}; wait 10ms", standbys))
+    assert {name: row["sync_state"] for name, row in rows.items()} == states
+
+
+def test_a_standby_that_is_catching_up_isnt_synchronous():
+    script = "kill B; write x 1; write y 1; write z 1; wait 1s; latency A B 1s; restart B; wait 3500ms"
+    rows = senders(played(script, "b, c", window=1, batch=1))
+    assert (rows["B"]["state"], rows["B"]["sync_state"], rows["C"]["sync_state"]) == (
+        "catchup",
+        "potential",
+        "sync",
+    )
+
+
+def test_the_four_positions_can_all_differ():
+    faults = ("set recovery_min_apply_delay 1min", "set flush 9s on B", "cut A B")
+    row = senders(played("; ".join(f"{fault}; write x 1; wait 10ms" for fault in faults)))["B"]
+    assert [row[name] for name in ("sent", "write", "flush", "replay")] == [3, 2, 1, 0]
+
+
+def test_writes_that_overtook_a_commit_take_effect_once():
+    run = played(
+        "kill B; write x 1; write y 1 as off; cas y 1 2 as local; write z 1; write y 3 as off; wait 1s; "
+        "cancel operation 1; wait 10ms; read y; wait 10ms; expect last_read.value == 3; "
+        "restart B; wait 1s; expect store(A) == store(B) and acknowledged == 5 and linearizable",
+        "b",
+    )
+    assert run.judges.violations == 0
+
+
+def test_hanging_commits_use_up_the_connections():
+    writes = "write x 1; " * (LIMITS.writes_waiting_max + 1)
+    played(f"kill B; {writes}wait 1ms; expect op(100).outcome == pending and op(101).outcome == failed", "b")
+
+
+def test_a_primary_that_is_rewound_while_down_starts_as_a_standby():
+    played(
+        "cut A followers; write x 1; wait 1s; kill A; promote B; heal; rewind A; restart A; rejoin A; "
+        "wait 1s; expect always(leaders < 2) and log(A) == log(B)"
+    )
+
+
+def test_a_primary_is_demoted_in_time_even_if_both_requests_of_a_loop_stall():
+    """The read gets through on its last attempt, and the renewal never does."""
+    run = played("cut A store; wait 18500ms; heal; wait 500.7ms; cut A store; wait 12s", patroni="on")
+    assert times_us(run, LeaderStepped) == [pytest.approx(29 * SECOND, abs=MILLISECOND)]
+    assert times_us(run, LeaderKeyChanged, reason="expired") == [30 * SECOND]
+    assert run.state["leader_key"]["holder"] == run.state["leaders"][0] != "A"
+
+
+@pytest.mark.parametrize(
+    ("patroni", "line", "says"),
+    [
+        ("on", "set ttl 29", "Violated the rule"),
+        ("on", "set retry_timeout 2", "smaller than 3"),
+        ("on", "promote B", "A still has the leader key"),
+        ("on", "rejoin B", "agent"),
+        ("off", "set ttl 40", "only applies with patroni on"),
+        ("off", "set shards 2", "can't have shards"),
+    ],
+)
+def test_what_cant_work_is_refused(patroni, line, says):
+    with pytest.raises(CommandRefused, match=says):
+        played("wait 1ms", patroni=patroni).command(line)
+
+
+def test_patronis_file_is_only_written_if_it_runs():
+    without, text = (
+        played("wait 1ms", patroni=each).state["run"]["configuration"]["all"]["text"]
+        for each in ("off", "on")
+    )
+    assert yaml.safe_load(text.removeprefix(without))["bootstrap"]["dcs"] == {
+        "ttl": 30, "loop_wait": 10, "retry_timeout": 10, "maximum_lag_on_failover": 1048576,
+        "postgresql": {"use_pg_rewind": False},
+    }  # fmt: skip
