@@ -270,3 +270,8 @@ M-FEW-KEYS-MOVE:
   tempting: No other key needs to move.
   lesson: sharding
   step: grow
+M-SYNC-STANDBY-SAME:
+  belief: All databases do the same thing when a synchronous replica is missing.
+  tempting: Their settings have similar names, and they behave alike while nothing is broken.
+  lesson: synchronous-commit
+  step: bet
