@@ -287,8 +287,8 @@ def test_why_goes_back_to_the_command_that_began_it() -> None:
 def test_every_kind_of_event_has_a_sentence() -> None:
     """Every event in a set of random runs is described in a full sentence."""
     seen = set()
-    for seed in range(12):
-        for event in play_seed(POLICIES[seed % 4], seed).trial.simulation.trace:
+    for seed, protocol in enumerate(["votes"] * 12 + ["primary"] * 6 + ["fetch"] * 2):
+        for event in play_seed(POLICIES[seed % 4], seed, protocol=protocol).trial.simulation.trace:
             told = describe(event)
             assert told.plain.endswith((".", "!")), told
             assert "{" not in told.plain

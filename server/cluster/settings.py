@@ -1,4 +1,4 @@
-"""All settings of a cluster and all limits of a run.
+"""All settings of a cluster.
 
 The command language, validation, help and the control panel all read the same table, `SETTINGS`. The end
 of a setting's stored name is its unit (`heartbeat_us`); people leave it out (`set heartbeat 1s`).
@@ -12,54 +12,12 @@ from dataclasses import dataclass, fields, replace
 
 from server.cluster.acknowledge import COMMIT_LEVELS
 from server.cluster.commands import CommandRefused
+from server.cluster.limits import LIMITS as LIMITS
+from server.cluster.limits import MILLISECOND as MILLISECOND
+from server.cluster.limits import NODE_LETTERS as NODE_LETTERS
+from server.cluster.limits import SECOND as SECOND
+from server.cluster.limits import WRITE_BYTES
 from server.cluster.shards.routing import Routing
-
-MILLISECOND = 1_000
-"""Microseconds in a millisecond. Virtual time is counted in whole microseconds."""
-SECOND = 1_000_000
-"""Microseconds in a second."""
-
-WRITE_BYTES = 128
-"""The size assumed for an entry where a setting counts bytes: about one small row and its commit record."""
-
-NODE_LETTERS = "ABCDEFGHI"
-"""Names for nodes, in the order they're assigned."""
-
-
-@dataclass(frozen=True, slots=True)
-class Limits:
-    """Upper and lower bounds. Reaching one causes a refusal or an event that explains it."""
-
-    nodes_min: int = 2
-    nodes_max: int = len(NODE_LETTERS)
-    clients_max: int = 5
-    shards_max: int = 12
-    log_entries_kept_max: int = 10_000
-    """The highest `keep-log`. However few a log keeps, it recognises retries of this many entries."""
-    log_entries_max: int = 100_000
-    """Entries in one log that no snapshot can replace, because they aren't committed; further writes are
-    refused as `log full`."""
-    messages_in_flight_max: int = 5_000
-    """Messages in flight at once; further ones are lost."""
-    operations_pending_max: int = 200
-    """Unfinished operations of one client, without background traffic; further commands are refused."""
-    operations_outstanding_max: int = 10_000
-    """Unfinished background operations of one client if `outstanding` is `none`."""
-    requests_queued_max: int = 10_000
-    """Requests waiting for one busy node if `queue` is `none`; further ones are refused."""
-    reads_waiting_max: int = 2_000
-    """Reads waiting at one replica; after that, the oldest is dropped, as its client gave up long ago."""
-    writes_waiting_max: int = 100
-    """Unfinished writes at a streaming primary (PostgreSQL: `max_connections`); further ones are refused."""
-    key_characters_max: int = 16
-    value_characters_max: int = 32
-    load_per_second_max: int = 5_000
-    """Background operations per second of all clients together."""
-    time_us_max: int = 24 * 3600 * SECOND
-    """The longest run, and the longest time a command accepts."""
-
-
-LIMITS = Limits()
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,6 +12,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from server.cluster.events import KeyDeclined
+from server.cluster.limits import SECOND, WRITE_BYTES
 from server.cluster.messages import Address, NodeId, Signal
 from server.cluster.protocols.primary.agents.signals import (
     KeyAnswer,
@@ -20,7 +21,6 @@ from server.cluster.protocols.primary.agents.signals import (
     PositionRequest,
 )
 from server.cluster.protocols.primary.agents.store import CoordinationStore
-from server.cluster.settings import SECOND, WRITE_BYTES
 
 if TYPE_CHECKING:
     from server.cluster.protocols.primary.agents.replica import ManagedReplica
