@@ -890,7 +890,8 @@ class ReadDeferred(Event):
     """A node makes a read wait. `reason`: `session` (the client has seen entries that this node hasn't
     applied), `staleness` (the node can't prove that its data is fresh enough), `proof` (a majority must first
     confirm that this leader still leads), `apply` (it must first apply entries it already has), `commit` (the
-    replication setting has become stricter, so what it shows must first be committed)."""
+    replication setting has become stricter, so what it shows must first be committed), `leader` (a
+    follower needs the leader's commit index)."""
 
     name = "read.deferred"
     node: NodeId

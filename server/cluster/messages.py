@@ -435,7 +435,7 @@ def entries_of(message: Message) -> tuple[LogEntry, ...]:
 
 
 MESSAGE_KINDS = (
-    "append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "keys",
+    "append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "keys", "read-index",
     "fetch", "records", "alter", "metadata", "connect", "close", "lease", "position",
     "write", "read", "cas", "delete", "cancel", "ok", "refused",
 )  # fmt: skip

@@ -411,8 +411,9 @@ _TABLE = (
     Setting("leader-reads", "leader_reads", "choice",
             "How a leader makes sure that it still leads before it answers a read: not at all (plain), with "
             "a round of heartbeats (read-index), or by relying on a recent round (lease). Once it has "
-            "stepped down, it answers a read that names it like any follower, without proof.",
-            choices=("plain", "read-index", "lease")),
+            "stepped down, it answers a read that names it like any follower, without proof. With "
+            "read-index-everywhere, followers get that proof from the leader, too.",
+            choices=("plain", "read-index", "lease", "read-index-everywhere")),
     Setting("session", "session", "choice",
             "The guarantee for each client's reads: none, that it sees its own writes (read-your-writes), "
             "that it never goes back in time (monotonic-reads), both, or a maximum age "

@@ -136,4 +136,6 @@ def promises_of(settings: Settings, nodes_max: int, has_promotion: bool = False)
 
 def proves_reads(settings: Settings) -> bool:
     """Return whether every read goes to a leader that first proves its leadership, or has a lease."""
+    if settings.leader_reads == "read-index-everywhere":
+        return True
     return settings.reads == "leader" and settings.leader_reads in ("read-index", "lease")

@@ -31,6 +31,7 @@ _Sentence = Callable[[Any], str]
 _WHY_DELAYED = {
     "session": "its client has seen newer data than this node has applied",
     "commit": "what it shows must first be committed",
+    "leader": "a leader must first tell it what's committed",
     "staleness": "it can't tell yet whether its data is fresh enough",
     "proof": "a majority must first confirm that it's still the leader",
     "apply": "it has to apply its log first",

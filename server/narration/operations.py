@@ -167,6 +167,11 @@ def _deferred(memory: Memory, event: events.ReadDeferred) -> Telling | None:
             f"Before {node} answers the read of {event.key}, a majority must confirm it's still the leader.",
             f"{precise}; its answer must include entry {index}.",
         )
+    if event.reason == "leader":
+        return info(
+            f"Before {node} answers the read of {event.key}, a leader must tell it what's committed.",
+            f"{precise}; it waits for a read index.",
+        )
     if event.reason == "session":
         return info(
             f"{node} delays the read of {event.key}: client {operation.client} has already seen "

@@ -235,11 +235,15 @@ class RealCluster(ABC):
         word = "set" if isinstance(command, commands.SetSetting) else print_command(command).split()[0]
         if type(command) not in _ACTIONS or word in cls.refusals:
             cls.cannot(word)
-        if (setting := getattr(command, "setting", None)) in SETTINGS and setting not in GENERAL_SETTINGS:
-            refuse(f"{cls.title} has no setting called {setting}: only the simulator does.")
-        parameter = SYSTEMS[cls.preset()].parameters.get(setting) if setting else None
-        if parameter is not None and parameter.file in cls.refusals:
-            cls.cannot(parameter.file)
+        system = SYSTEMS[cls.preset()]
+        system.check(command)
+        if isinstance(command, commands.SetSetting) and command.setting not in GENERAL_SETTINGS:
+            name = command.setting
+            if name not in system.parameters:
+                only_simulated = f"{cls.title} has no setting called {name}: only the simulator does."
+                refuse(only_simulated if name in SETTINGS else system.unknown(name))
+            if system.parameters[name].file in cls.refusals:
+                cls.cannot(system.parameters[name].file)
         if (policy := getattr(command, "replication", None)) not in (None, *cls.policies):
             refuse(f"In {cls.title}, a single write can't ask for {policy}.")
         if getattr(command, "shard", 0):

@@ -9,10 +9,9 @@ from __future__ import annotations
 
 import json
 from base64 import b64decode, b64encode
-from collections.abc import Mapping
 from contextlib import closing
 from http.client import HTTPConnection, HTTPException
-from typing import Any, ClassVar
+from typing import Any
 
 from server.cluster.controller import refuse
 from server.cluster.messages import NodeId
@@ -34,11 +33,6 @@ class EtcdCluster(RealCluster):
     """The driver of etcd."""
 
     title = "etcd"
-    refusals: ClassVar[Mapping[str, str]] = {
-        "promote": "In etcd, only an election makes a leader. Use switchover, which is etcdctl move-leader.",
-        "rejoin": "An etcd member finds the new leader by itself.",
-        "rewind": "An etcd member discards conflicting entries by itself.",
-    }
 
     @classmethod
     def preset(cls) -> str:

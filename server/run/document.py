@@ -245,6 +245,7 @@ class MessageState(TypedDict):
         "vote-request",
         "vote",
         "hand-over",
+        "read-index",
         "keys",
         "fetch",
         "records",

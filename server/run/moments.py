@@ -257,6 +257,7 @@ class Moments:
             **DEMOTIONS,
             "proof": f"{node} first checks with a majority that it still leads.",
             "session": f"{node} is behind what this client has seen, so it waits.",
+            "leader": f"{node} checks with the leader before it answers.",
             "staleness": f"{node} isn't sure its data is fresh enough, so it waits.",
             "commit": f"{node} waits until what it would show is committed.",
         }

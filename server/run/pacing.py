@@ -12,6 +12,7 @@ from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
+from server.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
 from server.run.moments import Hop, hop_at
 
 Pace = dict[str, Any]
@@ -78,6 +79,8 @@ class Pacer:
             return False
         is_loaded = any(client["load"]["write"] for client in self._state["clients"].values())
         brings_news = message["count"] > 0 and not is_loaded
+        if isinstance(event.message, ReadIndexRequest | ReadIndexReply):
+            brings_news = self._is_asked(event.message.read)
         if not (brings_news or message["kind"] in _ELECTING or self._is_asked(message["operation"])):
             return False
         likeness = (event.source, event.target, message["kind"], message["label"], message["operation"])

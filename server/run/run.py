@@ -219,6 +219,7 @@ class Run:
     def execute(self, command: Command | Directive) -> None:
         """Carry out a command now."""
         assert isinstance(command, Command)
+        self.system.check(command)
         if isinstance(command, SetSetting):
             if command.setting in self.fixed:
                 return

@@ -8,7 +8,7 @@ from dataclasses import asdict, dataclass, field
 from functools import cached_property
 from typing import Any
 
-from server.cluster.commands import CommandRefused, SetParameter, SetSetting
+from server.cluster.commands import Command, CommandRefused, SetParameter, SetSetting
 from server.cluster.settings import SETTINGS, Settings
 from server.systems.parameters import BadValue, Parameter, Value, Values
 from server.systems.wording import Wording
@@ -71,6 +71,8 @@ class System:
     """The settings that make the cluster this system, apart from those that parameters choose."""
     fixed: Sequence[str] = ()
     """Settings that the system has no way to change."""
+    impossible: Mapping[str, str] = field(default_factory=dict)
+    """Commands that the system doesn't have, each with its refusal: `promote`, or `as` for `write … as`."""
     parameters: Mapping[str, Parameter] = field(default_factory=dict)
     per_write: Mapping[str, str] = field(default_factory=dict)
     """The system's words for `write x 1 as …`, each with the cluster's word."""
@@ -106,6 +108,12 @@ class System:
         for name, value in values.items():
             changes |= self._changes(name, value)
         return self._changed(self.defaults, changes)
+
+    def check(self, command: Command) -> None:
+        """Raise `CommandRefused` if the system has no such command."""
+        word = "as" if getattr(command, "replication", None) else type(command).__name__.lower()
+        if word in self.impossible:
+            raise CommandRefused(self.impossible[word])
 
     def translate(self, command: SetSetting, settings: Settings) -> SetSetting:
         """Return a `set` command as the cluster understands it. Raises `CommandRefused`."""

@@ -38,6 +38,7 @@ const RULES = {
         "It first makes sure, by a round of heartbeats, that it still leads.",
       ],
       lease: ["a lease", "It trusts a recent proof for a while: quick, and as good as the nodes’ clocks."],
+      "read-index-everywhere": ["a round, also for followers", "Followers check with the leader first."],
     },
   },
   session: {

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from server.cluster.messages import AppendEntriesReply, LogEntry, Members, NodeId, TimeoutNow
 from server.cluster.protocols.leader import Leader, Progress
+from server.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
     from server.cluster.protocols.votes.replica import RaftReplica
@@ -34,6 +36,8 @@ class RaftLeader(Leader):
         leases."""
         self.is_changing = True
         """True while the operator may want other members than this leader has."""
+        self._unproved: list[tuple[int, int, Callable[[int], None]]] = []
+        """For each read of a follower: the round that proves its index, that index, and how to answer."""
 
     # --- leadership, proved by rounds ---------------------------------------------------------------
 
@@ -44,6 +48,13 @@ class RaftLeader(Leader):
             return 0
         self.send_round()
         return self.replica.round
+
+    def prove_index(self, answer: Callable[[int], None]) -> None:
+        """Answer with the index that a read must include, once a majority has confirmed this leader."""
+        index = max(self._first_readable_index(), self.readable_index())
+        self._unproved.append((self.replica.round + 1, index, answer))
+        del self._unproved[: -LIMITS.reads_waiting_max]
+        self.send_round()
 
     def _may_answer_unproven(self) -> bool:
         """Return whether a read needs no fresh proof that this replica still leads."""
@@ -108,6 +119,9 @@ class RaftLeader(Leader):
             for number in [each for each in self.rounds_sent if each < proved]:
                 del self.rounds_sent[number]
         self._answer_reads(proved)
+        while self._unproved and self._unproved[0][0] <= proved:
+            _, index, answer = self._unproved.pop(0)
+            answer(index)
         replica.retry_reads()
 
     def proof(self) -> tuple[int | None, int]:

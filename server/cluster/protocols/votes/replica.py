@@ -7,18 +7,22 @@ from typing import TYPE_CHECKING
 
 from server.cluster.events import PromotionDeferred, VoteGranted, VoteRefused
 from server.cluster.messages import (
+    Address,
     AppendEntries,
     AppendEntriesReply,
+    ClientRequest,
     InstallSnapshot,
     NodeId,
     NodeMessage,
     RequestVote,
     RequestVoteReply,
+    Signal,
     TimeoutNow,
 )
 from server.cluster.protocols.votes.candidate import Candidate
 from server.cluster.protocols.votes.follower import RaftFollower
 from server.cluster.protocols.votes.leader import RaftLeader
+from server.cluster.protocols.votes.read_index import FollowerReads
 from server.cluster.replica import Replica
 
 if TYPE_CHECKING:
@@ -41,6 +45,7 @@ class RaftReplica(Replica):
         self.promised_until_us = 0
         """Until then, it helps nobody replace the leader it has promised that, whatever the settings say by
         now: the leader's lease relies on it (Raft thesis §6.4.1)."""
+        self.follower_reads = FollowerReads(self)
 
     # --- messages ---------------------------------------------------------------------------------
 
@@ -53,6 +58,14 @@ class RaftReplica(Replica):
             self.role.on_append_entries_reply(source, message)
         else:
             self._on_unusual(source, message)
+
+    def on_signal(self, source: Address, message: Signal) -> None:
+        """Handle a message about a follower's read."""
+        self.follower_reads.receive(source, message)
+
+    def _obstacle(self, request: ClientRequest) -> tuple[str, int] | None:
+        must_ask = self.machine.settings.leader_reads == "read-index-everywhere"
+        return (must_ask and self.follower_reads.obstacle(request.operation)) or super()._obstacle(request)
 
     def _on_unusual(self, source: NodeId, message: NodeMessage) -> None:
         """Handle a message from another term, or one that isn't about new entries."""
