@@ -15,8 +15,8 @@ from server.real.fidelity.cases import DrivenCase
 from server.systems import loader
 from tests.real_servers import installed
 
-BY_DAY: set[str] = set()
-"""Cases in which no timeout decides anything."""
+BY_DAY = {"etcd-02-acknowledged-survives"}
+"""Cases that end the same however slow the machine is. Kafka takes too long to start."""
 LOST_WRITE = (
     "partition A | B C",
     "write x 1",

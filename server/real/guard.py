@@ -51,4 +51,5 @@ def clean_up(root: Path) -> None:
 if __name__ == "__main__":
     signal.signal(signal.SIGTERM, signal.SIG_IGN)
     sys.stdin.buffer.read()
-    clean_up(Path(sys.argv[1]))
+    for folder in map(Path, sys.argv[1:]):
+        clean_up(folder)

@@ -96,10 +96,12 @@ class Scratch:
             raise ServerProblem(
                 f"The servers run as the user nobody, who can't enter {parent}. Set TMPDIR to another folder."
             )
+        self.unfinished = (cache_folder() / self.root.name).resolve()
+        """The place where something for the cache is built. The guard removes it, too."""
         self._started: list[subprocess.Popen[bytes]] = []
         # The guard comes first, so the folder is never unguarded. Its own session shields it from Ctrl-C.
         self._guard = subprocess.Popen(
-            [sys.executable, "-P", guard.__file__, self.root],
+            [sys.executable, "-P", guard.__file__, self.root, self.unfinished],
             stdin=subprocess.PIPE,
             stdout=subprocess.DEVNULL,
             start_new_session=True,
@@ -151,9 +153,7 @@ class Scratch:
         built = self.root / f"new-{name}"
         build(built)
         with suppress(OSError):  # Another driver was faster, or there's no cache. This copy works anyway.
-            kept.parent.mkdir(parents=True, exist_ok=True)
-            with tempfile.TemporaryDirectory(dir=kept.parent) as partial:
-                Path(shutil.copytree(built, Path(partial, name))).rename(kept)
+            Path(shutil.copytree(built, self.unfinished / name)).rename(kept)
         return built
 
     def _hand_over(self, path: Path) -> Path:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
@@ -125,7 +126,7 @@ def _simulate(run: Run) -> Iterator[_PlayedLine]:
 class _RealPlayer:
     def __init__(self, cluster: RealCluster) -> None:
         self.cluster = cluster
-        self.seen = real_outcomes(cluster, [])
+        self.seen = Outcomes([], {}, {}, [], None, [], None, None)
 
     def play(self, played: _PlayedLine) -> Iterator[ComparedRow]:
         action = played.line.action
@@ -159,6 +160,7 @@ class _RealPlayer:
 
     def _reaches(self, condition: Callable[[], bool], seconds: float) -> bool:
         def look() -> bool:
+            self.seen = replace(self.seen, stores={})  # A silent node's old answer doesn't count.
             self.seen = real_outcomes(self.cluster, self.seen.lost)
             return condition()
 

@@ -76,7 +76,7 @@ class KafkaCluster(RealCluster):
     def start(self) -> None:
         """Start all four processes and create the topic."""
         if not self._jars.exists():
-            jars.download(self._jars)
+            jars.download(self._jars, self.scratch.unfinished)
         self.scratch.copy(self._jars, "jars")
         if timeout_ms := self.parameters.get("request.timeout.ms"):
             self.operation_timeout_us = int(timeout_ms) * MILLISECOND

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-import tempfile
 from contextlib import suppress
 from pathlib import Path
 
@@ -46,16 +45,15 @@ def find_jars() -> tuple[Path, str]:
     return folder, VERSION
 
 
-def download(folder: Path) -> None:
-    """Let Maven fetch the jars. The folder appears only when it's complete. Raises `NotInstalled`."""
+def download(folder: Path, unfinished: Path) -> None:
+    """Let Maven fetch the jars in `unfinished`, and then move them to `folder`. Raises `NotInstalled`."""
     print(f"Downloading Kafka {VERSION} (43 MB) to {folder}.", file=sys.stderr)
-    folder.parent.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=folder.parent) as partial:
-        Path(partial, "pom.xml").write_text(PROJECT, "utf-8")
-        maven = ["mvn", "--quiet", "--batch-mode", "dependency:copy-dependencies", "-DoutputDirectory=jars"]
-        done = subprocess.run(maven, cwd=partial, capture_output=True, text=True, check=False)
-        if done.returncode:
-            says = (done.stdout or done.stderr).partition("\n")[0]
-            raise NotInstalled(f"Maven couldn't download Kafka: {says}")
-        with suppress(OSError):  # Another driver was faster.
-            Path(partial, "jars").rename(folder)
+    unfinished.mkdir(parents=True, exist_ok=True)
+    (unfinished / "pom.xml").write_text(PROJECT, "utf-8")
+    maven = ["mvn", "--quiet", "--batch-mode", "dependency:copy-dependencies", "-DoutputDirectory=jars"]
+    done = subprocess.run(maven, cwd=unfinished, capture_output=True, text=True, start_new_session=True)
+    if done.returncode:
+        says = (done.stdout or done.stderr).partition("\n")[0]
+        raise NotInstalled(f"Maven couldn't download Kafka: {says}")
+    with suppress(OSError):  # Another driver was faster.
+        (unfinished / "jars").rename(folder)
