@@ -363,7 +363,8 @@ def _known_setting(word: Word, system: System) -> Setting:
         known = (*system.parameters, *SETTINGS)
         raise LanguageError(system.unknown(word.text[:60]) + suggestion(word.text, known), *word, known)
     if row is None:
-        hint = suggestion(word.text, SETTINGS) or f" Settings: {', '.join(SETTINGS)}."
+        general = (name for name, each in SETTINGS.items() if not each.protocols)
+        hint = suggestion(word.text, SETTINGS) or f" Settings: {', '.join(general)}."
         raise LanguageError(f"There is no setting called {shown(word.text)}.{hint}", *word, tuple(SETTINGS))
     return row
 
