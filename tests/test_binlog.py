@@ -55,7 +55,9 @@ def test_a_node_shows_its_gtids_and_its_trouble(case, node, retrieved, executed,
     replica = shown(run, node)
     assert replica["gtids"] == {"retrieved": retrieved, "executed": executed}
     assert ([each["label"] for each in replica["errant"]], replica["stopped"]) == (errant, stopped)
-    assert says in told(run)
+    captions = told(run)
+    assert says in captions
+    assert "term" not in captions
     assert misfits(run.state, ClusterState) == []
 
 
@@ -69,8 +71,12 @@ def test_an_errant_write_is_lost_until_its_node_leads(system):
 
 
 def test_a_client_that_looks_for_the_source_never_writes_on_a_replica():
-    run = play(Run(settings={"system": "mysql"}), "switchover B", "write x 1")
-    assert run.evaluate("op(1).ok and op(1).node == B")
+    run = play(Run(settings={"system": "mysql"}), "kill A", "promote C", "write x 1")
+    assert run.evaluate("op(1).ok and op(1).node == C")
+
+
+def test_a_write_is_committed_without_a_majority_so_a_commit_can_be_lost():
+    assert not after_case("mysql-async-loss").evaluate("committed_never_lost")
 
 
 @pytest.mark.parametrize(("system", "is_off"), [("mysql", True), ("mariadb", False)])

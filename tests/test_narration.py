@@ -146,7 +146,7 @@ def test_whom_a_write_waits_for_is_named() -> None:
         "The OK was waiting for C (dead).",
     ]
     story = Story(replication="quorum").play("kill C", "cut A B", "write x 1", 2)
-    assert any("has to wait for B (cut off) and C (dead)." in text for text in story.sentences)
+    assert any("has to wait for B (cut off) or C (dead)." in text for text in story.sentences)
     story = Story(replication="quorum").play("kill C", "write x 1", 3)
     assert not any("wait" in text for text in story.sentences)
 

@@ -221,7 +221,9 @@ class Client:
                 self._on_lost_session(pending, source, message)
             case "refused":
                 self._on_refusal(pending, source, message)
-            case "read only" | "down" if self.discovery.follows_redirects and not pending.is_pinned:
+            case "read only" | "follower" | "down" if (
+                self.discovery.follows_redirects and not pending.is_pinned
+            ):
                 self._on_refusal(pending, source, message)
             case "disconnected" | "deposed" | "too few after append":
                 if message.attempt == pending.attempt and pending.timer is not None:

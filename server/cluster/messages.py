@@ -382,7 +382,7 @@ class ClientReply(NamedTuple):
             return "OK" if self.value is None else f"OK {self.value}"
         if self.outcome == "warning":
             return "OK, warning"
-        if self.outcome in ("read only", "cancelled", "no connection", "down", "disconnected"):
+        if self.outcome in ("read only", "follower", "cancelled", "no connection", "down", "disconnected"):
             return self.outcome
         if self.outcome == "refused":
             return f"ask {self.leader}" if self.leader else "no leader"

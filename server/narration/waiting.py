@@ -38,7 +38,8 @@ def out_of_reach(memory: Memory, leader: NodeId, entry: LogEntry) -> str:
         return ""
     if condition.needed > len(condition.nodes):
         return _too_many(memory, condition)
-    return listed([f"{node}{trouble(memory, leader, node)}" for node in missing.nodes])
+    names = [f"{node}{trouble(memory, leader, node)}" for node in missing.nodes]
+    return " or ".join(names) if missing.more == 1 and len(names) == 2 else listed(names)
 
 
 def _named(memory: Memory, leader: NodeId, condition: Condition, holders: list[NodeId]) -> str:

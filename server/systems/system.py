@@ -82,6 +82,8 @@ class System:
     files: Mapping[str, ConfigurationFile] = field(default_factory=dict)
     words: Mapping[str, str] = field(default_factory=dict)
     """Replacements for textbook words in sentences and labels. Plurals are listed, too."""
+    has_terms: bool = True
+    """False if it doesn't number its leaders. Sentences then leave the term out."""
     vocabulary: Mapping[str, str] = field(default_factory=dict)
     """Its column in the table that compares the systems' terms."""
     not_modelled: Sequence[str] = ()
@@ -92,7 +94,7 @@ class System:
     @cached_property
     def wording(self) -> Wording:
         """Rewrites sentences in its words."""
-        return Wording(self.words)
+        return Wording(self.words, self.has_terms)
 
     @cached_property
     def defaults(self) -> Settings:

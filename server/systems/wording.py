@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
+_TERM = re.compile(r" (?:of|in) term \d+| \(term \d+\)")
+
 
 class Wording:
     """A system's words, by the textbook word that each replaces."""
 
-    def __init__(self, words: Mapping[str, str]) -> None:
+    def __init__(self, words: Mapping[str, str], has_terms: bool = True) -> None:
+        self.has_terms = has_terms
         self.words = words
         # Matching a system's own phrase first keeps "binary log" from becoming "binary binary log".
         phrases = sorted({*words, *words.values()}, key=lambda phrase: (-len(phrase), phrase))
@@ -19,6 +22,8 @@ class Wording:
 
     def say(self, text: str) -> str:
         """Return the text in the system's words."""
+        if not self.has_terms:
+            text = _TERM.sub("", text)
         return self._pattern.sub(self._replacement, text) if self.words else text
 
     def _replacement(self, match: re.Match[str]) -> str:

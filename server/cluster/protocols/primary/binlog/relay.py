@@ -31,8 +31,10 @@ class RelayFollower(Standby):
         return super().serves(request) or (is_open and not request.leader_only)
 
     def on_client_request(self, source: Address, request: ClientRequest) -> None:
-        """Commit a write here, without telling the source, or do what any standby does."""
-        if request.operation_kind != "read" and self.serves(request):
+        """Commit a write here, without telling the source. A client that wants the source moves on."""
+        if request.leader_only:
+            self.replica.reject(source, request, "follower")
+        elif request.operation_kind != "read" and self.serves(request):
             self.replica.write_errant(source, request)
         else:
             super().on_client_request(source, request)

@@ -35,6 +35,7 @@ class BinlogReplica(PrimaryReplica):
     """A server whose tables are the truth: they survive a crash, and nothing in them is ever undone."""
 
     can_rewind = False
+    has_connections = True
 
     def __init__(self, machine: Node, shard: int) -> None:
         super().__init__(machine, shard)

@@ -81,6 +81,13 @@ class BinlogSource(Primary):
         self._newest[entry.key] = change.after
         super()._append(change)
 
+    def _advance(self) -> None:
+        """Commit what readers may see. No majority has a say in that."""
+        self.acknowledged_index = self._policy_index()
+        self.replica.advance_commit(self.readable_index())
+        self.replica.apply()
+        self._answer_waiting()
+
     def reached_index(self, replication: str) -> int:
         """Return how far a policy is met. A commit that has ended never waits again."""
         return max(super().reached_index(replication), self.acknowledged_index)

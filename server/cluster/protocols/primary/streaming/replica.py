@@ -10,7 +10,6 @@ from server.cluster.messages import (
     Address,
     AppendEntriesReply,
     ClientRequest,
-    Message,
     NodeId,
     NodeMessage,
     Signal,
@@ -26,6 +25,8 @@ if TYPE_CHECKING:
 
 class StreamingReplica(PrimaryReplica):
     """One server with streaming replication."""
+
+    has_connections = True
 
     def __init__(self, machine: Node, shard: int) -> None:
         super().__init__(machine, shard)
@@ -53,11 +54,6 @@ class StreamingReplica(PrimaryReplica):
                 primary.standbys.close(source)
             case StreamingStandby() as standby, CloseConnection():
                 standby.on_closed(source)
-
-    def on_undelivered(self, source: Address, message: Message) -> None:
-        """Refuse a client's connection, as the operating system does after the server has crashed."""
-        if isinstance(message, ClientRequest) and self._is_first_copy(message):
-            self.reject(source, message, "down")
 
     # --- roles --------------------------------------------------------------------------------------
 
