@@ -7,6 +7,7 @@ loopback. Other users of the machine can reach those, so every account that can 
 from __future__ import annotations
 
 import os
+import socket
 from abc import abstractmethod
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -136,12 +137,17 @@ class BinlogCluster(RealCluster):
     @contextmanager
     def _session(self, node: NodeId, user: str = "root") -> Iterator[Cursor]:
         """Open a connection that no cut affects, and turn the server's errors into ours."""
+        connection = pymysql.connect(
+            user=user, password=self._password, database="app", autocommit=True, ssl_disabled=True,
+            client_flag=CLIENT.MULTI_STATEMENTS, defer_connect=True,
+        )  # fmt: skip
+        # PyMySQL leaks its own Unix socket if nobody listens. It has to be told that ours is as safe.
+        channel, vars(connection)["_secure"] = socket.socket(socket.AF_UNIX), True
         try:
-            connection = pymysql.connect(
-                unix_socket=str(self._socket(node)), user=user, password=self._password, database="app",
-                autocommit=True, ssl_disabled=True, client_flag=CLIENT.MULTI_STATEMENTS,
-            )  # fmt: skip
-        except pymysql.Error:
+            channel.connect(str(self._socket(node)))
+            connection.connect(channel)
+        except (OSError, pymysql.Error):
+            channel.close()
             raise NotHere(f"Can't connect to {self.title} on {node}") from None
         try:
             yield connection.cursor()

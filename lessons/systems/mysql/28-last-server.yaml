@@ -11,6 +11,6 @@ script:
   - wait 1s
   - expect leaders == 0
   - promote B
-  - write x 2 to B
+  - write x 2
   - wait until last_write.ok
   - expect store(B).x == 2
