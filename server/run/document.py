@@ -273,6 +273,8 @@ class MessageState(TypedDict):
     """How many entries it brings that its target neither has nor is about to get. For an answer: how many
     it's the first to confirm."""
     operation: int | None
+    routine: NotRequired[bool]
+    """For a message that only one protocol knows: true if an idle cluster sends it, too."""
     success: bool | None
     dropped_us: int | None
     reason: Literal["loss", "cut", "dead", "fenced", "asked"] | None
@@ -363,6 +365,10 @@ class RunFacts(TypedDict):
     seed: int
     modified: list[str]
     """The safety switches that are off."""
+    title: NotRequired[str]
+    """Under a preset: the system's name, as people write it."""
+    words: NotRequired[dict[str, str]]
+    """Under a preset: the system's words, by the textbook word that each replaces."""
     configuration: NotRequired[dict[str, ConfigurationState]]
     """Under a preset: for `all` nodes, and for each node that has settings of its own."""
 

@@ -580,10 +580,16 @@ class Run:
     def _changed_verdicts(self) -> list[Patch]:
         shown, self._verdicts = self._verdicts, self.judges.verdicts()
         return [
-            self.picture.amend(["verdicts", name], verdict._asdict())
+            self.picture.amend(["verdicts", name], self._reworded_verdict(verdict))
             for name, verdict in self._verdicts.items()
             if verdict != shown.get(name)
         ]
+
+    def _reworded_verdict(self, verdict: Verdict) -> dict[str, Any]:
+        say = self.system.wording.say
+        return {
+            name: say(each) if isinstance(each, str) else each for name, each in verdict._asdict().items()
+        }
 
     # --- the record ---------------------------------------------------------------------------------
 

@@ -35,6 +35,7 @@ from server.language.facts import replicas_of
 from server.run.senders import SenderSurvey
 from server.run.shards import ShardSurvey
 from server.run.transactions import GTID_EVENTS, Gtids
+from server.systems import SYSTEMS
 
 Patch = list[Any]
 Document = dict[str, Any]
@@ -74,7 +75,7 @@ class Picture:
         self.operations_shown = operations_shown
         self.entries_shown = entries_shown
         self.state: Document = {
-            "run": {"system": system, "seed": seed, "modified": []},
+            "run": {"system": system, "seed": seed, "modified": [], **SYSTEMS[system].naming},
             "settings": {},
             "nodes": {},
             "others": [],
@@ -356,7 +357,9 @@ class Picture:
         }  # fmt: skip
         if isinstance(message, _OF_CLIENTS):
             shown["operation"] = message.operation
-        elif not isinstance(message, (ImportKeys, Signal)):
+        elif isinstance(message, Signal):
+            shown["routine"] = message.is_routine
+        elif not isinstance(message, ImportKeys):
             is_answer = isinstance(message, AppendEntriesReply | RequestVoteReply)
             speaker = self.state["nodes"].get(event.target if is_answer else event.source)
             shown["lane"] = speaker["replicas"][event.shard]["lane"] if speaker else None

@@ -96,6 +96,11 @@ class System:
         """Rewrites sentences in its words."""
         return Wording(self.words, self.has_terms)
 
+    @property
+    def naming(self) -> dict[str, Any]:
+        """Its title and words, for the visible state. The textbook needs neither."""
+        return {"title": self.title, "words": dict(self.words)} if self.parameters else {}
+
     @cached_property
     def defaults(self) -> Settings:
         """The settings of a new installation."""

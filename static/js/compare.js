@@ -4,7 +4,7 @@
  * One document holds all the runs, so the store, clock and timeline work as on any other page.
  */
 import { byId, isShortcut, make, makeButton, setText } from "./dom.js";
-import { connect } from "./connection.js";
+import { connect, request } from "./connection.js";
 import { Diagram } from "./diagram/diagram.js";
 import "./lessons/theme.js";
 import { showPace, showTransport } from "./panels/story.js";
@@ -43,6 +43,10 @@ const ROWS = [
   ["messages sent", ({ messages }) => messages.toLocaleString("en")],
 ];
 
+/** @type {Promise<Preset[]>} */
+const systems = request("systems.json")
+  .then((response) => response.json())
+  .catch(() => []);
 const store = new Store();
 const clock = new Clock();
 /** @type {Map<string, Lane>} */
@@ -120,10 +124,19 @@ function makeLane(name) {
     { "aria-label": `Replication of run ${name}` },
     ...REPLICATIONS.map((value) => new Option(`replication ${value}`, value)),
   );
+  void systems.then((all) => {
+    const options = all
+      .filter(({ parameters }) => parameters.length > 0)
+      .map(({ name, title }) => new Option(title, name));
+    choice.append(make("optgroup", { label: "Real systems, with their defaults" }, ...options));
+    change();
+  });
   choice.addEventListener("change", () =>
     begin(
       laneSettings().map((own, position) =>
-        String(position + 1) === name ? { ...own, replication: choice.value } : own,
+        String(position + 1) === name
+          ? { [REPLICATIONS.includes(choice.value) ? "replication" : "system"]: choice.value }
+          : own,
       ),
     ),
   );
@@ -158,6 +171,8 @@ const laneSettings = () => store.start.lanes ?? [];
 
 /** Restart all runs with these settings. @param {Record<string, SettingValue>[]} settings @param {number} [seed] @param {string} [scenario] */
 function begin(settings, seed = store.start.seed, scenario = store.start.scenario ?? undefined) {
+  // The scenarios are written for the textbook's settings and time scale.
+  if (settings.some(({ system }) => system)) scenario = undefined;
   void connection.restart({ seed, scenario, settings: store.start.settings, lanes: settings }).then(report);
 }
 
@@ -174,7 +189,9 @@ function change() {
   const own = laneSettings();
   for (const lane of lanes.values()) {
     const replication = String(
-      comparison.lanes[lane.name].settings.replication ?? own[Number(lane.name) - 1]?.replication,
+      own[Number(lane.name) - 1]?.system ??
+        comparison.lanes[lane.name].settings.replication ??
+        own[Number(lane.name) - 1]?.replication,
     );
     if (lane.choice.value !== replication && document.activeElement !== lane.choice)
       lane.choice.value = replication;
@@ -184,6 +201,7 @@ function change() {
     );
     tell(lane);
   }
+  byId("power-failure").hidden = store.isRealTime;
   byId("power-failure").textContent =
     store.start.scenario === STORY ? "Leave the story" : "The leader loses power";
   byId("lane-count").textContent = names.length === 3 ? "Remove the third run" : "Add a third run";
@@ -235,12 +253,17 @@ function showDifference(difference) {
 }
 
 /** @param {Comparison} comparison */
-function showFigures({ figures }) {
+function showFigures({ figures, lanes: states }) {
   const table = byId("figures");
   const names = Object.keys(figures);
   const own = laneSettings();
   const words = [
-    ["up to this moment", ...names.map((name) => `${name}  ${own[Number(name) - 1]?.replication ?? ""}`)],
+    [
+      "up to this moment",
+      ...names.map(
+        (name) => `${name}  ${own[Number(name) - 1]?.replication ?? states[name].run.title ?? ""}`,
+      ),
+    ],
     ...ROWS.map(([title, says]) => [title, ...names.map((name) => says(figures[name], store.shownUs))]),
   ];
   const said = JSON.stringify([words, isWide.matches]);

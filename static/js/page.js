@@ -9,7 +9,7 @@ import { connect } from "./connection.js";
 import { Diagram, stillness } from "./diagram/diagram.js";
 import { Story } from "./panels/story.js";
 import { Clock, Playback } from "./playback.js";
-import { duration, hopAt, ofShard, paceOf, Store } from "./store.js";
+import { duration, hopAt, ofShard, paceOf, skinOf, slowed, Store } from "./store.js";
 
 const TOAST_MS = 7000;
 /** A caption that would be gone sooner than this isn't shown. */
@@ -137,7 +137,11 @@ const page = {
   judge(promise) {
     need(import("./panels/evidence.js"), (module) => module.openEvidence(page, promise));
   },
-  nodeActions,
+  nodeActions(node) {
+    const { state } = store;
+    const usual = nodeActions(node);
+    return (state?.nodes[node] && skinOf(state)?.nodeActions(state, node, usual)) ?? usual;
+  },
   menu(title, actions, at) {
     need(import("./panels/menus.js"), (module) => module.openMenu(page, title, actions, at));
   },
@@ -206,17 +210,20 @@ function nodeActions(node) {
 
 /** @param {string} node @param {string[]} others @param {ClusterState} state @returns {Action[]} */
 function slowActions(node, others, state) {
-  const spoken = (/** @type {string} */ name, /** @type {number} */ times) =>
-    `${(Number(state.settings[name]) * times) / 1000}ms`;
-  const links = (/** @type {number} */ times) =>
-    others.map((other) => `latency ${node} ${other} ${spoken("latency", times)}`);
-  const usual = ["flush", "apply"].map((name) => `set ${name} ${spoken(name, 1)} on ${node}`);
-  const slow = duration(Number(state.settings.latency) * 4);
+  const spoken = (/** @type {string} */ name) => `${Number(state.settings[name]) / 1000}ms`;
+  const links = (/** @type {number} */ us) =>
+    others.map((other) => `latency ${node} ${other} ${us / 1000}ms`);
+  const usual = ["flush", "apply"].map((name) => `set ${name} ${spoken(name)} on ${node}`);
+  const latencyUs = Number(state.settings.latency);
   return [
-    { label: "Slow network", commands: links(4), about: `${slow} to every other node` },
+    {
+      label: "Slow network",
+      commands: links(slowed(latencyUs)),
+      about: `${duration(slowed(latencyUs))} to every other node`,
+    },
     sends("Slow disk", `set flush 1s on ${node}`, "a flush takes 1 s"),
     sends("Slow to apply", `set apply 1s on ${node}`, "takes 1 s to apply each entry"),
-    { label: "Normal speed", commands: [...links(1), ...usual] },
+    { label: "Normal speed", commands: [...links(latencyUs), ...usual] },
   ];
 }
 

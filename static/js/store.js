@@ -12,8 +12,8 @@ const STEPS_PER_KEYFRAME = 250;
 const STEPS_MAX = 20_000;
 /** How many sentences to return for a moment of the past. */
 const TELLINGS_SHOWN = 300;
-/** Decimal places of the times on this page: enough to tell two hops of its run apart. */
-let timeDigits = 2;
+/** The page's newest document. It decides how precise times are, and whose words are used. @type {ClusterState | null} */
+let pageState = null;
 
 /**
  * Return a copy of `value` that this round of patches may change in place.
@@ -307,7 +307,7 @@ export class Store {
     this.speed = frame.speed;
     this.rate = frame.rate;
     this.follows = frame.follows;
-    timeDigits = this.isRealTime ? 4 : 2;
+    pageState = this.newest;
     for (const listener of this.#listeners) listener();
   }
 
@@ -387,8 +387,24 @@ export function hopAt(hop, us) {
 /** Return the hops that set the speed of playback. @param {ClusterState | null} state @returns {PaceState | null} */
 export const paceOf = (state) => state?.pace ?? state?.moment ?? null;
 
+/** @type {((state: ClusterState) => Skin) | undefined} */
+let findSkin;
+
+/** Let `skinOf` find skins, now that they have loaded. @param {typeof findSkin} find */
+export const offerSkins = (find) => void (findSkin = find);
+
+/** Return the skin of a run that imitates a real system. @param {ClusterState | null} [state] */
+export const skinOf = (state = pageState) => (state?.run?.words ? findSkin?.(state) : undefined);
+
+/** Return a label in the words of a run's system. @param {string} text @param {ClusterState | null} [state] */
+export const worded = (text, state) => skinOf(state)?.say(text) ?? text;
+
+/** Return `term 2` in a system's words, after `before`; nothing if it has no terms. @param {number} term @param {string} [before] @param {ClusterState} [state] */
+export const termWords = (term, before = "", state) =>
+  skinOf(state)?.lacksTerms ? "" : before + worded(`term ${term}`, state);
+
 /** Format a time: `4.82 s`. @param {number} us @param {number} [digits] */
-export function seconds(us, digits = timeDigits) {
+export function seconds(us, digits = pageState?.pace ? 4 : 2) {
   return `${(us / 1e6).toFixed(digits)} s`;
 }
 
@@ -396,6 +412,9 @@ export function seconds(us, digits = timeDigits) {
 export function duration(us) {
   return us < 1e6 ? `${us / 1000} ms` : `${us / 1e6} s`;
 }
+
+/** Return the latency of a slow link. In real time, it's at least that between two continents. @param {number} usualUs */
+export const slowed = (usualUs) => Math.max(4 * usualUs, pageState?.pace ? 100_000 : 0);
 
 /** @type {WeakMap<ClusterState, ClusterState[]>} */
 const parts = new WeakMap();
@@ -420,6 +439,7 @@ export function ofShard(state, shard) {
   return (known[shard] ??= {
     ...state,
     leaders: [state.leaders[shard] ?? null],
+    assignments: state.assignments?.slice(shard, shard + 1),
     nodes: keep(state.nodes, (node) => node.replicas[shard] && { ...node, replicas: [node.replicas[shard]] }),
     clients: keep(state.clients, (client) => ({
       ...client,
@@ -480,7 +500,9 @@ export function roleLabels(state) {
     else if (role === "leader") labels[node] = node === leader ? "Leader" : "Old leader";
     else if (role === "candidate") labels[node] = "Candidate";
     else if (!voter) labels[node] = leaving ? "Leaving" : "Joining";
-    else labels[node] = ["Follower", follower_number ?? []].flat().join(" ");
+    else
+      labels[node] = follower_number === null || skinOf(state) ? "Follower" : `Follower ${follower_number}`;
+    labels[node] = worded(labels[node], state);
   }
   return labels;
 }
@@ -514,6 +536,9 @@ export function awaited(state, { waits_for }) {
   });
   return { more: waits_for?.more ?? 0, names };
 }
+
+/** Return whether an idle cluster sends such a message, too. @param {MessageState} message */
+export const isIdle = ({ kind, routine }) => routine ?? kind === "heartbeat";
 
 /** An eye can follow requests that are at least this far apart, on average. */
 const FOLLOWED_FROM_US = 50_000;

@@ -135,6 +135,7 @@ type Target =
   | { kind: "node"; id: string }
   | { kind: "shard"; id: number }
   | { kind: "client"; id: string }
+  | { kind: "actor"; id: string }
   | { kind: "link"; source: string; target: string }
   | { kind: "message"; id: number };
 

@@ -227,6 +227,8 @@ interface MessageState {
   /** How many entries it brings that its target neither has nor is about to get. For an answer: how many it's the first to confirm. */
   count: number;
   operation: number | null;
+  /** For a message that only one protocol knows: true if an idle cluster sends it, too. */
+  routine?: boolean;
   success: boolean | null;
   dropped_us: number | null;
   reason: "loss" | "cut" | "dead" | "fenced" | "asked" | null;
@@ -308,6 +310,10 @@ interface RunFacts {
   seed: number;
   /** The safety switches that are off. */
   modified: string[];
+  /** Under a preset: the system's name, as people write it. */
+  title?: string;
+  /** Under a preset: the system's words, by the textbook word that each replaces. */
+  words?: Record<string, string>;
   /** Under a preset: for `all` nodes, and for each node that has settings of its own. */
   configuration?: Record<string, ConfigurationState>;
 }

@@ -1,6 +1,6 @@
 // @ts-check
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
-import { awaited, isFlow, operationWords, seconds } from "../store.js";
+import { awaited, isFlow, operationWords, seconds, worded } from "../store.js";
 import { makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
@@ -173,7 +173,7 @@ function belief(state, id) {
 /** Describe briefly why an OK is still pending: `C (dead)`, `1 of B, C`. Empty if nothing holds it up. @param {ClusterState} state @param {Operation} operation */
 function awaitedWords(state, operation) {
   const { more, names } = awaited(state, operation);
-  if (more > names.length) return `${more} more followers than there are`;
+  if (more > names.length) return worded(`${more} more followers than there are`, state);
   return `${more < names.length ? `${more} of ` : ""}${names.join(", ")}`;
 }
 

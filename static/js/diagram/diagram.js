@@ -4,7 +4,7 @@
  * upper one holds everything that moves with time (messages, election rings), so that a frame repaints only
  * that. The diagram knows nothing about the socket, the panels or the rules of replication.
  */
-import { majority, replicaOf } from "../store.js";
+import { majority, replicaOf, skinOf } from "../store.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
 import { layOut, SIDE_NAME_HEIGHT } from "./layout.js";
@@ -52,6 +52,8 @@ export class Diagram {
   #work = null;
   /** The picture of all shards, while it's shown instead. @type {import("../shards/overview.js").Overview | null} */
   #overview = null;
+  /** Draws what only real systems have; loaded for the first one. @type {{ actors: import("../systems/skin/skin.js").Actors, positions: import("../systems/skin/skin.js").Positions } | null} */
+  #extras = null;
   /** @type {LogStyle} */
   #logStyle = "columns";
   /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
@@ -72,7 +74,7 @@ export class Diagram {
     this.glow = layer(this.below, "glow");
     /** @type {Keyed<RegionFigure>} */
     this.regions = new Keyed(makeRegion(layer(this.below, "regions")));
-    const links = layer(this.below, "links");
+    const links = (this.linkLayer = layer(this.below, "links"));
     this.flowLayer = layer(this.below, "flows");
     const boxes = layer(this.below, "clients");
     this.logLayer = layer(this.below, "logs");
@@ -208,6 +210,7 @@ export class Diagram {
    * @param {MomentState | null} [hop] the part of a key moment to tell about
    */
   draw(state, selected, timeUs, hop = null) {
+    if (this.#extras === null && (state.run.words || state.others.length > 0)) return void this.#loadSkins();
     const isStill = (stillness.matches && hop === null) || state.settings.delivery === "by-hand";
     const isOther = state !== this.#state || this.#isStale || isStill !== this.#isStill;
     this.#isStill = isStill;
@@ -216,6 +219,15 @@ export class Diagram {
     this.messages.move(timeUs);
     if (!this.#isStill) this.#flows?.move(timeUs);
     this.#turnRings(timeUs);
+  }
+
+  async #loadSkins() {
+    const { Actors, Positions } = await import("../systems/skin/skin.js");
+    this.#extras ??= {
+      actors: new Actors(this.linkLayer, shape("g", {}, this.below)),
+      positions: new Positions(shape("g", {}, this.below)),
+    };
+    this.#refresh();
   }
 
   /** @param {ClusterState} state @param {string | null} selected */
@@ -234,6 +246,9 @@ export class Diagram {
     this.lanes.draw(state, layout);
     this.nodes.draw(state, layout, selected);
     this.logs.draw(state, layout, this.#emphasised);
+    this.host.classList.toggle("skinned", skinOf(state) !== undefined);
+    this.#extras?.actors.draw(state, layout);
+    this.#extras?.positions.draw(state, layout, this.logs);
     this.rings.update(
       Object.keys(state.nodes).filter((node) => hasRing(state, node)),
       (node) => node,
@@ -281,6 +296,8 @@ export class Diagram {
     const cast = {
       nodes: Object.keys(state.nodes),
       clients: Object.keys(state.clients),
+      others: this.#extras?.actors.castOf(state, this.#size.width),
+      positions: skinOf(state)?.positionCount,
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
       hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
       isSplit: state.groups !== null,
@@ -335,6 +352,8 @@ function targetOf(element) {
       return { kind: "shard", id: Number(id) };
     case "client":
       return { kind: "client", id };
+    case "actor":
+      return { kind: "actor", id };
     default:
       return { kind: "node", id };
   }
@@ -411,7 +430,10 @@ function regionsOf(state, layout) {
         .map((member) => `client ${member}`);
       const words = [
         `side ${sides.indexOf(group) + 1}`,
-        voters.length < needed ? "no majority" : isAlive ? "majority" : "majority, too few up",
+        ...(state.settings.protocol === "votes"
+          ? [voters.length < needed ? "no majority" : isAlive ? "majority" : "majority, too few up"]
+          : []),
+        ...state.others.filter((actor) => groups[group]?.includes(actor)),
         ...others,
       ];
       regions.push({

@@ -4,7 +4,7 @@
  * and the sum over the speaker. Facts about one link, such as a cut or a latency, stand over the listener's
  * box.
  */
-import { duration, hasMixedElections, lastIndex, majority, replicaOf } from "../store.js";
+import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../store.js";
 import { hubAt, hubWidth, landingY, laneY, measuresOf, portOf, sideOf } from "./layout.js";
 import { fit, fitLabel, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
@@ -60,7 +60,7 @@ export class Lanes {
     this.drops.update(
       speakers.flatMap((speaker) => dropsOf(state, layout, speaker)),
       ({ key }) => key,
-      (figure, drop) => drawDrop(figure, drop, layout),
+      (figure, drop) => drawDrop(figure, drop, layout, state),
     );
     this.hubs.update(
       speakers.filter(({ tally, lane }) => tally !== null && measuresOf(layout, lane).hub > 0),
@@ -174,17 +174,20 @@ function makeDrop(layer) {
   };
 }
 
-/** @param {DropFigure} figure @param {Drop} drop @param {Layout} layout */
-function drawDrop(figure, { speaker, node, trouble, mark, name }, layout) {
+/** @param {DropFigure} figure @param {Drop} drop @param {Layout} layout @param {ClusterState} state */
+function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state) {
   const { lane, role } = speaker;
   const side = sideOf(lane);
   const x = layout.nodes[node].x + portOf(layout, lane);
   const [y, end] = [laneY(layout, lane), landingY(layout, lane)];
   const isOwn = node === speaker.node;
-  const isSilenced = role === "silent";
+  const isSilenced =
+    role === "silent" || (!isOwn && skinOf(state)?.isConnected(state, speaker.node, node) === false);
+  // Arrows point the way requests go: followers that fetch ask their leader.
+  const isFetched = state.settings.protocol === "fetch";
   const isElection = role !== "leader" && !isSilenced;
   set(figure.root, {
-    class: `link ${isSilenced ? role : isElection ? "election" : "replication"}${trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark}`}`,
+    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark}`}`,
     "aria-label": name,
     // The speaker's own box isn't a link. It belongs to the node, which has its own place in the tab order.
     "data-kind": isOwn ? "node" : "link",
@@ -199,10 +202,12 @@ function drawDrop(figure, { speaker, node, trouble, mark, name }, layout) {
   set(figure.hit, { d: line });
   // Votes are asked for and given, so an election's arrows have two heads.
   const heads = [
-    `M${x - 5},${end + side * 9}h10l-5,${-side * 9}z`,
-    isElection ? `M${x - 5},${y + -side * (layout.box / 2 + 9)}h10l-5,${side * 8}z` : "",
+    isFetched && !isOwn ? "" : `M${x - 5},${end + side * 9}h10l-5,${-side * 9}z`,
+    isElection || (isFetched && !isOwn)
+      ? `M${x - 5},${y + -side * (layout.box / 2 + 9)}h10l-5,${side * 8}z`
+      : "",
   ];
-  show(figure.head, !isOwn && !trouble.isCut && !isSilenced);
+  show(figure.head, (!isOwn || isFetched) && !trouble.isCut && !isSilenced);
   set(figure.head, { d: heads.join("") });
   const middle = `translate(${x},${(y + end) / 2 - side * layout.box * 0.2})`;
   for (const part of [figure.gap, figure.slashes]) {
@@ -417,6 +422,9 @@ function holds(state, node, { index, term }) {
     received: lastIndex(replica),
     flushed: replica.flushed_index,
     applied: replica.applied_index,
-  }[String(state.settings.level)];
-  return index <= (end ?? 0) && replica.log[index - (replica.log[0]?.index ?? 1)]?.term === term;
+  }[String(state.settings[state.settings.streaming && replica.role !== "leader" ? "commit-level" : "level"])];
+  return (
+    index <= (end ?? replica.flushed_index) &&
+    replica.log[index - (replica.log[0]?.index ?? 1)]?.term === term
+  );
 }

@@ -30,6 +30,7 @@ import { clamp } from "./svg.js";
  * @property {number} busPitch from one client's link to the next
  * @property {number} logY top of the logs
  * @property {number} bottom the end of a node's column: below its log, or above the logs drawn as rows
+ * @property {number} positions rows for a real system's positions below each log
  * @property {number} cellRows rows of cells in one log
  * @property {number} columns entries shown of each log, for logs drawn as rows
  * @property {number} rowPitch from one node's row to the next, for logs drawn as rows; 0 if they aren't
@@ -53,6 +54,7 @@ const CLIENT_GAP = 16;
 export const CELL_HEIGHT = 32;
 /** A row of cells, with its applied bar and a gap. */
 export const CELL_PITCH = CELL_HEIGHT + 11;
+export const POSITION_PITCH = 21;
 /** Height of a log without its cells: heading, terms, a note, the store and the discarded entries. */
 const LOG_LINES_HEIGHT = 90;
 /** Space below the logs for the name of a partition's side. */
@@ -120,6 +122,7 @@ const BEND = 14;
  * @property {number} lanes how many lanes there have to be room for
  * @property {boolean} isSplit whether a partition's sides have to be named
  * @property {boolean} [hasTrays] whether a node has a limited capacity
+ * @property {number} [positions] rows wanted below each log, if there's room
  * @property {LogStyle} [logs]
  * @property {number} [columns] entries to show of each log, for logs drawn as rows
  */
@@ -157,17 +160,25 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   const heightOf = (/** @type {Size} */ size) => {
     const above =
       2 * edge + size.client + size.approach + crowd + stripOf(size) + laneHeight(size, size.above);
-    // A page that grows makes room for the lanes below the row when they're needed. Others keep it free.
-    const isLater = canGrow && lanes < 2;
+    // A page that grows makes room for the lanes below the row when they're needed, and so does a real
+    // system, which rarely has two speakers. Others keep it free.
+    const isLater = (canGrow || cast.positions !== undefined) && lanes < 2;
     const below = isLater
       ? gapBelow(widest, column) + shares
       : Math.max(laneHeight(size, size.below), LABELS_HEIGHT + shares);
     return othersRow + above + tray + below + LOG_GAP + logHeight;
   };
   const least = Math.min(RADIUS_MIN, widest);
+  // Positions may make the picture compact, but must not push the roles out of the circles.
+  const labelled = Math.min(LABELS_INSIDE_FROM, widest);
+  const wanted = hasColumns && column >= LABELS_BELOW_FROM ? (cast.positions ?? 0) : 0;
+  const positions =
+    canGrow || heightOf(SIZES[1]) + wanted * POSITION_PITCH + 2 * labelled <= height ? wanted : 0;
+  logHeight += positions * POSITION_PITCH;
   const size =
-    SIZES.slice(isNarrow ? 1 : 0).find((each) => canGrow || heightOf(each) + 2 * least <= height) ??
-    SIZES[SIZES.length - 1];
+    SIZES.slice(isNarrow ? 1 : 0).find(
+      (each) => canGrow || heightOf(each) + 2 * (positions > 0 ? labelled : least) <= height,
+    ) ?? SIZES[SIZES.length - 1];
   if (hasRows && !canGrow) {
     const lack = Math.max(0, heightOf(size) + 2 * least - height);
     rowPitch = Math.max(ROW_PITCH.least, Math.floor(rowPitch - lack / nodes.length));
@@ -175,7 +186,11 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   }
   const room = (height - heightOf(size)) / 2;
   const hasTwoRows =
-    hasColumns && column < 170 && !isNarrow && room - CELL_PITCH / 2 >= Math.min(widest, LABELS_INSIDE_FROM);
+    hasColumns &&
+    positions === 0 &&
+    column < 170 &&
+    !isNarrow &&
+    room - CELL_PITCH / 2 >= Math.min(widest, LABELS_INSIDE_FROM);
   if (hasTwoRows) logHeight += CELL_PITCH;
   const radius = Math.floor(canGrow ? widest : clamp(least, (height - heightOf(size)) / 2, widest));
   const needed = Math.ceil(heightOf(size) + 2 * radius);
@@ -214,6 +229,7 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
     busPitch: Math.min(9, (approach - strip - 30) / Math.max(1, clients.length)),
     logY,
     bottom: hasRows ? logY - 4 : Math.min(logY + logHeight, whole - 2),
+    positions,
     cellRows: hasTwoRows ? 2 : 1,
     columns,
     rowPitch,

@@ -6,8 +6,8 @@
  * a solid one that it is flushed. A bar below means applied, a tick committed, and a speech bubble that the
  * client was told OK. A red, dashed and labelled cell is an acknowledged write that was lost.
  */
-import { apart, lastIndex, replicaOf } from "../store.js";
-import { CELL_HEIGHT, CELL_PITCH } from "./layout.js";
+import { apart, lastIndex, replicaOf, skinOf, worded } from "../store.js";
+import { CELL_HEIGHT, CELL_PITCH, POSITION_PITCH } from "./layout.js";
 import { clamp, fit, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
@@ -80,7 +80,8 @@ function logWindow(state, layout, wanted) {
   const most = Math.max(1, Math.min(10, Math.floor((room + CELL_GAP) / (cellWidth + CELL_GAP))));
   const rows = layout.cellRows;
   // Grow three cells at a time: otherwise all logs would shift a little with every entry.
-  const columns = rows > 1 ? most : Math.min(most, Math.ceil((last + 1) / 3) * 3);
+  const columns =
+    rows > 1 ? most : Math.min(most, Math.max(layout.positions > 0 ? 6 : 3, Math.ceil((last + 1) / 3) * 3));
   const shown = columns * rows;
   const newest = last < shown ? 1 : last - shown + 1;
   return {
@@ -179,9 +180,10 @@ function drawLog(figure, node, state, layout, common) {
     "data-log": node,
   });
   const slack = Math.max(0, layout.column - 8 - width) / 2; // Text lines may be wider than the cells.
-  const { title, lag } = headOf(node, apartWords(state, node), layout.column - 8);
+  const name = `${skinOf(state)?.logName(state, node) ?? "log"} of ${node}`;
+  const { title, lag } = headOf(name, node, apartWords(state, node), layout.column - 8);
   const lagWidth = lag === "" ? 0 : textWidth(lag, `600 11px ${SANS}`) + 8;
-  const long = `log of ${node}, ${lastIndex(replica)} long`;
+  const long = `${name}, ${lastIndex(replica)} long`;
   write(
     figure.title,
     view.first > 1 && textWidth(long, `11px ${SANS}`) <= width + slack - lagWidth ? long : title,
@@ -191,9 +193,9 @@ function drawLog(figure, node, state, layout, common) {
     x: Math.round(Math.max(width, textWidth(figure.title.textContent ?? "", `11px ${SANS}`) + lagWidth)),
   });
 
-  drawTerms(figure, replica, view);
+  drawTerms(figure, replica, view, state);
   const lostAt = drawCells(figure, replica, state, layout, view);
-  const below = 24 + view.rows * CELL_PITCH;
+  const below = 24 + view.rows * CELL_PITCH + layout.positions * POSITION_PITCH + (layout.positions && 3);
   show(figure.note, lostAt !== null);
   if (lostAt !== null) {
     write(figure.note, "OK, then lost");
@@ -203,7 +205,13 @@ function drawLog(figure, node, state, layout, common) {
   const stored = isDead ? [] : Object.entries(replica.store).map(([key, { value }]) => `${key}=${value}`);
   write(
     figure.store,
-    stored.length > 0 ? fit(`store ${stored.join(" ")}`, width + 2 * slack, `11px ${MONO}`) : "",
+    stored.length > 0
+      ? fit(
+          `${skinOf(state) ? "readers see" : "store"} ${stored.join(" ")}`,
+          width + 2 * slack,
+          `11px ${MONO}`,
+        )
+      : "",
   );
   const storeWidth = textWidth(figure.store.textContent ?? "", `11px ${MONO}`);
   set(figure.store, { x: Math.min(0, (width - storeWidth) / 2 + 0), y: below + (lostAt === null ? 10 : 24) });
@@ -235,15 +243,10 @@ export function apartWords(state, node) {
     .join(", ");
 }
 
-/** Return a log's title and its lag, as much of both as fits on one line. @param {string} node @param {string} late @param {number} room */
-function headOf(node, late, room) {
+/** Return a log's title and its lag, as much of both as fits on one line. @param {string} name @param {string} node @param {string} late @param {number} room */
+function headOf(name, node, late, room) {
   const parts = late.split(", ").sort((a, b) => parseInt(b) - parseInt(a));
-  const heads = [
-    [`log of ${node}`, late],
-    [node, late],
-    ...parts.map((part) => [node, part]),
-    [`log of ${node}`, ""],
-  ];
+  const heads = [[name, late], [node, late], ...parts.map((part) => [node, part]), [name, ""]];
   const [title, lag] = heads.find((words) => textWidth(words.join(""), `600 11px ${SANS}`) + 8 <= room) ?? [
     node,
     "",
@@ -251,9 +254,9 @@ function headOf(node, late, room) {
   return { title, lag };
 }
 
-/** Write the term above the first cell of each run of entries from one term. The lower row's terms follow the last cell. @param {LogFigure} figure @param {Replica} replica @param {LogWindow} view */
-function drawTerms(figure, replica, view) {
-  const entries = replica.log.filter((entry) => entry.index >= view.first);
+/** Write the term above the first cell of each run of entries from one term. The lower row's terms follow the last cell. @param {LogFigure} figure @param {Replica} replica @param {LogWindow} view @param {ClusterState} state */
+function drawTerms(figure, replica, view, state) {
+  const entries = skinOf(state)?.lacksTerms ? [] : replica.log.filter((entry) => entry.index >= view.first);
   const runs = entries.filter(
     (entry, position) =>
       position === 0 ||
@@ -264,6 +267,7 @@ function drawTerms(figure, replica, view) {
   const later = [...new Set(runs.slice(inFirstRow.length).map(({ term }) => term))].filter(
     (term) => term !== inFirstRow.at(-1)?.term,
   );
+  const name = worded("term", state).replace(/.* /, "");
   figure.terms.update(
     inFirstRow,
     (entry) => String(entry.index),
@@ -274,10 +278,13 @@ function drawTerms(figure, replica, view) {
       const room = cells * (view.cellWidth + CELL_GAP) - CELL_GAP;
       const below = next === undefined && later.length > 0 ? later.join(", ") : "";
       const words = [
-        `term ${entry.term}${below && `, then ${below}`}`,
-        `t${entry.term}${below && `, ${below}`}`,
+        `${name} ${entry.term}${below && `, then ${below}`}`,
+        `${name[0]}${entry.term}${below && `, ${below}`}`,
       ];
-      write(text, words.find((each) => textWidth(each, `600 11px ${SANS}`) <= room) ?? `t${entry.term}`);
+      write(
+        text,
+        words.find((each) => textWidth(each, `600 11px ${SANS}`) <= room) ?? `${name[0]}${entry.term}`,
+      );
       set(text, {
         class: `run term-${termColour(entry.term)}`,
         x: column * (view.cellWidth + CELL_GAP),
@@ -286,6 +293,13 @@ function drawTerms(figure, replica, view) {
     },
   );
 }
+
+/** Return whether an entry is applied, in order or ahead of its turn. @param {Replica} replica @param {Entry} entry */
+export const isReadable = ({ applied_index, store }, { index, key }) =>
+  index <= applied_index || store[key ?? ""]?.index === index;
+
+/** Return whether committed entries get a tick. A real system without votes has other marks. @param {ClusterState} state */
+export const hasTicks = (state) => !skinOf(state) || state.settings.protocol === "votes";
 
 /** @param {number} term */
 export const termColour = (term) => ((term - 1) % TERM_COLOURS) + 1;
@@ -300,7 +314,12 @@ function drawCells(figure, replica, state, layout, view) {
   /** @type {number | null} */
   let lostAt = null;
   const slots = Array.from(
-    { length: Math.min(view.columns * view.rows, Math.max(3, view.last - view.first + 2)) },
+    {
+      length: Math.min(
+        view.columns * view.rows,
+        Math.max(skinOf(state) ? view.columns : 3, view.last - view.first + 2),
+      ),
+    },
     (_, position) => view.first + position,
   );
   figure.cells.update(slots, String, (cell, index) => {
@@ -311,19 +330,20 @@ function drawCells(figure, replica, state, layout, view) {
     const operation = entry?.operation ? state.operations[entry.operation] : undefined;
     const isLost = operation?.lost === true && operation.index === index && operation.term === entry.term;
     if (isLost) lostAt = x + view.cellWidth / 2;
+    const isApplied = entry !== undefined && isReadable(replica, entry);
     const isFlushed = entry !== undefined && index <= replica.flushed_index;
     set(cell.root, {
       "data-operation": entry?.operation ?? "",
       class:
         entry === undefined
           ? "cell empty"
-          : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}`,
+          : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}`,
     });
     write(cell.label, entry === undefined ? "" : fitLabel(entry.label, view.cellWidth - 5, font));
     set(cell.label, { x: view.cellWidth / 2, "font-size": layout.isNarrow ? 11 : 12 });
-    show(cell.applied, entry !== undefined && index <= replica.applied_index);
+    show(cell.applied, isApplied);
     set(cell.applied, { width: view.cellWidth });
-    show(cell.tick, entry !== undefined && index <= replica.commit_index);
+    show(cell.tick, entry !== undefined && index <= replica.commit_index && hasTicks(state));
     set(cell.tick, { transform: `translate(${view.cellWidth - 6},0)` });
     // Only on the log of the leader that answered: on the others the mark would just repeat it.
     show(

@@ -7,7 +7,7 @@
  * another: copies of one message travel as one until there's room between them, answers queue, and whatever
  * still doesn't fit becomes a dot.
  */
-import { isFlow, replicaOf } from "../store.js";
+import { isFlow, isIdle, replicaOf, skinOf } from "../store.js";
 import { linkOf, tagAt } from "./clients.js";
 import { clientPath, isClient, lanePath, pointOn } from "./layout.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
@@ -45,7 +45,7 @@ const FADE_US = 1_800_000;
 const FADE_AT_DEAD_US = 900_000;
 /** The most lost messages to show on one path. */
 const DROPPED_MAX = 4;
-const ANSWERS = new Set(["reply", "vote"]);
+const ANSWERS = new Set(["reply", "vote", "fetch", "connect"]);
 const ELECTION_KINDS = new Set(["vote-request", "vote", "hand-over"]);
 /** With reduced motion, messages stay at these points of their path, before the middle so that answers stay apart. */
 const STILL_PARTS = [0.4, 0.22, 0.31, 0.13, 0.48];
@@ -75,7 +75,7 @@ export class Messages {
       .map((client) => tagAt(layout, client, linkOf(state, layout, client)?.tag ?? ""))
       .flatMap((at) => (at.width > 0 ? { at, width: at.width - 12, height: 0, size: 1 } : []));
     const single = Object.values(state.messages).filter((message) => !isInFlow(state, message));
-    const messages = withoutClutter(single);
+    const messages = withoutClutter(single, state.pace !== undefined);
     const { activeElement } = document;
     const focused = [...this.tokens.used.values()].find(({ root }) => root === activeElement)?.message;
     /** @type {Map<string, number>} */
@@ -90,7 +90,7 @@ export class Messages {
         if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
         const setting = `${lane} ${order}`;
         if (isNew || message !== token.message || layout !== token.layout || setting !== token.setting)
-          drawToken(token, message, pathFor(layout, message, lane), layout, order);
+          drawToken(token, message, pathFor(state, layout, message, lane), layout, order);
         token.setting = setting;
         if (!isStill) return;
         const way = `${message.source}>${message.target}`;
@@ -135,7 +135,7 @@ function isInFlow(state, { kind, source, target, operation, dropped_us }) {
   if (dropped_us !== null) return false; // Lost messages are always drawn.
   const client = [source, target].find(isClient);
   if (client === undefined) {
-    const isCopy = kind === "append" || kind === "reply";
+    const isCopy = ["append", "reply", "fetch", "records"].includes(kind);
     return isCopy && Object.keys(state.clients).some((id) => isFlow(state, id, "write"));
   }
   const own = operation === null ? undefined : state.operations[operation];
@@ -146,19 +146,21 @@ function isInFlow(state, { kind, source, target, operation, dropped_us }) {
 
 /**
  * Leave out lost messages that say nothing new: heartbeats to a dead node, and all but the newest on a path.
- * @param {MessageState[]} messages oldest first
+ * @param {MessageState[]} messages oldest first @param {boolean} isRealTime
  */
-function withoutClutter(messages) {
+function withoutClutter(messages, isRealTime) {
   /** @type {Map<string, number>} */
   const lost = new Map();
   return messages
     .reverse()
-    .filter(({ source, target, dropped_us, reason, kind }) => {
+    .filter((message) => {
+      const { source, target, dropped_us, reason } = message;
       if (dropped_us === null) return true;
+      if (isRealTime && isIdle(message)) return false; // Nobody saw it travel.
       const way = `${source}>${target}`;
       const newer = lost.get(way) ?? 0;
-      lost.set(way, newer + (kind === "heartbeat" ? 0 : 1));
-      return reason === "dead" ? kind !== "heartbeat" && newer === 0 : newer < DROPPED_MAX;
+      lost.set(way, newer + (isIdle(message) ? 0 : 1));
+      return reason === "dead" ? !isIdle(message) && newer === 0 : newer < DROPPED_MAX;
     })
     .reverse();
 }
@@ -176,9 +178,14 @@ function laneOf(state, message) {
   return (state.nodes[speaker] && replicaOf(state, speaker).lane) ?? message.lane ?? 0;
 }
 
-/** Return a message's path, or null if either end has left. @param {Layout} layout @param {MessageState} message @param {number} lane */
-function pathFor(layout, message, lane) {
+/** Return a message's path, or null if either end has left. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane */
+function pathFor(state, layout, message, lane) {
   const { source, target } = message;
+  const [actor, node] = source in layout.others ? [source, target] : [target, source];
+  if (actor in layout.others) {
+    const path = (layout.nodes[node] && skinOf(state)?.actorPath(layout, actor, node)) ?? null;
+    return actor === source ? path : (path?.reverse() ?? null);
+  }
   if (isClient(source)) return layout.nodes[target] ? clientPath(layout, source, target) : null;
   if (isClient(target)) return layout.nodes[source] ? clientPath(layout, target, source).reverse() : null;
   if (!layout.nodes[source] || !layout.nodes[target]) return null;
@@ -224,7 +231,8 @@ function makeToken(layer) {
 }
 
 /** Return the words on a message, or nothing for one that isn't news. @param {MessageState} message */
-function wordsOf({ kind, label, source, success, count }) {
+function wordsOf({ kind, label, source, success, count, routine }) {
+  if (routine) return "";
   switch (kind) {
     case "heartbeat":
       return "";
@@ -260,7 +268,7 @@ function drawToken(token, message, path, layout, order) {
   token.way = isAnswer(message) || isDropped || words === "" ? "" : `${message.source} ${words} ${direction}`;
   show(token.root, path !== null);
   set(token.root, {
-    class: `message ${message.kind}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${/ \+\d+$/.test(message.label) ? " more" : ""}`,
+    class: `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${/ \+\d+$/.test(message.label) ? " more" : ""}`,
     "data-id": message.id,
     "data-operation": message.operation ?? "",
   });

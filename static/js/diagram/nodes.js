@@ -1,6 +1,6 @@
 // @ts-check
 /** The nodes: a circle each, with letter, role and term. */
-import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels } from "../store.js";
+import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../store.js";
 import { apartWords } from "./logs.js";
 import { LABELS_BELOW_FROM } from "./layout.js";
 import { clamp, Keyed, makeGrip, set, shape, show, write } from "./svg.js";
@@ -63,11 +63,12 @@ function drawNode(figure, node, state, label, layout, selected) {
   const isLeading = !isDead && replica.role === "leader";
   const isInside = hasLabelsInside && !isDead; // A dead node's cross would cover a label inside the circle.
   const work = isDead || !isLimited(state, node) ? "" : strained ? " limited busy" : " limited";
+  const isLoose = !isDead && replica.role === "follower" && skinOf(state)?.isAwaited(state, node) === false;
   const { x, y } = layout.nodes[node];
   set(figure.root, {
     "data-kind": "node",
     "data-id": node, // So that the label outside the circle is clickable too.
-    class: `node ${isDead ? "dead" : replica.role} ${condition}${work}${label === "Old leader" ? " old" : ""}${node === selected ? " selected" : ""}`,
+    class: `node ${isDead ? "dead" : replica.role} ${condition}${work}${isLeading && node !== state.leaders[0] ? " old" : ""}${isLoose ? " loose" : ""}${node === selected ? " selected" : ""}`,
     transform: `translate(${x},${y})`,
   });
   set(figure.grip, { r: radius, "data-id": node, "aria-label": nodeName(state, node, label) });
@@ -115,6 +116,10 @@ function drawNode(figure, node, state, label, layout, selected) {
 export const isLimited = (state, node) =>
   Number(state.nodes[node].settings.capacity ?? state.settings.capacity) > 0;
 
+/** Return a node's term, or what its system says about it instead. @param {ClusterState} state @param {string} node */
+export const statusOf = (state, node) =>
+  skinOf(state)?.status(state, node) ?? `term ${replicaOf(state, node).term}`;
+
 /** @param {number} arm */
 export const cross = (arm) => `M${-arm},${-arm}L${arm},${arm}M${arm},${-arm}L${-arm},${arm}`;
 
@@ -122,13 +127,14 @@ export const cross = (arm) => `M${-arm},${-arm}L${arm},${arm}M${arm},${-arm}L${-
 function termLine(state, node, layout) {
   const replica = replicaOf(state, node);
   if (state.nodes[node].fenced) return "⊘ fenced";
-  if (replica.handing_over_to) return `to ${replica.handing_over_to}, term ${replica.term}`;
+  if (replica.handing_over_to)
+    return `to ${replica.handing_over_to}${skinOf(state) ? "" : `, term ${replica.term}`}`;
   if (replica.role !== "candidate" && isLimited(state, node)) {
     const { busy_percent: busy, strained } = state.nodes[node];
     const isTight = layout.hasLabelsInside ? layout.radius < 52 : layout.isNarrow;
     return `${strained ? "▲ " : ""}${busy}%${isTight ? "" : " busy"}`;
   }
-  if (replica.role !== "candidate") return `term ${replica.term}`;
+  if (replica.role !== "candidate") return statusOf(state, node);
   const { needed, voters } = majority(state);
   const count = `${replica.votes.length} of ${voters}`;
   if (hasMixedElections(state)) return `term ${replica.term}: ${count}`;
@@ -144,5 +150,5 @@ function nodeName(state, node, label) {
   const { busy_percent: busy, requests_waiting: queue } = state.nodes[node];
   const work = isLimited(state, node) && condition !== "dead" ? `, ${busy}% busy, ${queue} waiting` : "";
   const votes = replica.role === "candidate" ? `, ${replica.votes.length} votes` : "";
-  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}, term ${replica.term}${votes}, ${lastIndex(replica)} entries${late === "" ? "" : `, ${late}`}${work}`;
+  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}, ${statusOf(state, node)}${votes}, ${lastIndex(replica)} entries${late === "" ? "" : `, ${late}`}${work}`;
 }

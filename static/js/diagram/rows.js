@@ -3,9 +3,9 @@
  * The logs as rows, aligned by index: where an entry is missing or differs, its column shows it at once. The
  * line above them says what the clients were told.
  */
-import { lastIndex, operationWords, replicaOf } from "../store.js";
+import { lastIndex, operationWords, replicaOf, skinOf } from "../store.js";
 import { ANSWERS_HEIGHT } from "./layout.js";
-import { makeTick, termColour } from "./logs.js";
+import { hasTicks, isReadable, makeTick, termColour } from "./logs.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
@@ -83,7 +83,7 @@ export function columnsOf(state, count, spot = null) {
 
 /** @param {ClusterState} state @param {string} node @param {number} index @returns {Cell} */
 function cellOf(state, node, index) {
-  const { log, discarded, flushed_index, commit_index, applied_index } = replicaOf(state, node);
+  const { log, discarded, flushed_index, commit_index } = replicaOf(state, node);
   const entry = log[index - (log[0]?.index ?? 1)] ?? null;
   const gone = discarded.findLast((each) => each.index === index && each.kind !== "noop");
   const shown = entry ?? gone;
@@ -93,8 +93,8 @@ function cellOf(state, node, index) {
     gone: gone?.label ?? null,
     isLost: operation?.lost === true && operation.index === index && operation.term === shown?.term,
     isFlushed: index <= flushed_index,
-    isApplied: entry !== null && index <= applied_index,
-    isCommitted: entry !== null && index <= commit_index,
+    isApplied: entry !== null && isReadable(replicaOf(state, node), entry),
+    isCommitted: entry !== null && index <= commit_index && hasTicks(state),
   };
 }
 
@@ -183,7 +183,7 @@ export class Rows {
     const nodes = Object.keys(state.nodes);
     const columns = columnsOf(state, layout.columns, spot);
     const xs = edgesOf(layout, columns);
-    const areMixed = hasTerms(columns);
+    const areMixed = hasTerms(columns) && !skinOf(state)?.lacksTerms;
     this.#drawn = { state, layout, columns, xs };
     set(this.root, { transform: `translate(0,${layout.logY})` });
     const middle = grid.x / 2 + 1;
@@ -207,7 +207,13 @@ export class Rows {
       ({ index }) => String(index),
       (figure, column) => {
         set(figure.root, { transform: `translate(${xs[columns.indexOf(column)]},0)` });
-        drawColumn(figure, column, layout, areMixed);
+        // Offsets count from 0.
+        drawColumn(
+          figure,
+          skinOf(state)?.fetches ? { ...column, index: column.index - 1 } : column,
+          layout,
+          areMixed,
+        );
       },
     );
     this.#drawLosses(this.#drawn);
@@ -399,7 +405,7 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const isEmpty = entry === null || (isInLoss && entry.kind === "noop");
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
-    : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}`;
+    : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}`;
   set(figure.root, { class: look, "data-operation": entry?.operation ?? "" });
   set(figure.box, { width, height });
   const isLow = height < 28;

@@ -5,7 +5,7 @@
  * value can be read with the pointer or the arrow keys.
  */
 import { isShortcut, make, setText } from "../dom.js";
-import { isFlow, seconds } from "../store.js";
+import { isFlow, seconds, worded } from "../store.js";
 import { KINDS } from "../traffic.js";
 import { blank, coloursNow, SANS } from "./canvas.js";
 import { SHARE_WINDOW_US } from "./series-model.js";
@@ -238,8 +238,8 @@ export class ChartsTab {
     const head = make(
       "figcaption",
       {},
-      make("b", {}, chart.title),
-      make("small", {}, chart.unit),
+      make("b", {}, worded(chart.title)),
+      make("small", {}, worded(chart.unit)),
       legend,
       value,
     );
@@ -357,12 +357,12 @@ export class ChartsTab {
     if (this.#readUs !== null) upright(context, x(readUs), plot, colours["ink-3"], 1, [3, 3]);
     context.restore();
     const words = chart.at(feed.series, readUs);
-    setText(value, this.#readUs === null ? words : `${seconds(readUs)}: ${words}`);
+    setText(value, worded(this.#readUs === null ? words : `${seconds(readUs)}: ${words}`));
     field.setAttribute("aria-valuemax", (page.store.nowUs / 1e6).toFixed(2));
     field.setAttribute("aria-valuenow", (readUs / 1e6).toFixed(2));
     field.setAttribute("aria-valuetext", `${seconds(readUs)}: ${words}`);
-    setText(sum, `${chart.title} up to ${seconds(shownUs)}: ${chart.sum(feed.series, shownUs)}.`);
-    const without = `no leader: ${seconds(leaderlessUs(feed.series, shownUs), 1)}`;
+    setText(sum, `${chart.title} up to ${seconds(shownUs)}: ${worded(chart.sum(feed.series, shownUs))}.`);
+    const without = `${worded("no leader")}: ${seconds(leaderlessUs(feed.series, shownUs), 1)}`;
     const named =
       reading.curves.map((curve) => curve.name + curve.colour).join() +
       (reading.bands === undefined ? "" : without);

@@ -4,6 +4,7 @@
  * tab is open at a time. Only that one is drawn, at most once a frame.
  */
 import { isShortcut, loadStyles, make } from "../dom.js";
+import { skinOf } from "../store.js";
 import { closeDrawer } from "../panels/drawer.js";
 import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";
@@ -28,6 +29,8 @@ export class Dock {
   #isAsked = false;
   /** The run that was drawn last. */
   #run = -1;
+  /** The system whose words the tabs were made with. @type {string | undefined} */
+  #system;
   /** @type {Map<string, DockTab>} */
   #made = new Map();
 
@@ -105,6 +108,13 @@ export class Dock {
     this.#isAsked = false;
     const { page, shown } = this;
     if (shown === null || this.host.hidden || page.store.newest === null) return;
+    const system = skinOf() && page.store.newest.run.system;
+    if (system !== this.#system) {
+      this.#system = system;
+      this.#made.clear();
+      return this.open(shown);
+    }
+    if (shown !== "space-time") this.view.adapt(1);
     if (page.store.run !== this.#run) {
       this.#run = page.store.run;
       // Descriptions of a selection don't apply to another run or branch.

@@ -6,7 +6,7 @@
 import { isShortcut, make, setText } from "../dom.js";
 import { apartWords } from "../diagram/logs.js";
 import { trackWrite } from "../panels/why.js";
-import { lastIndex, replicaOf, roleLabels, seconds } from "../store.js";
+import { lastIndex, replicaOf, roleLabels, seconds, skinOf, termWords, worded } from "../store.js";
 
 /** A column's width in CSS pixels. The style sheet uses the same value. */
 const PITCH = 68;
@@ -133,7 +133,7 @@ export class LogsTab {
       setText(row.name, node);
       const late = apartWords(state, node);
       const known = leader === null ? undefined : replicaOf(state, leader).progress[node];
-      const about = `${labels[node]}${state.nodes[node].state === "paused" ? ", paused" : ""}, term ${replica.term}${late === "" ? "" : `, ${late}`}${known === undefined || isNarrow.matches ? "" : ` · match ${known.match}, next ${known.next}`}`;
+      const about = `${labels[node]}${state.nodes[node].state === "paused" ? ", paused" : ""}${termWords(replica.term, ", ")}${late === "" ? "" : `, ${late}`}${known === undefined || (skinOf(state) && state.settings.protocol !== "votes") || isNarrow.matches ? "" : ` · match ${known.match}, next ${known.next}`}`;
       setText(row.about, about);
       row.element.dataset.state = state.nodes[node].state === "dead" ? "dead" : replica.role;
       const cells = cellsOf(state, node, leader, from, to);
@@ -217,7 +217,7 @@ export class LogsTab {
     element.title = cell.words;
     element.setAttribute("aria-colindex", String(cell.index - this.#first + 2));
     setText(element.children[0], cell.entry.label);
-    setText(element.children[1], `t${cell.entry.term}`);
+    setText(element.children[1], termWords(cell.entry.term).replace(/.*\b(\w)\w+ /, "$1"));
     setText(element.children[2], ` ${cell.words}`);
   }
 
@@ -325,7 +325,7 @@ function cellsOf(state, node, leader, from, to) {
     const isCommitted = index <= replica.commit_index;
     const isApplied = index <= replica.applied_index;
     const facts = [
-      `${node}, index ${index}: ${entry.label}, term ${entry.term}`,
+      `${node}, index ${index}: ${entry.label}${termWords(entry.term, ", ")}`,
       isFlushed ? "on disk" : "in memory",
       isCommitted ? "committed" : "",
       isApplied ? "applied" : "",
@@ -349,7 +349,7 @@ function cellsOf(state, node, leader, from, to) {
       index: entry.index,
       entry,
       isDiscarded: true,
-      words: `${node}, index ${entry.index}: ${entry.label}, term ${entry.term}, discarded (${entry.reason})${isLost ? ", acknowledged and lost" : ""}`,
+      words: `${node}, index ${entry.index}: ${entry.label}${termWords(entry.term, ", ")}, discarded (${entry.reason})${isLost ? ", acknowledged and lost" : ""}`,
       class: `gone${isLost ? " lost" : ""}`,
     });
   }
@@ -359,7 +359,7 @@ function cellsOf(state, node, leader, from, to) {
 /** Return the legend for the marks on a cell. */
 function legend() {
   const mark = (/** @type {string} */ className, /** @type {string} */ words) =>
-    make("li", {}, make("span", { className: `log-cell sample ${className}` }), words);
+    make("li", {}, make("span", { className: `log-cell sample ${className}` }), worded(words));
   return make(
     "ul",
     { className: "log-legend", "aria-label": "Marks on a log entry" },

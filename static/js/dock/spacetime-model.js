@@ -6,7 +6,7 @@
  * Anything still going on ends at `Infinity`. Everything is stored with the time at which it became known,
  * so that any moment can be shown as it looked then.
  */
-import { operationWords } from "../store.js";
+import { isIdle, operationWords, termWords } from "../store.js";
 
 /** @typedef {"commit" | "kill" | "restart" | "pause" | "resume" | "join" | "leave" | "election" | "leader" | "deposed" | "truncate" | "command"} SignKind */
 /** @typedef {{ from_us: number, to_us: number, role: Replica["role"], term: number, condition: NodeState["state"], isOld: boolean, beginsTerm: boolean }} Segment */
@@ -94,6 +94,7 @@ export class SpaceTime {
   begin(state, us) {
     [this.leader] = state.leaders;
     for (const id in state.clients) this.#addLane(id, true, us);
+    for (const id of state.others ?? []) this.#addLane(id, false, us);
     for (const id in state.nodes)
       this.#addNode(id, /** @type {Replica} */ (state.nodes[id].replicas[0]), state.nodes[id].state, us);
     for (const id in state.operations) this.#addCourse(state.operations[id], { ...state.operations[id] }, -1);
@@ -127,6 +128,9 @@ export class SpaceTime {
         case "clients":
           if (kind === "=" && path.length === 2 && !this.lanes.has(String(path[1])))
             this.#addLane(String(path[1]), true, step.at_us);
+          break;
+        case "others":
+          this.#addLane(String(value), false, step.at_us);
           break;
         case "command":
           this.#onCommand(String(value), step);
@@ -258,9 +262,9 @@ export class SpaceTime {
     const asked = cause === null ? undefined : this.#delivered.get(cause);
     const { id, kind, source, target, label, term, success } = message;
     let { operation } = message;
-    if (operation === null && kind === "append")
+    if (operation === null && (kind === "append" || kind === "records"))
       operation = this.#byLabel.get(label.replace(/ \+\d+$/, "")) ?? null;
-    if (operation === null && kind === "reply") operation = asked?.operation ?? null;
+    if (operation === null && (kind === "reply" || kind === "fetch")) operation = asked?.operation ?? null;
     /** @type {Flight} */
     const flight = {
       type: "message",
@@ -278,7 +282,7 @@ export class SpaceTime {
       arrives_us: message.arrives_us,
       success,
       fate: "",
-      isRoutine: kind === "heartbeat" || (kind === "reply" && asked?.isRoutine === true),
+      isRoutine: isIdle(message) || (kind === "reply" && asked?.isRoutine === true),
     };
     this.#flights.set(String(id), flight);
     this.spans.add(flight);
@@ -375,7 +379,7 @@ export class SpaceTime {
       kind === "truncate"
         ? `−${discarded}`
         : kind === "election" || kind === "leader"
-          ? `term ${node?.term ?? ""}`
+          ? termWords(node?.term ?? 0)
           : "";
     // The initial nodes didn't join.
     if (kind === "join" && step.at_us === 0) return;

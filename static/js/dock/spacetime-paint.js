@@ -3,7 +3,7 @@
  * Draws the space-time diagram for a window of time, from the model alone. Here the present, the recorded
  * future and the selection get their different looks.
  */
-import { operationWords, seconds } from "../store.js";
+import { operationWords, seconds, skinOf, termWords, worded } from "../store.js";
 import { blank, MONO, Room, SANS, Strokes, termInk } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { ticks } from "./view.js";
@@ -174,7 +174,7 @@ function drawLifelines(context, scene, room) {
     const y = /** @type {number} */ (yOf(scene, id));
     if (lane === undefined) continue;
     const end = Math.min(lane.to_us, Math.max(scene.nowUs, scene.shownUs));
-    if (lane.isClient)
+    if (lane.segments.length === 0)
       line(
         strokes.path(colours.line, 2),
         xOf(scene, Math.max(lane.from_us, view.fromUs)),
@@ -219,7 +219,7 @@ function drawLifelines(context, scene, room) {
   // The start of a term takes precedence over the label of a term already under way at the left edge.
   terms.sort((a, b) => Number(a.x <= scene.left + 2) - Number(b.x <= scene.left + 2));
   for (const { x, y, term, lane } of terms) {
-    const words = `term ${term}`;
+    const words = termWords(term);
     if (!room.take(`below ${lane}`, x, x + context.measureText(words).width + 6)) continue;
     context.fillStyle = termInk(colours, term);
     context.fillText(words, x + 1, y + 14);
@@ -239,7 +239,9 @@ const MESSAGES = {
   heartbeat: ["leader", 1, [1, 3]],
   reply: ["ok", 1, [4, 3]],
   "vote-request": ["candidate", 1.5, []],
-  keys: ["leader", 1.5, []],
+  fetch: ["follower", 1, [4, 3]],
+  alter: ["candidate", 1.5, []],
+  metadata: ["candidate", 1.5, []],
   "hand-over": ["candidate", 1.5, []],
   vote: ["candidate", 1.5, []],
   read: ["follower", 1.5, []],
@@ -636,5 +638,8 @@ function drawLabels(context, scene) {
 /** @param {Segment} segment */
 function conditionWords({ role, condition, isOld, term }) {
   if (condition === "dead") return "dead";
-  return `${isOld ? "old leader" : role}, t${term}`.replace(/^/, condition === "paused" ? "‖ " : "");
+  return worded(`${isOld ? "old leader" : role}${skinOf() ? "" : `, t${term}`}`).replace(
+    /^/,
+    condition === "paused" ? "‖ " : "",
+  );
 }

@@ -5,7 +5,7 @@
  */
 import { isShortcut, make, makeButton, setText } from "../dom.js";
 import { provenance } from "../panels/provenance.js";
-import { operationWords, seconds } from "../store.js";
+import { hopAt, operationWords, seconds, termWords, worded } from "../store.js";
 import { coloursNow } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { AXIS_BOTTOM, AXIS_TOP, barOf, lineOf, paint, plotWidth, xOf, yOf } from "./spacetime-paint.js";
@@ -72,7 +72,23 @@ export class SpaceTimeTab {
       title: "Show heartbeats and the replies to them",
       "aria-pressed": "false",
     });
-    const tools = make("div", { className: "dock-tools" }, ...buttons, this.heartbeats, this.says);
+    const showLast = () => {
+      const { shownUs } = page.store;
+      const last = feed.space.courses.findLast(
+        ({ operation, from_us }) => !operation.background && from_us <= shownUs,
+      );
+      if (last === undefined) page.say("There’s nothing to zoom in on yet: write a value first.");
+      else view.frame(last.from_us, Math.min(last.to_us, shownUs));
+    };
+    this.closeUp = makeButton("Last operation", showLast, { className: "button small", hidden: true });
+    const tools = make(
+      "div",
+      { className: "dock-tools" },
+      ...buttons,
+      this.closeUp,
+      this.heartbeats,
+      this.says,
+    );
     this.element = make("div", { className: "space" }, tools, this.field, keys);
     this.#listen();
   }
@@ -119,6 +135,8 @@ export class SpaceTimeTab {
     const { page, feed, view } = this;
     const { width, height: room } = this.#size;
     if (width === 0 || room === 0) return;
+    this.closeUp.hidden = !page.store.isRealTime;
+    if (page.store.follows) view.adapt(hopAt(page.store.state?.pace, timeUs)?.rate ?? 1);
     view.follow(timeUs, page.store.viewUs === null, page.store.earliestUs, page.store.nowUs);
     if (this.#version !== feed.version) {
       this.#version = feed.version;
@@ -404,7 +422,7 @@ const HAPPENED = {
 /** @param {import("./spacetime-model.js").Sign} sign */
 function signWords({ kind, lane, label, says }) {
   if (kind === "command") return `command “${label}”. ${says}`.trim();
-  return says || `${lane} ${HAPPENED[kind]} ${label}`.trim();
+  return says || `${lane} ${worded(HAPPENED[kind])} ${label}`.trim();
 }
 
 /** @type {Record<string, string>} reasons why a message didn't arrive */
@@ -428,5 +446,5 @@ function messageWords({ kind, label, source, target, term, from_us, to_us, arriv
       : fate === ""
         ? `arrives at ${seconds(arrives_us)}`
         : `${FATES[fate]} at ${seconds(to_us)}`;
-  return `${seconds(from_us)}: ${what} from ${name(source)} to ${name(target)}${term === null ? "" : `, term ${term}`}, ${end}`;
+  return `${seconds(from_us)}: ${what} from ${name(source)} to ${name(target)}${term === null ? "" : termWords(term, ", ")}, ${end}`;
 }

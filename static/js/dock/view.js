@@ -5,7 +5,11 @@
  */
 import { makeButton } from "../dom.js";
 
-const SPAN_US_MIN = 100_000;
+const SPAN_US_MIN = 1000;
+const SPAN_US = 9_000_000;
+/** In a run in real time, the window closes in to this length while playback is slower than `CLOSE_RATE`. */
+const CLOSE_SPAN_US = 5000;
+const CLOSE_RATE = 0.01;
 const SPAN_US_MAX = 3_600_000_000;
 /** Length of a growing window at the start of the run. */
 const GROWING_FROM_US = 20_000_000;
@@ -18,7 +22,7 @@ const JUMP_AT = 0.7;
 
 export class TimeView {
   fromUs = 0;
-  spanUs = 9_000_000;
+  spanUs = SPAN_US;
   isFollowing = true;
   /** Whether it follows by growing, so that the whole run stays in view. */
   isGrowing = false;
@@ -97,6 +101,20 @@ export class TimeView {
     this.moved();
   }
 
+  /** Close in while a run in real time plays in slow motion, unless the user has zoomed or panned. @param {number} rate */
+  adapt(rate) {
+    if (this.isFollowing && [SPAN_US, CLOSE_SPAN_US].includes(this.spanUs))
+      this.spanUs = rate < CLOSE_RATE ? CLOSE_SPAN_US : SPAN_US;
+  }
+
+  /** Show a stretch of time, and a little around it. @param {number} fromUs @param {number} toUs */
+  frame(fromUs, toUs) {
+    this.isFollowing = false;
+    this.spanUs = Math.max(CLOSE_SPAN_US, 1.3 * (toUs - fromUs));
+    this.fromUs = fromUs - 0.1 * this.spanUs;
+    this.moved();
+  }
+
   /** Bring a time into view. @param {number} us */
   reveal(us) {
     const at = this.at(us);
@@ -148,9 +166,9 @@ export function viewButtons(view) {
  */
 export function ticks(fromUs, toUs, most) {
   const span = toUs - fromUs;
-  let unit = 1_000;
+  let unit = 100;
   for (let factor = 0; span / unit > most; factor++) unit *= [2, 2.5, 2][factor % 3];
-  const digits = Math.max(0, Math.min(3, 6 - Math.floor(Math.log10(unit) + 1e-9)));
+  const digits = Math.max(0, Math.min(4, 6 - Math.floor(Math.log10(unit) + 1e-9)));
   const found = [];
   for (let us = Math.ceil(Math.max(0, fromUs) / unit) * unit; us <= toUs; us += unit) {
     found.push({ us, words: `${(us / 1e6).toFixed(digits)} s` });

@@ -5,7 +5,7 @@
  */
 import { request } from "../connection.js";
 import { byId, make, makeButton, replaceKeepingFocus, setText } from "../dom.js";
-import { apart, duration, lastIndex, majority, replicaOf, roleLabels } from "../store.js";
+import { apart, duration, lastIndex, majority, replicaOf, roleLabels, skinOf, worded } from "../store.js";
 
 const field = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
 const list = (/** @type {string} */ id) => /** @type {HTMLSelectElement} */ (document.getElementById(id));
@@ -21,6 +21,8 @@ export const READ_ROUTES = {
   sticky: "always the same node",
 };
 const LATENCIES_US = [20_000, 100_000, 300_000, 600_000, 1_500_000];
+/** For a run in real time: within a data centre, between zones, across a continent, between two, and worse. */
+const REAL_LATENCIES_US = [300, 1000, 30_000, 100_000, 1_000_000];
 const LOSSES = [0, 5, 20, 50];
 /** Clock speeds of a node, in percent of real time. */
 const CLOCKS = [50, 80, 100, 125];
@@ -59,6 +61,8 @@ export class Panel {
   #unanswered = 0;
   /** The run for which written values are counted. */
   #run = -1;
+  /** A real system's controls; null while they load. @type {{ change(): void } | null | undefined} */
+  #system;
 
   /** @param {Page} page */
   constructor(page) {
@@ -119,7 +123,19 @@ export class Panel {
       if (letter) void page.send(`add ${letter}`);
     });
     const start = () => page.store.start;
-    byId("end-script").addEventListener("click", () => void page.restart({}));
+    byId("end-script").addEventListener(
+      "click",
+      () => void page.restart(skinOf() ? { settings: { system: start().settings.system } } : {}),
+    );
+    document
+      .getElementById("system")
+      ?.addEventListener(
+        "click",
+        () =>
+          void import("../systems/skin/menu.js").then(({ chooseSystem }) =>
+            chooseSystem(page, byId("system")),
+          ),
+      );
     // A single run is quickly repeated, but a tree of branches isn't, so ask first.
     const mayGo = (/** @type {string} */ id) =>
       page.store.branches.length < 2 || isConfirmed(byId(id), "Delete all branches?");
@@ -251,13 +267,22 @@ export class Panel {
       setText(byId("add-node"), `Add ${state.next_node}`);
     }
     this.#drawScript();
+    setText(document.getElementById("system-title"), state.run.title ?? "Textbook");
+    if (state.run.words && this.#system === undefined) void this.#loadSystem();
+    this.#system?.change();
+  }
+
+  async #loadSystem() {
+    this.#system = null;
+    this.#system = await (await import("../systems/skin/panel.js")).loadPanel(this.page);
+    this.redraw();
   }
 
   /** In a new run that isn't a branch, reset the values and the read target. */
   #resetValues() {
     const { run, branches } = this.page.store;
     if (this.#run !== -1 && run !== this.#run && branches.length < 2) {
-      field("value").value = field("value").defaultValue;
+      field("value").value = this.page.store.isRealTime ? "1" : field("value").defaultValue;
       list("reads").value = "";
     }
     this.#run = run;
@@ -290,7 +315,7 @@ export class Panel {
     const chosen = list("reads").value;
     fill(
       list("reads"),
-      [["", unsaid], ...routes].map(([value, words]) => [value, `${key} from ${words}`]),
+      [["", unsaid], ...routes].map(([value, words]) => [value, `${key} from ${worded(words)}`]),
       routes.some(([route]) => route === chosen) ? chosen : "",
     );
   }
@@ -328,7 +353,7 @@ export class Panel {
     if (node === null) return;
     setText(
       byId("inspector-title"),
-      `Node ${node} · ${roleLabels(state)[node]}${state.nodes[node].state === "paused" ? " · paused" : ""}`,
+      `${worded("Node")} ${node} · ${roleLabels(state)[node]}${state.nodes[node].state === "paused" ? " · paused" : ""}`,
     );
     const facts = nodeFacts(state, node);
     const host = byId("inspector-facts");
@@ -448,7 +473,10 @@ function fillTargets(nodes) {
   const chosen = list("write-to").value;
   fill(
     list("write-to"),
-    [["", "the leader it knows"], ...nodes.map((node) => /** @type {[string, string]} */ ([node, node]))],
+    [
+      ["", worded("the leader it knows")],
+      ...nodes.map((node) => /** @type {[string, string]} */ ([node, node])),
+    ],
     nodes.includes(chosen) ? chosen : "",
   );
   nameTarget();
@@ -465,7 +493,12 @@ function nameTarget() {
 
 /** @param {ClusterState} state */
 function drawNetwork(state) {
-  fillNumbers("latency", LATENCIES_US, Number(state.settings.latency), duration);
+  fillNumbers(
+    "latency",
+    state.pace ? REAL_LATENCIES_US : LATENCIES_US,
+    Number(state.settings.latency),
+    duration,
+  );
   const loss = Math.max(0, ...Object.values(state.links).map((link) => link.loss_percent));
   fillNumbers("loss", LOSSES, loss, (percent) => (percent === 0 ? "none" : `${percent} %`));
 }
@@ -545,9 +578,13 @@ function nodeFacts(state, node) {
     .map(([key, { value }]) => `${key}=${value}`)
     .join(" ");
   const facts = [
-    ["term", String(replica.term)],
-    ["log / on disk", `${lastIndex(replica)} / ${replica.flushed_index}`],
-    ["committed / applied", `${replica.commit_index} / ${replica.applied_index}`],
+    ...(skinOf(state)
+      ?.positions(state, node)
+      .map(({ name, index, value }) => [name, value ?? String(index)]) ?? [
+      ["term", String(replica.term)],
+      ["log / on disk", `${lastIndex(replica)} / ${replica.flushed_index}`],
+      ["committed / applied", `${replica.commit_index} / ${replica.applied_index}`],
+    ]),
     ["store", stored === "" ? "empty" : stored],
   ];
   if (node === leader) {
@@ -559,7 +596,11 @@ function nodeFacts(state, node) {
           entries(apart(state, other)),
         ]);
     }
-  } else facts.push(["behind the leader", leader === null ? "no leader" : entries(apart(state, node))]);
+  } else
+    facts.push([
+      worded("behind the leader"),
+      leader === null ? worded("no leader") : entries(apart(state, node)),
+    ]);
   for (const name of ["flush", "apply"])
     if (own[name] !== undefined) facts.push([`${name} takes`, duration(Number(own[name]))]);
   return facts;
@@ -567,4 +608,4 @@ function nodeFacts(state, node) {
 
 /** @param {{ missing: number, extra: number }} difference */
 const entries = ({ missing, extra }) =>
-  `${missing} ${missing === 1 ? "entry" : "entries"}${extra > 0 ? `, ${extra} extra` : ""}`;
+  `${missing} ${worded(missing === 1 ? "entry" : "entries")}${extra > 0 ? `, ${extra} extra` : ""}`;

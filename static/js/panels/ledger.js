@@ -5,7 +5,7 @@
  */
 import { make, makeButton, setText } from "../dom.js";
 import { light } from "../diagram/spotlight.js";
-import { seconds } from "../store.js";
+import { seconds, termWords, worded } from "../store.js";
 import { closeDrawer, openDrawer, shownName } from "./drawer.js";
 import { trackWrite, whyWrite } from "./why.js";
 
@@ -124,7 +124,7 @@ class Ledger {
       "Write",
       "Fate",
       "Called",
-      "In the leader’s log",
+      worded("In the leader’s log"),
       ...nodes.map((node) => `On ${node}`),
       "Committed",
       "OK sent",
@@ -166,7 +166,7 @@ class Ledger {
       cell(
         ...line.entries.map(
           ({ index, term, created_by, created_us }) =>
-            `index ${index}, term ${term}, by ${created_by} at ${seconds(created_us)}`,
+            `index ${index}${termWords(term, ", ")}, by ${created_by} at ${seconds(created_us)}`,
         ),
       ),
       ...nodes.map((node) =>

@@ -4,7 +4,7 @@
  * The run pauses while a message's menu is open, because the message would arrive in the meantime.
  */
 import { loadStyles, make } from "../dom.js";
-import { duration, roleLabels, seconds } from "../store.js";
+import { duration, roleLabels, seconds, skinOf, slowed, termWords, worded } from "../store.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
 
@@ -16,7 +16,7 @@ export function openTargetMenu(page, target, at, element) {
     case "node":
       return void openMenu(
         page,
-        `Node ${target.id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[target.id]}`}`,
+        `${worded("Node")} ${target.id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[target.id]}`}`,
         [...page.nodeActions(target.id), ...why(page, ["nodes", target.id], true)],
         at,
         element,
@@ -29,6 +29,10 @@ export function openTargetMenu(page, target, at, element) {
         at,
         element,
       );
+    case "actor": {
+      const actions = skinOf(state)?.actorActions(state, target.id) ?? [];
+      return void (actions.length > 0 && openMenu(page, element.ariaLabel ?? "", actions, at, element));
+    }
     case "link":
       return void openMenu(page, linkTitle(target), linkActions(target, state), at, element);
     case "message": {
@@ -63,7 +67,7 @@ function openMessageMenu(page, message, at, element) {
 /** Describe a message's contents and timing. @param {MessageState} message */
 function messageFacts({ term, count, sent_us, arrives_us }) {
   const carried = count > 0 ? `${count} ${count === 1 ? "entry" : "entries"}, ` : "";
-  return `${carried}${term === null ? "" : `term ${term}, `}sent ${seconds(sent_us)}, arrives ${seconds(arrives_us)}`;
+  return `${carried}${term === null || !termWords(term) ? "" : `${termWords(term)}, `}sent ${seconds(sent_us)}, arrives ${seconds(arrives_us)}`;
 }
 
 /**
@@ -130,7 +134,7 @@ function linkActions({ source, target }, state) {
   const b = spoken(target);
   const there = state.links[`${source}>${target}`];
   const back = state.links[`${target}>${source}`];
-  const slow = Number(state.settings[source === a ? "latency" : "client-latency"]) * 4;
+  const slow = slowed(Number(state.settings[source === a ? "latency" : "client-latency"]));
   /** @type {Action[]} */
   const actions = [];
   if (!there?.cut || !back?.cut) actions.push({ label: "Cut", commands: [`cut ${a} ${b}`], tone: "danger" });
@@ -149,14 +153,23 @@ function linkActions({ source, target }, state) {
 /**
  * @param {Page} page @param {string} title @param {Action[]} actions
  * @param {Element | Point} at @param {Element} [origin] the element that gets the focus back
+ * @param {(items: HTMLElement[]) => void} [decorate] adds to the items before the menu is placed
  * @returns {HTMLElement}
  */
-export function openMenu(page, title, actions, at, origin = at instanceof Element ? at : undefined) {
+export function openMenu(
+  page,
+  title,
+  actions,
+  at,
+  origin = at instanceof Element ? at : undefined,
+  decorate,
+) {
   const menu = make("div", { className: "menu", popover: "auto", role: "menu", "aria-label": title });
   const left = offered(page, actions);
   menu.append(make("p", {}, title), ...left.map((action) => makeItem(page, title, action, menu, at, origin)));
   if (left.length === 0) menu.append(make("small", {}, "These actions unlock in a later step."));
   (document.querySelector("main") ?? document.body).append(menu);
+  decorate?.(items(menu));
   menu.showPopover();
   place(menu, at);
   menu.addEventListener("keydown", (event) => moveFocus(event, menu));

@@ -5,7 +5,7 @@
  * readers.
  */
 import { make } from "../dom.js";
-import { awaited, duration, operationWords, seconds } from "../store.js";
+import { awaited, duration, operationWords, seconds, skinOf } from "../store.js";
 
 const SESSION_PROMISES = [
   "read_your_writes",
@@ -81,7 +81,7 @@ function awaiting(operation, state) {
     more > missing.length
       ? "there aren't that many"
       : `${missing.join(" and ")} ${missing.length === 1 ? "doesn't" : "don't"} have it yet`;
-  return [`No answer yet. ${rule}: ${lack}.`];
+  return [`No answer yet${skinOf(state) ? "" : `. ${rule}`}: ${lack}.`];
 }
 
 /** Set up the card, once per page. @param {Page} page */

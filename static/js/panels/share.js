@@ -3,6 +3,7 @@
  * The share dialog: a link to the run, code to embed it, files to download, and a way to open a scenario
  * file.
  */
+import { makeCopyButton } from "../clipboard.js";
 import { address, request } from "../connection.js";
 import { loadStyles, make, makeButton, saveFile, showDialog } from "../dom.js";
 import { seconds } from "../store.js";
@@ -10,7 +11,6 @@ import { seconds } from "../store.js";
 await loadStyles(new URL("../../css/share.css", import.meta.url));
 
 const FILE_BYTES_MAX = 200 * 1024;
-const COPIED_MS = 2500;
 const NO_ANSWER = "The server didn’t answer, so nothing was done.";
 
 /** @type {{ name: string, label: string, about: string }[]} files that the server writes */
@@ -153,24 +153,8 @@ function copyRow(name, text = "") {
     "aria-label": name,
   });
   field.addEventListener("focus", () => field.select());
-  const press = async () => {
-    copy.textContent = (await copyText(field)) ? "Copied" : "Press Ctrl C";
-    setTimeout(() => (copy.textContent = "Copy"), COPIED_MS);
-  };
-  const copy = makeButton("Copy", press, { className: "button primary", "aria-live": "polite" });
+  const copy = makeCopyButton("Copy", () => field.value, { className: "button primary" });
   return { row: make("div", { className: "row" }, field, copy), field };
-}
-
-/** @param {HTMLInputElement} field */
-async function copyText(field) {
-  try {
-    await navigator.clipboard.writeText(field.value);
-    return true;
-  } catch {
-    // Only secure pages may use the clipboard. Copying a selection works everywhere.
-    field.select();
-    return document.execCommand("copy");
-  }
 }
 
 // --- files to take away --------------------------------------------------------------------------

@@ -95,7 +95,7 @@ function captions(page) {
   const modified = run.modified.length > 0 ? ` · Modified: ${run.modified.join(", ")} off` : "";
   return [
     told === undefined ? seconds(page.store.shownUs) : `${seconds(told.at_us)} — ${told.text}`,
-    `Follow the Leader · ${run.system} · seed ${run.seed} · ${seconds(page.store.shownUs)}${modified}`,
+    `Follow the Leader · ${run.title ?? run.system} · seed ${run.seed} · ${seconds(page.store.shownUs)}${modified}`,
   ];
 }
 

@@ -224,8 +224,12 @@ export class Story {
     this.#verdicts = verdicts;
     const host = byId("verdicts");
     const keys = Object.keys(verdicts).sort((a, b) => rank(a) - rank(b));
+    // Where people promote, two leaders never share a term, so that verdict would reassure for nothing.
+    const { run, settings } = this.page.store.state ?? {};
+    const idle = run?.words && settings?.protocol === "primary" ? "one_leader_per_term" : "";
     const shown = keys.filter(
-      (key) => this.#allVerdicts || MAIN_VERDICTS.includes(key) || verdicts[key].held === false,
+      (key) =>
+        this.#allVerdicts || (MAIN_VERDICTS.includes(key) && key !== idle) || verdicts[key].held === false,
     );
     const chips = [...host.querySelectorAll("button[data-verdict]")];
     if (chips.map((chip) => chip.getAttribute("data-verdict")).join() !== shown.join()) {

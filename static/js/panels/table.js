@@ -2,13 +2,13 @@
 /** The diagram as tables: the same facts, for people who prefer reading them. */
 import { byId, make } from "../dom.js";
 import { rolesOf } from "../shards/words.js";
-import { apart, lastIndex, operationWords, replicaOf, roleLabels, seconds } from "../store.js";
+import { apart, lastIndex, operationWords, replicaOf, roleLabels, seconds, skinOf } from "../store.js";
 import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../traffic.js";
 
 const REFRESH_MS = 400;
 const OPERATIONS_SHOWN = 12;
 /** Columns whose text may wrap. */
-const LONG = ["Log", "Store", "Outcome", "Result"];
+const LONG = ["Log", "Positions", "Store", "Outcome", "Result"];
 /** @type {ReturnType<typeof setInterval> | undefined} */
 let timer;
 
@@ -30,6 +30,7 @@ export function toggleTable(page) {
     drawn = state;
     const tables = [
       showsAll ? shardTable(drawn) : nodeTable(drawn),
+      ...(showsAll ? [] : systemTables(drawn)),
       ...loadTables(drawn),
       messageTable(drawn),
       operationTable(drawn),
@@ -52,25 +53,38 @@ export function toggleTable(page) {
 /** @param {ClusterState} state */
 function nodeTable(state) {
   const labels = roleLabels(state);
+  const skin = skinOf(state);
   return table(
     "Nodes",
-    ["Node", "Role", "Term", "Log", "On disk", "Committed", "Applied", "Behind", "Store"],
+    [
+      "Node",
+      "Role",
+      ...(skin ? ["Status", "Log", "Positions"] : ["Term", "Log", "On disk", "Committed", "Applied"]),
+      "Behind",
+      "Store",
+    ],
     Object.keys(state.nodes).map((node) => {
       const replica = replicaOf(state, node);
       const isPaused = state.nodes[node].state === "paused";
       return [
         node,
         labels[node] + (isPaused ? ", paused" : ""),
-        replica.term,
+        skin ? (state.nodes[node].state === "dead" ? "–" : skin.status(state, node)) : replica.term,
         lastIndex(replica) === 0
           ? "empty"
           : `${lastIndex(replica)}: ${replica.log
               .slice(-5)
               .map((entry) => entry.label)
               .join(" ")}`,
-        replica.flushed_index,
-        replica.commit_index,
-        replica.applied_index,
+        ...(skin
+          ? [
+              skin
+                .positions(state, node)
+                .map(({ name, index, value }) => `${name} ${value ?? index}`)
+                .concat(replica.errant?.map(({ label }) => `errant ${label}`) ?? [])
+                .join(", "),
+            ]
+          : [replica.flushed_index, replica.commit_index, replica.applied_index]),
         apart(state, node).missing,
         Object.entries(replica.store)
           .map(([key, { value }]) => `${key}=${value}`)
@@ -78,6 +92,12 @@ function nodeTable(state) {
       ];
     }),
   );
+}
+
+/** Return a real system's own view of the cluster. @param {ClusterState} state */
+function systemTables(state) {
+  const view = skinOf(state)?.view(state);
+  return view?.rows.length ? [table(view.title, view.heads, view.rows)] : [];
 }
 
 /** Return the tables about heavy traffic, if there has been any. @param {ClusterState} state */

@@ -4,7 +4,7 @@
  * moment of the run and continue from there on a new branch.
  */
 import { byId, isDark } from "../dom.js";
-import { firstAfter, ofShard, replicaOf, seconds } from "../store.js";
+import { firstAfter, ofShard, replicaOf, seconds, termWords } from "../store.js";
 
 /** @type {Record<MarkKind, string>} names of the marks */
 const NAMES = {
@@ -192,6 +192,7 @@ export class Timeline {
       Math.round((shownUs / store.nowUs) * width),
       Math.round(store.nowUs / 1e5),
       isDark(),
+      termWords(1),
     ].join();
     if (drawn === this.#drawn || width === 0) return;
     this.#drawn = drawn;
@@ -216,10 +217,10 @@ export class Timeline {
       const until = this.#bands[position + 1]?.from ?? store.nowUs;
       context.fillStyle = colour(`--t${((term - 1) % TERM_COLOURS) + 1}`);
       context.fillRect(x(since), middle - 2, Math.max(1, x(until) - x(since)), 4);
-      if (x(until) - x(since) > 44 && term > 0) {
+      if (x(until) - x(since) > 7.4 * termWords(term).length && term > 0) {
         context.font = "10px Inter, system-ui, sans-serif";
         context.fillStyle = colour("--ink-3");
-        context.fillText(`term ${term}`, x(since) + 3, height - 2);
+        context.fillText(termWords(term), x(since) + 3, height - 2);
       }
     });
     for (const [kind, name] of PAINTED) this.#paintMarks(context, kind, colour(name), x, middle);

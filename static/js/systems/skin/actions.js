@@ -1,0 +1,67 @@
+// @ts-check
+/** The actions that a real system has, under its own names. */
+import { apart, operationWords, replicaOf, worded } from "../../store.js";
+import { dialectOf } from "./dialects.js";
+
+/** @param {ClusterState} state @param {string} node @param {Action[]} usual @returns {Action[]} */
+export function nodeActions(state, node, usual) {
+  const { actions, isAwaited, fetches } = dialectOf(state);
+  const [leader] = state.leaders;
+  const isPossible = (/** @type {Action} */ { label }) => {
+    if (label === "Rejoin") return false; // See `repairs`.
+    if (label === "Promote" && state.leader_key?.holder) return false;
+    if (label === "Promote") return fetches ? leader === null : replicaOf(state, node).role !== "leader";
+    if (label !== "Switch over") return true;
+    return fetches ? isAwaited(state, node) : replicaOf(state, node).leader === leader;
+  };
+  return [...repairs(state, node), ...usual.filter(isPossible)]
+    .filter(({ label }) => actions[label] !== null)
+    .map((action) => ({ ...action, about: actions[action.label] ?? worded(action.about ?? "", state) }));
+}
+
+/** Return what a person must do before a node can follow the new leader. @param {ClusterState} state @param {string} node @returns {Action[]} */
+function repairs(state, node) {
+  const [leader] = state.leaders;
+  const isManual = state.settings.protocol === "primary" && state.others.length === 0;
+  if (!isManual || leader === null || leader === node || state.nodes[node].state !== "up") return [];
+  return [
+    apart(state, node).extra > 0 ? { label: "Rewind", commands: [`rewind ${node}`] } : [],
+    replicaOf(state, node).leader === leader ? [] : { label: "Rejoin", commands: [`rejoin ${node}`] },
+  ].flat();
+}
+
+/** Return the actions for a controller, a store, or the person who promotes. @param {ClusterState} state @param {string} actor @returns {Action[]} */
+export function actorActions(state, actor) {
+  return Object.keys(state.nodes).flatMap((node) => {
+    if (!state.others.includes(actor)) {
+      const isReady = state.nodes[node].state === "up" && replicaOf(state, node).role !== "leader";
+      return isReady ? { label: `Promote ${node}`, commands: [`promote ${node}`] } : [];
+    }
+    return state.links[`${node}>${actor}`]?.cut || state.links[`${actor}>${node}`]?.cut
+      ? { label: `Reconnect ${node}`, commands: [`heal ${node} ${actor}`] }
+      : { label: `Cut the link to ${node}`, commands: [`cut ${node} ${actor}`] };
+  });
+}
+
+/** Return the few actions that move the story on: break something, or repair it. @param {Page} page @param {ClusterState} state @returns {Action[]} */
+export function nextActions(page, state) {
+  const of = (/** @type {string[]} */ ...labels) =>
+    Object.keys(state.nodes).flatMap((node) =>
+      page
+        .nodeActions(node)
+        .filter(({ label }) => labels.includes(label))
+        .map((action) => ({ ...action, label: `${action.label} ${node}` })),
+    );
+  const about = dialectOf(state).actions.Cancel;
+  const waiting = Object.values(state.operations).find(
+    ({ outcome, background, waits_for }) => outcome === "pending" && !background && waits_for !== null,
+  );
+  return [
+    of("Kill", "Restart"),
+    state.leaders[0] === null && state.others.length === 0 ? of("Promote") : [],
+    of("Rewind", "Rejoin"),
+    about && waiting
+      ? { label: `Cancel ${operationWords(waiting)}`, commands: [`cancel operation ${waiting.id}`], about }
+      : [],
+  ].flat();
+}

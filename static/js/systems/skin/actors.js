@@ -1,0 +1,148 @@
+// @ts-check
+/** Whoever picks the leader in a real system: a controller, a coordination store, or you. */
+import { makeLink, troubleBetween } from "../../diagram/lanes.js";
+import { laneY, pathOf } from "../../diagram/layout.js";
+import { fit, Keyed, makeGrip, SANS, set, shape, show, write } from "../../diagram/svg.js";
+import { seconds, worded } from "../../store.js";
+import { capital } from "./wording.js";
+
+/** @typedef {import("../../diagram/layout.js").Layout} Layout */
+/** @typedef {{ says: string, isNeeded: boolean, marked?: string[] }} Report */
+
+/** The most nodes that get a chip each in an actor's box. */
+const CHIPS_MAX = 3;
+const CHIP_PITCH = 22;
+/** A diagram needs this many CSS pixels to show the person who promotes. */
+const PERSON_FROM = 720;
+
+export class Actors {
+  /** @param {Element} links @param {Element} boxes a layer above all links */
+  constructor(links, boxes) {
+    const behind = shape("g");
+    links.prepend(behind);
+    this.links = new Keyed(() => makeLink(behind));
+    this.boxes = new Keyed(() => makeActor(boxes));
+  }
+
+  /** Return the actors that need a place. @param {ClusterState} state @param {number} width of the diagram */
+  castOf({ run, others, settings, clients }, width) {
+    const hasRoom = width >= PERSON_FROM && Object.keys(clients).length < 4;
+    return run.words && others.length === 0 && settings.failover === "manual" && hasRoom ? ["you"] : others;
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout */
+  draw(state, layout) {
+    this.links.update(
+      state.others.flatMap((actor) => Object.keys(state.nodes).map((node) => [node, actor])),
+      String,
+      (figure, [node, actor]) => drawLink(figure, node, actor, state, layout),
+    );
+    this.boxes.update(Object.keys(layout.others), String, (figure, actor) =>
+      drawActor(figure, actor, state, layout),
+    );
+  }
+}
+
+/** Return the path from an actor to a node: down, across below the clients' links, and past the hub on its right. @param {Layout} layout @param {string} actor @param {string} node @returns {Point[]} */
+export function actorPath(layout, actor, node) {
+  const from = layout.others[actor];
+  const { x: centre, y } = layout.nodes[node];
+  const reach = layout.radius + 7;
+  const port = Math.min(reach * 0.85, layout.column / 2 - 2);
+  const busY = layout.busY + Object.keys(layout.clients).length * layout.busPitch;
+  // From a row of its own, the link passes the clients at the picture's edge.
+  const x = from.y < layout.clients[1].y ? from.x + from.width / 2 - 6 : from.x;
+  return [
+    { x, y: from.y + from.height / 2 + 3 },
+    { x, y: busY },
+    { x: centre + port, y: busY },
+    { x: centre + port, y: y - Math.sqrt(reach ** 2 - port ** 2) },
+  ];
+}
+
+/** @param {import("../../diagram/lanes.js").LinkFigure} figure @param {string} node @param {string} actor @param {ClusterState} state @param {Layout} layout */
+function drawLink(figure, node, actor, state, layout) {
+  const path = actorPath(layout, actor, node);
+  const { isCut, tag } = troubleBetween(state, node, actor, 0);
+  set(figure.root, {
+    class: `link control${isCut ? " broken" : ""}`,
+    "data-id": `${node}-${actor}`,
+    "aria-label": `Link ${node} and ${actor}${tag && `, ${tag}`}`,
+  });
+  // All links share the way across, so only the last leg belongs to this one.
+  const own = pathOf(path.slice(2));
+  set(figure.head, { d: pathOf(path.slice(0, 3)) });
+  for (const part of [figure.line, figure.hit]) set(part, { d: own });
+  const [x, y] = [path[3].x, (laneY(layout, 0) + path[3].y) / 2];
+  for (const part of [figure.gap, figure.slashes]) {
+    show(part, isCut);
+    set(part, { transform: `translate(${x},${y})` });
+  }
+  write(figure.tag, layout.isNarrow ? "" : fit(tag, layout.column / 2 - 24, `600 11px ${SANS}`));
+  set(figure.tag, { x: x + 12, y: y + 4 });
+}
+
+/** Return what an actor knows. @param {ClusterState} state @param {string} actor @returns {Report} */
+function reportOf(state, actor) {
+  if (actor === "controller") {
+    const { in_sync = [], leader = null } = state.assignments[0] ?? {};
+    return { says: "in sync", isNeeded: leader === null, marked: in_sync };
+  }
+  if (actor === "store") {
+    const { holder, until_us } = state.leader_key ?? {};
+    return {
+      says: holder ? `${holder} has the key until ${seconds(until_us ?? 0, 0)}` : "the leader key is free",
+      isNeeded: !holder,
+    };
+  }
+  const isNeeded = state.leaders[0] === null;
+  return { says: worded(isNeeded ? "promote a follower" : "handle the failover", state), isNeeded };
+}
+
+/** @param {Element} layer */
+function makeActor(layer) {
+  const root = shape("g", {}, layer);
+  const box = shape("rect", { class: "box", rx: 9 }, root);
+  const row = shape("g", {}, root);
+  return {
+    root,
+    box,
+    name: shape("text", { class: "name", "font-size": 13 }, root),
+    says: shape("text", { class: "says", "font-size": 11 }, root),
+    chips: new Keyed(() => {
+      const chip = shape("g", {}, row);
+      shape("rect", { x: -10, y: -11, width: 20, height: 22, rx: 5 }, chip);
+      return { root: chip, letter: shape("text", { y: 4.5 }, chip) };
+    }),
+    grip: makeGrip("rect", root, "actor"),
+  };
+}
+
+/** @param {ReturnType<typeof makeActor>} figure @param {string} actor @param {ClusterState} state @param {Layout} layout */
+function drawActor(figure, actor, state, layout) {
+  const { x, y, width, height } = layout.others[actor];
+  const { says, isNeeded, marked } = reportOf(state, actor);
+  const nodes = Object.keys(state.nodes);
+  const chips = marked && nodes.length <= CHIPS_MAX ? nodes : [];
+  const whole = marked ? `${says}: ${marked.join(" ") || "none"}` : says;
+  const size = { x: -width / 2, y: -height / 2, width, height };
+  set(figure.root, {
+    class: `actor${isNeeded ? " needed" : ""}`,
+    transform: `translate(${x},${Math.round(y)})`,
+  });
+  set(figure.box, size);
+  set(figure.grip, { ...size, rx: 9, "data-id": actor, "aria-label": `${capital(actor)}, ${whole}` });
+  const middle = (-chips.length * CHIP_PITCH) / 2 - Math.sign(chips.length);
+  write(figure.name, capital(actor));
+  set(figure.name, { x: middle, y: -height * 0.06 });
+  write(figure.says, chips.length > 0 ? says : fit(whole, width - 8, `500 11px ${SANS}`));
+  set(figure.says, { x: middle, y: height * 0.31 });
+  figure.chips.update(chips, String, ({ root, letter }, node) => {
+    const at = width / 2 + 6 - (chips.length - chips.indexOf(node)) * CHIP_PITCH;
+    set(root, {
+      class: marked?.includes(node) ? "member marked" : "member",
+      transform: `translate(${at},0)`,
+    });
+    write(letter, node);
+  });
+}

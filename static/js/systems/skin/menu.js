@@ -1,0 +1,63 @@
+// @ts-check
+/** The menu of systems, each with the evidence that the simulator behaves like it. */
+import { request } from "../../connection.js";
+import { loadStyles, make } from "../../dom.js";
+import { openMenu } from "../../panels/menus.js";
+import { capital } from "./wording.js";
+
+await loadStyles(new URL("../../../css/skin.css", import.meta.url));
+
+/** @type {Preset[]} */
+let presets = [];
+
+/** Return all systems. If they can't be loaded, say so and return none. @param {Pick<Page, "say">} page */
+export async function loadPresets(page) {
+  try {
+    if (presets.length === 0) presets = await (await request("systems.json")).json();
+  } catch {
+    page.say("Couldn’t load the systems: the server isn’t responding.", "bad");
+  }
+  return presets;
+}
+
+/** Return words with a tick if the system was compared with a real server, and with a page if it wasn't. @param {Preset} preset @param {string} words */
+export const makeEvidence = ({ compared }, words) =>
+  make("span", { className: compared ? "vouched compared" : "vouched" }, words);
+
+/** Return the parameters that switch on a separate tool, such as Patroni. Comparisons leave tools out. @param {Preset} preset */
+export const toolsOf = ({ parameters }) => parameters.filter(({ name, needs }) => needs === name);
+
+/** @param {Page} page @param {HTMLElement} button */
+export async function chooseSystem(page, button) {
+  const { system, configuration } = page.store.state?.run ?? {};
+  const rows = (await loadPresets(page)).flatMap((preset) => [
+    { ...preset, tool: "" },
+    ...toolsOf(preset).map(({ name, says }) => ({
+      ...preset,
+      title: `${preset.title} with ${capital(name)}`,
+      about: says,
+      compared: null,
+      tool: name,
+    })),
+  ]);
+  if (rows.length === 0) return;
+  const current = rows.findLastIndex(
+    ({ name, tool }) => name === system && configuration?.all.values[tool] !== "off",
+  );
+  const actions = rows.map(({ name, title, about, parameters, tool }) => ({
+    label: title,
+    about,
+    run: () =>
+      void page.restart(
+        parameters.length > 0 ? { settings: { system: name, ...(tool && { [tool]: "on" }) } } : {},
+      ),
+  }));
+  const menu = openMenu(page, "Start a new cluster that behaves like", actions, button, button, (items) =>
+    rows.forEach((row, position) => {
+      const words = row.compared ? `checked on ${row.compared.version}` : "from the docs";
+      items[position].ariaCurrent = String(position === current);
+      if (row.parameters.length > 0) items[position].append(makeEvidence(row, words));
+    }),
+  );
+  menu.querySelectorAll("button")[current]?.focus();
+}

@@ -1,0 +1,156 @@
+// @ts-check
+/** The controls for a real system: its settings, its own view of the cluster, things to try, and the evidence. */
+import { byId, make, makeButton, replaceKeepingFocus } from "../../dom.js";
+import { skinOf } from "../../store.js";
+import { nextActions } from "./actions.js";
+import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
+import { Parameters } from "./parameters.js";
+import "./skin.js";
+import { capital } from "./wording.js";
+
+/** Return the panel once the systems have loaded. @param {Page} page */
+export const loadPanel = async (page) => new SystemPanel(page, await loadPresets(page));
+
+export class SystemPanel {
+  /** @type {Preset | undefined} */
+  #preset;
+  /** @type {Parameters | null} */
+  #parameters = null;
+  /** @type {HTMLElement[]} */
+  #groups = [];
+  #view = make("div", { className: "group status-view" });
+  #actions = make("div", { className: "row wrap" });
+
+  /** @param {Page} page @param {Preset[]} presets */
+  constructor(page, presets) {
+    this.page = page;
+    this.presets = presets;
+  }
+
+  change() {
+    const { page } = this;
+    const { state } = page.store;
+    if (state === null) return;
+    const skin = skinOf(state);
+    const preset = this.presets.find(({ name }) => skin && name === state.run.system);
+    if (preset !== this.#preset) this.#build(preset, state);
+    if (!skin) return;
+    this.#parameters?.change();
+    const view = skin.view(state);
+    redraw(this.#view, view, () => makeView(view));
+    const actions = nextActions(page, state);
+    redraw(this.#actions, actions, () =>
+      actions.map(({ label, about = "", tone, commands = [] }) =>
+        makeButton(label, () => page.send(...commands), {
+          className: tone ? "button kill" : "button",
+          title: about,
+        }),
+      ),
+    );
+  }
+
+  /** @param {Preset | undefined} preset @param {ClusterState} state */
+  #build(preset, state) {
+    for (const group of this.#groups) group.remove();
+    this.#preset = preset;
+    delete document.body.dataset.family;
+    if (preset === undefined) return;
+    document.body.dataset.family = String(state.settings.protocol);
+    this.#parameters = new Parameters(this.page, preset);
+    // A lesson says itself what to try, and starting a case would end it.
+    const tries = document.body.dataset.page === "play" ? [this.#makeTries(preset)] : [];
+    const below = [...tries, this.#view, makeSources(preset)];
+    this.#groups = [this.#parameters.element, ...below];
+    byId("script").after(this.#parameters.element);
+    byId("operations").after(...below);
+  }
+
+  /** @param {Preset} preset */
+  #makeTries({ title, cases }) {
+    const { page } = this;
+    const actions = cases.map(({ id, title: label }) => ({
+      label,
+      run: () => void page.restart({ scenario: id }),
+    }));
+    const button = makeButton(
+      `${cases.length} scenarios…`,
+      () => page.menu(`Watch ${title}`, actions, button),
+      {
+        className: "tab",
+        "aria-haspopup": "menu",
+      },
+    );
+    const heading = make("div", { className: "heading" }, make("h2", {}, "Try it"), button);
+    return make(
+      "div",
+      { className: "group try-it", role: "group", "aria-label": "Try it" },
+      heading,
+      this.#actions,
+    );
+  }
+}
+
+/** Replace an element's children if their data has changed. @param {HTMLElement} host @param {unknown} data @param {() => HTMLElement[]} makeChildren */
+function redraw(host, data, makeChildren) {
+  const drawn = JSON.stringify(data);
+  if (host.dataset.for !== drawn) replaceKeepingFocus(host, makeChildren());
+  host.dataset.for = drawn;
+}
+
+/** @param {StatusView} view */
+function makeView({ title, heads, rows, note = "" }) {
+  const table = make(
+    "table",
+    { "aria-label": title },
+    make("tr", {}, ...heads.map((head) => make("th", { scope: "col" }, head))),
+    ...rows.map(([name, ...cells]) =>
+      make(
+        "tr",
+        {},
+        make("th", { scope: "row" }, String(name)),
+        ...cells.map((cell) => make("td", {}, String(cell))),
+      ),
+    ),
+  );
+  return [
+    make("h2", {}, title),
+    make("div", { tabIndex: 0, hidden: rows.length === 0 }, table),
+    make("p", {}, note),
+  ];
+}
+
+/** @param {Preset} preset */
+function makeSources(preset) {
+  const { title, compared, not_modelled: missing, sources } = preset;
+  const list = (/** @type {string[]} */ items) =>
+    make("ul", {}, ...items.map((item) => make("li", {}, item)));
+  const date = new Date(compared?.date ?? 0).toLocaleDateString("en-GB", {
+    dateStyle: "long",
+    timeZone: "UTC",
+  });
+  return make(
+    "div",
+    { className: "group sources" },
+    makeEvidence(
+      preset,
+      compared ? `Checked against ${title} ${compared.version}` : `Follows ${title}’s documentation`,
+    ),
+    make(
+      "details",
+      {},
+      make("summary", {}, "What isn’t modelled, and sources"),
+      make(
+        "p",
+        {},
+        compared
+          ? `On ${date}, ${compared.cases} scenarios had the same outcome here and on real servers.`
+          : "This preset hasn’t been compared with a real server.",
+        ...toolsOf(preset).map(({ name }) => ` ${capital(name)} follows its documentation.`),
+      ),
+      make("h3", {}, "Not modelled"),
+      list(missing),
+      make("h3", {}, "Sources"),
+      list(sources),
+    ),
+  );
+}

@@ -1,0 +1,121 @@
+// @ts-check
+/** A system's own marks on the logs: a bar for each position, the high watermark, and errant transactions. */
+import { CELL_PITCH, POSITION_PITCH } from "../../diagram/layout.js";
+import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../../diagram/svg.js";
+import { lastIndex, replicaOf, skinOf } from "../../store.js";
+
+/** @typedef {import("../../diagram/layout.js").Layout} Layout */
+/** @typedef {import("../../diagram/spots.js").Box & { index: number }} Slot a cell that's drawn, filled or empty */
+
+/** More cells than any log shows. */
+const CELLS_MAX = 24;
+
+export class Positions {
+  /** @param {Element} layer */
+  constructor(layer) {
+    layer.setAttribute("aria-hidden", "true"); // The table gives the same facts in order.
+    this.figures = new Keyed(() => makeMarks(layer));
+  }
+
+  /** @param {ClusterState} state @param {Layout} layout @param {import("../../diagram/diagram.js").Diagram["logs"]} logs */
+  draw(state, layout, logs) {
+    const skin = skinOf(state);
+    this.figures.update(skin ? Object.keys(state.nodes) : [], String, (figure, node) => {
+      const replica = replicaOf(state, node);
+      const slots = Array.from(
+        { length: 2 * CELLS_MAX },
+        (_, place) => lastIndex(replica) - CELLS_MAX + place,
+      ).flatMap((index) => {
+        const box = logs.boxOf({ node, index });
+        return box ? { ...box, index } : [];
+      });
+      set(figure.root, { class: `marks ${state.nodes[node].state}` });
+      const positions = layout.positions > 0 && slots.length > 0 ? (skin?.positions(state, node) ?? []) : [];
+      figure.bars.update(
+        positions,
+        ({ name }) => name,
+        (bar, position) => drawBar(bar, position, positions.indexOf(position), slots),
+      );
+      drawWatermark(figure.watermark, skin?.fetches ? slots : [], replica.commit_index);
+      figure.offsets.update(
+        skin?.fetches && layout.rowPitch === 0 ? slots : [],
+        ({ index }) => String(index),
+        ({ root }, { index, x, y, width }) => {
+          write(root, String(index - 1));
+          set(root, { x: x + width - 6, y: y + 9.5 });
+        },
+      );
+      const errant = replica.errant?.map(({ label }) => label).join(" ") ?? "";
+      show(figure.errant, errant !== "");
+      if (errant !== "") drawErrant(figure, errant, node, layout);
+    });
+  }
+}
+
+/** @param {Element} layer */
+function makeMarks(layer) {
+  const root = shape("g", {}, layer);
+  const errant = shape("g", { class: "errant" }, root);
+  return {
+    root,
+    errant,
+    errantBox: shape("rect", { rx: 5, y: -10, height: 20 }, errant),
+    errantWords: shape("text", { y: 4 }, errant),
+    watermark: shape("path", { class: "watermark" }, root),
+    offsets: new Keyed(() => ({ root: shape("text", { class: "offset" }, root) })),
+    bars: new Keyed(() => makeBar(root)),
+  };
+}
+
+/** @param {Element} layer */
+function makeBar(layer) {
+  const root = shape("g", {}, layer);
+  const bar = (/** @type {string} */ name) => shape("rect", { class: name, y: 4, height: 5, rx: 2.5 }, root);
+  return {
+    root,
+    whole: bar("whole"),
+    part: bar("part"),
+    name: shape("text", { class: "name" }, root),
+    value: shape("text", { class: "value" }, root),
+  };
+}
+
+/** Draw a bar that ends below the last entry of its position. @param {ReturnType<typeof makeBar>} bar @param {LogPosition} position @param {number} row @param {Slot[]} slots */
+function drawBar(bar, { name, short = name, index, value = String(index), isReadable }, row, slots) {
+  const [{ x, y }] = slots;
+  const reach = (/** @type {Slot | undefined} */ slot) => (slot ? slot.x + slot.width - x : 0);
+  const width = reach(slots.at(-1));
+  set(bar.root, {
+    class: isReadable ? "position readable" : "position",
+    transform: `translate(${x},${y + CELL_PITCH + 15 + row * POSITION_PITCH})`,
+  });
+  set(bar.whole, { width });
+  set(bar.part, { width: reach(slots.findLast((slot) => slot.index <= index)) });
+  const shown = fit(value, width * 0.65, `11px ${MONO}`);
+  const room = width - textWidth(shown, `11px ${MONO}`) - 6;
+  const font = `11px ${SANS}`;
+  write(bar.name, textWidth(name, font) <= room ? name : fit(short, room, font));
+  write(bar.value, shown);
+  set(bar.value, { x: width });
+}
+
+/** Draw a line behind the last entry that readers can see. @param {SVGElement} line @param {Slot[]} slots @param {number} index */
+function drawWatermark(line, slots, index) {
+  const slot = slots.find((each) => each.index === index || each.index === index + 1);
+  show(line, slot !== undefined);
+  if (slot)
+    set(line, {
+      d: `M${slot.x + (slot.index === index ? slot.width + 1.5 : -1.5)},${slot.y}v${slot.height}`,
+    });
+}
+
+/** Pin a node's errant transactions to its circle: they're in no log that the others have. @param {ReturnType<typeof makeMarks>} figure @param {string} labels @param {string} node @param {Layout} layout */
+function drawErrant({ errant, errantBox, errantWords }, labels, node, layout) {
+  const font = `600 11px ${MONO}`;
+  const words = fit(`errant ${labels}`, clamp(30, layout.column - 24, 160), font);
+  const width = textWidth(words, font) + 12;
+  const { x, y } = layout.nodes[node];
+  set(errant, { transform: `translate(${x},${y - layout.radius + 4})` });
+  set(errantBox, { x: -width / 2, width });
+  write(errantWords, words);
+}

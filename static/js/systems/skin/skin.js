@@ -1,0 +1,27 @@
+// @ts-check
+/** Gives every run of a real system its skin. Loaded for the first such run; from then on, `skinOf` finds it. */
+import { loadStyles } from "../../dom.js";
+import { offerSkins } from "../../store.js";
+import { actorActions, nodeActions } from "./actions.js";
+import { actorPath } from "./actors.js";
+import { dialectOf } from "./dialects.js";
+import { wording } from "./wording.js";
+
+export { Actors } from "./actors.js";
+export { Positions } from "./positions.js";
+
+await loadStyles(new URL("../../../css/skin.css", import.meta.url));
+
+/** By system. @type {Record<string, Skin>} */
+const skins = {};
+
+offerSkins(
+  (state) =>
+    (skins[state.run.system] ??= {
+      ...dialectOf(state),
+      say: wording({ ...state.run.words, ...dialectOf(state).phrases }),
+      nodeActions,
+      actorActions,
+      actorPath,
+    }),
+);

@@ -1,0 +1,81 @@
+/** The shapes that skins share. A skin shows a run in the terms of the system that it imitates. */
+
+/** How far a node has come in its log, by one measure. */
+interface LogPosition {
+  name: string;
+  /** The name where there's little space. */
+  short?: string;
+  /** The last entry that it covers. */
+  index: number;
+  /** The system's own notation, if it isn't just the index. */
+  value?: string;
+  /** True for the position up to which readers can see the log. */
+  isReadable?: boolean;
+}
+
+/** The output of a system's own status command. */
+interface StatusView {
+  title: string;
+  heads: string[];
+  rows: (string | number)[][];
+  note?: string;
+}
+
+/** The parts of a skin that differ between systems. */
+interface Dialect {
+  /** The most positions that a node has. */
+  positionCount: number;
+  /** True if the system doesn't number its leaderships. */
+  lacksTerms?: boolean;
+  /** True if followers ask for entries, and logs are numbered from 0 and have a high watermark. */
+  fetches?: boolean;
+  /** Replacements for phrases of the page that would be wrong for this system. */
+  phrases?: Record<string, string>;
+  /** The system's own names for actions, by their label. Null for those that it doesn't have. */
+  actions: Record<string, string | null>;
+  logName(state: ClusterState, node: string): string;
+  /** Return the words below a running node's role. */
+  status(state: ClusterState, node: string): string;
+  /** Return whether a write may have to wait for this follower. */
+  isAwaited(state: ClusterState, node: string): boolean;
+  isConnected(state: ClusterState, leader: string, node: string): boolean;
+  positions(state: ClusterState, node: string): LogPosition[];
+  view(state: ClusterState): StatusView;
+}
+
+interface Skin extends Dialect {
+  /** Return a text in the system's words. */
+  say(text: string): string;
+  /** Return a node's actions, given those of the textbook cluster. */
+  nodeActions(state: ClusterState, node: string, usual: Action[]): Action[];
+  actorActions(state: ClusterState, actor: string): Action[];
+  /** Return the path from an actor that's neither node nor client to a node. */
+  actorPath(layout: import("../../diagram/layout.js").Layout, actor: string, node: string): Point[];
+}
+
+/** A setting of a real system, as `systems.json` describes it. */
+interface PresetParameter {
+  name: string;
+  kind: string;
+  default: string;
+  unit: string;
+  says: string;
+  source: string;
+  examples: string[];
+  /** The parameter that switches on the tool that this one belongs to; empty if it's the system's own. */
+  needs: string;
+  per_node: boolean;
+  is_fixed: boolean;
+}
+
+/** A system, as `systems.json` describes it. */
+interface Preset {
+  name: string;
+  title: string;
+  about: string;
+  parameters: PresetParameter[];
+  not_modelled: string[];
+  sources: string[];
+  compared: { version: string; date: string; cases: number } | null;
+  cases: { id: string; title: string; about: string }[];
+}

@@ -1,0 +1,54 @@
+"""The playground under a preset: a real system's words, positions, settings and actors."""
+
+from __future__ import annotations
+
+from playwright.sync_api import Page, expect
+
+from tests.browser.visitor import Visitor, hurry
+
+
+def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
+    """The menu, the real settings and the buttons below them are enough to play the story."""
+    visitor = Visitor(page).open()
+    visitor.press("Behaves like Textbook")
+    page.get_by_role("menuitem", name="PostgreSQL").first.click()
+    page.get_by_label("synchronous_standby_names").select_option("FIRST 1 (b)")
+    expect(page.get_by_role("row", name="sync_state sync async")).to_be_visible()
+    expect(page.locator(".parameters pre")).to_contain_text("synchronous_standby_names = 'FIRST 1 (b)'")
+    expect(visitor.radio("Replication", "Async")).to_be_hidden()
+
+    hurry(page, "10")
+    visitor.press("Kill B")
+    visitor.write("x", "1")
+    expect(visitor.log("C")).to_contain_text("readers see x=1")
+    expect(visitor.log("A").locator(".unreadable")).to_have_text("x=1")
+    visitor.press("Cancel x=1")
+    expect(visitor.log("A")).to_contain_text("readers see x=1")
+
+    visitor.press("Behaves like PostgreSQL")
+    page.get_by_role("menuitem", name="Textbook").click()
+    expect(visitor.radio("Replication", "Async")).to_be_visible()
+    expect(visitor.node("B")).to_contain_text("Follower 1")
+    expect(page.locator(".position:visible, .actor:visible, .parameters")).to_have_count(0)
+
+
+def test_kafka_shows_its_high_watermark_and_its_controller(page: Page) -> None:
+    """A dead follower holds the high watermark back. Every panel copes with the controller."""
+    visitor = Visitor(page).open("/play?v=1&system=kafka&do=0:kill+C;10:write+x+1&end=100&look=100")
+    positions = page.locator(".marks").first.locator(".position")
+    expect(positions).to_have_text(["log end offset1", "high watermark0"])
+    visitor.press("Controller, in sync: A B C")
+    page.get_by_role("menuitem", name="Cut the link to B").click()
+    expect(visitor.button("Link B and controller, cut")).to_be_attached()
+
+    minimum = page.get_by_label("min.insync.replicas")
+    minimum.fill("0")
+    minimum.press("Enter")
+    expect(visitor.alert()).to_contain_text("Invalid value 0")
+    expect(minimum).to_have_value("1")
+
+    for name in ("Space-time", "Logs", "Events"):
+        visitor.dock(name)
+        visitor.see()
+    visitor.press("Table")
+    expect(page.locator("#table").get_by_role("row", name="A A,B,C A,B,C")).to_be_visible()
