@@ -133,3 +133,17 @@ def test_patronis_file_is_only_written_if_it_runs():
         "ttl": 30, "loop_wait": 10, "retry_timeout": 10, "maximum_lag_on_failover": 1048576,
         "postgresql": {"use_pg_rewind": False},
     }  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("script", "says"),
+    [
+        ("write x 1 as off; wait 0.4ms", "before the write is even on its own disk"),
+        ("cut A B; write x 1; wait 3s", "A can't reach B"),
+        ("kill B; wait 1s; write x 1; wait 1s; write x 2; wait 1s", "has locked x"),
+        ("kill B; write x 1; wait 1s; read x; wait 1s; cancel operation 1; wait 0.4ms", "with a warning"),
+        ("cut A store; wait 20s", "A's agent demotes it"),
+    ],
+)
+def test_the_diagram_says_why(script, says):
+    assert says in played(script, "b", patroni="on").state["moment"]["text"]

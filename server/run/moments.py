@@ -28,7 +28,6 @@ from server.cluster.messages import (
 )
 from server.guarantees import Finding
 from server.language.facts import replicas_of
-from server.narration.agents import DEMOTIONS, key_sentence
 from server.narration.binlog import trouble
 from server.narration.standbys import ANSWERS
 from server.narration.words import listed, opening, spoken
@@ -254,7 +253,6 @@ class Moments:
             return
         node = event.node
         because = {
-            **DEMOTIONS,
             "proof": f"{node} first checks with a majority that it still leads.",
             "session": f"{node} is behind what this client has seen, so it waits.",
             "leader": f"{node} checks with the leader before it answers.",
@@ -530,11 +528,6 @@ class Moments:
             text, until_us = texts[event.how], event.at_us + self._scaled(HOLD_US)
             self._show(event, text, [event.node], until_us, tone="good", is_about_cluster=True)
 
-    def _on_key(self, event: events.LeaderKeyChanged | events.KeyDeclined) -> None:
-        if event.reason not in ("renewed", "taken") and event.node in self._state["nodes"]:
-            until_us = event.at_us + self._scaled(HOLD_US)
-            self._show(event, key_sentence(event), [event.node], until_us, tone="vote", is_about_cluster=True)
-
     def _on_promotion_deferred(self, event: events.PromotionDeferred) -> None:
         text = f"{event.node} waits until the old leader's lease is over. Then it leads."
         self._show(event, text, [event.node], event.until_us, is_quiet=True, is_about_cluster=True)
@@ -714,8 +707,6 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.VoteRefused: Moments._on_vote_refused,
     events.VoteCounted: Moments._on_vote_counted,
     events.LeaderStarted: Moments._on_leader_started,
-    events.LeaderKeyChanged: Moments._on_key,
-    events.KeyDeclined: Moments._on_key,
     events.PromotionDeferred: Moments._on_promotion_deferred,
     events.LeaderStepped: Moments._on_leader_stepped,
     events.LogTruncated: Moments._on_log_truncated,

@@ -52,6 +52,7 @@ from server.run.moments import Hop, Moments
 from server.run.pacing import Pacer, slowest
 from server.run.scenario import Scenario, ScriptPlayer, load_scenario
 from server.run.state import Patch, Picture
+from server.run.streaming import StreamingMoments
 from server.systems import TEXTBOOK, System, settings_of, system_of
 
 LEDGER_LINES = 100
@@ -115,6 +116,7 @@ class Run:
         self.simulation = self.feed or Simulation(settings_of(self.scenario.settings), self.scenario.seed)
         is_fetch = self.simulation.settings.protocol == "fetch"
         picture, moments = (FetchPicture, FetchMoments) if is_fetch else (Picture, Moments)
+        moments = StreamingMoments if self.simulation.settings.streaming else moments
         self.picture = picture(self.scenario.seed, self.scenario.system, operations_shown)
         self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""

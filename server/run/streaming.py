@@ -1,0 +1,77 @@
+"""The key moments of a cluster with streaming replication."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from server.cluster import events
+from server.cluster.events import Event
+from server.cluster.messages import AppendEntriesReply, CancelRequest, ClientReply
+from server.guarantees import Finding
+from server.narration.agents import DEMOTIONS, key_sentence
+from server.narration.words import listed
+from server.run.moments import ANSWERING, CRASH_US, Moments
+
+
+class StreamingMoments(Moments):
+    """Adds what a commit waits for, and what agents decide."""
+
+    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> bool:
+        """Take in an event and what the judges found. Return whether `hop` changed."""
+        before = self.hop
+        super().observe(event, findings)
+        match event:
+            case events.MessageSent(message=CancelRequest(operation=number)):
+                self._operation, self._phase = number, ANSWERING
+                text = f"Client {event.source} asks {event.target} to cancel the write."
+                self._show(event, text, [event.source, event.target], event.arrives_at_us)
+            case events.WriteBlocked(locked_by=int()) if operation := self._followed(event.operation):
+                text = f"An earlier commit has locked {operation['key']}, so this write waits."
+                self._wait(event, operation, text, [event.node])
+            case events.LeaderKeyChanged(until_us=None) | events.KeyDeclined():
+                self._announce(event, event.node, key_sentence(event), "vote")
+            case events.LeaderStepped(node=node) if event.reason in DEMOTIONS:
+                self._announce(event, node, f"{node}'s agent demotes it: {DEMOTIONS[event.reason]}.", "info")
+            case events.StandbyDiverged(node=node):
+                self._announce(event, node, f"{node} can't follow {event.primary}: their logs differ.", "bad")
+        return self.hop is not before
+
+    def _announce(self, event: Event, node: str, text: str, tone: str) -> None:
+        if node in self._state["nodes"]:
+            self._show(
+                event, text, [node], event.at_us + self._scaled(CRASH_US), tone=tone, is_about_cluster=True
+            )
+
+    def _wait(self, event: Event, operation: Mapping[str, Any], text: str, place: list[str]) -> None:
+        until_us = operation["called_us"] + self._state["settings"]["operation-timeout"]
+        self._show(event, text, place, until_us, tone="bad", is_quiet=True)
+
+    def _on_confirmation_sent(self, event: events.MessageSent, message: AppendEntriesReply) -> None:
+        """Tell only of reports that count: those of synchronous standbys, once each."""
+        operation, primary = self._followed(self._operation), self._state["nodes"].get(event.target)
+        row = primary and primary["replicas"][0].get("senders", {}).get(event.source)
+        if operation is None or not row or row["sync_state"] not in ("sync", "quorum"):
+            return
+        if self._topic != ("confirmations", self._operation) or event.source not in self._gathered:
+            super()._on_confirmation_sent(event, message)
+
+    def _tell_stuck(self, event: events.MessageDelivered | events.MessageDropped) -> None:
+        """Say so, too, when the standbys that a commit needs are cut off."""
+        super()._tell_stuck(event)
+        operation = self._followed(self._operation)
+        if operation is None or self._phase == ANSWERING or not (awaited := operation["waits_for"]):
+            return
+        links, primary = self._state["links"], operation["target"]
+        away = [name for name in awaited["nodes"] if links.get(f"{primary}>{name}", {}).get("cut")]
+        if away and len(awaited["nodes"]) - len(away) < awaited["more"]:
+            self._phase = ANSWERING
+            self._wait(
+                event, operation, f"{primary} can't reach {listed(away)}, so the OK has to wait.", away
+            )
+
+    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
+        is_written = message.outcome == "ok" and operation["kind"] != "read"
+        if is_written and message.version > self._replica(node)["flushed_index"]:
+            return f"{node} says OK before the write is even on its own disk."
+        return super()._answer(node, message, operation)
