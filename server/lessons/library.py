@@ -17,6 +17,8 @@ from server.lessons.fields import load
 from server.lessons.loader import load_glossary, load_lesson, load_misconceptions, read_text
 from server.lessons.opening import Scenes
 from server.lessons.records import Lesson, Misconception, Term
+from server.lessons.stories.corrections import Correction, load_corrections
+from server.lessons.stories.story import SystemsStory, load_story
 from server.lessons.translation import BASE, LOCALE, Overlay, lay, load_overlay
 from server.run.scenario import Scenario, load_scenario
 
@@ -46,6 +48,9 @@ class Broken:
 
 CASES = "systems/*/*.yaml"
 RECORDINGS = "recordings/*.jsonl"
+STORIES = "stories/*.yaml"
+CORRECTIONS = "corrections.yaml"
+DISPROOFS = "corrections/*.yaml"
 T = TypeVar("T")
 Stamp = tuple[int, int]
 
@@ -63,6 +68,10 @@ class Library:
         self.scenarios: dict[str, Scenario] = {}
         self.cases: dict[str, Scenario] = {}
         """The scenarios that show how a real system behaves, as `postgresql-async-loss`."""
+        self.playable: dict[str, Scenario] = {}
+        """Scenes, cases, and the scenarios that only corrections use."""
+        self.stories: dict[str, SystemsStory] = {}
+        self.corrections: dict[str, tuple[Correction, ...]] = {}
         self.misconceptions: dict[str, Misconception] = {}
         self.glossary: dict[str, Term] = {}
         self.broken: list[Broken] = []
@@ -145,6 +154,7 @@ class Library:
         self.broken = []
         self.scenarios = self._all("scenes/*.yaml", _scene) | self._all(RECORDINGS, _recording)
         self.cases = self._all(CASES, _case)
+        self._read_stories()
         for kind, pattern in KINDS.items():
             found = self._all(pattern, lambda path, kind=kind: _named(load_lesson(path, kind)))  # type: ignore[misc]
             in_order = sorted(found.values(), key=lambda lesson: (lesson.number, lesson.id))
@@ -163,6 +173,13 @@ class Library:
         words = self._all("glossary.yaml", lambda path: (str(path), load_glossary(path)))
         self.glossary = {name: row for table in words.values() for name, row in table.items()}
         return True
+
+    def _read_stories(self) -> None:
+        """Read what the page about real systems shows."""
+        self.playable = self._all(DISPROOFS, _scene) | self.cases | self.scenarios
+        self.stories = self._all(STORIES, lambda path: (scene_id(path), load_story(path)))
+        tables = self._all(CORRECTIONS, lambda path: (str(path), load_corrections(path)))
+        self.corrections = {heading: rows for table in tables.values() for heading, rows in table.items()}
 
     def _read_overlays(self) -> None:
         """Read the overlays of all lessons. A lesson stays English if its overlay is broken."""
@@ -183,7 +200,8 @@ class Library:
                 self.overlays.setdefault(overlay.lesson, {})[language] = overlay
 
     def _patterns(self) -> list[str]:
-        return ["scenes/*.yaml", RECORDINGS, CASES, *KINDS.values(), "misconceptions.yaml", "glossary.yaml"]
+        about_systems = [RECORDINGS, CASES, STORIES, CORRECTIONS, DISPROOFS]
+        return ["scenes/*.yaml", *about_systems, *KINDS.values(), "misconceptions.yaml", "glossary.yaml"]
 
     def _all(self, pattern: str, read: Callable[[Path], tuple[str, T]]) -> dict[str, T]:
         found: dict[str, T] = {}

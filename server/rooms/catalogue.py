@@ -67,7 +67,7 @@ class Catalogue:
             if start.file is None:
                 raise CommandRefused("This run wasn't started from your own scenario file.")
             return own_scenario(start.file)
-        scenario = self.scenarios.get(start.scenario) or self.library.cases.get(start.scenario)
+        scenario = self.library.playable.get(start.scenario)
         if scenario is None:
             known = ", ".join(self.scenarios) or "none"
             raise CommandRefused(f"There's no scenario called {start.scenario}. Scenarios: {known}.")

@@ -42,14 +42,14 @@ class Pacer:
         self._wait: Pace | None = None
         self._pending: set[int] = set()
         """The unfinished operations that aren't background traffic."""
-        self._shown: set[tuple[Any, ...]] = set()
-        """The messages that have been shown slowly since the last command or new leader."""
+        self.news: dict[tuple[Any, ...], int] = {}
+        """The ids of the messages shown slowly since the last command or new leader, by their looks."""
 
     def observe(self, event: Event) -> bool:
         """Take in an event. Return whether `pace` changed."""
         before = (self._motion, self._wait)
         if type(event) in _RENEWING:
-            self._shown.clear()
+            self.news.clear()
         match event:
             case events.MessageSent() if self._is_news(event):
                 self._slow_down(event.at_us, event.arrives_at_us, FLIGHT_SHOWN_US)
@@ -84,9 +84,7 @@ class Pacer:
         if not (brings_news or message["kind"] in _ELECTING or self._is_asked(message["operation"])):
             return False
         likeness = (event.source, event.target, message["kind"], message["label"], message["operation"])
-        is_repeated = likeness in self._shown
-        self._shown.add(likeness)
-        return not is_repeated
+        return self.news.setdefault(likeness, event.message_id) == event.message_id
 
     def _slow_down(self, from_us: int, until_us: int, shown_us: int) -> None:
         rate = float(f"{(until_us - from_us) / shown_us:.1g}")  # Rounded, so that jitter doesn't change it.

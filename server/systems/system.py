@@ -197,7 +197,8 @@ class System:
                 for name, value in values.items()
                 if value is not None and self.parameters[name].file == title and name != file.switch
             ]
-            parts.append("\n".join(filter(None, (f"# {title}", file.header, *lines))))
+            if lines:
+                parts.append("\n".join(filter(None, (f"# {title}", file.header, *lines))))
         return "\n\n".join(parts)
 
     def describe(self) -> dict[str, Any]:

@@ -23,7 +23,7 @@ from server.rooms.room import StillLoading
 from server.rooms.storage import Storage
 from server.run.start import Start
 from server.run.track import TrackFrame
-from server.web import experiments, lessons, pages, progress, sharing, static_files
+from server.web import experiments, lessons, pages, progress, sharing, static_files, systems
 from server.web.gate import Gate
 from server.web.sockets import Sockets, make_socketio
 from server.web.turns import RETRY_SECONDS, Busy, Turns, written
@@ -75,6 +75,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     _add_data(app, rooms, catalogue, visitors)
     lessons.add_routes(app, catalogue.library, visitors)
     experiments.add_routes(app, catalogue.library, visitors)
+    systems.add_routes(app, catalogue.library, visitors)
     progress.add_routes(app, rooms, visitors)
     sharing.add_routes(app, rooms, catalogue, sockets)
     static_files.add_routes(app)

@@ -729,6 +729,125 @@ interface LessonState {
   english: string[];
 }
 
+/** A few words, and the kind of news that they are. */
+interface FilmLabel {
+  text: string;
+  mood: "plain" | "good" | "bad" | "risky" | "waiting" | "refused" | "odd";
+}
+
+/** A write in a node's log. */
+interface FilmCell {
+  label: string;
+  term: number;
+  is_readable: boolean;
+  mark: "" | "lost" | "errant" | "removed";
+}
+
+/** A node, in its system's words. */
+interface FilmNode {
+  name: string;
+  look: "leader" | "follower" | "candidate" | "dead";
+  role: string;
+  term: string;
+  log: string;
+  cells: FilmCell[];
+}
+
+/** A client, or whoever chooses the leader. */
+interface FilmBox {
+  address: string;
+  name: string;
+  says: FilmLabel;
+  /** The node that it talks to. */
+  node: string | null;
+}
+
+/** A link between two nodes. It points the way that requests go. */
+interface FilmLink {
+  source: string;
+  target: string;
+  look: "push" | "pull" | "silent" | "cut";
+}
+
+/** A small diagram of a cluster. */
+interface FilmSketch {
+  nodes: FilmNode[];
+  boxes: FilmBox[];
+  links: FilmLink[];
+  /** The same in words. */
+  says: string;
+}
+
+/** One system, from a moment until its next frame. */
+interface FilmFrame {
+  at_us: number;
+  sketch: FilmSketch;
+  verdict: FilmLabel | null;
+  /** The run's answer to the story's question. */
+  answer: string;
+  /** The author's explanation. */
+  note: string;
+  /** Its cells in the table. */
+  row: (FilmLabel | null)[];
+}
+
+/** A message that brings news. */
+interface FilmFlight {
+  source: string;
+  target: string;
+  label: string;
+  kind: string;
+  from_us: number;
+  until_us: number;
+  is_dropped: boolean;
+}
+
+/** A stretch of the timeline. */
+interface FilmBar {
+  /** Its line within the system's row, counted from 0. */
+  line: number;
+  from_us: number;
+  until_us: number;
+  during: FilmLabel;
+  after: FilmLabel;
+}
+
+/** The run of one system. */
+interface FilmPanel {
+  system: string;
+  title: string;
+  /** The query that replays it in the playground. */
+  link: string;
+  frames: FilmFrame[];
+  flights: FilmFlight[];
+  bars: FilmBar[];
+}
+
+/** A moment that a visitor can jump to. */
+interface FilmMoment {
+  name: string;
+  note: string;
+  at_us: number;
+  from_ms: number;
+  /** The place to look at it: the messages that it caused have arrived. */
+  rest_ms: number;
+  /** True if the timeline marks it. */
+  is_turn: boolean;
+}
+
+/** Ties a time to a position. Between two beats, time passes evenly. */
+interface FilmBeat {
+  at_us: number;
+  position_ms: number;
+}
+
+/** All runs of a story, on one clock. */
+interface Film {
+  panels: FilmPanel[];
+  moments: FilmMoment[];
+  beats: FilmBeat[];
+}
+
 /** The reason a request was refused, and the invalid word if there is one. */
 interface Refusal {
   says: string;

@@ -31,12 +31,16 @@ def test_the_header_fits_a_phone(make_context: MakeContext, width: int) -> None:
     for path in READ + PLAYED:
         page.goto(path)
         expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(
-            ["Playground", "Lessons", "Challenges", "Interview", "Compare"]
+            ["Playground", "Lessons", "Interview", "Systems"]
         )
         assert page.evaluate(TOP) == [], path
         assert sideways(page) <= 0, path
         if path in READ:
             assert page.evaluate(NOT_THERE) == [], path
+    page.locator(".top").get_by_role("button", name="More").tap()
+    assert page.evaluate(TOP) == []
+    page.get_by_role("link", name="Experiments").tap()
+    expect(page).to_have_url("/experiments")
 
 
 def test_the_fullest_header_fits_a_laptop(make_context: MakeContext) -> None:

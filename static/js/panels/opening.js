@@ -15,10 +15,13 @@ export async function openLink(page, link) {
   return page.report(await page.connection.open(link));
 }
 
-/** Return the link in the page's URL, if there is one. @param {Page} page */
+/** Open the link or the `scenario` in the page's URL, if there is one. @param {Page} page */
 export async function openAddress(page) {
   const link = location.search.slice(1);
-  if (!/(^|&)(v|system|seed|set|do|end)=/.test(link)) return;
+  const scenario = new URLSearchParams(link).get("scenario");
+  if (scenario === null && !/(^|&)(v|system|seed|set|do|end)=/.test(link)) return;
+  await whenReady(page);
+  const isOpen = await (scenario === null ? openLink(page, link) : page.restart({ scenario }));
   // Keep an invalid link in the URL, so that it can be corrected. Remove a valid one, so that a reload doesn't restart the run.
-  if (await openLink(page, link)) history.replaceState(null, "", location.pathname + location.hash);
+  if (isOpen) history.replaceState(null, "", location.pathname + location.hash);
 }
