@@ -147,3 +147,8 @@ def test_patronis_file_is_only_written_if_it_runs():
 )
 def test_the_diagram_says_why(script, says):
     assert says in played(script, "b", patroni="on").state["moment"]["text"]
+
+
+def test_a_standby_that_could_win_the_race_yields_to_one_that_is_ahead():
+    script = "cut A B; write x 1; wait 1s; kill A; heal; latency C store 100ms; wait 31s; expect leader == C"
+    played(script, patroni="on")
