@@ -32,14 +32,14 @@ def _described(node: FilmNode) -> str:
 
 def _node(seen: Onlooker, name: str) -> FilmNode:
     replica, say = seen.replica(name), seen.run.system.wording.say
-    has_transactions = "gtids" in replica  # Such systems don't number their leaders.
+    has_transactions = "gtids" in replica
     is_relaying = has_transactions and replica["role"] != "leader" and name != FIRST
     return {
         "name": name,
         "look": "dead" if seen.is_dead(name) else replica["role"],
         "role": "dead" if seen.is_dead(name) else capital(say(replica["role"])),
         "term": f"{say('term').split()[-1]} {replica['term']}"
-        if seen.successor and not has_transactions
+        if seen.successor and seen.run.system.has_terms
         else "",
         "log": "relay log" if is_relaying else "binary log" if has_transactions else say("log"),
         "cells": _cells(seen, name),
