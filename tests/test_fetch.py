@@ -166,6 +166,20 @@ def test_a_write_that_has_timed_out_gets_no_late_ok():
     assert [event.operation for event in trace if event.name == "write.acknowledged"] == [1]
 
 
+def test_a_write_that_expects_no_answer_is_no_outage():
+    played("write x 1 as 0; wait 1s; expect available")
+
+
+def test_explanations_count_offsets_from_zero():
+    told = [link["plain"] for link in played("last-replica-standing").why(None, 1)]
+    assert {"A appends x=1 at offset 0.", "B receives x=1 at offset 0."} <= set(told)
+
+
+def test_a_caption_names_only_the_followers_that_get_the_record():
+    run = played("wait 100ms; cut A C; write x 1; wait until log(A).last == 1")
+    assert run.state["moment"]["text"] == "B fetches x=1 from A."
+
+
 def test_a_run_can_be_stored_and_exported():
     run = played("zombie-leader")
     assert pickle.loads(pickle.dumps(run)).state == run.state

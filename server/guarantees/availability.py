@@ -49,7 +49,7 @@ class Availability:
 
     def ended(self, life: Life) -> None:
         """Record an operation's outcome."""
-        if not life.is_on_leader_path:
+        if not life.is_on_leader_path or life.replication == "nobody":
             return
         is_answered = life.outcome == "ok" or (life.kind == "cas" and life.answered_by is not None)
         if is_answered:

@@ -148,6 +148,14 @@ def _read(memory: Memory, event: events.ReadAnswered) -> Telling | None:
     return info(f"{event.node} finds {found} below its high watermark, {event.applied_index}.")
 
 
+def _deferred(memory: Memory, event: events.ReadDeferred) -> Telling | None:
+    if event.operation in memory.quiet:
+        return None
+    return info(
+        f"The read of {event.key} waits until {event.node}'s high watermark reaches {event.awaited_index}."
+    )
+
+
 def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
     operation, who = memory.operations.get(event.operation), f"Client {event.client}"
     if operation is not None and operation.replication == "nobody":
@@ -176,6 +184,7 @@ TELLERS: dict[type[Event], operations.Teller] = {
     events.WriteAcknowledged: _acknowledged,
     events.RequestDeduplicated: _deduplicated,
     events.ReadAnswered: _read,
+    events.ReadDeferred: _deferred,
     events.OperationEnded: _ended,
 }
 """These take the place of the usual captions."""

@@ -111,12 +111,25 @@ class FetchMoments(Moments):
             case events.NodeKilled():
                 self._tell_silence(event, event.node, f"{event.node} crashes.")
                 self._on_findings(event, findings)
+            case events.EntryAppended() if self._followed(event.entry.operation):
+                self._phase = SAVING  # Nobody waits for a disk, so that isn't a hop.
+            case events.EntryReceived():
+                if self._followed(event.entry.operation) and self._phase == COPYING:
+                    self._phase = CONFIRMING
+            case events.OperationEnded() if (self._followed(event.operation) or {}).get(
+                "replication"
+            ) == "nobody":
+                super().observe(event, findings)
+                self.hop = before  # The request is still on its way.
             case _:
                 super().observe(event, findings)
         return self.hop is not before
 
     def _on_records_sent(self, event: events.MessageSent, records: Records) -> None:
         operation = self._followed(self._operation)
+        is_cut = self._state["links"].get(f"{event.source}>{event.target}", {}).get("cut")
+        if is_cut or self._state["nodes"][event.target]["state"] != "up":
+            return
         entry = next((each for each in records.entries if each.operation == self._operation), None)
         if operation and entry and operation["waits_for"] and self._phase in (SAVING, COPYING):
             targets = self._gather(("copies", self._operation, event.source), event.target)

@@ -84,6 +84,8 @@ class System:
     """Replacements for textbook words in sentences and labels. Plurals are listed, too."""
     has_terms: bool = True
     """False if it doesn't number its leaders. Sentences then leave the term out."""
+    has_offsets: bool = False
+    """True if positions in a log are offsets, which count from 0."""
     vocabulary: Mapping[str, str] = field(default_factory=dict)
     """Its column in the table that compares the systems' terms."""
     not_modelled: Sequence[str] = ()
@@ -94,7 +96,7 @@ class System:
     @cached_property
     def wording(self) -> Wording:
         """Rewrites sentences in its words."""
-        return Wording(self.words, self.has_terms)
+        return Wording(self.words, self.has_terms, self.has_offsets)
 
     @property
     def naming(self) -> dict[str, Any]:

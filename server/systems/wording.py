@@ -6,13 +6,15 @@ import re
 from collections.abc import Mapping
 
 _TERM = re.compile(r" (?:of|in) term \d+| \(term \d+\)")
+_POSITION = re.compile(r"\b([Ee]ntry|[Ii]ndex) ([1-9]\d*)\b")
 
 
 class Wording:
     """A system's words, by the textbook word that each replaces."""
 
-    def __init__(self, words: Mapping[str, str], has_terms: bool = True) -> None:
+    def __init__(self, words: Mapping[str, str], has_terms: bool = True, has_offsets: bool = False) -> None:
         self.has_terms = has_terms
+        self.has_offsets = has_offsets
         self.words = words
         # Matching a system's own phrase first keeps "binary log" from becoming "binary binary log".
         phrases = sorted({*words, *words.values()}, key=lambda phrase: (-len(phrase), phrase))
@@ -24,6 +26,8 @@ class Wording:
         """Return the text in the system's words."""
         if not self.has_terms:
             text = _TERM.sub("", text)
+        if self.has_offsets:
+            text = _POSITION.sub(_offset, text)
         return self._pattern.sub(self._replacement, text) if self.words else text
 
     def _replacement(self, match: re.Match[str]) -> str:
@@ -36,3 +40,7 @@ class Wording:
         if article is None:
             return new
         return f"{article[0]}{'n' if new[0].lower() in 'aeiou' else ''} {new}"
+
+
+def _offset(position: re.Match[str]) -> str:
+    return f"{'Offset' if position[1].istitle() else 'offset'} {int(position[2]) - 1}"
