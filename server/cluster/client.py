@@ -221,7 +221,7 @@ class Client:
                 self._on_lost_session(pending, source, message)
             case "refused":
                 self._on_refusal(pending, source, message)
-            case "read only" | "follower" | "down" if (
+            case "read only" | "follower" | "not leader" | "down" if (
                 self.discovery.follows_redirects and not pending.is_pinned
             ):
                 self._on_refusal(pending, source, message)

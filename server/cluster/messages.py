@@ -360,7 +360,8 @@ class ClientReply(NamedTuple):
     key is in another shard, or on its way there); `failed` (certainly not done at all); `read only` (like
     `refused`, from a node that doesn't redirect); `warning` (done, but perhaps not replicated); `cancelled`
     and `no connection` and `down` (not done); `disconnected` (it may or may not be done); `deposed` and
-    `too few after append` (it's in the log, but the leader has stopped waiting for it)."""
+    `too few after append` (it's in the log, but the leader has stopped waiting for it); `not leader` (like
+    `read only`, from a follower that fetches)."""
     value: str | None
     """The value a read found, or the one a failed `cas` found instead."""
     version: int
@@ -386,7 +387,7 @@ class ClientReply(NamedTuple):
             return self.outcome
         if self.outcome == "refused":
             return f"ask {self.leader}" if self.leader else "no leader"
-        if self.outcome == "deposed":
+        if self.outcome in ("deposed", "not leader"):
             return "not leader"
         if self.outcome in ("too few", "too few after append"):
             return "too few in sync"

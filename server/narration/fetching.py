@@ -12,6 +12,7 @@ from server.narration.words import Telling, bad, entry_text, good, info, labels,
 ERRORS = {
     "too few": "NOT_ENOUGH_REPLICAS",
     "too few after append": "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+    "not leader": "NOT_LEADER_OR_FOLLOWER",
     "deposed": "NOT_LEADER_OR_FOLLOWER",
 }
 """The name of the error for each outcome of a reply."""
@@ -137,6 +138,14 @@ def _acknowledged(memory: Memory, event: events.WriteAcknowledged) -> Telling | 
     return telling and telling._replace(precise=precise)
 
 
+def _refused(memory: Memory, event: events.RequestRefused) -> Telling | None:
+    telling = operations.TELLERS[type(event)](memory, event)
+    if telling is None or event.reason != "not leader":
+        return telling
+    noun = memory.operations[event.operation].noun
+    return info(f"{event.node} isn't the leader, so it refuses {noun}.", telling.precise)
+
+
 def _deduplicated(memory: Memory, event: events.RequestDeduplicated) -> Telling:
     return good(f"{event.node} already has this record at offset {event.index - 1}, so it isn't added again.")
 
@@ -184,6 +193,7 @@ TELLERS: dict[type[Event], operations.Teller] = {
     events.WriteAcknowledged: _acknowledged,
     events.RequestDeduplicated: _deduplicated,
     events.ReadAnswered: _read,
+    events.RequestRefused: _refused,
     events.ReadDeferred: _deferred,
     events.OperationEnded: _ended,
 }

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import EntryReceived
-from server.cluster.messages import ClientRequest, NodeId
+from server.cluster.events import EntryReceived, RequestRefused
+from server.cluster.messages import Address, ClientReply, ClientRequest, NodeId
 from server.cluster.protocols.fetch.messages import Fetch, Records
 from server.cluster.role import Role
 from server.cluster.settings import SECOND
@@ -72,6 +72,17 @@ class Fetcher(Role):
         if self._request is not None and self.replica.leader is not None:
             self.replica.send(self.replica.leader, self._request)
             self._timer = self.machine.set_timer(self.machine.settings.fetch_wait_us + BACKOFF_US, self._send)
+
+    def on_client_request(self, source: Address, request: ClientRequest) -> None:
+        """Answer a write with an error that names the leader (KIP-951)."""
+        if request.operation_kind == "read":
+            super().on_client_request(source, request)
+            return
+        leader = self.replica.leader
+        self.replica.record(RequestRefused, request.operation, "not leader", leader)
+        self.replica.send(
+            source, ClientReply(request.operation, request.attempt, "not leader", None, 0, leader)
+        )
 
     def serves(self, request: ClientRequest) -> bool:
         """Return whether this is a read that a follower may answer (KIP-392)."""
