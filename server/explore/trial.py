@@ -140,6 +140,9 @@ class Trial:
         while self.simulation.leader() is None and self.now_us < deadline_us:
             self.advance(self.now_us + settings.heartbeat_us)
         self._let_nodes_catch_up()
+        if settings.protocol == "fetch":  # A follower gets only one batch per round trip.
+            longest = max(replica.log.last_index for replica in self.simulation.replicas())
+            self.advance(self.now_us + longest // settings.batch * 2 * settings.latency_us)
         if settings.capacity and settings.leader_reads == "lease":
             # A machine so slow that a single write costs the leader its lease is a fault, too.
             renewal_us = SECOND // settings.capacity + settings.heartbeat_us + 2 * settings.latency_us
