@@ -15,7 +15,7 @@ from server.real.fidelity.cases import DrivenCase
 from server.systems import loader
 from tests.real_servers import installed
 
-BY_DAY = {"postgresql-02-sync-keeps", "etcd-02-acknowledged-survives"}
+BY_DAY = {"mariadb-30-write-on-replica", "postgresql-02-sync-keeps", "etcd-02-acknowledged-survives"}
 """Cases that end the same however slow the machine is. Kafka takes too long to start."""
 LOST_WRITE = (
     "partition A | B C",
