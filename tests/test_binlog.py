@@ -88,6 +88,12 @@ def test_a_killed_session_runs_into_the_timeout_only_if_it_keeps_waiting(system,
     assert ("falls back" in told(run)) == is_off
 
 
+def test_the_diagram_says_why_the_ok_comes_without_a_copy():
+    run = Run(settings={"system": "mysql", SEMI_SYNC["mysql"]: "ON", "jitter": 0})
+    play(run, "partition A | B C", "write x 1", 9.9906)  # The OK is on its way.
+    assert "stopped waiting" in run.state["moment"]["text"]
+
+
 def test_a_replica_that_needs_purged_transactions_must_be_replaced():
     run = Run(settings={"system": "mysql", "keep-log": 1})
     play(run, "kill B", *(f"write x {value}" for value in range(5)), "restart B")

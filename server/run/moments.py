@@ -429,6 +429,8 @@ class Moments:
                 return f"A majority has {noun}, so {node} says OK."
             case "sync":
                 return f"Every follower has {noun}, so {node} says OK."
+            case _ if (self._replica(node)["semi_sync"] or {}).get("needed") == 0:
+                return f"{node} has stopped waiting for followers, so it says OK."
             case _:
                 enough = _some(others, "Enough followers")
                 return f"{enough} also {_verb('have', others)} {noun}, so {node} says OK."
@@ -436,7 +438,9 @@ class Moments:
     # --- crashes, elections and losses --------------------------------------------------------------
 
     def _on_node_killed(self, event: events.NodeKilled) -> None:
-        dies = "crashes" if self._state["settings"].get("streaming") else "loses power"
+        settings = self._state["settings"]
+        is_process = settings.get("streaming") or settings.get("transaction-ids", "none") != "none"
+        dies = "crashes" if is_process else "loses power"
         self._tell_silence(event, event.node, f"{event.node} {dies}.")
 
     def _on_node_paused(self, event: events.NodePaused) -> None:
@@ -522,7 +526,7 @@ class Moments:
             "promoted": f"{event.node} is promoted. It's the leader now.",
             "took key": f"{event.node} gets the leader key, so its agent promotes it.",
             "handed over": f"{event.node} takes over as leader.",
-            "resumed": f"{event.node} leads on: nobody replaced it.",
+            "resumed": f"As far as {event.node} knows, it's still the leader.",
         }
         if event.how in texts:
             text, until_us = texts[event.how], event.at_us + self._scaled(HOLD_US)
