@@ -19,6 +19,7 @@ const replica = (entries, discarded = []) => ({
   discarded,
   flushed_index: entries.length,
   commit_index: 2,
+  store: {},
   applied_index: 2,
 });
 const told = (id, index, term, lost) => ({
