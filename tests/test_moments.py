@@ -53,6 +53,11 @@ def test_a_writes_way_names_the_rule_behind_its_ok(settings: str, says: str) -> 
     assert ("A sends x=1 to B and C." in told) == ("async" not in settings)
 
 
+def test_in_real_time_a_hopeless_candidate_is_told_once() -> None:
+    """Otherwise, its captions would stop the clock every second or two."""
+    assert sum("could win" in text for text in captions("kill A, kill B", "system: raft")) == 1
+
+
 def test_an_early_ok_names_who_lacks_the_write() -> None:
     """The caption is still read when the write arrives there, so it speaks of what was first."""
     told = captions("cut A B, cut A C, write x 1", "replication: async")

@@ -104,6 +104,8 @@ class Moments:
         self._topic: tuple[Any, ...] = ()
         self._gathered: list[str] = []
         """The names in a caption that grows while more nodes do the same."""
+        self._trials: dict[tuple[str, int], int] = {}
+        """When each node first asked if it could win a term."""
         self._refusal = ""
         """Why a node last refused its vote."""
 
@@ -473,6 +475,12 @@ class Moments:
 
     def _on_vote_requested(self, event: events.MessageSent, message: RequestVote) -> None:
         source, term = event.source, message.term
+        if (
+            self._is_real_time
+            and message.is_trial
+            and self._trials.setdefault((source, term), event.at_us) < event.at_us
+        ):
+            return  # Without a majority, it asks again every second or two.
         asking = [name for name in self._voters if self._replica(name)["role"] == "candidate"]
         text = f"{source} hears no leader, so it asks for votes in term {term}."
         if message.is_trial:
