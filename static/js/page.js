@@ -281,7 +281,12 @@ function showBanner() {
 
 let run = store.run;
 let hasShards = false;
+let hasSkins = false;
 store.subscribe(() => {
+  if (store.newest?.run?.words && !hasSkins) {
+    hasSkins = true;
+    need(import("./systems/skin/skin.js"), refresh);
+  }
   if (store.showsAll && !hasShards) {
     hasShards = true;
     need(import("./shards/shards.js"), ({ Shards }) => {

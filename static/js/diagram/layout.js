@@ -152,7 +152,9 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
     canGrow ? CAPTION_HEIGHT + (lanes > 2 ? outerStep(box, above) : 0) : 0;
   const isRowFull = (clients.length + others.length) * (CLIENT_WIDTH + CLIENT_GAP) > width - 2 * MARGIN;
   const othersRow = others.length > 0 && isRowFull ? SIZES[0].client + edge : 0;
-  const namesHeight = canGrow && !isSplit ? 0 : SIDE_NAME_HEIGHT;
+  // A page that grows makes room for things when they're needed. So does a real system, for its positions.
+  const isThrifty = canGrow || cast.positions !== undefined;
+  const namesHeight = isThrifty && !isSplit ? 0 : SIDE_NAME_HEIGHT;
   let rowPitch = hasRows ? rowPitchFor(nodes.length) : 0;
   const rowsHeight = () => ANSWERS_HEIGHT + nodes.length * rowPitch + ROWS_NOTE_HEIGHT;
   let logHeight = namesHeight + (hasRows ? rowsHeight() : hasColumns ? LOG_LINES_HEIGHT + CELL_PITCH : 0);
@@ -160,9 +162,7 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   const heightOf = (/** @type {Size} */ size) => {
     const above =
       2 * edge + size.client + size.approach + crowd + stripOf(size) + laneHeight(size, size.above);
-    // A page that grows makes room for the lanes below the row when they're needed, and so does a real
-    // system, which rarely has two speakers. Others keep it free.
-    const isLater = (canGrow || cast.positions !== undefined) && lanes < 2;
+    const isLater = isThrifty && lanes < 2;
     const below = isLater
       ? gapBelow(widest, column) + shares
       : Math.max(laneHeight(size, size.below), LABELS_HEIGHT + shares);
@@ -177,13 +177,16 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   logHeight += positions * POSITION_PITCH;
   const size =
     SIZES.slice(isNarrow ? 1 : 0).find(
-      (each) => canGrow || heightOf(each) + 2 * (positions > 0 ? labelled : least) <= height,
+      (each) => canGrow || heightOf(each) + 2 * (isThrifty ? labelled : least) <= height,
     ) ?? SIZES[SIZES.length - 1];
   if (hasRows && !canGrow) {
     const lack = Math.max(0, heightOf(size) + 2 * least - height);
     rowPitch = Math.max(ROW_PITCH.least, Math.floor(rowPitch - lack / nodes.length));
     logHeight = namesHeight + rowsHeight();
   }
+  // Labels that don't fit inside the circles need the space that was saved below them.
+  if (!canGrow && isThrifty && lanes < 2 && heightOf(size) + 2 * labelled > height)
+    logHeight += gapBelow(least, column) - gapBelow(widest, column);
   const room = (height - heightOf(size)) / 2;
   const hasTwoRows =
     hasColumns &&

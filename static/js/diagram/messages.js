@@ -43,6 +43,8 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
 /** How long a lost message stays visible, in virtual time. One that reached a dead node fades sooner. */
 const FADE_US = 1_800_000;
 const FADE_AT_DEAD_US = 900_000;
+/** In real time, it stays for this many times its flight. Otherwise it would outlast several writes. */
+const FADE_FLIGHTS = 4;
 /** The most lost messages to show on one path. */
 const DROPPED_MAX = 4;
 const ANSWERS = new Set(["reply", "vote", "fetch", "connect"]);
@@ -61,6 +63,7 @@ export class Messages {
     this.tokens = new Keyed(() => makeToken(layer));
     this.onGone = onGone;
     this.isStill = false;
+    this.isRealTime = false;
     /** The labels on the clients' links. @type {Words[]} */
     this.tags = [];
     // In Chromium, an SVG element that listens for the focus becomes a tab stop itself.
@@ -71,11 +74,12 @@ export class Messages {
   /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place */
   draw(state, layout, isStill) {
     this.isStill = isStill;
+    this.isRealTime = state.pace !== undefined;
     this.tags = Object.keys(layout.clients)
       .map((client) => tagAt(layout, client, linkOf(state, layout, client)?.tag ?? ""))
       .flatMap((at) => (at.width > 0 ? { at, width: at.width - 12, height: 0, size: 1 } : []));
     const single = Object.values(state.messages).filter((message) => !isInFlow(state, message));
-    const messages = withoutClutter(single, state.pace !== undefined);
+    const messages = withoutClutter(single, this.isRealTime);
     const { activeElement } = document;
     const focused = [...this.tokens.used.values()].find(({ root }) => root === activeElement)?.message;
     /** @type {Map<string, number>} */
@@ -112,7 +116,10 @@ export class Messages {
       if (message === null) continue;
       const until = Math.min(timeUs, message.dropped_us ?? timeUs);
       const part = (until - message.sent_us) / Math.max(1, message.arrives_us - message.sent_us);
-      const fade = message.reason === "dead" ? FADE_AT_DEAD_US : FADE_US;
+      const usual = message.reason === "dead" ? FADE_AT_DEAD_US : FADE_US;
+      const fade = this.isRealTime
+        ? clamp(1, FADE_FLIGHTS * (message.arrives_us - message.sent_us), usual)
+        : usual;
       const age = message.dropped_us === null ? 0 : clamp(0, (timeUs - message.dropped_us) / fade, 1);
       locate(token, clamp(0, part, 1), 1 - age ** 2);
     }
@@ -189,8 +196,9 @@ function pathFor(state, layout, message, lane) {
   if (isClient(source)) return layout.nodes[target] ? clientPath(layout, source, target) : null;
   if (isClient(target)) return layout.nodes[source] ? clientPath(layout, target, source).reverse() : null;
   if (!layout.nodes[source] || !layout.nodes[target]) return null;
-  const [speaker, listener] = isAnswer(message) ? [target, source] : [source, target];
-  return lanePath(layout, lane, speaker, listener, isAnswer(message));
+  const isInbound = isAnswer(message) || ("routine" in message && target === state.leaders[0]);
+  const [speaker, listener] = isInbound ? [target, source] : [source, target];
+  return lanePath(layout, lane, speaker, listener, isInbound);
 }
 
 // --- drawing ---------------------------------------------------------------------------------------
@@ -240,6 +248,8 @@ function wordsOf({ kind, label, source, success, count, routine }) {
       return count > 0 && label !== "–" ? label : "";
     case "reply":
       return success === false ? `${source} ${label}` : count > 0 ? `${source} ✓` : "";
+    case "position": // It has no lane that would name its sender.
+      return `${source}: ${label}`;
     case "vote-request":
       return `vote ${source}?`;
     case "vote":
@@ -304,7 +314,7 @@ function locate(token, part, strength) {
   if (token.message?.dropped_us !== null) token.size = 1;
   token.strength = strength;
   token.count = 1;
-  token.isDot = token.words === "";
+  token.isDot = token.words === "" || strength === 0;
   token.width = token.isDot ? DOT_SIZE : token.wordsWidth + 14;
   const half = (token.width * token.size) / 2; // On a path along the picture's edge, it mustn't be cut off.
   token.at.x = clamp(half, token.at.x, (token.layout?.width ?? Infinity) - half);

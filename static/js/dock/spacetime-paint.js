@@ -240,6 +240,8 @@ const MESSAGES = {
   reply: ["ok", 1, [4, 3]],
   "vote-request": ["candidate", 1.5, []],
   fetch: ["follower", 1, [4, 3]],
+  lease: ["candidate", 1.5, []],
+  position: ["candidate", 1.5, []],
   alter: ["candidate", 1.5, []],
   metadata: ["candidate", 1.5, []],
   "hand-over": ["candidate", 1.5, []],

@@ -94,7 +94,7 @@ const isSemiSync = (state, source) =>
 const isRefused = ({ stopped }) => stopped === "diverged" || stopped === "purged";
 
 /**
- * @param {Record<"source" | "replica" | "retrieved" | "executed" | "own" | "repoint", string>} names as the server spells them
+ * @param {Record<"source" | "replica" | "retrieved" | "executed" | "repoint", string>} names as the server spells them
  * @returns {Dialect}
  */
 const binaryLog = (names) => ({
@@ -123,16 +123,22 @@ const binaryLog = (names) => ({
   positions(state, node) {
     const replica = replicaOf(state, node);
     const { gtids, applied_index: index } = replica;
-    const executed = { short: "executed", index, value: gtids?.executed || "–", isReadable: true };
-    if (leads(state, node)) return [{ name: names.own, ...executed }];
+    const executed = {
+      name: names.executed,
+      short: "executed",
+      index,
+      value: gtids?.executed || "–",
+      isReadable: true,
+    };
+    if (leads(state, node)) return [executed];
     return [
       {
         name: names.retrieved,
-        short: "retrieved",
+        short: "received",
         index: lastIndex(replica),
         value: gtids?.retrieved || "–",
       },
-      { name: names.executed, ...executed },
+      executed,
     ];
   },
   view(state) {
@@ -171,9 +177,8 @@ const BINARY_LOGS = {
   sets: binaryLog({
     source: "Source",
     replica: "Replica",
-    retrieved: "Retrieved_Gtid_Set",
-    executed: "Executed_Gtid_Set",
-    own: "gtid_executed",
+    retrieved: "received GTIDs",
+    executed: "gtid_executed",
     repoint: "CHANGE REPLICATION SOURCE TO",
   }),
   sequence: binaryLog({
@@ -181,7 +186,6 @@ const BINARY_LOGS = {
     replica: "Slave",
     retrieved: "Gtid_IO_Pos",
     executed: "gtid_current_pos",
-    own: "gtid_current_pos",
     repoint: "CHANGE MASTER TO",
   }),
 };

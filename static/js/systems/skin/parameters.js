@@ -46,7 +46,7 @@ export class Parameters {
         : make("select", { id }, ...examples.map((value) => new Option(shown(value), value)));
     input.setAttribute("aria-describedby", `${id}-says`);
     input.addEventListener("change", () => void this.#set(parameter, input.value.trim()));
-    const usual = `default ${shown(parameter.default)}${unit && /\d$/.test(parameter.default) ? ` ${unit}` : ""}`;
+    const usual = `default ${shown(parameter.default)}${unit && /\d$/.test(parameter.default) ? `\u00a0${unit}` : ""}`;
     const exceptions = make("p", { className: "exceptions" });
     const element = make(
       "div",
