@@ -25,6 +25,8 @@ export class Feed {
   #first = -1;
   /** The sequence number of the last step processed. */
   #folded = -2;
+  /** True if the last update ran out of time, so that what was drawn since is incomplete. */
+  #isBehind = false;
 
   /** @param {Page} page */
   constructor(page) {
@@ -53,8 +55,11 @@ export class Feed {
       this.#next.series.add(step, this.#next.space);
     }
     this.#folded = first + position - 1;
-    if (position < steps.length) return false;
-    if (this.space !== this.#next.space) {
+    const wasBehind = this.#isBehind;
+    this.#isBehind = position < steps.length;
+    if (this.#isBehind) return false;
+    // A run that plays is redrawn with its next step anyway.
+    if (this.space !== this.#next.space || (wasBehind && !store.isPlaying)) {
       ({ space: this.space, series: this.series } = this.#next);
       this.version++;
     }
