@@ -216,7 +216,8 @@ class System:
                 "needs": self.files[each.file].switch,
                 "examples": each.examples,
                 "per_node": all(SETTINGS[name].per_node for name in each.settings),
-                "is_fixed": any(SETTINGS[name].is_fixed for name in each.settings),
+                # No preset moves keys between shards.
+                "is_fixed": any(SETTINGS[name].is_fixed or name == "shards" for name in each.settings),
             }
             for each in self.parameters.values()
         ]

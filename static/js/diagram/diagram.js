@@ -309,7 +309,9 @@ export class Diagram {
     const key = JSON.stringify(cast);
     if (this.#layout && !this.#isStale && key === this.#cast) return this.#layout;
     this.#cast = key;
-    const layout = layOut(this.#size.width, this.#size.height, cast, growing.matches);
+    // A frame has no room to spare for a real system's taller picture.
+    const canGrow = growing.matches && !(skinOf(state) && this.host.closest(".framed"));
+    const layout = layOut(this.#size.width, this.#size.height, cast, canGrow);
     // The least height needed at this width: the page must reserve it, or the picture is cut off.
     const least = layOut(this.#size.width, 0, cast);
     this.host.style.setProperty("--least", `${Math.ceil(least.height)}px`);

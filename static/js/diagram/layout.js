@@ -50,6 +50,8 @@ import { clamp } from "./svg.js";
 
 const MARGIN = 10;
 const CLIENT_WIDTH = 156;
+/** Clients shrink to this width before other actors get a row of their own. */
+const CLIENT_WIDTH_MIN = 110;
 const CLIENT_GAP = 16;
 export const CELL_HEIGHT = 32;
 /** A row of cells, with its applied bar and a gap. */
@@ -150,7 +152,8 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   const crowd = 6 * Math.max(0, clients.length - 1);
   const stripOf = (/** @type {Size} */ { box, above }) =>
     canGrow ? CAPTION_HEIGHT + (lanes > 2 ? outerStep(box, above) : 0) : 0;
-  const isRowFull = (clients.length + others.length) * (CLIENT_WIDTH + CLIENT_GAP) > width - 2 * MARGIN;
+  const isRowFull =
+    clients.length * (CLIENT_WIDTH_MIN + CLIENT_GAP) + others.length * CLIENT_WIDTH > width - 2 * MARGIN;
   const othersRow = others.length > 0 && isRowFull ? SIZES[0].client + edge : 0;
   // A page that grows makes room for things when they're needed. So does a real system, for its positions.
   const isThrifty = canGrow || cast.positions !== undefined;

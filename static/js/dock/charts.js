@@ -118,7 +118,7 @@ const CHARTS = [
       const last = series.endingsWithin(-1, us).findLast((ending) => !ending.isRead);
       return last === undefined
         ? "no write yet"
-        : `${Math.round(last.latency_us / 1000)} ms${last.isAnswered ? "" : ", not answered"}`;
+        : `${rounded(last.latency_us / 1000)} ms${last.isAnswered ? "" : ", not answered"}`;
     },
     sum(series, us) {
       const answered = series
@@ -128,7 +128,7 @@ const CHARTS = [
         .sort((a, b) => a - b);
       return answered.length === 0
         ? "no write answered"
-        : `${answered.length} answered, median ${Math.round(answered[answered.length >> 1])} ms, longest ${Math.round(answered[answered.length - 1])} ms`;
+        : `${answered.length} answered, median ${rounded(answered[answered.length >> 1])} ms, longest ${rounded(answered[answered.length - 1])} ms`;
     },
   },
   lagChart("Replication lag", "entries not received", (series) => series.lags, "no follower was behind"),
@@ -376,6 +376,9 @@ export class ChartsTab {
     );
   }
 }
+
+/** Round milliseconds, but keep a decimal place if they're few. @param {number} ms */
+const rounded = (ms) => Number(ms.toFixed(ms < 10 ? 1 : 0));
 
 /** Return a round maximum for an axis, and its label. @param {number} most */
 export function axisOf(most) {

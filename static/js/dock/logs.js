@@ -163,7 +163,11 @@ export class LogsTab {
     kept.add(key);
     let head = this.#cells.get(key);
     if (head === undefined) {
-      head = make("span", { className: "log-index", role: "columnheader" }, String(index));
+      head = make(
+        "span",
+        { className: "log-index", role: "columnheader" },
+        String(skinOf()?.fetches ? index - 1 : index),
+      );
       this.indexes.append(head);
       this.#cells.set(key, head);
     }
@@ -213,12 +217,13 @@ export class LogsTab {
     const className = `log-cell ${cell.class}${lit !== undefined && lit === cell.entry.operation ? " lit" : ""}`;
     if (element.className !== className) element.className = className;
     element.style.setProperty("--at", String(cell.index - this.#first));
-    if (element.title === cell.words) return;
-    element.title = cell.words;
+    const words = worded(cell.words);
+    if (element.title === words) return;
+    element.title = words;
     element.setAttribute("aria-colindex", String(cell.index - this.#first + 2));
     setText(element.children[0], cell.entry.label);
     setText(element.children[1], termWords(cell.entry.term).replace(/.*\b(\w)\w+ /, "$1"));
-    setText(element.children[2], ` ${cell.words}`);
+    setText(element.children[2], ` ${words}`);
   }
 
   // --- choosing --------------------------------------------------------------------------------------

@@ -267,7 +267,6 @@ export class Panel {
       setText(byId("add-node"), `Add ${state.next_node}`);
     }
     this.#drawScript();
-    setText(document.getElementById("system-title"), state.run.title ?? "Textbook");
     if (state.run.words && this.#system === undefined) void this.#loadSystem();
     this.#system?.change();
   }

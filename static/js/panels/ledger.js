@@ -166,7 +166,7 @@ class Ledger {
       cell(
         ...line.entries.map(
           ({ index, term, created_by, created_us }) =>
-            `index ${index}${termWords(term, ", ")}, by ${created_by} at ${seconds(created_us)}`,
+            `${worded(`index ${index}`)}${termWords(term, ", ")}, by ${created_by} at ${seconds(created_us)}`,
         ),
       ),
       ...nodes.map((node) =>
@@ -287,7 +287,7 @@ function copiesCell(line, node) {
     {},
     ...copies.map((copy) => {
       const words = STAGES.flatMap(([stage, word]) =>
-        copy[stage] === null ? [] : `${word} ${seconds(copy[stage])}`,
+        copy[stage] === null ? [] : `${worded(word)} ${seconds(copy[stage])}`,
       );
       if (copy.gone_us !== null)
         words.push(`gone ${seconds(copy.gone_us)}${copy.gone_because ? ` (${copy.gone_because})` : ""}`);

@@ -115,6 +115,7 @@ function clientActions(client, state) {
         ]
       : [];
   return [
+    ...(skinOf(state)?.cancelActions(state, client) ?? []),
     ...isolate,
     { label: "Read x", commands: [`read x by ${client}`] },
     { label: "Write steadily", commands: [`load writes 2/s by ${client}`], about: "two writes a second" },

@@ -5,7 +5,7 @@
  * readers.
  */
 import { make } from "../dom.js";
-import { awaited, duration, operationWords, seconds, skinOf } from "../store.js";
+import { awaited, duration, operationWords, seconds, skinOf, worded } from "../store.js";
 
 const SESSION_PROMISES = [
   "read_your_writes",
@@ -48,7 +48,7 @@ export function provenance(operation, state) {
     ];
   const found = result === null ? `nothing stored for ${key}` : `${key} = ${result}`;
   const which =
-    version > 0 ? `, version ${version} (the entry at index ${version})` : ", before any write of it";
+    version > 0 ? worded(`, version ${version} (the entry at index ${version})`) : ", before any write of it";
   return [
     asked,
     `Served by ${node ?? "a node"}${at}: ${found}${which}.`,

@@ -93,6 +93,8 @@ export class Story {
     const { store, isPlaying } = this.page;
     showTransport(store, isPlaying);
     setText(byId("seed"), `seed ${store.start.seed}`);
+    const title = document.getElementById("system-title");
+    setText(title, store.state?.run.title ?? title?.dataset.otherwise ?? "");
     if (store.run !== this.#run) this.#forget();
     // During playback, `tick` decides when to show a sentence.
     if (store.viewUs !== null || !isPlaying || this.#tellings.length === 0) {

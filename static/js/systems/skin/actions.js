@@ -8,6 +8,7 @@ export function nodeActions(state, node, usual) {
   const { actions, isAwaited, fetches } = dialectOf(state);
   const [leader] = state.leaders;
   const isPossible = (/** @type {Action} */ { label }) => {
+    if (label === "Remove") return node !== leader || state.settings.failover !== "manual";
     if (label === "Rejoin") return false; // See `repairs`.
     if (label === "Promote" && state.leader_key?.holder) return false;
     if (label === "Promote") return fetches ? leader === null : replicaOf(state, node).role !== "leader";
@@ -52,16 +53,24 @@ export function nextActions(page, state) {
         .filter(({ label }) => labels.includes(label))
         .map((action) => ({ ...action, label: `${action.label} ${node}` })),
     );
-  const about = dialectOf(state).actions.Cancel;
-  const waiting = Object.values(state.operations).find(
-    ({ outcome, background, waits_for }) => outcome === "pending" && !background && waits_for !== null,
-  );
+  const isYours = state.leaders[0] === null && state.others.length === 0;
   return [
     of("Kill", "Restart"),
-    state.leaders[0] === null && state.others.length === 0 ? of("Promote") : [],
+    isYours ? of("Promote") : [],
     of("Rewind", "Rejoin"),
-    about && waiting
-      ? { label: `Cancel ${operationWords(waiting)}`, commands: [`cancel operation ${waiting.id}`], about }
-      : [],
+    cancelActions(state),
   ].flat();
+}
+
+/** Return the action that cancels the oldest waiting write, of one client or of any. @param {ClusterState} state @param {string} [only] @returns {Action[]} */
+export function cancelActions(state, only) {
+  const about = dialectOf(state).actions.Cancel;
+  const waiting = Object.values(state.operations).find(
+    ({ outcome, background, waits_for, client }) =>
+      outcome === "pending" && !background && waits_for !== null && client === (only ?? client),
+  );
+  if (!about || !waiting) return [];
+  return [
+    { label: `Cancel ${operationWords(waiting)}`, commands: [`cancel operation ${waiting.id}`], about },
+  ];
 }

@@ -1,6 +1,6 @@
 // @ts-check
 /** The menu of systems, each with the evidence that the simulator behaves like it. */
-import { request } from "../../connection.js";
+import { address, request } from "../../connection.js";
 import { loadStyles, make } from "../../dom.js";
 import { openMenu } from "../../panels/menus.js";
 import { capital } from "./wording.js";
@@ -52,6 +52,11 @@ export async function chooseSystem(page, button) {
         parameters.length > 0 ? { settings: { system: name, ...(tool && { [tool]: "on" }) } } : {},
       ),
   }));
+  actions.push({
+    label: "Compare them →",
+    about: "Watch the same failure on several systems at once.",
+    run: () => void location.assign(address("systems")),
+  });
   const menu = openMenu(page, "Start a new cluster that behaves like", actions, button, button, (items) =>
     rows.forEach((row, position) => {
       const words = row.compared ? `checked on ${row.compared.version}` : "from the docs";

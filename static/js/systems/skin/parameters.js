@@ -69,7 +69,7 @@ export class Parameters {
       ([other]) => !this.fields.some(({ parameter }) => parameter.name === other && parameter.needs === name),
     );
     if (is_fixed) await page.restart({ seed, settings: { ...Object.fromEntries(kept), [name]: value } });
-    else await page.send(`set ${name} "${value}"${where}`);
+    else await page.send(`set ${name} ${/^\w+$/.test(value) ? value : `"${value}"`}${where}`);
     // After a refusal, the field returns to the value that's in force.
     for (const field of this.fields) if (field.parameter.name === name) field.value = null;
     this.#drawn = "";

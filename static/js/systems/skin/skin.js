@@ -2,7 +2,7 @@
 /** Gives every run of a real system its skin. Loaded for the first such run; from then on, `skinOf` finds it. */
 import { loadStyles } from "../../dom.js";
 import { offerSkins } from "../../store.js";
-import { actorActions, nodeActions } from "./actions.js";
+import { actorActions, cancelActions, nodeActions } from "./actions.js";
 import { actorPath } from "./actors.js";
 import { dialectOf } from "./dialects.js";
 import { wording } from "./wording.js";
@@ -15,13 +15,20 @@ await loadStyles(new URL("../../../css/skin.css", import.meta.url));
 /** By system. @type {Record<string, Skin>} */
 const skins = {};
 
-offerSkins(
-  (state) =>
-    (skins[state.run.system] ??= {
-      ...dialectOf(state),
-      say: wording({ ...state.run.words, ...dialectOf(state).phrases }),
-      nodeActions,
-      actorActions,
-      actorPath,
-    }),
-);
+offerSkins((state) => (skins[state.run.system] ??= makeSkin(state)));
+
+/** @param {ClusterState} state @returns {Skin} */
+function makeSkin(state) {
+  const dialect = dialectOf(state);
+  const say = wording({ ...state.run.words, ...dialect.phrases });
+  const withOffsets = (/** @type {string} */ text) =>
+    say(text.replace(/\b(?:index|entry) ([1-9]\d*)/g, (_, index) => `offset ${index - 1}`));
+  return {
+    ...dialect,
+    say: dialect.fetches ? withOffsets : say,
+    nodeActions,
+    cancelActions,
+    actorActions,
+    actorPath,
+  };
+}
