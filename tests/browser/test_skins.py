@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import Visitor, hurry
+from tests.browser.visitor import Visitor
 
 
 def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
@@ -17,11 +17,11 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     expect(page.locator(".parameters pre")).to_contain_text("synchronous_standby_names = 'FIRST 1 (b)'")
     expect(visitor.radio("Replication", "Async")).to_be_hidden()
 
-    hurry(page, "10")
+    page.locator("#follow").click()  # Without slow motion, a write takes a millisecond.
     visitor.press("Kill B")
     visitor.write("x", "1")
     expect(visitor.log("C")).to_contain_text("readers see x=1")
-    expect(visitor.log("A").locator(".unreadable")).to_have_text("x=1")
+    expect(visitor.log("A").locator(".unreadable:visible")).to_have_text("x=1")
     visitor.press("Cancel x=1")
     expect(visitor.log("A")).to_contain_text("readers see x=1")
 

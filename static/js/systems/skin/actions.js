@@ -27,7 +27,9 @@ function repairs(state, node) {
   if (!isManual || leader === null || leader === node || state.nodes[node].state !== "up") return [];
   return [
     apart(state, node).extra > 0 ? { label: "Rewind", commands: [`rewind ${node}`] } : [],
-    replicaOf(state, node).leader === leader ? [] : { label: "Rejoin", commands: [`rejoin ${node}`] },
+    replicaOf(state, node).leader === leader && !replicaOf(state, node).stopped
+      ? []
+      : { label: "Rejoin", commands: [`rejoin ${node}`] },
   ].flat();
 }
 

@@ -91,7 +91,7 @@ function reportOf(state, actor) {
   if (actor === "store") {
     const { holder, until_us } = state.leader_key ?? {};
     return {
-      says: holder ? `${holder} has the key until ${seconds(until_us ?? 0, 0)}` : "the leader key is free",
+      says: holder ? `key: ${holder}, until ${seconds(until_us ?? 0, 0)}` : "the leader key is free",
       isNeeded: !holder,
     };
   }
@@ -122,6 +122,7 @@ function makeActor(layer) {
 function drawActor(figure, actor, state, layout) {
   const { x, y, width, height } = layout.others[actor];
   const { says, isNeeded, marked } = reportOf(state, actor);
+  const name = actor === "store" ? "Patroni’s store" : capital(actor);
   const nodes = Object.keys(state.nodes);
   const chips = marked && nodes.length <= CHIPS_MAX ? nodes : [];
   const whole = marked ? `${says}: ${marked.join(" ") || "none"}` : says;
@@ -131,9 +132,9 @@ function drawActor(figure, actor, state, layout) {
     transform: `translate(${x},${Math.round(y)})`,
   });
   set(figure.box, size);
-  set(figure.grip, { ...size, rx: 9, "data-id": actor, "aria-label": `${capital(actor)}, ${whole}` });
+  set(figure.grip, { ...size, rx: 9, "data-id": actor, "aria-label": `${name}, ${whole}` });
   const middle = (-chips.length * CHIP_PITCH) / 2 - Math.sign(chips.length);
-  write(figure.name, capital(actor));
+  write(figure.name, name);
   set(figure.name, { x: middle, y: -height * 0.06 });
   write(figure.says, chips.length > 0 ? says : fit(whole, width - 8, `500 11px ${SANS}`));
   set(figure.says, { x: middle, y: height * 0.31 });
