@@ -17,7 +17,7 @@ function upstreamOf(state, node) {
   return leader !== null && running(state).includes(leader) && leads(state, leader) ? leader : null;
 }
 
-const NO_VOTES = { "has it or voted": "has it" };
+const NO_VOTES = { "has it or voted": "has it", counted: "confirmed" };
 
 // --- PostgreSQL ------------------------------------------------------------------------------------
 
