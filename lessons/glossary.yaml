@@ -62,7 +62,7 @@ acknowledgement:
   says: The OK that a client gets for a write.
   aliases: { kafka: acks }
 committed:
-  says: So many nodes have the entry that no later leader can replace it.
+  says: The entry is on enough nodes that no later election can undo it.
   aliases: { kafka: below the high watermark, mongodb: majority-committed, raft: committed }
 asynchronous:
   says: The leader says OK without waiting for any follower. In some products, the write may then be only in the leader's memory.
@@ -79,7 +79,7 @@ synchronous:
 majority:
   says: More than half of all nodes, including dead ones. Any two majorities have at least one node in common.
 in-sync replica:
-  says: A replica that keeps up with the leader. A write that waits for replicas waits for this one, unless it falls behind.
+  says: A replica that keeps up with the leader. Synchronous writes wait for it, unless it falls too far behind.
   aliases: { kafka: ISR, postgresql: sync_state sync or quorum }
 unknown outcome:
   says: The client got no answer in time. The write may or may not have happened.
@@ -180,7 +180,7 @@ pre-vote:
 
 # --- when things come apart ---
 partition:
-  says: The network is split, so some nodes are running but can't reach each other. A part of the data is also called a partition.
+  says: The network is split, so some nodes are running but can't reach each other. Kafka uses the same word for a shard.
 minority:
   says: Half of the nodes or fewer. They can't elect a leader or commit a write.
 split brain:
@@ -215,7 +215,7 @@ CAP:
 PACELC:
   says: "CAP, plus what it leaves out: while the network is fine, you still choose between a fast answer and a consistent one."
 shard:
-  says: A part of the keys, with its own leader, followers and log.
+  says: A subset of the keys, with its own leader, followers and log.
   aliases: { kafka: partition }
 replication factor:
   says: How many nodes hold each shard.

@@ -153,7 +153,7 @@ M-SENT-IS-STORED:
 M-FIRST-ASKER-WINS:
   belief: The first node to ask for votes is elected.
   tempting: It usually is, because the logs are usually all the same.
-  lesson: elections
+  lesson: who-wins
   step: older
 M-LONGEST-LOG-WINS:
   belief: When two logs differ, the longer one is kept.
@@ -172,7 +172,7 @@ M-LEADER-IS-FIXED:
   step: roles
 M-READS-NEED-VOTES:
   belief: The copies agree with each other before one of them answers a read.
-  tempting: Copies of the same data should all say the same.
+  tempting: Copies of the same data should all give the same answer.
   lesson: my-own-write
   step: back
 M-LATEST-IS-ENOUGH:
@@ -192,7 +192,7 @@ M-ONE-COPY-IS-A-MAJORITY:
   step: race
 M-FOLLOWER-KNOWS:
   belief: A follower knows when it's behind, and refuses to answer or waits.
-  tempting: It knows so much about the log that it seems to know where the log ends.
+  tempting: It talks to the leader all the time, so you'd expect it to know.
   lesson: lag
   step: instant
 M-LAG-IS-STEADY:
@@ -201,7 +201,7 @@ M-LAG-IS-STEADY:
   lesson: lag
   step: bet
 M-DELAY-IS-RATE:
-  belief: A long delay lets less through.
+  belief: A longer delay always means fewer writes per second.
   tempting: It does, once the sender has to stop and wait for answers.
   lesson: lag
   step: flat
@@ -238,12 +238,12 @@ M-FRESHER-TEACHES:
 M-PROMOTION-ENDS-OUTAGE:
   belief: The outage is over as soon as there's a new leader.
   tempting: That's the moment the dashboard goes green.
-  lesson: walk-through-failover
+  lesson: outage
   step: bet
 M-CLIENTS-NEVER-LEARN:
   belief: Clients stick with the leader they know, even if it's dead.
   tempting: Nobody tells them about the new one.
-  lesson: walk-through-failover
+  lesson: outage
   step: bet
 M-CHECK-IS-ACT:
   belief: Once a node has checked that it may write, it's safe to write.

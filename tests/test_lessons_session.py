@@ -301,7 +301,7 @@ def test_a_run_that_went_another_way_is_not_called_wrong(tmp_path: Path) -> None
     play_on(play, 6)
     result = question(play)["result"]
     assert (result["happened"], result["right"]) == (None, None)
-    assert "a way this lesson doesn't cover" in result["says"]
+    assert "didn't match any of the answers" in result["says"]
 
 
 def test_a_quiz_answers_at_once_until_it_is_right(tmp_path: Path) -> None:

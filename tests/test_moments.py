@@ -70,6 +70,27 @@ def test_an_ok_that_waits_names_who_is_missing() -> None:
     assert "B doesn't answer, so the OK has to wait." in told
 
 
+def test_a_split_brain_is_told_from_the_split_to_the_repair() -> None:
+    """The split, the stuck write, the repair and the old leader's end each get a caption, in that order."""
+    script = "wait 1s, partition A | B C, wait 1s, promote B, wait 1s, write x 1, wait 2500ms, heal"
+    told = captions(script, "replication: quorum, failover: manual, jitter: 0")
+    story = [
+        "The network splits. No message gets across.",
+        "B and C don't answer, so the OK has to wait.",
+        "The network is repaired.",
+        "A stops leading: it has heard about the new leader.",
+        "A drops x=1: the new leader doesn't have it.",
+    ]
+    assert [text for text in told if text in story] == story
+
+
+def test_the_wait_after_each_retry_passes_quickly() -> None:
+    """A client that keeps asking a dead node waits in quiet time, and not only on its first try."""
+    settings = "failover: manual, discovery: names, retries: 1, operation-timeout: 5s"
+    shown = hops("kill A, wait 1s, write x 1", settings, 10)
+    assert [hop["rate"] > 1 for hop in shown if "nobody answers" in hop["text"]] == [True, True]
+
+
 def test_the_votes_of_a_contested_election_can_be_counted() -> None:
     """Two candidates split the votes of five nodes; each refusal has its reason and each tally its rule."""
     told = captions("kill leader", "nodes: 5", 12)

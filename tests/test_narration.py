@@ -46,19 +46,19 @@ def test_quorum_write_is_committed_before_it_is_acknowledged() -> None:
 def test_commitment_names_the_majority_that_holds_it() -> None:
     """A commit names the majority that has the write, leaving out dead and slow followers."""
     story = Story().play("kill C", "write x 1", 3)
-    assert "x=1 is committed: A and B have it, a majority of 3." in story.sentences
+    assert "x=1 is committed: A and B have it, and 2 of 3 is a majority." in story.sentences
     story = Story().play("latency A -> C 5s", "write x 1", 3)
-    assert "x=1 is committed: A and B have it, a majority of 3." in story.sentences
+    assert "x=1 is committed: A and B have it, and 2 of 3 is a majority." in story.sentences
 
 
 def test_a_copy_in_memory_alone_does_not_count() -> None:
     """A node counts towards the majority only once the entry is on its disk."""
     story = Story().play("set flush 5s on C", "latency A -> B 1s", "write x 1", 3)
-    assert "x=1 is committed: A and B have it, a majority of 3." in story.sentences
+    assert "x=1 is committed: A and B have it, and 2 of 3 is a majority." in story.sentences
     story = Story(failover="manual").play("write x 1", 3, "cut A B", "cut A C", "write x 2", 1, "promote B")
     story.play("set flush 5s on A", "latency B -> C 2s", "heal A B", "write x 3 to B", 5)
     assert "A discards x=2: it isn't in the leader's log." in story.sentences
-    assert "x=3 is committed: B and C have it, a majority of 3." in story.sentences
+    assert "x=3 is committed: B and C have it, and 2 of 3 is a majority." in story.sentences
 
 
 def test_nothing_routine_is_told() -> None:
@@ -141,7 +141,7 @@ def test_whom_a_write_waits_for_is_named() -> None:
         "C is dead; 2 of 3 nodes are still running. Under sync, every write to A now waits for C.",
         "Client 1 asks A to write x=1.",
         "A adds x=1 to its log as entry 1. The OK has to wait for C (dead).",
-        "x=1 is committed: A and B have it, a majority of 3. The OK still waits for C (dead).",
+        "x=1 is committed: A and B have it, and 2 of 3 is a majority. The OK still waits for C (dead).",
         "Client 1 gives up on x=1 after 5 s: it may or may not have happened. "
         "The OK was waiting for C (dead).",
     ]
@@ -217,7 +217,7 @@ def test_failover_tells_silence_votes_and_majority() -> None:
     assert told[0].endswith(" s, so it stands for election in term 2.")
     assert told[1:] == [
         f"{other} votes for {new} in term 2: {new}'s log is at least as complete as its own.",
-        f"{new} receives votes from {new} and {other}, a majority of 3, and becomes leader of term 2.",
+        f"{new} receives votes from {new} and {other}. That's 2 of 3, so it becomes leader of term 2.",
     ]
     assert (
         "A is dead. It was the leader, so no write can succeed until there's a leader again."

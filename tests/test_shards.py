@@ -130,7 +130,7 @@ def test_a_dead_machine_stops_only_the_shards_it_led() -> None:
     )  # fmt: skip
     told = captions(run)
     assert "B is dead. It led shards 1 and 7, which can't take writes for now." in told
-    assert any(each.startswith("Shard 7: ") and "a majority of 3" in each for each in told)
+    assert any(each.startswith("Shard 7: ") and "2 of 3" in each for each in told)
 
 
 def test_rebalancing_passes_leaderships_along_a_chain() -> None:

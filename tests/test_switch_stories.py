@@ -23,7 +23,7 @@ def told(name: str) -> str:
     ("name", "says"),
     [
         ("21-vote-check-off", "logs aren't compared, and C's is missing entries"),
-        ("22-majority-off", "not a majority of 3, yet becomes leader of term 2"),
+        ("22-majority-off", "only 1 of 3, but it still becomes leader of term 2"),
         ("24-older-term-committed", "without 1 committed entry"),
     ],
 )
@@ -33,7 +33,7 @@ def test_story_says_what_the_missing_rule_let_happen(name: str, says: str) -> No
 
 
 def test_no_story_claims_a_majority_that_was_not_there() -> None:
-    assert "a majority of 3, and becomes leader" not in told("22-majority-off")
+    assert "so it becomes leader" not in told("22-majority-off")
 
 
 def test_switching_off_and_on_names_the_promise() -> None:

@@ -33,20 +33,29 @@ texts:
     base: "676b95ccac"
     text: "Ein Fluggast, eine Minute zu spät"
 
-  # The airport keeps its departures on several machines, and each of them accepted changes. One was told gate 4, another gate 9.
+  # An airport kept its departures on three machines, and all three accepted changes. One ended up with gate 4, and another with gate 9.
   #
-  # Databases call a machine a *node*, and a change a *write*. Now only one node accepts writes: the `leader`. The others, its `followers`, copy them.
+  # Databases call a machine a *node*, and a change a *write*.
+  #
+  # The fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy each write from the leader.
   step.meet.prose.1:
-    base: "0aa2696415"
+    base: "acfc187227"
     text: |
-      Der Flughafen hat seinen Flugplan auf mehreren Rechnern, und jeder davon nahm Änderungen an. Einem hat man Gate 4 gesagt, einem anderen Gate 9.
+      Ein Flughafen hatte seinen Flugplan auf drei Rechnern, und alle drei nahmen Änderungen an. Am Ende stand auf einem Gate 4, auf einem anderen Gate 9.
 
-      Bei Datenbanken heißt ein Rechner *Knoten* und eine Änderung *Schreibvorgang*. Ab jetzt nimmt nur noch ein Knoten Schreibvorgänge an: der `Leader`. Die anderen, seine `Follower`, kopieren sie.
+      Bei Datenbanken heißt ein Rechner *Knoten* und eine Änderung *Schreibvorgang*.
 
-  # Change the gate
+      Die Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren jeden Schreibvorgang vom Leader.
+
+  # Watch one write
   run.change.text:
-    base: "89182e108f"
-    text: "Das Gate ändern"
+    base: "376fdc9d81"
+    text: "Einen Schreibvorgang ansehen"
+
+  # The write went to node A first, and A copied it to B and C. All three now agree on gate 4.
+  step.meet.explain.1:
+    base: "8a841ff4bd"
+    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Jetzt steht bei allen dreien Gate 4."
 
   # [beat] Read the complaint aloud. [beat] Follow the write with your finger: from the client to A, then to B and C.
   step.meet.note.1.say:
@@ -63,35 +72,35 @@ texts:
     base: "d194221648"
     text: "Einen Follower fragen"
 
-  # Each row below the diagram is a node's *log*: the writes it has, in order.
+  # Each node lists its writes in a *log*. The rows marked A, B and C are the three logs.
   step.bet.prose.1:
-    base: "c28dad2567"
-    text: "Jede Zeile unter dem Diagramm ist das *Log* eines Knotens: die Schreibvorgänge, die er hat, der Reihe nach."
+    base: "8f62c3f1d1"
+    text: "Jeder Knoten führt seine Schreibvorgänge in einem *Log*. Die Zeilen A, B und C sind die drei Logs."
 
-  # A had `gate=9` {x} before B did.
+  # B turned the write away, and A accepted it. B got its copy {x} later.
   question.bet.means:
-    base: "fc1e1ce6f3"
-    text: "A hatte `gate=9` {x} früher als B."
+    base: "1d33cd53fd"
+    text: "B hat den Schreibvorgang abgelehnt, A hat ihn angenommen. B bekam seine Kopie {x} später."
 
-  # Somebody sends the next write, `gate=9`, to B. Which node adds it to its log first?
+  # The gate changes, and the airline sends `gate=9` to B, a `follower`. Which node adds it to its log first?
   question.bet.ask:
-    base: "732d720a2a"
-    text: "Jemand schickt den nächsten Schreibvorgang, `gate=9`, an B. Welcher Knoten nimmt ihn zuerst in sein Log auf?"
+    base: "ecb210c17c"
+    text: "Das Gate ändert sich, und die Airline schickt `gate=9` an B, einen `Follower`. Welcher Knoten nimmt es zuerst in sein Log auf?"
 
-  # B. It then passes the write on to A and C.
+  # Node B, which then passes it on to the others.
   question.bet.stored.text:
-    base: "e80eda05cf"
-    text: "B. Danach gibt B ihn an A und C weiter."
+    base: "ac95e6e72f"
+    text: "Knoten B, der es dann an die anderen weitergibt."
 
-  # B is a `follower`, so it didn't accept the write. It only told the client to ask A.
+  # B is a `follower`, so it didn't accept the write. It told the airline to ask A instead.
   question.bet.stored.why:
-    base: "17534aef13"
-    text: "B ist ein `Follower` und hat ihn deshalb nicht angenommen. B hat dem Client nur gesagt, dass er A fragen soll."
+    base: "c029b85df4"
+    text: "B ist ein `Follower` und hat es deshalb nicht angenommen. B hat die Airline an A verwiesen."
 
-  # A. B only tells the client to ask A.
+  # Node A, because B sends the airline there.
   question.bet.refused.text:
-    base: "2a325fc88a"
-    text: "A. B sagt dem Client nur, dass er A fragen soll."
+    base: "e72ed5b9b7"
+    text: "Knoten A, weil B die Airline dorthin verweist."
 
   # All three, at the same moment.
   question.bet.together.text:
@@ -103,15 +112,15 @@ texts:
     base: "c7b958d9f8"
     text: "Kopieren dauert. Als A den Schreibvorgang hatte, war er noch unterwegs zu B und C."
 
-  # None. A follower doesn't talk to clients.
+  # None, because followers ignore all requests.
   question.bet.nowhere.text:
-    base: "e377bbb500"
-    text: "Keiner. Ein Follower spricht nicht mit Clients."
+    base: "e2e8a23c17"
+    text: "Keiner, weil Follower alle Anfragen ignorieren."
 
-  # B did answer: it said that A is the `leader`. The client asked A and got its `OK`.
+  # B did answer: it said that A is the `leader`. The airline asked A and got its `OK`.
   question.bet.nowhere.why:
-    base: "0461e7259e"
-    text: "B hat geantwortet: A ist der `Leader`. Der Client hat A gefragt und sein `OK` bekommen."
+    base: "cecbef1166"
+    text: "B hat geantwortet: A ist der `Leader`. Die Airline hat A gefragt und ihr `OK` bekommen."
 
   # Send it to B
   run.knock.text:
@@ -133,40 +142,45 @@ texts:
     base: "148517046a"
     text: "Die Rolle wandert, der Name bleibt"
 
-  # A needs an update tonight, so it's about to hand its job to C.
+  # Node A is due for maintenance, so it hands its job over to C. The nodes confirm that with a quick vote.
   step.roles.prose.1:
-    base: "1783113fab"
-    text: "A bekommt heute Nacht ein Update und übergibt seine Aufgabe deshalb gleich an C."
+    base: "c99c79dd4a"
+    text: "Knoten A muss gewartet werden und übergibt seine Aufgabe an C. Die Knoten bestätigen das mit einer kurzen Abstimmung."
 
-  # C becomes the `leader`. But somebody still sends the next write, `gate=5`, to A. Which node accepts it?
+  # C becomes the `leader`. The airline doesn't know that, and sends `gate=5` to A. Which node accepts it?
   question.roles.ask:
-    base: "8e17a5f41b"
-    text: "C wird der `Leader`. Aber jemand schickt den nächsten Schreibvorgang, `gate=5`, noch an A. Welcher Knoten nimmt ihn an?"
+    base: "3aa6635c66"
+    text: "C wird der `Leader`. Die Airline weiß das nicht und schickt `gate=5` an A. Welcher Knoten nimmt es an?"
 
-  # A. It was the leader first.
+  # Node A, because it was the leader first.
   question.roles.takes.text:
-    base: "144dd71679"
-    text: "A. Es war zuerst der Leader."
+    base: "576947c3d7"
+    text: "Knoten A, weil er zuerst der Leader war."
 
   # Leading is a role, not a machine. A has handed it over, so now it's a `follower` like B.
   question.roles.takes.why:
     base: "8c14b9cc1c"
     text: "Leader ist eine Rolle, kein Rechner. A hat sie abgegeben und ist jetzt ein `Follower` wie B."
 
-  # None. A can't accept it, so it's gone.
+  # None, because A ignores it.
   question.roles.silent.text:
-    base: "54a3390ba9"
-    text: "Keiner. A kann ihn nicht annehmen, also ist er weg."
+    base: "473e91a543"
+    text: "Keiner, weil A es ignoriert."
 
-  # A did answer: it told the client to ask C.
+  # A did answer: it told the airline to ask C.
   question.roles.silent.why:
-    base: "571a93948e"
-    text: "A hat geantwortet: Es hat dem Client gesagt, dass er C fragen soll."
+    base: "f2b72fc4bd"
+    text: "A hat geantwortet und die Airline an C verwiesen."
 
-  # C. A only tells the client to ask C.
+  # Node C, because A sends the airline there.
   question.roles.sends.text:
-    base: "769197af1e"
-    text: "C. A sagt dem Client nur, dass er C fragen soll."
+    base: "0eaa4a9335"
+    text: "Knoten C, weil A die Airline dorthin verweist."
+
+  # Only the current `leader` accepts writes, and that's C now.
+  question.roles.sends.why:
+    base: "575a3d94a9"
+    text: "Nur der aktuelle `Leader` nimmt Schreibvorgänge an, und das ist jetzt C."
 
   # Hand over to C
   run.former.text:
@@ -183,85 +197,85 @@ texts:
     base: "deae438fb8"
     text: "Wozu Follower da sind"
 
-  # A leads again. Its followers refuse writes, but each has all the departures. Six passengers look up their gate.
+  # It's the next day, with a new flight at gate 7, and A is the `leader` again. The departure board looks up the gate twice. Each lookup is a *read*.
   step.read.prose.1:
-    base: "80531f5ccc"
-    text: "A ist wieder der Leader. Seine Follower lehnen Schreibvorgänge ab, aber jeder hat den ganzen Flugplan. Sechs Fluggäste sehen nach, wo ihr Gate ist."
+    base: "1b563e998e"
+    text: "Am nächsten Tag geht ein neuer Flug von Gate 7, und A ist wieder der `Leader`. Die Anzeigetafel („Board“) fragt das Gate zweimal ab. Das sind zwei *Leseanfragen*."
 
-  # A answers everybody, and its followers have nothing to do.
+  # The leader answered both reads, while its followers sat idle.
   sentence.leader.why:
-    base: "c9d286bc67"
-    text: "A antwortet allen, und seine Follower haben nichts zu tun."
+    base: "3c3daf219d"
+    text: "Der Leader hat beide Anfragen beantwortet, und seine Follower hatten nichts zu tun."
 
-  # A answered {count(reads.where(node == A))}
+  # leader answered {count(reads.where(node == A))} of 2
   sentence.leader.measured:
-    base: "8e37828123"
-    text: "{count(reads.where(node == A))} Antworten von A"
+    base: "4c0153eb93"
+    text: "{count(reads.where(node == A))} von 2 beim Leader"
 
-  # A
+  # To the leader
   sentence.leader:
-    base: "559aead082"
-    text: "A"
+    base: "4ac61dc0f8"
+    text: "An den Leader"
 
-  # That's less work for A, but it still answers every third passenger.
+  # That helps, but the leader still gets some of the reads.
   sentence.all.why:
-    base: "784914c751"
-    text: "Das nimmt A Arbeit ab, aber jedem dritten Fluggast antwortet es immer noch selbst."
+    base: "49fcf69b1d"
+    text: "Das hilft, aber einen Teil der Anfragen bekommt der Leader immer noch."
 
-  # A answered {count(reads.where(node == A))}
+  # leader answered {count(reads.where(node == A))} of 2
   sentence.all.measured:
-    base: "8e37828123"
-    text: "{count(reads.where(node == A))} Antworten von A"
+    base: "4c0153eb93"
+    text: "{count(reads.where(node == A))} von 2 beim Leader"
 
-  # All three, in turn
+  # To each node in turn
   sentence.all:
-    base: "e044eaa131"
-    text: "Alle drei, reihum"
+    base: "3d32902e5d"
+    text: "Reihum an jeden Knoten"
 
-  # That's it. B answers from its own copy, without asking A.
+  # B answered both reads from its own copy, without asking the leader.
   sentence.follower.why:
-    base: "f6d78023b0"
-    text: "Genau. B antwortet aus seiner eigenen Kopie, ohne A zu fragen."
+    base: "8ebb5f7075"
+    text: "B hat beide Anfragen aus seiner eigenen Kopie beantwortet, ohne den Leader zu fragen."
 
-  # A answered {count(reads.where(node == A))}
+  # leader answered {count(reads.where(node == A))} of 2
   sentence.follower.measured:
-    base: "8e37828123"
-    text: "{count(reads.where(node == A))} Antworten von A"
+    base: "4c0153eb93"
+    text: "{count(reads.where(node == A))} von 2 beim Leader"
 
-  # A follower
+  # To a follower
   sentence.follower:
-    base: "cb13904285"
-    text: "Ein Follower"
+    base: "bba508d83f"
+    text: "An einen Follower"
 
-  # Who should answer them, so that A is free for writes?
+  # You want to keep the leader free for writes. Where should the reads go?
   step.read.tries.1.ask:
-    base: "228108d477"
-    text: "Wer soll ihnen antworten, damit A für Schreibvorgänge frei ist?"
+    base: "b8a23262c1"
+    text: "Der Leader soll für Schreibvorgänge frei bleiben. Wohin sollen die Leseanfragen gehen?"
 
-  # [beat] Press what the room calls for. [beat] Read out how many A answered.
+  # [beat] Let the room choose, and play it. [beat] Read out how many A answered.
   step.read.note.1.say:
-    base: "e6133614e6"
-    text: "[beat] Drücken, was der Saal ruft. [beat] Vorlesen, wie vielen A geantwortet hat."
+    base: "8d6e12fab9"
+    text: "[beat] Den Saal wählen lassen und abspielen. [beat] Vorlesen, wie viele Anfragen A beantwortet hat."
 
   # Find the leader
   step.check.title:
     base: "5674723e7b"
     text: "Den Leader finden"
 
-  # You're given three nodes, and nobody tells you which one leads. How do you find out?
+  # Real servers don't wear crowns. How could you tell which of three nodes is the leader?
   question.find.ask:
-    base: "fe0b0e99aa"
-    text: "Du hast drei Knoten vor dir, und niemand sagt dir, wer der Leader ist. Wie findest du es heraus?"
+    base: "26b24d2fbd"
+    text: "Echte Server tragen keine Krone. Wie findest du heraus, welcher von drei Knoten der Leader ist?"
 
   # It's always the first node, A.
   question.find.first.text:
     base: "37c9fc4c9b"
     text: "Es ist immer der erste Knoten, A."
 
-  # A handed its job to C a moment ago. What counts is who leads now.
+  # Any node can be the leader. Earlier, you saw C take over from A.
   question.find.first.why:
-    base: "7e7f1ae215"
-    text: "A hat seine Aufgabe vorhin an C übergeben. Es zählt, wer jetzt der Leader ist."
+    base: "d31633c6a7"
+    text: "Jeder Knoten kann der Leader sein. Vorhin hat C von A übernommen."
 
   # Send each a write. Only the leader accepts it.
   question.find.write.text:
@@ -278,10 +292,10 @@ texts:
     base: "f9c66f8c65"
     text: "Bei allen lesen. Nur der Leader antwortet."
 
-  # Followers answer reads too. B just answered six of them.
+  # Followers answer reads too. B just answered two of them.
   question.find.silence.why:
-    base: "b5ec9fe496"
-    text: "Auch Follower beantworten Leseanfragen. B hat das gerade sechsmal getan."
+    base: "23d5499067"
+    text: "Auch Follower beantworten Leseanfragen. B hat das gerade zweimal getan."
 
   # It doesn't matter. They all accept writes.
   question.find.any.text:
@@ -298,11 +312,11 @@ texts:
     base: "fa0d0940dc"
     text: "Was du jetzt kannst"
 
-  # - Tell them apart: the `leader` accepts writes. A `follower` refuses them, but answers reads.
+  # - Tell the roles apart: the `leader` accepts writes. A `follower` refuses them, but answers reads.
   # - Find them in your database: PostgreSQL says *primary* and *standby*, MySQL says *source* and *replica*.
   # - Check one setting: a MySQL replica accepts writes, too, until you turn on `read_only`.
   step.keep.prose.1:
-    base: "e3c6b16146"
+    base: "aa93a02776"
     text: |
       - Sie unterscheiden: Der `Leader` nimmt Schreibvorgänge an. Ein `Follower` lehnt sie ab, beantwortet aber Leseanfragen.
       - Sie in deiner Datenbank finden: PostgreSQL sagt *Primary* und *Standby*, MySQL *Source* und *Replica*.

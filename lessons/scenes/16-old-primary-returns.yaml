@@ -1,8 +1,8 @@
 title: An old primary comes back, and both accept orders
 about: >-
   Here nodes don't vote: people decide who leads, as in PostgreSQL without any tools. A dies and B is promoted.
-  Then A restarts, knows nothing of that, and accepts orders as before. Only when somebody makes it follow B
-  does it turn out that their logs differ, and A has to throw its orders away.
+  Then A restarts, unaware of B, and accepts orders as before. When somebody finally makes it follow B,
+  their logs don't match, and A has to throw its orders away.
 seed: 7
 settings: { protocol: primary, failover: manual }
 script:

@@ -1,6 +1,6 @@
 title: More followers help with reads, not with writes
 about: >-
-  Each machine can do 40 things a second. That's too little for two of them to answer 60 reads and do 10 writes.
+  Each machine can handle 40 operations a second, so two are at their limit with 60 reads and 10 writes.
   Every new follower takes its share of the reads, so all machines get less busy. But every machine has to do
   every write. When there are 60 writes a second, no number of followers helps.
 seed: 2

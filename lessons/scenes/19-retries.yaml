@@ -1,6 +1,6 @@
 title: The slow moment is over, but the overload stays
 about: >-
-  A could do 40 reads a second and gets 32. Then it's slow for five seconds. Reads take too long, so clients ask
+  A can handle 40 reads a second and gets 32. Then it's slow for five seconds. Reads take too long, so clients ask
   again, and again. Now A gets up to three times as many requests, and it's still busy with those whose clients
   have long given up. It recovers only once it refuses what it can't do in time.
 seed: 1

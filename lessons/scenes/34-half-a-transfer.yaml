@@ -1,7 +1,7 @@
 title: A transfer across two shards is left half done
 about: >-
-  Ann sends Tom 30, but their accounts are in different shards. The first write succeeds. The leader of Tom's
-  shard dies before the second one arrives. Each shard has kept all its promises, and 30 are missing.
+  Ann sends Tom $30, but their accounts are in different shards. The first write succeeds. The leader of Tom's
+  shard dies before the second one arrives. Each shard has kept all its promises, and $30 is missing.
 seed: 2
 settings: { nodes: 4, shards: 2, replication-factor: 3, sharding: range, replication: quorum }
 script:

@@ -2,14 +2,14 @@ title: Two servers in Oslo, three in Rome, and no cable between them
 about: >-
   A and B are in Oslo with client 1, and C, D and E are in Rome with client 2. The network between the
   cities is cut. Rome has elected C. The quorum check is off, so A still leads in Oslo.
-  Before the cut, client 1 wrote x=1.
+  Before the cut, client 1 placed one order.
 seed: 2
 settings: { nodes: 5, replication: quorum, jitter: 0, operation-timeout: 3s, election-timeout-min: 5s, quorum-check: off }
 script:
   - set election-timeout-min 3s on C
   - set election-timeout-max 3s on C
   - wait 1s
-  - write x 1
+  - write order 1
   - wait until last_write.ok
   - partition A B client 1 | C D E client 2
   - wait until leader == C

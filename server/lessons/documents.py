@@ -42,6 +42,7 @@ def document(
     place = next((number for number, each in enumerate(shelf) if each.id == lesson.id), 0)
     shown = {
         **summary(lesson),
+        "clients": list(lesson.clients),
         "plain": lesson.is_plain,
         "misconceptions": [_misconception(library, name) for name in lesson.misconceptions],
         "scene": {"id": lesson.scene, "title": scene.title, "about": scene.about},

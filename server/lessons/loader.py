@@ -67,6 +67,7 @@ def read_lesson(text: str, file: str, kind: str) -> Lesson:
         seeds=_seeds(front),
         goal=front.text("goal"),
         keep=front.optional_text("keep"),
+        clients=front.words("clients"),
         is_plain=front.flag("plain", False),
         question=front.text("question") if kind == "interview" else None,
         source=front.optional_text("source") if kind == "interview" else None,

@@ -170,11 +170,16 @@ def spoken(value: Value, kind: Kind) -> str:
         return _short_time(round(value))
     if kind is NODE or kind is TRUTH or isinstance(value, str):
         return str(value)
-    return f"{value:.2f}".rstrip("0").rstrip(".") if isinstance(value, float) else str(value)
+    return _rounded(value) if isinstance(value, float) else str(value)
+
+
+def _rounded(number: float) -> str:
+    """Format a number with two significant digits, or as a whole number if it has more."""
+    return f"{number:.0f}" if abs(number) >= 10 else f"{round(number, 4):.2g}"
 
 
 def _short_time(time_us: int) -> str:
     """Format a time, rounded to what a person needs."""
     if abs(time_us) >= 1_000_000:
-        return f"{time_us / 1e6:.2f}".rstrip("0").rstrip(".") + " s"
+        return f"{_rounded(time_us / 1e6)} s"
     return f"{time_us / 1e3:.0f} ms" if abs(time_us) >= 1_000 else spoken_time(time_us)

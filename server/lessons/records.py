@@ -88,6 +88,8 @@ class Lesson:
     """The one sentence to remember, shown at the end of a lecture."""
     is_plain: bool
     """True if its page has only words, the diagram and playback until the learner explores freely."""
+    clients: tuple[str, ...]
+    """The names that the diagram gives client 1, 2 and so on in a plain lesson."""
     question: str | None
     source: str | None
     steps: tuple[Step, ...]

@@ -117,12 +117,13 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
     if event.how == "initial":
         return None
     if event.how == "elected":
+        count = f"{len(event.votes)} of {memory.voter_count}"
         if len(event.votes) < memory.majority:
-            share = f"not a majority of {memory.voter_count}, yet"
+            share = f"That's only {count}, but it still becomes"
         else:
-            share = f"a majority of {memory.voter_count}, and"
+            share = f"That's {count}, so it becomes"
         return good(
-            f"{node} receives votes from {listed(event.votes)}, {share} becomes leader of term {term}.",
+            f"{node} receives votes from {listed(event.votes)}. {share} leader of term {term}.",
             precise,
         )
     if event.how in ("promoted", "took key"):
@@ -287,7 +288,7 @@ def _held(memory: Memory, holders: list[str], them: str) -> str:
         return f"every replica has {them}"
     if len(holders) == memory.voter_count:
         return f"every node has {them}"
-    return f"{listed(holders)} have {them}, a majority of {memory.voter_count}"
+    return f"{listed(holders)} have {them}, and {len(holders)} of {memory.voter_count} is a majority"
 
 
 def _applied(memory: Memory, event: events.EntryApplied) -> Telling | None:

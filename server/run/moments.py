@@ -63,7 +63,7 @@ def reading_ms(text: str) -> int:
 
 
 _ASKS_AGAIN = {
-    "redirects": ", too",
+    "redirects": " instead",
     "names": ", where its cached name points",
     "proxy": ", through its proxy",
 }
@@ -94,6 +94,8 @@ class Moments:
         self._operation: int | None = None
         """The operation being told."""
         self._phase = 0
+        self._asked_us = 0
+        """When its client last sent it."""
         self._holders: tuple[str, ...] = ()
         """The nodes that had the write when it was acknowledged."""
         self._carried: dict[int, tuple[LogEntry, ...]] = {}
@@ -191,6 +193,11 @@ class Moments:
     @property
     def _voters(self) -> list[str]:
         return [name for name, each in replicas_of(self._state, self._shard or 0).items() if each["voter"]]
+
+    def _reaches(self, source: str, target: str) -> bool:
+        """Return whether a node is running, and gets what `source` sends it."""
+        link = self._state["links"].get(f"{source}>{target}")
+        return self._state["nodes"][target]["state"] == "up" and not (link and link["cut"])
 
     def _lacking(self, operation: Mapping[str, Any]) -> list[str]:
         """Return the running nodes that don't have a write yet."""
@@ -305,7 +312,7 @@ class Moments:
                     again = _ASKS_AGAIN[self._state["settings"]["discovery"]]
                     what = f" to {_request(operation)}" if operation["attempts"] == 1 else again
                     text = f"Client {event.source} asks {event.target}{what}."
-                    self._phase = ASKING
+                    self._phase, self._asked_us = ASKING, event.at_us
                     self._show(event, text, [event.source, event.target], event.arrives_at_us)
             case ClientReply() as message:
                 operation = self._followed(message.operation)
@@ -354,7 +361,7 @@ class Moments:
 
     def _on_message_dropped(self, event: events.MessageDropped) -> None:
         entries = self._carried.pop(event.message_id, ())
-        if event.reason == "dead":
+        if event.reason == "dead" or (event.reason == "cut" and entries):
             self._tell_stuck(event)
         mine = [entry.label for entry in entries if entry.operation in self._acts]
         if mine and event.reason == "cut" and event.cause == self._command:
@@ -378,12 +385,16 @@ class Moments:
         if operation is None or self._phase == ANSWERING:
             return
         message = self._state["messages"].get(str(event.message_id))
-        awaited = operation["waits_for"]
+        awaited, node = operation["waits_for"], operation["target"]
+        if awaited is None and self._phase == SAVING and self._policy(node, operation)[0] == "quorum":
+            # The state only says what the newest leader waits for, and this one has been replaced.
+            voters = self._voters
+            awaited = {"nodes": [name for name in voters if name != node], "more": len(voters) // 2}
         if message is not None and message["operation"] == operation["id"]:
             text = f"{event.target} is dead, so nobody answers client {operation['client']}."
             place = [event.target]
         elif awaited is not None:
-            place = [name for name in awaited["nodes"] if self._state["nodes"][name]["state"] != "up"]
+            place = [name for name in awaited["nodes"] if not self._reaches(node, name)]
             if len(awaited["nodes"]) - len(place) >= awaited["more"]:
                 return
             silent = f"{_some(place, 'The others')} {_verb('do', place)}n't answer"
@@ -391,7 +402,7 @@ class Moments:
         else:
             return
         self._phase, self._shard = ANSWERING, operation["shard"]
-        until_us = operation["called_us"] + self._state["settings"]["operation-timeout"]
+        until_us = self._asked_us + self._state["settings"]["operation-timeout"]
         self._show(event, text, place, until_us, tone="bad", is_quiet=True)
 
     def _policy(self, leader: str, operation: Mapping[str, Any]) -> tuple[str, str]:
@@ -414,12 +425,12 @@ class Moments:
         if message.outcome == "too few":
             return f"Too few followers are in sync, so {node} refuses."
         if message.outcome == "busy":
-            return f"Too many requests wait for {node}, so it refuses."
+            return f"{node}'s queue is full, so it refuses."
         if operation["kind"] == "read":
             if message.value is None:
                 return f"{node} has no value for {key}."
             late = " It hasn't seen the newest write." if operation["stale"] else ""
-            return f"{node} finds {key}={message.value} in its own store.{late}"
+            return f"{node} finds {key}={message.value} in its own copy.{late}"
         if message.outcome == "failed":
             return f"{key} has another value, so {node} changes nothing."
         others = [holder for holder in self._holders if holder != node]
@@ -469,6 +480,11 @@ class Moments:
         elif (key := self._state.get("leader_key")) and key["holder"] == node:
             self._then(f"{node}'s leader key has to expire first.", [node], key["until_us"], is_quiet=True)
 
+    def _on_network_changed(self, event: events.NetworkPartitioned | events.NetworkHealed) -> None:
+        is_healed = isinstance(event, events.NetworkHealed)
+        text = "The network is repaired." if is_healed else "The network splits. No message gets across."
+        self._show(event, text, self._state["nodes"], event.at_us + self._scaled(HOLD_US))
+
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
         text = f"{event.node} is back, with what was on its disk."
         self._show(event, text, [event.node], event.at_us + self._scaled(CRASH_US), is_about_cluster=True)
@@ -481,12 +497,13 @@ class Moments:
             and self._trials.setdefault((source, term), event.at_us) < event.at_us
         ):
             return  # Without a majority, it asks again every second or two.
-        asking = [name for name in self._voters if self._replica(name)["role"] == "candidate"]
-        text = f"{source} hears no leader, so it asks for votes in term {term}."
+        in_term = [name for name in self._voters if self._replica(name)["term"] == term]
+        asking = [name for name in in_term if self._replica(name)["role"] == "candidate"]
+        text = f"{source} times out, votes for itself and asks the others."
         if message.is_trial:
             text = f"{source} hears no leader. It asks if it could win an election."
         elif message.is_transfer:
-            text = f"{source} is to take over, so it asks for votes in term {term}."
+            text = f"{source} has been told to take over, and asks for votes."
         elif len(asking) > 1:
             text = f"{_some(asking, f'{len(asking)} candidates')} ask for votes at the same time."
         until_us = self._arrival_us(event, lambda each: each["kind"] == "vote-request")
@@ -507,7 +524,7 @@ class Moments:
         else:
             because = {
                 "already voted": "it has voted in this term already",
-                "log is behind": f"its own log is newer than {candidate}'s",
+                "log is behind": f"{candidate}'s log is behind",
                 "older term": f"{candidate}'s term is over",
             }
             why = because.get(self._refusal)
@@ -550,6 +567,8 @@ class Moments:
             "no majority": "no majority answers it",
             "removed": "it leaves the cluster",
         }
+        if event.was == "leader" and self._state["leaders"][event.shard] not in (None, event.node):
+            because["higher term"] = "it has heard about the new leader"
         if event.reason in because:
             text, until_us = (
                 f"{event.node} stops leading: {because[event.reason]}.",
@@ -566,8 +585,7 @@ class Moments:
         names = [entry.label for entry in event.entries if entry.key is not None]
         if event.reason in ("conflict", "rewind") and names:
             text = f"{event.node} drops {_writes(names)}: the new leader doesn't have {_them(names)}."
-            until_us = event.at_us + self._scaled(LOSS_US)
-            self._show(event, text, [event.node], until_us, tone="bad", is_about_cluster=True)
+            self._tell_loss(event, text, [event.node])
         self._on_trouble(event)
 
     def _on_findings(self, event: Event, findings: Sequence[Finding]) -> None:
@@ -589,6 +607,10 @@ class Moments:
         who, place = ("no running node", list[str]()) if leader is None else (leader, [leader])
         has = f"has {_them(names)}" if leader is None else f"doesn't have {_them(names)}"
         text = opening(f"{_writes(names)} got an OK, but {who} {has}.")
+        self._tell_loss(event, text, place)
+
+    def _tell_loss(self, event: Event, text: str, place: list[str]) -> None:
+        """Tell of a loss, after its cause if that happened at the same moment."""
         if self.hop is not None and self.hop["from_us"] == event.at_us and self._is_about_cluster:
             self._then(text, place, _end_us(self.hop) + self._scaled(LOSS_US), tone="bad")
         else:
@@ -713,6 +735,8 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.MessageSent: Moments._on_message_sent,
     events.MessageDelivered: Moments._on_message_delivered,
     events.MessageDropped: Moments._on_message_dropped,
+    events.NetworkPartitioned: Moments._on_network_changed,
+    events.NetworkHealed: Moments._on_network_changed,
     events.NodeKilled: Moments._on_node_killed,
     events.NodePaused: Moments._on_node_paused,
     events.NodeRestarted: Moments._on_node_restarted,

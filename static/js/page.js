@@ -375,7 +375,7 @@ function paint(atMs) {
   if (store.showsAll) diagram.drawOverview(/** @type {ClusterState} */ (store.whole));
   else
     diagram.draw(
-      page.keepsLosses ? withoutLosses(shown.state) : shown.state,
+      page.keepsLosses || page.delaysLosses ? withoutLosses(shown.state) : shown.state,
       page.selected,
       shown.timeUs,
       told,

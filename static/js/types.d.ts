@@ -191,6 +191,8 @@ interface Page {
   connection: Connection;
   /** True if the diagram and the narrator hide lost writes: the home page asks about them first. */
   keepsLosses: boolean;
+  /** True if only the diagram's marks for lost writes are held back. */
+  delaysLosses?: boolean;
   /** Return the node that panels describe: the selected one, or else the leader. */
   subject(): string | null;
   /** The selected node. */

@@ -75,7 +75,7 @@ def test_killing_the_leader_makes_another(quiet: Visitor) -> None:
     expect(page.locator(".node.leader")).to_have_count(1)
     expect(page.locator(".node.leader .crown")).to_be_visible()
     told = quiet.events("becomes leader").filter(
-        has_text=re.compile("receives votes from . and ., a majority of 3, and becomes leader")
+        has_text=re.compile("receives votes from . and .. That's 2 of 3, so it becomes leader")
     )
     expect(told).to_have_count(1)
     quiet.go_at(QUICKLY)

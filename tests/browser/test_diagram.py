@@ -98,7 +98,9 @@ def test_logs_as_rows(make_context: MakeContext, size: tuple[int, int]) -> None:
     page.get_by_role("button", name="Send both orders").click()
     hurry(page, "5")
     column = page.locator("#diagram .column", has=page.locator(".index", has_text=re.compile("^2$")))
-    expect(column).to_have_attribute("aria-label", re.compile("B x=2 of term 1; C an empty entry of term 2"))
+    expect(column).to_have_attribute(
+        "aria-label", re.compile("B order=2 of term 1; C an empty entry of term 2")
+    )
     expect(page.locator("#diagram .log")).to_have_count(0)
     expect(page.locator("#played")).to_be_hidden()
     assert page.evaluate(OVERLAPS, 60) == []

@@ -53,6 +53,8 @@ def test_the_verdict_repeats_the_option_and_points_at_its_proof(page: Page, numb
     """Right or wrong, the verdict repeats the option that came true, and a line leads to the lost writes."""
     place_bet(page, number)
     expect(page.locator(".outcome-title")).to_have_text(title)
+    expect(page.locator(".step:not([hidden]) .ask")).to_be_visible()
+    expect(page.locator("#diagram .client .name:visible")).to_have_text("Shop")
     expect(page.locator(".outcome .truth")).to_have_text(RIGHT)
     expect(page.locator(".outcome .truth")).to_have_attribute("data-number", "3")
     expect(page.locator(".outcome .detail")).to_contain_text("3 of their orders are lost")
@@ -67,6 +69,7 @@ def test_a_wrong_answer_is_shown_before_it_is_explained(page: Page) -> None:
     says = page.locator(".outcome .says")
     expect(page.locator(".outcome .belief")).to_have_text("None. The last three are already on their way.")
     expect(says).to_have_count(0)
+    expect(page.locator(".outcome .label").last).to_have_text("You said")
     end = page.locator("#time").text_content()
     hurry(page, "1")
     page.get_by_role("button", name="Show me why").click()
@@ -84,8 +87,8 @@ def test_settings_to_try_keep_their_results(page: Page) -> None:
     page.goto("/lessons/lost-after-ok?step=fix")
     following = page.locator("#go-on")
     for name, found, says in (
-        ("A alone", "3 lost", "Three orders are lost again."),
-        ("A and one follower", "0 lost", "B has every order that got its OK."),
+        ("A alone", "3 lost", "✗ Not quite. Three orders are lost again."),
+        ("A and one follower", "0 lost", "✓ Right. B has every order that got its OK."),
     ):
         expect(following).to_be_hidden()
         page.get_by_role("button", name=name).click()
@@ -153,7 +156,7 @@ def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:
     expect(option).to_be_in_viewport()
     page.get_by_role("button", name="Cut the power").tap()
     expect(page.locator("#lesson")).to_be_hidden()
-    expect(page.locator("#narration")).to_be_in_viewport(ratio=WHOLE)
+    expect(page.locator("#subtitle")).to_be_in_viewport(ratio=WHOLE)
     hurry(page)
     expect(page.locator(".outcome")).to_be_in_viewport(timeout=LONG_MS)
     expect(logs).to_be_in_viewport(ratio=0.9)
@@ -165,7 +168,6 @@ def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:
     ("width", "height", "step"),
     [
         (390, 844, "elections?step=four"),
-        (390, 844, "one-writer?step=check"),
         (1920, 1080, "elections?step=four&present"),
     ],
 )

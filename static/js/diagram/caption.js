@@ -6,7 +6,7 @@
 import { linkOf, tagAt } from "./clients.js";
 import { clientPath, hubAt, isClient, laneY, measuresOf, portOf, sideOf } from "./layout.js";
 import { speakersOf } from "./lanes.js";
-import { clamp, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { clamp, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
@@ -39,6 +39,7 @@ export class Caption {
 
   /** @param {ClusterState} state @param {Layout} layout @param {MomentState | null} hop */
   draw(state, layout, hop) {
+    hop &&= { ...hop, text: wording.of(hop.text) };
     const bubble = hop === null ? null : place(state, layout, hop);
     this.told = bubble === null ? null : hop;
     show(this.root, bubble !== null);

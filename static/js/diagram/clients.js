@@ -3,7 +3,7 @@
 import { awaited, isFlow, operationWords, seconds, worded } from "../store.js";
 import { makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
-import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
@@ -39,7 +39,7 @@ export class Clients {
 
 // --- links ---------------------------------------------------------------------------------------
 
-/** Return a client's link to the node it's asking, or else to the one it believes to lead. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink | null} */
+/** Return a client's link to the node it's asking or has just read from, or else to the one it believes to lead. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink | null} */
 export function linkOf(state, layout, client) {
   const {
     knows: [knows],
@@ -50,7 +50,8 @@ export function linkOf(state, layout, client) {
   if (trafficWords(state, client, operation) !== null && !troubleBetween(state, client, knows ?? "").isCut)
     return null;
   const isPending = operation?.outcome === "pending";
-  const node = isPending ? operation.target : knows;
+  const hasRead = operation?.kind === "read" && operation.outcome === "ok" && !operation.background;
+  const node = isPending || hasRead ? operation.target : knows;
   if (node === null || node === undefined || !layout.nodes[node]) return null;
   const { isCut, tag } = troubleBetween(state, client, node);
   const isMistaken = knows === node && state.leaders[0] !== node;
@@ -151,11 +152,11 @@ function drawClient(figure, id, state, layout) {
     ...size,
     "data-id": id,
     "data-operation": last ?? "",
-    "aria-label": `Client ${id}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
+    "aria-label": `${wording.of(`Client ${id}`)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
   });
-  write(figure.name, layout.isNarrow && width < 62 ? `Cl. ${id}` : `Client ${id}`);
+  write(figure.name, layout.isNarrow && width < 62 ? `Cl. ${id}` : wording.of(`Client ${id}`));
   set(figure.name, { y: -height * 0.06, "font-size": 13 });
-  write(figure.last, text);
+  write(figure.last, wording.of(text));
   set(figure.last, { y: height * 0.31, "font-size": 11 });
 }
 

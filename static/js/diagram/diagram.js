@@ -11,7 +11,7 @@ import { layOut, SIDE_NAME_HEIGHT } from "./layout.js";
 import { Logs } from "./logs.js";
 import { Messages } from "./messages.js";
 import { isLimited, Nodes } from "./nodes.js";
-import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
+import { fit, Keyed, SANS, set, shape, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./layout.js").LogStyle} LogStyle */
@@ -37,7 +37,7 @@ export class Diagram {
   #cast = "";
   #isStale = true;
   /** The caption shown. @type {MomentState | null} */
-  #hop = null;
+  hop = null;
   /** True if messages wait at fixed places, because nothing moves and no key moment is shown. */
   #isStill = false;
   /** Draws captions; loaded for the first one. @type {import("./caption.js").Caption | null} */
@@ -215,7 +215,7 @@ export class Diagram {
     const isOther = state !== this.#state || this.#isStale || isStill !== this.#isStill;
     this.#isStill = isStill;
     if (this.#size.width > 0 && (isOther || selected !== this.#selected)) this.#drawState(state, selected);
-    if (isOther || hop !== this.#hop) this.#tell(state, hop);
+    if (isOther || hop !== this.hop) this.#tell(state, hop);
     this.messages.move(timeUs);
     if (!this.#isStill) this.#flows?.move(timeUs);
     this.#turnRings(timeUs);
@@ -279,7 +279,7 @@ export class Diagram {
 
   /** @param {ClusterState} state @param {MomentState | null} hop */
   #tell(state, hop) {
-    this.#hop = hop;
+    this.hop = hop;
     if (this.#layout !== null) this.#caption?.draw(state, this.#layout, hop);
     if (hop === null || this.#caption !== null) return;
     void import("./caption.js").then(
@@ -441,7 +441,7 @@ function regionsOf(state, layout) {
       regions.push({
         key: node,
         group,
-        name: words.join(" · "),
+        name: wording.of(words.join(" · ")),
         x: x - layout.column / 2 + 4,
         y: y - layout.radius - 14,
         width: layout.column - 8,

@@ -42,6 +42,8 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
 
 /** The widest that a column gets where there are few of them. */
 const PITCH_MAX = 130;
+/** The label of the empty entry that begins a term, if there's room for it. */
+const NEW_LEADER = "new leader";
 
 // --- what the logs hold ------------------------------------------------------------------------------
 
@@ -125,10 +127,10 @@ export function lossesOf(columns) {
   return runs;
 }
 
-/** Say what happened to the lost writes: `told OK, not on B`. @param {ClusterState} state @param {Column[]} columns */
+/** Say what happened to the lost writes: `got an OK, but missing on B`. @param {ClusterState} state @param {Column[]} columns */
 export function lossWords({ leaders: [leader] }, columns) {
   const isTold = columns.every(({ writes }) => writes.every((each) => !each.isLost || each.isTold));
-  return `${isTold ? "told OK" : "OK sent"}, ${leader === null ? "then lost" : `not on ${leader}`}`;
+  return `${isTold ? "got an OK" : "OK sent"}, ${leader === null ? "then lost" : `but missing on ${leader}`}`;
 }
 
 // --- where they stand --------------------------------------------------------------------------------
@@ -418,10 +420,11 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
   // What was replaced stands above what replaced it.
   const isReplaced = !isEmpty && gone !== null && !isLow;
-  write(figure.label, isEmpty ? fitted(gone ?? (isInLoss ? "–" : "")) : fitted(entry.label));
+  const isNamed = entry?.kind === "noop" && fitted(NEW_LEADER) === NEW_LEADER;
+  write(figure.label, fitted(isEmpty ? (gone ?? (isInLoss ? "–" : "")) : isNamed ? NEW_LEADER : entry.label));
   set(figure.label, {
     x: width / 2,
-    y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow) ? 4 : 0),
+    y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < PITCH_MAX - 20) ? 4 : 0),
     "font-size": size,
   });
   show(figure.gone, isReplaced);

@@ -45,7 +45,7 @@ export class Caption {
 
   /** @param {string} item */
   #row(item) {
-    return item === "" ? null : this.root.querySelector(`[data-item="${CSS.escape(item)}"]`);
+    return item === "" ? null : this.root.querySelector(`.sentences [data-item="${CSS.escape(item)}"]`);
   }
 
   /** Return the next sentence in the same step, or an empty string. */

@@ -7,9 +7,10 @@ import { address } from "../connection.js";
 import { byId, make, setText } from "../dom.js";
 import { isConfirmed, Panel as Controls } from "../panels/controls.js";
 import { Caption, drawMeasured } from "./caption.js";
+import { followFilms, nameClients } from "./film.js";
 import { mark, offerPointing, words } from "./marks.js";
 import { learn, keyOf, stepRecord, update } from "./progress.js";
-import { Question, told, tongue } from "./questions.js";
+import { Question, told, tongue, verdictOf } from "./questions.js";
 
 const button = (/** @type {string} */ id) => /** @type {HTMLButtonElement} */ (document.getElementById(id));
 /** Embedded lessons must not navigate away. */
@@ -65,6 +66,8 @@ export class Panel {
         : null;
     for (const code of this.root.querySelectorAll("code")) mark(code);
     offerPointing(page, this.root);
+    nameClients(JSON.parse(this.root.dataset.clients ?? "[]"));
+    if (this.#isPlain) followFilms(page);
     this.#listen();
     void this.#addWays();
   }
@@ -313,7 +316,9 @@ export class Panel {
   #drawExplains(element, { explains, questions }) {
     for (const each of element.querySelectorAll("[data-explain]")) {
       const explain = /** @type {HTMLElement} */ (each);
+      const wasHidden = explain.hidden;
       explain.hidden = !explains[Number(explain.dataset.explain)];
+      if (this.#isPlain && !this.isOnWall && wasHidden) explain.scrollIntoView({ block: "nearest" });
       const open = (explain.dataset.after ?? "").split(" ").filter((id) => questions[id]?.result === null);
       const earlier = open
         .map((id) => this.#questions.get(id))
@@ -524,7 +529,7 @@ function drawTask(step, { goal, nudge, hints, hints_left: left, playing, place, 
     // Until the rest is done, an unbroken condition is only met "so far".
     const isKept = isHeld && clause?.keeps === true && !isDone && goal?.reached !== true;
     row.className = isKept ? "kept" : isHeld ? "held" : clause?.broken ? "broken" : "";
-    setText(row.querySelector(".tick"), isHeld ? "✓" : clause?.broken ? "✗" : "");
+    setText(row.querySelector(".tick"), isHeld && !isKept ? "✓" : clause?.broken ? "✗" : "");
     setText(
       row.querySelector(".state"),
       isKept
@@ -540,7 +545,7 @@ function drawTask(step, { goal, nudge, hints, hints_left: left, playing, place, 
   const isBroken = !isDone && goal?.clauses.some((each) => each.broken);
   const says =
     isDone && (challenge ?? goal)?.shown
-      ? "The worked solution did this. Restore the scene to try it yourself."
+      ? "That was our solution. Restore the scene to try it yourself."
       : goal?.late && !isDone
         ? "Time’s up. Restore the scene to try again."
         : isBroken
@@ -579,7 +584,11 @@ function drawItems({ items, playing, place }) {
     const tried = playing === null ? items[place?.replace("item:", "") ?? ""] : null;
     const isNew = says.hidden && Boolean(tried?.why);
     says.hidden = !tried?.why;
-    told(says, tried?.why ?? "");
+    if (says.dataset.says === tried?.why) continue;
+    says.dataset.says = tried?.why ?? "";
+    says.dataset.result = tried?.solves ? "right" : "wrong";
+    const verdict = make("b", {}, `${verdictOf(tried?.held ? tried.solves : null)}. `);
+    says.replaceChildren(verdict, told(make("span"), tried?.why ?? ""));
     if (isNew) says.scrollIntoView({ block: "nearest" });
   }
 }

@@ -22,9 +22,18 @@ export function mark(code) {
   return code;
 }
 
-/** Turn plain text into nodes, with `backticks` set as code. @param {string} text @returns {(Node | string)[]} */
+/** Turn plain text into nodes, with `backticks` set as code and *stars* as emphasis. @param {string} text @returns {(Node | string)[]} */
 export function words(text) {
-  return text.split("`").map((part, place) => (place % 2 === 0 ? part : mark(make("code", {}, part))));
+  return text
+    .split("`")
+    .flatMap((part, place) => (place % 2 === 0 ? emphasised(part) : mark(make("code", {}, part))));
+}
+
+/** @param {string} text @returns {(Node | string)[]} */
+function emphasised(text) {
+  return text
+    .split(/\B\*+\b([^*]+)\*+/)
+    .map((part, place) => (place % 2 === 0 ? part : make("em", {}, part)));
 }
 
 /** Pick out on the diagram what a word means while somebody points at it. @param {Page} page @param {HTMLElement} root */

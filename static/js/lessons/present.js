@@ -34,7 +34,7 @@ export function present(panel) {
   const end = endSlide();
   document.body.append(end, blank);
   const leave = () => location.assign(location.pathname);
-  const again = makeButton("Begin again (R)", () => void panel.beginAgain(again));
+  const again = makeButton("Start over (R)", () => void panel.beginAgain(again));
   const way = make(
     "nav",
     { className: "wall-ways", "aria-label": "Projector view" },

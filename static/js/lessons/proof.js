@@ -17,7 +17,7 @@ const BEND = 8;
 const narrow = matchMedia("(max-width: 900px)");
 
 export class Proof {
-  /** The verdict and the place that proves it. @type {{ from: Element, spot: Spot } | null} */
+  /** The verdict and the place that proves it. @type {{ from: Element, spot: Spot | { chart: true } } | null} */
   #shown = null;
   /** The replay in progress; `over` is called once, at its end or when the learner leaves it. @type {{ endUs: number, over: () => void } | null} */
   #replay = null;
@@ -48,7 +48,9 @@ export class Proof {
   /** Draw a ring around the place. Lost writes have a frame already, and the past has nothing to prove. */
   #ring() {
     const spot = this.#shown?.spot;
-    this.page.diagram.emphasise(spot && !("lost" in spot) && this.#replay === null ? spot : null);
+    this.page.diagram.emphasise(
+      spot && !("lost" in spot || "chart" in spot) && this.#replay === null ? spot : null,
+    );
   }
 
   /** Replay a part of the run, then return to the present. @param {LessonReplay} replay @returns {Promise<void>} */
@@ -101,37 +103,47 @@ export class Proof {
 
   /** Return the line and its ends, or an empty string if there's no room for one: then the ring must do. */
   #path() {
-    const place = this.#shown && this.page.diagram.anchor(this.#shown.spot);
+    if (this.#shown === null) return "";
+    const { spot } = this.#shown;
+    const place = "chart" in spot ? byId("dock").getBoundingClientRect() : this.page.diagram.anchor(spot);
     const isCrowded = narrow.matches || document.body.hasAttribute("data-present");
-    if (!this.#shown || !place || isCrowded || this.page.store.viewUs !== null) return "";
+    if (!place || isCrowded || this.page.store.viewUs !== null) return "";
     const from = this.#shown.from.getBoundingClientRect();
     const frame = byId("lesson-body").getBoundingClientRect();
     const y = Math.round(from.top + from.height / 2);
     if (from.height === 0 || y < frame.top || y > frame.bottom) return "";
-    if ("shard" in this.#shown.spot) {
+    if ("shard" in spot) {
       // A row reaches up to the text, so the line needn't go around anything.
       const [start, end] = [`${from.right},${y}`, `${place.left},${place.top + place.height / 2}`];
       return `M${start}C${place.left},${y},${from.right},${place.top + place.height / 2},${end} ${start} ${end}`;
     }
     // The frame around lost writes has a note below it.
-    const note = "lost" in this.#shown.spot ? document.querySelector(".diagram .rows .note") : null;
+    const note = "lost" in spot ? document.querySelector(".diagram .rows .note") : null;
     const bottom = note?.getBoundingClientRect().bottom ?? place.bottom;
     const x = Math.round(byId("diagram").getBoundingClientRect().left + MARGIN);
     const end = { x: Math.round(place.left + place.width / 2), y: Math.round(bottom + GAP) };
-    const below = end.y + REACH - GAP;
+    // To cross nothing, the line meets a lane or a chart from the side, and reaches an entry between two rows.
+    const isBeside = "lane" in spot || "chart" in spot;
+    if (isBeside)
+      Object.assign(end, { x: Math.max(place.left - GAP, x + REACH), y: place.top + place.height / 2 });
+    if ("index" in spot) end.y = Math.round(place.bottom + GAP / 2);
+    const isLevel = isBeside || "index" in spot;
+    const below = isLevel ? end.y : end.y + REACH - GAP;
+    const tip = isLevel ? `H${end.x}` : `H${end.x - BEND}q${BEND},0,${BEND},${-BEND}V${end.y}`;
     const down = below > y ? 1 : -1;
     const start = Math.round(from.right);
     return [
-      `M${start},${y}H${x - BEND}q${BEND},0,${BEND},${down * BEND}V${below - down * BEND}q0,${down * BEND},${BEND},${down * BEND}H${end.x - BEND}q${BEND},0,${BEND},${-BEND}V${end.y}`,
+      `M${start},${y}H${x - BEND}q${BEND},0,${BEND},${down * BEND}V${below - down * BEND}q0,${down * BEND},${BEND},${down * BEND}${tip}`,
       `${start},${y}`,
       `${end.x},${end.y}`,
     ].join(" ");
   }
 }
 
-/** Return the place that a lesson's file names, such as `log:B:6`. @param {string} place @returns {Spot} */
-export function spotOf(place) {
+/** Return the place that a lesson's file names, such as `log:B:6`. @param {string} place @returns {Spot | { chart: true }} */
+function spotOf(place) {
   const [kind, name, index] = place.split(":");
+  if (kind === "chart") return { chart: true };
   if (kind === "lost") return { lost: true };
   if (kind === "shard") return { shard: Number(name) };
   if (kind === "log") return { node: name, index: Number(index) };

@@ -198,14 +198,7 @@ export class Question {
   /** Return the verdict: what happened, then why the learner's answer was wrong. @param {LessonAnswer | null} answer @param {LessonResult} result */
   #told(answer, result) {
     const { right, says } = result;
-    const title =
-      answer === null
-        ? "What happened"
-        : right === null
-          ? "It went differently"
-          : right
-            ? "✓ Right"
-            : "✗ Not quite";
+    const title = answer === null ? "What happened" : verdictOf(right);
     /** @type {HTMLElement[]} */
     const children = [make("p", { className: "outcome-title" }, title)];
     if (result.happened !== null) {
@@ -217,8 +210,13 @@ export class Question {
       this.#number(truth, result.correct);
       if (answer !== null) children.push(make("p", { className: "label" }, "What happened"));
       children.push(truth);
-      if (result.detail !== null) children.push(told(make("p", { className: "detail" }), result.detail));
+      // A right answer's reason follows below.
+      const detail = result.detail ?? (right ? null : result.options[result.correct[0]]?.why);
+      if (detail) children.push(told(make("p", { className: "detail" }), detail));
     }
+    const replay = right === false && typeof answer === "string" ? this.#state?.replays[answer] : undefined;
+    // Seeing it comes before being told.
+    const isExplained = says !== null && (replay === undefined || this.#hasSeen);
     if (answer !== null && right === false) {
       const isOption = this.choice === "one" || this.choice === "many";
       const wrong =
@@ -231,14 +229,11 @@ export class Question {
       // An answer that only leaves something out needs no rebuttal.
       if (!Array.isArray(wrong) || wrong.length > 0)
         children.push(
-          make("p", { className: "label" }, isOption && says !== null ? "Here’s why it isn’t" : "You said"),
+          make("p", { className: "label" }, isOption && isExplained ? "Here’s why it isn’t" : "You said"),
           said,
         );
     }
-    const replay = right === false && typeof answer === "string" ? this.#state?.replays[answer] : undefined;
-    // Seeing it comes before being told.
-    if (says !== null && (replay === undefined || this.#hasSeen))
-      children.push(told(make("p", { className: "says" }), says));
+    if (isExplained) children.push(told(make("p", { className: "says" }), says));
     if (this.block === "quiz" && right === false && this.#state?.open)
       children.push(make("p", { className: "hint" }, "Try another answer."));
     const chosen = typeof answer === "string" ? result.options[answer] : undefined;
@@ -331,6 +326,11 @@ export class Question {
       return [place === 0 ? "" : between, ...(option?.cloneNode(true).childNodes ?? [id])];
     });
   }
+}
+
+/** Return the first words of a verdict. @param {boolean | null} isRight null if the run fits no answer */
+export function verdictOf(isRight) {
+  return isRight === null ? "It went differently" : isRight ? "✓ Right" : "✗ Not quite";
 }
 
 /** @param {LessonState} lesson @param {string} run */

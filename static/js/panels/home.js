@@ -91,7 +91,7 @@ function copied(state, leader, write) {
     if (write.id === 1)
       return {
         ...offered(`${KEY}=2`),
-        asks: `${what} is on ${COUNTS[copies]} machines. ${leader} is the leader, and you’re client ${CLIENT}. Give it ${KEY}=2.`,
+        asks: `${what} is on ${COUNTS[copies]} machines. ${leader} is the leader, and you’re client ${CLIENT}. Send ${KEY}=2 to ${leader}.`,
         isFirst: true,
       };
     if (isAsync(state) && isTold)

@@ -1,0 +1,52 @@
+// @ts-check
+/** Makes the diagram tell a plain lesson's story: clients get their names, and captions become subtitles. */
+import { wording } from "../diagram/svg.js";
+import { byId, make, setText } from "../dom.js";
+
+/**
+ * Return a text with names in place of the clients' numbers. A label drops the name's article.
+ * @param {string} text @param {string[]} names for client 1, 2 and so on, such as `Ann` or `the shop`
+ */
+export function withNames(text, names) {
+  return text.replace(/\b([Cc])lient (\d)\b( gets its)?/g, (found, initial, number, gets) => {
+    const name = names[number - 1];
+    if (name === undefined) return found;
+    const shown = found === text ? name.replace(/^the /, "") : `${name}${gets ? " gets the" : ""}`;
+    return initial === "C" ? shown[0].toUpperCase() + shown.slice(1) : shown;
+  });
+}
+
+/**
+ * Name the clients and drop their timestamps, since a plain lesson shows no clock. A learner who explores
+ * gets both back: commands need the numbers.
+ * @param {string[]} names
+ */
+export function nameClients(names) {
+  wording.of = (text) =>
+    document.body.hasAttribute("data-plain") ? withNames(text.replace(/ at [\d.]+\ss$/, ""), names) : text;
+}
+
+/** Don't mark a write as lost while the leader that accepted it still leads. @param {Page} page @param {boolean} isPlaying */
+function delayLosses(page, isPlaying) {
+  const nodes = Object.values(page.store.state?.nodes ?? {});
+  const leaders = nodes.filter(({ state, replicas }) => state === "up" && replicas[0]?.role === "leader");
+  page.delaysLosses = isPlaying && leaders.length > 1;
+  if (!isPlaying) page.diagram.listener.redraw();
+}
+
+/** While something plays, keep its latest caption in the narrator's strip. @param {Page} page */
+export function followFilms(page) {
+  const subtitle = make("span", { id: "subtitle", "aria-hidden": "true" }); // The page reads captions out.
+  byId("narration").prepend(subtitle);
+  let frame = 0;
+  const follow = () => {
+    cancelAnimationFrame(frame);
+    const isPlaying = document.body.matches("[data-plain][data-film]");
+    delayLosses(page, isPlaying);
+    if (!isPlaying) return setText(subtitle, "");
+    const { hop } = page.diagram;
+    if (hop !== null) setText(subtitle, wording.of(hop.text));
+    frame = requestAnimationFrame(follow);
+  };
+  new MutationObserver(follow).observe(document.body, { attributeFilter: ["data-film"] });
+}
