@@ -21,6 +21,7 @@ const replica = (entries, discarded = []) => ({
   commit_index: 2,
   store: {},
   applied_index: 2,
+  store: {},
 });
 const told = (id, index, term, lost) => ({
   id,
