@@ -142,10 +142,10 @@ texts:
     base: "148517046a"
     text: "Die Rolle wandert, der Name bleibt"
 
-  # Node A is due for maintenance, so it hands its job over to C. The nodes confirm that with a quick vote.
+  # Node A is due for maintenance, so it hands its job over to C. The change of leader goes into the logs too.
   step.roles.prose.1:
-    base: "c99c79dd4a"
-    text: "Knoten A muss gewartet werden und übergibt seine Aufgabe an C. Die Knoten bestätigen das mit einer kurzen Abstimmung."
+    base: "b534a004ca"
+    text: "Knoten A muss gewartet werden und übergibt seine Aufgabe an C. Auch dieser Wechsel kommt in die Logs."
 
   # C becomes the `leader`. The airline doesn't know that, and sends `gate=5` to A. Which node accepts it?
   question.roles.ask:
@@ -313,10 +313,10 @@ texts:
     text: "Was du jetzt kannst"
 
   # - Tell the roles apart: the `leader` accepts writes. A `follower` refuses them, but answers reads.
-  # - Find them in your database: PostgreSQL says *primary* and *standby*, MySQL says *source* and *replica*.
+  # - Find the roles in your database: PostgreSQL says *primary* and *standby*, MySQL says *source* and *replica*.
   # - Check one setting: a MySQL replica accepts writes, too, until you turn on `read_only`.
   step.keep.prose.1:
-    base: "aa93a02776"
+    base: "f92eb12b99"
     text: |
       - Sie unterscheiden: Der `Leader` nimmt Schreibvorgänge an. Ein `Follower` lehnt sie ab, beantwortet aber Leseanfragen.
       - Sie in deiner Datenbank finden: PostgreSQL sagt *Primary* und *Standby*, MySQL *Source* und *Replica*.

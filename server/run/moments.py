@@ -417,7 +417,7 @@ class Moments:
                 return f"{node} isn't the leader and doesn't know who is."
             if self._state["settings"]["discovery"] != "redirects":
                 return f"{node} isn't the leader, so it refuses."
-            return f"{node} isn't the leader. It sends the client to {message.leader}."
+            return f"{node} isn't the leader. It sends client {operation['client']} to {message.leader}."
         if message.outcome in ANSWERS:
             return ANSWERS[message.outcome].format(node=node, noun=noun)
         if message.outcome == "moved":

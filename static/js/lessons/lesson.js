@@ -340,6 +340,7 @@ export class Panel {
     this.#step = id;
     for (const step of this.steps) step.hidden = step.dataset.step !== id;
     byId("lesson-body").scrollTop = 0;
+    scrollTo(0, 0); // On a phone, it's the page that scrolls.
     const value = /** @type {HTMLInputElement | null} */ (document.getElementById("value"));
     if (value) value.value = value.defaultValue; // Each step starts counting values from its own default.
     history.replaceState(null, "", addressOf(id));
