@@ -60,5 +60,5 @@ def test_heartbeats_and_background_traffic_pass_in_real_time() -> None:
 def test_a_wait_passes_quickly_although_messages_are_repeated() -> None:
     """A leader that resends a write ten times a second doesn't stall the clock."""
     run = two_runs()
-    watch(run, 8, "pause B", "pause C", "write x 1")
+    watch(run, 8, "kill followers", "write x 1")
     assert run.now_us > 9_000_000
