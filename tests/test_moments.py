@@ -84,6 +84,14 @@ def test_a_split_brain_is_told_from_the_split_to_the_repair() -> None:
     assert [text for text in told if text in story] == story
 
 
+def test_a_freeze_has_a_caption_at_both_ends() -> None:
+    """Waking up is told as well as freezing."""
+    assert captions("pause C, wait 1s, resume C", until_s=2) == [
+        "C freezes. To the others, it looks dead.",
+        "C wakes up and reads the messages it missed.",
+    ]
+
+
 def test_the_wait_after_each_retry_passes_quickly() -> None:
     """A client that keeps asking a dead node waits in quiet time, and not only on its first try."""
     settings = "failover: manual, discovery: names, retries: 1, operation-timeout: 5s"

@@ -485,6 +485,10 @@ class Moments:
         text = "The network is repaired." if is_healed else "The network splits. No message gets across."
         self._show(event, text, self._state["nodes"], event.at_us + self._scaled(HOLD_US))
 
+    def _on_node_resumed(self, event: events.NodeResumed) -> None:
+        text = f"{event.node} wakes up and reads the messages it missed."
+        self._show(event, text, [event.node], event.at_us + self._scaled(HOLD_US))
+
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
         text = f"{event.node} is back, with what was on its disk."
         self._show(event, text, [event.node], event.at_us + self._scaled(CRASH_US), is_about_cluster=True)
@@ -737,6 +741,7 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.MessageDropped: Moments._on_message_dropped,
     events.NetworkPartitioned: Moments._on_network_changed,
     events.NetworkHealed: Moments._on_network_changed,
+    events.NodeResumed: Moments._on_node_resumed,
     events.NodeKilled: Moments._on_node_killed,
     events.NodePaused: Moments._on_node_paused,
     events.NodeRestarted: Moments._on_node_restarted,
