@@ -53,7 +53,7 @@ def main(arguments: list[str] | None = None) -> int:
     if flags.subcommand == "serve" and flags.dev:
         return serve_while_editing(flags)
     if flags.subcommand == "serve":
-        return serve(flags.host, flags.port, flags.data, flags.lessons)
+        return serve(flags.host, flags.port, flags.data, flags.lessons, allows_real=flags.real)
     try:
         status = delegate(flags)
         sys.stdout.flush()
@@ -83,6 +83,7 @@ def parser() -> argparse.ArgumentParser:
     serving.add_argument(
         "--dev", action="store_true", help="restart when a Python file or a template changes"
     )
+    serving.add_argument("--real", action="store_true", help="let the page /real start real servers here")
     running = choices.add_parser("run", help="run a scenario file without a browser")
     running.add_argument("file", metavar="FILE", type=Path)
     running.add_argument("--json", action="store_true", help="print the full result as JSON")
@@ -111,6 +112,10 @@ def parser() -> argparse.ArgumentParser:
     comparing.add_argument("system", metavar="SYSTEM", help=", ".join(DRIVERS))
     comparing.add_argument("cases", metavar="CASE", nargs="*", default=[], help="a number, name or file")
     comparing.add_argument("--record", action="store_true", help="note version, date and count in the preset")
+    watching = choices.add_parser("real", help="start three real servers and give them commands")
+    watching.add_argument("system", metavar="SYSTEM", help=", ".join(DRIVERS))
+    watching.add_argument("--json", action="store_true", help="print every event as a line of JSON")
+    watching.add_argument("--record", metavar="FILE.jsonl", type=Path, help="save the run as a recording")
     add_lesson_actions(choices.add_parser("lessons", help="check, create or translate lessons"))
     return top
 
@@ -169,6 +174,7 @@ def serve_while_editing(flags: argparse.Namespace) -> int:
     for name in ("data", "lessons"):
         if (value := getattr(flags, name)) is not None:
             command += [f"--{name}", str(value)]
+    command += ["--real"] * flags.real
     folders = (Path(__file__).parent, paths.folder("templates"))
     signals: list[int] = []
     for number in (signal.SIGINT, signal.SIGTERM):
@@ -196,7 +202,9 @@ def stop(child: subprocess.Popen[bytes] | None) -> int:
     return child.wait()
 
 
-def serve(host: str, port: int, data: str | None, lessons: Path | None = None) -> int:
+def serve(
+    host: str, port: int, data: str | None, lessons: Path | None = None, *, allows_real: bool = False
+) -> int:
     """Run the web server until it's interrupted, then exit the process. Return 2 if it can't start."""
     missing = paths.missing()
     if missing is not None:
@@ -213,11 +221,11 @@ def serve(host: str, port: int, data: str | None, lessons: Path | None = None) -
     import eventlet.wsgi
 
     from server.rooms.storage import StoreUnusable
-    from server.web import listening, store
+    from server.web import listening, real, store
 
     logging.basicConfig(format="%(levelname)s: %(message)s")
     try:
-        listener = listen(host, port)
+        listener = listen(host, port, is_private=allows_real)
         kept = store.Store(None if data == MEMORY else Path(data or data_folder()))
     except (OSError, StoreUnusable) as problem:
         print(problem, file=sys.stderr)
@@ -231,6 +239,8 @@ def serve(host: str, port: int, data: str | None, lessons: Path | None = None) -
     catalogue = ours(*([lessons] if lessons is not None else []))
     rooms = open_rooms(kept, catalogue)
     app = create_app(rooms, catalogue, async_mode="eventlet")
+    if allows_real:
+        eventlet.spawn(real.allow(app).keep_sweeping)
     start_playing(app)
     connections = eventlet.GreenPool(listening.make_room())
     door = listening.Door(listener, lambda: connections.free() > 0)
@@ -296,6 +306,7 @@ class Courtesy:
 
     silent: dict[socket.socket, None]
     connection: socket.socket
+    request_version: str
 
     def handle_one_request(self) -> None:
         """Wait for a request and answer it. Until its headers arrive, the connection counts as silent."""
@@ -308,20 +319,25 @@ class Courtesy:
     def get_environ(self) -> dict[str, object]:
         """Return the WSGI environment. At this point, the headers have arrived."""
         self.silent.pop(self.connection, None)
-        return super().get_environ()  # type: ignore[misc, no-any-return]
+        environ: dict[str, object] = super().get_environ()  # type: ignore[misc]
+        environ["SERVER_PROTOCOL"] = self.request_version  # Eventlet always says HTTP/1.0.
+        return environ
 
     def log_message(self, *arguments: object) -> None:
         """Do nothing. The original prints every request."""
 
 
-def listen(host: str, port: int) -> socket.socket:
+def listen(host: str, port: int, *, is_private: bool = False) -> socket.socket:
     """Return a listening socket. Raises `OSError` with a message for the terminal.
 
     Eventlet's own `listen` isn't used because it would share a port that another server is already using."""
     from server.web.listening import Connection
+    from server.web.real import is_loopback
 
     try:
         family, _, _, _, target = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[0]
+        if is_private and not is_loopback(str(target[0])):
+            raise OSError(0, "--real is only for this machine, so leave out --host")
         listener = Connection(family, socket.SOCK_STREAM)  # Accepted sockets get this class too.
         # Send each response at once instead of waiting for the browser to acknowledge the previous one.
         listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -362,6 +378,10 @@ def delegate(flags: argparse.Namespace) -> int:
         from server.real.fidelity import command as comparing
 
         return comparing.main(flags.system, flags.cases, record=flags.record)
+    if flags.subcommand == "real":
+        from server.real.live import command as watching
+
+        return watching.main(flags.system, flags.record, as_json=flags.json)
     if flags.subcommand == "lessons":
         from server.lessons.check import command as checking
 

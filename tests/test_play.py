@@ -173,7 +173,9 @@ def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) ->
 
 def test_the_catalogue_describes_every_scenario_setting_and_command() -> None:
     """The catalogue describes every scenario and command, and lists the settings."""
-    assert [row["id"] for row in ours().list_scenarios()] == list(ours().scenarios)
+    assert [row["id"] for row in ours().list_scenarios()] == [
+        name for name, each in ours().scenarios.items() if each.tape is None
+    ]
     assert all(row["title"] and row["about"] for row in ours().list_scenarios())
     tables = describe_language()
     assert {row["name"] for row in tables["settings"]} >= {"replication", "failover", "heartbeat"}

@@ -40,6 +40,7 @@ def scenes() -> list[object]:
     marks = {
         name: [pytest.mark.night if is_busy(each) else pytest.mark.slow]
         for name, each in ours().scenarios.items()
+        if each.tape is None
     }
     marks |= {"living-cluster": [], "async-loss": [], "partition-heal": []}
     return [pytest.param(name, marks=marks[name]) for name in sorted(marks)]

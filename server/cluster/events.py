@@ -397,7 +397,9 @@ class VoteCounted(Event):
 class LeaderStarted(Event):
     """A replica became leader. `how`: `initial`, `elected`, `promoted` (by an operator), `handed over`
     (planned, manual failover), `resumed` (a restarted leader that wasn't replaced, manual failover),
-    `appointed` (by the controller) or `took key` (its agent did)."""
+    `appointed` (by the controller) or `took key` (its agent did).
+
+    A real server may not say how, or why it steps down: that's `unseen`."""
 
     name = "leader.started"
     node: NodeId

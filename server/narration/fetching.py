@@ -24,6 +24,10 @@ def decision(before: AssignmentChanged | None, event: AssignmentChanged) -> Tell
     """Return the caption for a decision of the controller, given its last one about that shard."""
     if before is None:
         return None
+    if event.reason == "unseen":
+        return info(
+            f"Kafka now reports leader {event.leader or 'none'} and ISR {','.join(event.in_sync) or 'none'}."
+        )
     telling = _election(before, event) if event.leader != before.leader else _members(before, event)
     precise = (
         f"Leader: {event.leader or 'none'}, leader epoch: {event.term}, "

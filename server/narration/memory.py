@@ -38,6 +38,8 @@ class Memory:
         self.settings = judges.cluster.settings
         self.cuts = judges.cluster.cuts
         self.operations = judges.ledger.lives
+        self.is_real = False
+        """True if the events come from real servers, which don't say why they do something."""
         self.quiet: dict[int, None] = {}
         """The operations that belong to dense background traffic."""
         self.trouble_us = -HEAVY_PAUSE_US

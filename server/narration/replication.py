@@ -114,6 +114,8 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
     node, term = event.node, event.term
     index = memory.replica(node, event.shard).last_id[1]
     precise = f"{node} leads term {term} ({event.how}); its log ends at {index}."
+    if event.how == "unseen":
+        return good(f"{node} now says that it's the leader.", precise)
     if event.how == "initial":
         return None
     if event.how == "elected":
@@ -162,6 +164,8 @@ def _stepped(memory: Memory, event: events.LeaderStepped) -> Telling:
         return info(f"{node} steps down and becomes a follower, as the operator asked.", precise)
     if event.reason in DEMOTIONS:
         return info(f"{node}'s agent restarts it read-only: {DEMOTIONS[event.reason]}.", precise)
+    if event.reason == "unseen":
+        return info(f"{node} no longer says that it's the leader.", precise)
     if event.reason == "hand-over":
         return info(f"{node} steps down so that its successor can take over.", precise)
     if event.reason == "lease expired":

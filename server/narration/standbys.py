@@ -74,6 +74,8 @@ def _senders(memory: Memory, event: events.SendersChanged) -> Telling | None:
     more = "" if is_same else effect
     if missing := [name for name in before if name not in now]:
         gone = listed(missing)
+        if memory.is_real:
+            return bad(with_more(f"{node} no longer lists {gone} as connected.", more))
         if memory.caused_by_delivery(event) or memory.caused_by_command(event, commands.RemoveNode):
             return bad(with_more(f"{node} sees the connection to {gone} close.", more))
         timeout = spoken(int(memory.cluster.settings_of(node)["sender-timeout"]))

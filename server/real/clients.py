@@ -64,7 +64,7 @@ class RealClients:
     def start(
         self, client: ClientId, kind: str, key: str, value: str | None, node: NodeId | None,
         replication: str | None = None,
-    ) -> None:  # fmt: skip
+    ) -> RealOperation:  # fmt: skip
         """Start an operation at a node, or at whichever node leads. Raises `CommandRefused`."""
         if not self._room.acquire(blocking=False):
             raise CommandRefused(
@@ -79,6 +79,7 @@ class RealClients:
         self.on_operation(operation)
         self.cluster.links.later(self.cluster.operation_timeout_us / SECOND, lambda: self.give_up(operation))
         threading.Thread(target=self._carry_out, args=(operation,), daemon=True).start()
+        return operation
 
     def give_up(self, operation: RealOperation) -> None:
         """Stop waiting for an operation. The server isn't told."""

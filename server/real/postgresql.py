@@ -38,6 +38,7 @@ CONFIGURATION = {
     "shared_buffers": "16MB",
     "max_connections": "250",  # Every hanging commit keeps a connection.
     "dynamic_shared_memory_type": "mmap",  # Files in the data folder, which the guard removes.
+    "wal_level": "logical",  # Every insert's row is in the WAL, where the watcher reads it.
     "wal_keep_size": "256MB",
     "fsync": "off",  # Only a power failure could tell, and restarts are much faster.
     "checkpoint_timeout": "1h",

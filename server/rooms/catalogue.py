@@ -105,11 +105,16 @@ class Catalogue:
         return [
             system.describe()
             | {
+                "recordings": [
+                    {"id": name, "title": f"{each.title}, recorded"}
+                    for name, each in self.scenarios.items()
+                    if each.tape is not None and each.system == system.name
+                ],
                 "cases": [
                     {"id": name, "title": case.title, "about": case.about}
                     for name, case in cases
                     if case.system == system.name
-                ]
+                ],
             }
             for system in SYSTEMS.values()
         ]

@@ -48,9 +48,9 @@ REST_SECONDS = 0.005
 """The shortest pause between two ticks, in which requests are answered."""
 
 
-def rest_seconds(began_at: float, wall: float) -> float:
+def rest_seconds(began_at: float, wall: float, tick_seconds: float = TICK_SECONDS) -> float:
     """Return how long to rest after a tick that began at `began_at`. Allows for a clock that was set back."""
-    return min(TICK_SECONDS, max(REST_SECONDS, TICK_SECONDS - (wall - began_at)))
+    return min(tick_seconds, max(REST_SECONDS, tick_seconds - (wall - began_at)))
 
 
 def _kept(old: Room, start: Start) -> dict[str, dict[str, Any]]:

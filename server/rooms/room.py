@@ -467,6 +467,8 @@ class Room:
         steps_max = min(
             self.limits.steps_per_frame_max, self.limits.steps_per_flush_max // max(1, len(self.tabs))
         )
+        if self.run.real_now_us is not None and "real" in self.run.state:
+            steps_max = self.limits.steps_per_flush_max  # Nobody else uses a server that has real clusters.
         for tab in sorted(self.tabs.values(), key=lambda tab: tab.keyframe_at):
             if backlog(tab.connection) > self.limits.backlog_max:
                 tab.needs_keyframe = True  # It reads too slowly. Skip it now and send a keyframe later.

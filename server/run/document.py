@@ -443,6 +443,8 @@ class RealState(TypedDict):
     """The real servers behind a run, and how much their watcher can see."""
 
     server: str
+    is_live: bool
+    """True until the servers stop; false in a recording."""
     seen: list[str]
     inferred: list[str]
     unseen: list[str]

@@ -12,7 +12,7 @@ from server.cluster.events import Event, Remark
 from server.cluster.leadership import DECISIVE
 from server.narration import Telling
 from server.run.state import Patch, Picture
-from server.run.tape import BeliefChanged, ServersStarted, Tape
+from server.run.tape import BeliefChanged, ServersStarted, ServersStopped, Tape
 
 UNCHANGEABLE = (
     "This happened on real servers, so it can't be played another way. Try that in a simulated run."
@@ -62,8 +62,7 @@ class Feed(Chronicle):
 
     def marked(self, event: Event, telling: Telling | None) -> Telling | None:
         """Return an event's caption, marked if the event is inferred. A remark is its own caption."""
-        if type(event) in (Remark, ServersStarted):
-            assert isinstance(event, Remark)
+        if isinstance(event, Remark) and not isinstance(event, BeliefChanged):
             return Telling(event.says, event.says, "info")
         if telling is None or event.sequence not in self.tape.inferred:
             return telling
@@ -73,7 +72,10 @@ class Feed(Chronicle):
         """Keep `real` of the visible state up to date, and return what changed."""
         if isinstance(event, ServersStarted):
             lists = {name: list(getattr(event, name)) for name in ("seen", "inferred", "unseen")}
-            return [picture.amend(["real"], {"server": event.server, **lists, "beliefs": {}})]
+            real = {"server": event.server, "is_live": self.tape.is_live, **lists, "beliefs": {}}
+            return [picture.amend(["real"], real)]
+        if isinstance(event, ServersStopped):
+            return [picture.amend(["real", "is_live"], False)]
         if type(event) not in _CHANGE_TRUTH:
             return []
         if isinstance(event, BeliefChanged):

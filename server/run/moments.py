@@ -453,7 +453,7 @@ class Moments:
     def _on_node_killed(self, event: events.NodeKilled) -> None:
         settings = self._state["settings"]
         is_process = settings.get("streaming") or settings.get("transaction-ids", "none") != "none"
-        dies = "crashes" if is_process else "loses power"
+        dies = "crashes" if is_process or "real" in self._state else "loses power"
         self._tell_silence(event, event.node, f"{event.node} {dies}.")
 
     def _on_node_paused(self, event: events.NodePaused) -> None:

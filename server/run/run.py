@@ -124,6 +124,7 @@ class Run:
         self.judges = Judges()
         self.meter = Meter(self.picture, self.judges)
         self.narrator = Narrator(self.judges)
+        self.narrator.memory.is_real = self.feed is not None
         self.commands: list[TimedCommand] = []
         """All commands, including the script's. With seed and settings, they reproduce the run."""
         self._watched: list[Watcher] = []

@@ -17,7 +17,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from server.cluster import events, messages
+from server.cluster import acknowledge, events, messages
 from server.cluster.chronicle import Chronicle
 from server.cluster.commands import Command, CommandRefused
 from server.cluster.events import CommandAccepted, Event, Remark
@@ -43,6 +43,13 @@ class ServersStarted(Remark):
 
 
 @dataclass(slots=True)
+class ServersStopped(Remark):
+    """The real servers have stopped, so this is the last event."""
+
+    name = "servers.stopped"
+
+
+@dataclass(slots=True)
 class BeliefChanged(Remark):
     """A real server gave a new answer about its place in the cluster."""
 
@@ -54,8 +61,10 @@ class BeliefChanged(Remark):
     """The nodes that it believes it's replicating with."""
 
 
-_EVENTS = events.EVENT_TYPES | {kind.name: kind for kind in (ServersStarted, BeliefChanged)}
-_RECORDS = {name: kind for name, kind in (vars(messages) | vars(events)).items() if hasattr(kind, "_fields")}
+_EVENTS = events.EVENT_TYPES | {kind.name: kind for kind in (ServersStarted, ServersStopped, BeliefChanged)}
+_RECORDS = {
+    name: kind for name, kind in (vars(messages) | vars(acknowledge)).items() if hasattr(kind, "_fields")
+}
 
 
 class Tape(Chronicle):

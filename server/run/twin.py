@@ -14,6 +14,7 @@ from server.cluster import commands, events
 from server.cluster.commands import CommandRefused
 from server.cluster.events import Event, Remark
 from server.cluster.leadership import DECISIVE
+from server.cluster.load import FIRST_KEYS
 from server.guarantees import Finding
 from server.language import parse, print_command, spoken_time
 from server.run.run import Run
@@ -26,9 +27,11 @@ TWIN = "-twin"
 COMPARE_US = 250_000
 SETTLE_US = 1_500_000
 """How long a difference must last. A real promotion or restart takes a moment; a simulated one doesn't."""
+LOAD_INTERVAL_US_MIN = 50_000
+"""Simulating a write takes longer than watching one, so heavy traffic would hold up the real picture."""
 _COMPARED = DECISIVE | {
     events.SettingChanged, events.NodeAdded, events.NodeRestarted, events.NodePaused, events.NodeResumed,
-    events.EntryApplied, events.StoreRebuilt, events.OperationEnded,
+    events.EntryApplied, events.EntryRevealed, events.StoreRebuilt, events.OperationEnded,
 }  # fmt: skip
 """The real events that outcomes depend on."""
 _OPERATIONS = (*commands.CHANGES, commands.Read)
@@ -129,6 +132,10 @@ class Twin(Run):
             if command.operation not in numbers:
                 return
             command = commands.CancelOperation(numbers[command.operation])
+        if isinstance(command, commands.StartLoad):
+            command = replace(command, interval_us=max(command.interval_us, LOAD_INTERVAL_US_MIN))
+            if command.operation_kind == "write":
+                self._loaded_keys.update([command.key] if command.key else FIRST_KEYS)
         try:
             self.execute(command)
         except CommandRefused as problem:
@@ -143,19 +150,14 @@ class Twin(Run):
             self._read_count += 1
             if type(event) in _COMPARED:
                 self._real.observe(event)
-            elif isinstance(event, events.OperationStarted):
-                if event.cause in self._asked:
-                    self._real.observe(event)
-                    text, own = self._asked.pop(event.cause)
-                    self._pairs.append((text, self._real.state["operations"][str(event.operation)], own))
-                elif event.cause is None and event.operation_kind != "read":
-                    self._loaded_keys.add(event.key)
+            elif isinstance(event, events.OperationStarted) and event.cause in self._asked:
+                self._real.observe(event)
+                text, own = self._asked.pop(event.cause)
+                self._pairs.append((text, self._real.state["operations"][str(event.operation)], own))
 
     # --- comparing ----------------------------------------------------------------------------------
 
     def _compare(self) -> None:
-        own = self.state["operations"].values()
-        self._loaded_keys.update(each["key"] for each in own if each["background"] and each["kind"] != "read")
         found = [each for each in self._answers() if each.real != each.simulated]
         self._since_us = {each: self._since_us.get(each, self.now_us) for each in found}
         lasting = (each for each, since_us in self._since_us.items() if self.now_us - since_us >= SETTLE_US)

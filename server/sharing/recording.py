@@ -22,7 +22,7 @@ ENTRY = "page.js"
 REPLACED = {"connection.js": "recording.js"}
 """Modules that are replaced, and their replacements."""
 LEFT_OUT = re.compile(
-    r"(lessons|lecture)/.*|later\.js|shards/controls\.js|panels/(home|controls|embed|opening|share|track)\.js"
+    r"(lessons|real|lecture)/.*|later\.js|shards/controls\.js|panels/(home|controls|embed|opening|share|track)\.js"
 )
 """Modules that only other pages load."""
 STYLES = ("page.css", "embed.css")

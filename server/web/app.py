@@ -23,7 +23,7 @@ from server.rooms.room import StillLoading
 from server.rooms.storage import Storage
 from server.run.start import Start
 from server.run.track import TrackFrame
-from server.web import experiments, lessons, pages, progress, sharing, static_files, systems
+from server.web import experiments, lessons, pages, progress, real, sharing, static_files, systems
 from server.web.gate import Gate
 from server.web.sockets import Sockets, make_socketio
 from server.web.turns import RETRY_SECONDS, Busy, Turns, written
@@ -78,6 +78,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     systems.add_routes(app, catalogue.library, visitors)
     progress.add_routes(app, rooms, visitors)
     sharing.add_routes(app, rooms, catalogue, sockets)
+    real.add_page(app, visitors)
     static_files.add_routes(app)
     app.after_request(pages.add_headers)
     app.register_error_handler(HTTPException, pages.error_page)

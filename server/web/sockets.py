@@ -15,7 +15,7 @@ from socketio.packet import EVENT, Packet
 from server.cluster.commands import CommandRefused
 from server.lessons.library import Library
 from server.rooms.desk import Answer, Desk, Done, refused
-from server.rooms.registry import Rooms, rest_seconds
+from server.rooms.registry import TICK_SECONDS, Rooms, rest_seconds
 from server.rooms.room import Delivery
 from server.web import lessons, protocol
 from server.web.gate import is_from_here
@@ -95,6 +95,7 @@ class Sockets:
         self.desk = Desk(rooms)
         self.library = library
         self.visitors = visitors
+        self.tick_seconds = TICK_SECONDS
         rooms.backlog = self.backlog
         share_sockets(socketio, visitors.turns)
         socketio.on_event("connect", self.connect)
@@ -166,7 +167,7 @@ class Sockets:
             self.tick()
             if count % LOOK_TICKS == 0:
                 lessons.watch(self.library)
-            self.socketio.sleep(rest_seconds(began_at, self.rooms.wall()))
+            self.socketio.sleep(rest_seconds(began_at, self.rooms.wall(), self.tick_seconds))
 
     def tick(self) -> None:
         """Advance every room once. Errors are logged and don't stop later ticks."""

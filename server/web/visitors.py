@@ -12,6 +12,7 @@ from typing import TypeVar
 import flask
 
 from server.run.start import Start
+from server.run.twin import TWIN
 from server.web.turns import Turns
 
 Result = TypeVar("Result")
@@ -24,10 +25,13 @@ FIRST_COMPARISON = Start(
     scenario="living-cluster",
     lanes=[{"replication": "async"}, {"replication": "quorum"}, {"replication": "sync"}],
 )
+RECORDING = "real-postgresql"
 OWN_ROOMS: dict[str, Start | None] = {
     "compare": FIRST_COMPARISON,
     "home": Start(scenario="first-write"),
     "lesson": None,
+    "real": Start(scenario=RECORDING),
+    "twin": Start(scenario=RECORDING + TWIN),
 }
 """Pages that get their own room, so that they leave the visitor's main run alone, and the run that each
 starts with. `None` is the run that new visitors see."""

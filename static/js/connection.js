@@ -24,10 +24,10 @@ const NO_ANSWER = {
   says: "The server didn’t answer, so this may or may not have happened. Check the diagram before you try again.",
 };
 
-/** @param {ConnectionListener} listener @returns {Connection} */
-export function connect(listener) {
+/** @param {ConnectionListener} listener @param {string} [page] whose room to open @returns {Connection} */
+export function connect(listener, page = document.body.dataset.page) {
   // In another site's frame there are no cookies, so the page comes with a room token.
-  const { room: token, page } = document.body.dataset;
+  const { room: token } = document.body.dataset;
   // WebSocket first: it saves the round trips of polling on first load. Polling is the fallback.
   const auth = token === undefined ? { page } : { room: token, page };
   const options = {

@@ -545,6 +545,7 @@ for (const kind of ["pointerover", "focusin"]) {
 const PANELS = {
   home: () => import("./panels/home.js"),
   lesson: () => import("./lessons/lesson.js"),
+  real: () => import("./real/real.js"),
   embed: () => import("./panels/embed.js"),
   replay: () => import("./panels/replay.js"),
 };

@@ -382,6 +382,8 @@ interface BeliefState {
 /** The real servers behind a run, and how much their watcher can see. */
 interface RealState {
   server: string;
+  /** True until the servers stop; false in a recording. */
+  is_live: boolean;
   seen: string[];
   inferred: string[];
   unseen: string[];

@@ -8,6 +8,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `browser.py`: time from click to paint and frames per second, compared with the bare pages of `echo.py`.
 - `sweeping.py`: how long a sweep takes on two cores.
 - `crowd.py`: how late events are when many rooms are open, and what a very busy one costs.
+- `real.py`: how fast real PostgreSQL starts, and how fast its events reach the page.
 - `measure.py`, `report.py`: alternate the measurements and format the table.
 """
 
@@ -16,7 +17,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Sequence
 
-from tests.bench import browser, checking, core, crowd, sweeping
+from tests.bench import browser, checking, core, crowd, real, sweeping
 from tests.bench.report import Row, format_table
 
 PARTS: dict[str, Callable[[], list[Row]]] = {
@@ -28,6 +29,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "rooms": crowd.rooms,
     "sweep": sweeping.sweep,
     "shards": crowd.shards,
+    "real": real.real,
 }
 """The parts of the benchmark, by name."""
 

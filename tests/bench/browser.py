@@ -11,7 +11,7 @@ import re
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from statistics import median
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 BROWSERS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 FLAGS = ["--disable-background-networking", "--disable-gpu", "--no-sandbox"]
 """Containers can't provide a sandbox, and we only open our own pages."""
+SERVE = ("server", "serve", "--port", "0", "--data", ":memory:")
 
 TURNS = 4
 CLICKS_PER_TURN = 10
@@ -129,21 +130,29 @@ COUNT_MESSAGES = """() => [...document.querySelectorAll("[aria-label]")].filter(
 
 
 def page() -> list[Row]:
-    """Measure clicks, frames and seeks, or return one row that says why this machine can't."""
-    try:
-        from playwright.sync_api import sync_playwright
-    except ImportError:
-        return [Row("page", "not measured: Playwright is not installed (it comes with the test extra)")]
-    with sync_playwright() as playwright:
-        path = chromium_path(playwright.chromium.executable_path)
-        if path is None:
-            return [Row("page", "not measured: no Chromium was found")]
-        browser = playwright.chromium.launch(executable_path=path, args=FLAGS)
-        serve = ["server", "serve", "--port", "0", "--data", ":memory:"]
-        with closing(browser), served(*serve) as ours, served("tests.bench.echo") as bare:
+    """Measure clicks, frames and seeks."""
+
+    def measure(browser: Browser) -> list[Row]:
+        with served(*SERVE) as ours, served("tests.bench.echo") as bare:
             return [
                 _click_row(browser, ours, bare), *_frame_rows(browser, ours, bare), _seek_row(browser, ours),
             ]  # fmt: skip
+
+    return in_chromium("page", measure)
+
+
+def in_chromium(part: str, measure: Callable[[Browser], list[Row]]) -> list[Row]:
+    """Measure with a browser, or return one row that says why this machine can't."""
+    try:
+        from playwright.sync_api import sync_playwright
+    except ImportError:
+        return [Row(part, "not measured: Playwright is not installed (it comes with the test extra)")]
+    with sync_playwright() as playwright:
+        path = chromium_path(playwright.chromium.executable_path)
+        if path is None:
+            return [Row(part, "not measured: no Chromium was found")]
+        with closing(playwright.chromium.launch(executable_path=path, args=FLAGS)) as browser:
+            return measure(browser)
 
 
 def chromium_path(own: str) -> str | None:

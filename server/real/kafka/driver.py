@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import ClassVar
+from typing import ClassVar, NamedTuple
 
 from server.cluster.commands import Command, SetSetting
 from server.cluster.controller import refuse
@@ -44,6 +44,16 @@ CONFIGURATION = {
 PRODUCER_PARAMETERS = ("acks", "request.timeout.ms")
 TOPIC_PARAMETERS = ("min.insync.replicas", "unclean.leader.election.enable")
 FEATURES = ("eligible.leader.replicas.version",)
+
+
+class BrokerView(NamedTuple):
+    """The partition as one broker sees it."""
+
+    leader: NodeId | None
+    in_sync: tuple[NodeId, ...]
+    high_watermark: int
+    speaks_for_controller: bool
+    """True for the first running broker that can reach the controller."""
 
 
 class KafkaCluster(RealCluster):
@@ -222,6 +232,16 @@ class KafkaCluster(RealCluster):
     def in_sync(self) -> list[NodeId]:
         """Return the controller's ISR, as a broker that hears from it reports it."""
         return [self.nodes[number] for number in self._metadata(self._informed()[0]).in_sync]
+
+    def view(self, node: NodeId) -> BrokerView:
+        """Return what a running broker believes."""
+        found = self._metadata(node)
+        return BrokerView(
+            self.nodes[found.leader] if found.leader >= 0 else None,
+            tuple(self.nodes[number] for number in sorted(found.in_sync)),
+            self._brokers[node].fetch(protocol.CONSUMER)[0],
+            node == next(filter(self._has_controller, self.running()), None),
+        )
 
     def _metadata(self, node: NodeId) -> PartitionMetadata:
         if (found := self._brokers[node].metadata()) is None:

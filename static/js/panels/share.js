@@ -192,9 +192,9 @@ function downloadSection(page, fault) {
   return make("section", {}, make("h3", {}, "Download"), list);
 }
 
-/** @param {string} name */
-async function download(name) {
-  const response = await request(`export/${name}?page=${document.body.dataset.page}`).catch(() => null);
+/** @param {string} name @param {string} [page] whose room to export */
+export async function download(name, page = document.body.dataset.page) {
+  const response = await request(`export/${name}?page=${page}`).catch(() => null);
   if (response === null) throw new Error(NO_ANSWER);
   if (!response.ok) throw new Error(await refusal(response));
   saveFile(name, await response.blob());

@@ -58,7 +58,9 @@ export class SystemPanel {
     document.body.dataset.family = String(state.settings.protocol);
     this.#parameters = new Parameters(this.page, preset);
     // A lesson says itself what to try, and starting a case would end it.
-    const tries = document.body.dataset.page === "play" ? [this.#makeTries(preset)] : [];
+    const tries = ["play", "real"].includes(document.body.dataset.page ?? "")
+      ? [this.#makeTries(preset)]
+      : [];
     const below = [...tries, this.#view, makeSources(preset)];
     this.#groups = [this.#parameters.element, ...below];
     byId("script").after(this.#parameters.element);
@@ -66,9 +68,9 @@ export class SystemPanel {
   }
 
   /** @param {Preset} preset */
-  #makeTries({ title, cases }) {
+  #makeTries({ title, cases, recordings }) {
     const { page } = this;
-    const actions = cases.map(({ id, title: label }) => ({
+    const actions = [...recordings, ...cases].map(({ id, title: label }) => ({
       label,
       run: () => void page.restart({ scenario: id }),
     }));

@@ -78,5 +78,7 @@ interface Preset {
   not_modelled: string[];
   sources: string[];
   compared: { version: string; date: string; cases: number } | null;
+  /** Runs of real servers that play without them. */
+  recordings: { id: string; title: string }[];
   cases: { id: string; title: string; about: string }[];
 }

@@ -1,0 +1,120 @@
+"""`python -m server real SYSTEM`: real servers and their twin in a terminal."""
+
+from __future__ import annotations
+
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from pathlib import Path
+from queue import Empty, SimpleQueue
+
+from server.cluster.commands import CommandRefused
+from server.language import Expect, Wait, WaitUntil, parse
+from server.real.live.process import STOPPED, LiveCluster
+from server.run.run import Run
+from server.run.scenario import write_recording
+from server.run.tape import write_event
+from server.run.twin import COMPARE_US, SETTLE_US, Twin
+
+TICK_SECONDS = 0.02
+
+
+class Terminal:
+    """Plays lines of the command language on real servers, and tells what happens."""
+
+    def __init__(self, cluster: LiveCluster, say: Callable[[str], object], *, as_json: bool = False) -> None:
+        self.cluster, self.say, self.as_json = cluster, say, as_json
+        self.run = Run(scenario=cluster.scenario)
+        self.twin = Twin(cluster.scenario, cluster.tape)
+
+    def catch_up(self) -> None:
+        """Tell what has happened since the last call."""
+        tape, known = self.cluster.tape, self.twin.differences
+        self.run.advance(tape.now_us)
+        self.twin.advance(self.run.now_us)
+        self.twin.take_steps()
+        for step in self.run.take_steps():
+            if self.as_json:
+                event = tape.trace[step["sequence"]]
+                self.say(write_event(event, event.cause, event.sequence in tape.inferred).rstrip())
+            elif step["text"]:
+                self.say(f"{step['at_us'] / 1e6:8.3f} s  {step['text']}")
+        for each in self.twin.differences:
+            if each not in known and not self.as_json:
+                self.say(f"  ≠ {each.about}: {each.real} on the servers, {each.simulated} in the simulator")
+
+    def play(self, line: str) -> None:
+        """Play a command, a wait or an expectation. Raises `CommandRefused` if it's refused or fails."""
+        action = parse(line, self.run.system)
+        if isinstance(action, Wait):
+            self.wait(action.time_us)
+        elif isinstance(action, WaitUntil | Expect):
+            self.run.watch(action.expression)
+            self.wait(getattr(action, "within_us", 0), lambda: self.run.holds(action.expression))
+            if not self.run.holds(action.expression):
+                raise CommandRefused("That isn't true of the servers.")
+        else:
+            self.cluster.command(line)
+            self.catch_up()
+
+    def wait(self, time_us: int, is_over: Callable[[], bool] = bool) -> None:
+        """Keep telling for a while, or until a condition is true."""
+        self.catch_up()
+        until_us = self.run.now_us + time_us
+        while self.cluster.tape.is_live and self.run.now_us < until_us and not is_over():
+            time.sleep(TICK_SECONDS)
+            self.catch_up()
+
+    def converse(self, lines: Iterable[str]) -> bool:
+        """Play lines as they come, and return whether all of them worked."""
+        typed: SimpleQueue[str | None] = SimpleQueue()
+        threading.Thread(target=_pass_on, args=(lines, typed), daemon=True).start()
+        has_worked = True
+        while self.cluster.tape.is_live:
+            self.catch_up()
+            try:
+                if (line := typed.get(timeout=TICK_SECONDS)) is None:
+                    break
+                self.play(line)
+            except Empty:
+                continue
+            except CommandRefused as problem:
+                has_worked = False
+                print(f"  ✗ {line}: {problem}", file=sys.stderr)
+        self.wait(SETTLE_US + 2 * COMPARE_US)
+        return has_worked
+
+
+def _pass_on(lines: Iterable[str], typed: SimpleQueue[str | None]) -> None:
+    for line in map(str.strip, lines):
+        if line and not line.startswith("#"):
+            typed.put(line)
+    typed.put(None)
+
+
+def main(name: str, record: Path | None, *, as_json: bool) -> int:
+    """Play standard input. Return 0 if every line worked, 1 if one didn't, 2 if the servers failed."""
+    try:
+        cluster = LiveCluster(name)
+    except CommandRefused as problem:
+        print(problem, file=sys.stderr)
+        return 2
+    except KeyboardInterrupt:
+        return 2
+    if sys.stdin.isatty():
+        print("Type commands such as write x 1, kill A or promote B. Ctrl-D ends.", file=sys.stderr)
+    terminal, has_worked = Terminal(cluster, lambda text: print(text, flush=True), as_json=as_json), True
+    # Without a buffer, a thread that still waits for input can't get in the way when Python exits.
+    with suppress(KeyboardInterrupt), open(sys.stdin.fileno(), "rb", 0, closefd=False) as typed:
+        has_worked = terminal.converse(line.decode(errors="replace") for line in typed)
+    cluster.stop()
+    terminal.catch_up()
+    try:
+        if record is not None:
+            record.write_text("".join(write_recording(cluster.scenario)), "utf-8")
+    except OSError as problem:
+        print(f"Couldn't write {record}: {problem.strerror}.", file=sys.stderr)
+        return 2
+    return int(not has_worked) if cluster.ending == STOPPED else 2

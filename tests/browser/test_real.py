@@ -1,0 +1,65 @@
+"""Tests of the page with real servers and their twin."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.visitor import Visitor
+from tests.real_servers import installed
+from tests.serving import Server
+
+PATIENCE_MS = 120_000
+"""Real servers take as long as the machine needs."""
+
+
+@pytest.fixture(scope="module")
+def server() -> Iterator[Server]:
+    with Server(program=("-m", "tests.browser.pausable"), flags=("--real",)) as server:
+        yield server
+
+
+def shows(page: Page, selector: str, text: str) -> None:
+    expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE_MS)
+
+
+def tell(page: Page, *lines: str) -> None:
+    """Type commands, and wait until the servers have carried out each."""
+    for line in lines:
+        field = Visitor(page).palette()
+        field.fill(line)
+        with page.expect_response("**/real/command", timeout=PATIENCE_MS) as answer:
+            field.press("Enter")
+        assert answer.value.json()["ok"], answer.value.json()
+        expect(field).to_be_hidden()
+
+
+def test_real_postgresql_loses_a_write_and_its_old_primary_is_rewound(page: Page) -> None:
+    installed("postgresql")
+    Visitor(page).open()
+    page.click("#system")
+    page.get_by_role("menuitem", name="Running on this machine").click()
+    shows(page, "#real-status", "a recording")
+    page.get_by_role("button", name="Start", exact=True).click()
+    shows(page, "#real-status", "running on this machine")
+    Visitor(page).write("k", "1")
+    for diagram in ("#diagram", "#twin"):
+        shows(page, f'{diagram} .log[data-log="B"]', "k=1")
+    tell(page, "set wal_receiver_timeout 0", "cut A followers", "write k 2")
+    shows(page, '#diagram .client:has([data-id="1"])', "k=2 OK")
+    tell(page, "kill A")
+    shows(page, "#beliefs", "I'm streaming from A.” In fact: A is dead.")
+    tell(page, "promote B", "heal", "restart A")
+    shows(page, '[data-verdict="durable"]', "lost")
+    shows(page, "#beliefs", "In fact: B is the newest primary.")
+    tell(page, "rewind A", "rejoin A", "write k 3")
+    for diagram in ("#diagram", "#twin"):
+        shows(page, f'{diagram} .log[data-log="A"]', "k=3")
+    shows(page, "#differences", "Nowhere so far")
+    with page.expect_download() as saved:
+        page.get_by_role("button", name="Save as a case").click()
+    assert "rewind A" in saved.value.path().read_text("utf-8")
+    page.get_by_role("button", name="Stop", exact=True).click()
+    shows(page, "#real-status", "a recording")
