@@ -105,3 +105,18 @@ export function setText(element, text) {
   if (firstChild instanceof Text && firstChild === lastChild) firstChild.data = text;
   else element.textContent = text;
 }
+
+/** How long a button waits for confirmation. */
+const SURE_MS = 4000;
+
+/** Return whether a button was pressed a second time. The first press shows the question. @param {HTMLElement} press @param {string} question */
+export function isConfirmed(press, question) {
+  if (press.dataset.asked !== undefined) return true;
+  press.dataset.asked = press.textContent ?? "";
+  press.textContent = question;
+  setTimeout(() => {
+    press.textContent = press.dataset.asked ?? "";
+    delete press.dataset.asked;
+  }, SURE_MS);
+  return false;
+}

@@ -4,8 +4,8 @@
  * displays the result and turns clicks into requests. All steps are in the page from the start.
  */
 import { address } from "../connection.js";
-import { byId, make, setText } from "../dom.js";
-import { isConfirmed, Panel as Controls } from "../panels/controls.js";
+import { byId, isConfirmed, make, setText } from "../dom.js";
+import { Panel as Controls } from "../panels/controls.js";
 import { Caption, drawMeasured } from "./caption.js";
 import { followFilms, nameClients } from "./film.js";
 import { mark, offerPointing, words } from "./marks.js";

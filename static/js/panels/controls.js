@@ -4,7 +4,7 @@
  * action here is a command, and everything shown is read back from the run.
  */
 import { request } from "../connection.js";
-import { byId, make, makeButton, replaceKeepingFocus, setText } from "../dom.js";
+import { byId, isConfirmed, make, makeButton, replaceKeepingFocus, setText } from "../dom.js";
 import { apart, duration, lastIndex, majority, replicaOf, roleLabels, skinOf, worded } from "../store.js";
 
 const field = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
@@ -30,20 +30,6 @@ const CLOCKS = [50, 80, 100, 125];
 const LOADS = { gentle: 0.5, busy: 8 };
 /** Above this many operations per second, a client counts as busy. */
 const GENTLE_MAX = 2;
-/** How long a button waits for confirmation. */
-const SURE_MS = 4000;
-
-/** Return whether a button was pressed a second time. The first press shows the question. @param {HTMLElement} press @param {string} question */
-export function isConfirmed(press, question) {
-  if (press.dataset.asked !== undefined) return true;
-  press.dataset.asked = press.textContent ?? "";
-  press.textContent = question;
-  setTimeout(() => {
-    press.textContent = press.dataset.asked ?? "";
-    delete press.dataset.asked;
-  }, SURE_MS);
-  return false;
-}
 
 /** Return whether a scenario is a story. A story checks its outcome several times; a plain cluster checks at most that it's ready. @param {Scenario} scenario */
 const isStory = ({ expects }) => expects > 1;
