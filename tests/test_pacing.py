@@ -16,9 +16,7 @@ TICKS_PER_SECOND = 20
 
 
 def one_run(start: Start | None = None) -> Run:
-    return Run(
-        settings={"system": "raft", "operation-timeout": 9_000_000, **(start.settings if start else {})}
-    )
+    return Run(settings={"system": "raft", **(start.settings if start else {})})
 
 
 def two_runs() -> Lanes:
@@ -58,7 +56,7 @@ def test_heartbeats_and_background_traffic_pass_in_real_time() -> None:
 
 
 def test_a_wait_passes_quickly_although_messages_are_repeated() -> None:
-    """A leader that resends a write ten times a second doesn't stall the clock."""
+    """A lone member that keeps asking for votes doesn't stall the clock."""
     run = two_runs()
-    watch(run, 8, "kill followers", "write x 1")
-    assert run.now_us > 9_000_000
+    watch(run, 5, "kill A", "kill B")
+    assert run.now_us > 10_000_000
