@@ -119,7 +119,9 @@ def step_of_run(lesson: Lesson, run: str) -> Step:
 def _opening(scenes: Scenes, lesson: Lesson, setups: tuple[Setup, ...], seed: int | None) -> Opening:
     use = next((setup.use for setup in setups if setup.use), lesson.scene)
     scene = scenes.find(use)
-    settings = {**scene.settings, **lesson.settings}
+    # A lesson's settings are made for its own system: a run of another one starts from that one's defaults.
+    has_own_system = any("system" in setup.settings for setup in setups)
+    settings = {**scene.settings, **({} if has_own_system else lesson.settings)}
     lines = list(scene.script)
     for setup in setups:
         settings |= setup.settings

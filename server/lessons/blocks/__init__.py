@@ -25,6 +25,7 @@ from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Senior
 from server.lessons.blocks.track import Track
 from server.lessons.blocks.tries import Tries
+from server.lessons.blocks.your_system import YourSystem
 
 LESSON: dict[str, type[Block]] = {
     "scene": Setup,
@@ -38,6 +39,7 @@ LESSON: dict[str, type[Block]] = {
     "quiz": Question,
     "poster": Poster,
     "track": Track,
+    "your_system": YourSystem,
     "note": Note,
 }
 INTERVIEW: dict[str, type[Block]] = {
@@ -48,7 +50,9 @@ INTERVIEW: dict[str, type[Block]] = {
     "follow_ups": FollowUps,
     "rubric": Rubric,
 }
-CHALLENGE = {name: kind for name, kind in LESSON.items() if name not in ("predict", "observe", "try")}
+CHALLENGE = {
+    name: kind for name, kind in LESSON.items() if name not in ("predict", "observe", "try", "your_system")
+}
 
 BLOCKS = {"lesson": LESSON, "interview": INTERVIEW, "challenge": CHALLENGE}
 """The blocks that each kind of file can contain, by name."""

@@ -1,0 +1,49 @@
+"""The `your_system` block: what real systems do where the lesson's answer isn't everybody's."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any, Self
+
+from server.lessons.blocks.block import Say
+from server.lessons.blocks.sentences import Sentence, Sentences, read_sentence
+from server.lessons.fields import Fields
+from server.systems import SYSTEMS
+
+SCENE = "three-nodes"
+"""The scene that these runs begin with. The lesson's own has settings that a real system may not have."""
+
+
+@dataclass(frozen=True, slots=True)
+class YourSystem(Sentences):
+    """One question, and each system's answer with the run that proves it."""
+
+    ask: str
+
+    once_per = "file"
+
+    @classmethod
+    def read(cls, fields: Fields, step: str, number: int) -> Self:
+        """Read the question and the answers."""
+        return cls(fields.records("answers", _read_answer, at_least=2), fields.text("ask"))
+
+    def spoken(self, say: Say, key: str) -> Self:
+        """Replace the question and the answers."""
+        return replace(Sentences.spoken(self, say, key), ask=say(f"{key}.ask", self.ask))
+
+    def page(self) -> dict[str, Any]:
+        """Return the question and the answers."""
+        return {**Sentences.page(self), "ask": self.ask}
+
+    def is_done(self, played: Mapping[str, bool]) -> bool:
+        """Return True: nobody has to play a system that they don't use."""
+        return True
+
+
+def _read_answer(fields: Fields) -> Sentence:
+    answer = read_sentence(fields)
+    if answer.id not in SYSTEMS:
+        raise fields.error("id", f"name a system: {', '.join(SYSTEMS)}.")
+    settings = {"system": answer.id, **answer.setup.settings}
+    return replace(answer, setup=replace(answer.setup, use=answer.setup.use or SCENE, settings=settings))
