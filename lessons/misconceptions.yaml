@@ -95,6 +95,11 @@ M-FAILOVER-LOSSLESS:
   tempting: The service is back within seconds, and nobody reports an error.
   lesson: failover
   step: emergency
+M-FAILOVER-IS-BUILT-IN:
+  belief: A database that replicates also replaces its leader by itself.
+  tempting: Managed services do both, so it's easy to think that the database does.
+  lesson: real-system
+  step: bet
 M-EVEN-IS-SAFER:
   belief: Four nodes are safer than three.
   tempting: You do get one more copy of the data.
