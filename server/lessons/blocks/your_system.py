@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Self
 
 from server.lessons.blocks.block import Say
+from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences, read_sentence
 from server.lessons.fields import Fields
 from server.systems import SYSTEMS
@@ -45,5 +46,5 @@ def _read_answer(fields: Fields) -> Sentence:
     answer = read_sentence(fields)
     if answer.id not in SYSTEMS:
         raise fields.error("id", f"name a system: {', '.join(SYSTEMS)}.")
-    settings = {"system": answer.id, **answer.setup.settings}
-    return replace(answer, setup=replace(answer.setup, use=answer.setup.use or SCENE, settings=settings))
+    settings = {"system": answer.id, "clients": 1, **answer.setup.settings}
+    return replace(answer, setup=Setup(answer.setup.use or SCENE, settings, fields.commands("before")))
