@@ -79,7 +79,9 @@ def _unbroken(title: str, claim: str, waits_for: str) -> Verdict:
 
 
 def seconds(time_us: int) -> str:
-    """Format virtual time to the hundredth of a second: `4.21 s`."""
+    """Format virtual time to the hundredth of a second: `4.21 s`. Less than that is `0.6 ms`."""
+    if 0 < time_us < 10_000:
+        return f"{time_us / 1_000:.2g} ms"
     hundredths = (time_us + 5_000) // 10_000
     return f"{hundredths // 100}.{hundredths % 100:02d} s"
 
