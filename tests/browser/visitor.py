@@ -173,7 +173,7 @@ class Visitor:
 
     def cell(self, letter: str, label: str) -> Locator:
         """Return the cells of a node's log with exactly this label."""
-        return self.log(letter).locator(".cell", has_text=re.compile(f"^{re.escape(label)}$"))
+        return self.log(letter).locator(".cell:visible", has_text=re.compile(f"^{re.escape(label)}$"))
 
     def tab(self, name: str) -> Locator:
         """Return a tab of the dock."""
