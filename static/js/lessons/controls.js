@@ -60,6 +60,8 @@ export function hideControls(offers) {
     for (const control of document.querySelectorAll(`.side ${selector}`))
       control.toggleAttribute("data-kept", isKept);
   }
+  // A real system's settings are built later, once its preset has loaded.
+  document.body.toggleAttribute("data-settings-locked", !isOffered(offers, "set acks 1"));
   const isBare = offers?.only?.length === 0;
   document.body.toggleAttribute("data-bare", isBare); // The cluster takes over the controls' space.
   const says = document.getElementById("kept-says") ?? make("p", { id: "kept-says", className: "hint" });

@@ -36,6 +36,8 @@ export class Panel {
   /** @type {Map<string, Question>} */
   #questions = new Map();
   #step = "";
+  /** The room's step while the one in the address is being opened. It must not flash up. @type {string | undefined} */
+  #leftStep;
   /** The step's available commands, as shown. */
   #offers = "[null,null]";
   #isPlain = document.body.hasAttribute("data-plain");
@@ -219,7 +221,7 @@ export class Panel {
     const lesson = store.lesson?.id === this.id ? store.lesson : null;
     if (!this.#isAsked) this.#arrive(lesson);
     if (lesson === null) return this.#drawAbsence();
-    if (lesson === this.#drawn) return;
+    if (lesson === this.#drawn || lesson.step === this.#leftStep) return;
     if (isOutdated(lesson, this.root)) return;
     const before = this.#drawn;
     this.#drawn = lesson;
@@ -236,7 +238,9 @@ export class Panel {
     const isSpoken = (lesson?.language ?? undefined) === this.language;
     const isThere = lesson !== null && isSpoken && (step === undefined || step === lesson.step);
     if (isThere && !this.isOnWall) return; // On the wall, time has to stop even so.
+    if (step !== undefined && step !== lesson?.step) this.#leftStep = lesson?.step;
     void this.act({ action: "open", lesson: this.id, step, language: this.language }).then((isOpen) => {
+      this.#leftStep = undefined;
       if (!isOpen) this.#sayAbsent();
     });
   }
