@@ -119,7 +119,7 @@ class Visit:
 
 
 STORY = [
-    ("x=1 is on three machines. A is the leader, and you’re client 1. Send x=2 to A.", "Write x=2", False),
+    ("x=1 is on three machines. A is the leader. Give it x=2.", "Write x=2", False),
     ("A has it, and you have your OK. What if A loses power right now?", "Cut A’s power", False),
     ("B takes over. Does B know x=2?", "Ask B for x", True),
     (

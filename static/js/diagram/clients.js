@@ -224,3 +224,6 @@ function lastWords(operation, state) {
     ? { texts: [`${found}, stale${at}`, `${found}, stale`, "stale"], class: "doubt" }
     : { texts: [`${found}${at}`, found], class: "good" };
 }
+
+/** Drop the timestamp from those words, for pages without a clock. @param {string} text */
+export const withoutTime = (text) => text.replace(/ at [\d.]+ s$/, "");

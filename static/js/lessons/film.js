@@ -1,5 +1,6 @@
 // @ts-check
 /** Makes the diagram tell a plain lesson's story: clients get their names, and captions become subtitles. */
+import { withoutTime } from "../diagram/clients.js";
 import { wording } from "../diagram/svg.js";
 import { byId, make, setText } from "../dom.js";
 
@@ -23,7 +24,7 @@ export function withNames(text, names) {
  */
 export function nameClients(names) {
   wording.of = (text) =>
-    document.body.hasAttribute("data-plain") ? withNames(text.replace(/ at [\d.]+\ss$/, ""), names) : text;
+    document.body.hasAttribute("data-plain") ? withNames(withoutTime(text), names) : text;
 }
 
 /** Don't mark a write as lost while the leader that accepted it still leads. @param {Page} page @param {boolean} isPlaying */

@@ -60,6 +60,7 @@ function offerWayBack(show) {
     verdict = /** @type {CustomEvent<Element | null>} */ (event).detail;
     button.textContent = verdict === null ? "Back to the lesson" : "See what happened";
     button.hidden = document.body.dataset.pane === "lesson";
+    button.scrollIntoView({ block: "nearest" });
   });
   document.getElementById("pane-lesson")?.addEventListener("click", hide);
 }

@@ -5,6 +5,8 @@
  * `turnOf` says what is true now, and how to go on from there.
  */
 import { address } from "../connection.js";
+import { withoutTime } from "../diagram/clients.js";
+import { wording } from "../diagram/svg.js";
 import { byId, make, setText } from "../dom.js";
 import { replicaOf } from "../store.js";
 
@@ -91,7 +93,7 @@ function copied(state, leader, write) {
     if (write.id === 1)
       return {
         ...offered(`${KEY}=2`),
-        asks: `${what} is on ${COUNTS[copies]} machines. ${leader} is the leader, and you’re client ${CLIENT}. Send ${KEY}=2 to ${leader}.`,
+        asks: `${what} is on ${COUNTS[copies]} machines. ${leader} is the leader. Give it ${KEY}=2.`,
         isFirst: true,
       };
     if (isAsync(state) && isTold)
@@ -273,6 +275,7 @@ export class Panel {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
+    wording.of = toVisitor;
     byId("next").addEventListener("click", () => {
       const { next, isLast } = this.#turn;
       if (isLast) location.assign(byId("next").dataset.lesson ?? address("lessons"));
@@ -383,3 +386,11 @@ const marked = (text) =>
     const means = part.includes("=") ? "entry" : part.toLowerCase();
     return position % 2 === 0 ? part : make("span", { "data-means": means }, part);
   });
+
+/** Reword a text of the diagram so that the client is "you". @param {string} text */
+export function toVisitor(text) {
+  return withoutTime(text)
+    .replace(/^Client 1(?:( \w+)s\b)?/, "You$1")
+    .replace("get its", "get your")
+    .replace("client 1", "you");
+}
