@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from dataclasses import fields, is_dataclass
 from typing import Any
 
 from server.cluster.commands import Command
@@ -64,7 +65,10 @@ def _plain(value: Any) -> Any:
         names = getattr(value, "_fields", None)
         if names is None:
             return [_plain(each) for each in value]
-        record = {name: _plain(each) for name, each in zip(names, value, strict=True)}
-        kind = getattr(value, "kind", None)
-        return record if "kind" in record or kind is None else {"kind": kind, **record}
-    return value
+    elif is_dataclass(value):
+        names = [each.name for each in fields(value)]
+    else:
+        return value
+    record = {name: _plain(getattr(value, name)) for name in names}
+    kind = getattr(value, "kind", None)
+    return record if "kind" in record or kind is None else {"kind": kind, **record}
