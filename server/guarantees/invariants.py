@@ -202,8 +202,9 @@ class Invariants:
         return [self._disagreement(replica.node, index, term, known)]
 
     def _disagreement(self, node: NodeId, index: int, term: int, known: Record) -> Finding:
+        label = "an empty entry" if known.entry.kind == "noop" else known.entry.label
         says = (
-            f"{node} treated entry {index} of term {term} as committed, but {known.entry.label} of term "
+            f"{node} treated entry {index} of term {term} as committed, but {label} of term "
             f"{known.term} was committed there."
         )
         return self.state_machine_agreement.break_with(says, *_operations(known.entry))

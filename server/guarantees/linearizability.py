@@ -373,10 +373,10 @@ def explain(key: str, operations: Sequence[HistoryOperation], initial: str | Non
                 "that read began."
             )
         if (earlier := _returned_to(operations, written, last)) is not None:
-            return (
-                f"Not linearizable: {key} was read as {_shown(earlier)} and then as {value}, although "
-                f"{value} had been written before both reads began."
-            )
+            reads = f"Not linearizable: {key} was read as {_shown(earlier)} and then as {value}"
+            if last.value is None:
+                return f"{reads}, although nobody deleted it in between."
+            return f"{reads}, although {value} had been written before both reads began."
     these = "this operation" if count == 1 else f"these {count} operations"
     return f"Not linearizable: no order of {these} explains the values of {key}."
 

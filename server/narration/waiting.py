@@ -57,7 +57,8 @@ def _too_many(memory: Memory, condition: Condition) -> str:
     count = len(condition.nodes)
     are = "is" if count == 1 else "are"
     of = "" if memory.settings.get("semi-sync-nodes", "all") == "all" else " that may count"
-    return f"{counted(condition.needed, 'follower')}, but there {are} only {count}{of}"
+    few = f"only {count}" if count else "none"
+    return f"{counted(condition.needed, 'follower')}, but there {are} {few}{of}"
 
 
 def _condition(memory: Memory, leader: NodeId, entry: LogEntry, shard: int) -> Condition:
