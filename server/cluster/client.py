@@ -221,6 +221,10 @@ class Client:
                 self._on_lost_session(pending, source, message)
             case "refused":
                 self._on_refusal(pending, source, message)
+            case "down" if self.discovery.uses_metadata and pending.leader_only and not pending.is_pinned:
+                if message.attempt in pending.unanswered:
+                    self._answered(pending, message)
+                    self._await_leader(pending, message.attempt)
             case "read only" | "follower" | "not leader" | "down" if (
                 self.discovery.follows_redirects and not pending.is_pinned
             ):
@@ -253,6 +257,17 @@ class Client:
             # There's no redirect to follow: ask again after half a heartbeat.
             action = partial(self.ask_again, pending.operation)
             self.simulation.set_timer(self.simulation.settings.heartbeat_us // 2, action, None)
+
+    def _await_leader(self, pending: Pending, attempt: int) -> None:
+        """Hold a request back while the metadata names a dead leader, as Kafka's clients do."""
+        if pending.operation not in self.pending or attempt != pending.attempt:
+            return
+        leader = self.discovery.leader(pending.shard)
+        if self.discovery.has_crashed(leader):
+            action = partial(self._await_leader, pending, attempt)
+            self.simulation.set_timer(self.simulation.settings.heartbeat_us // 2, action, None)
+        else:
+            self._resend(pending, leader, "no leader known" if leader == pending.target else "redirected")
 
     def _on_key_moved(self, pending: Pending, message: ClientReply) -> None:
         if message.attempt in pending.unanswered:

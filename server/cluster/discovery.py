@@ -2,6 +2,7 @@
 
 - `redirects`: the client knows all nodes. It believes what they answer, and forgets a leader that's silent.
   Where followers fetch, it also asks for metadata when it can't connect to its leader. That takes no time.
+- `connections`: the same, but the client keeps a connection to each node, so it knows which have crashed.
 - `names`: the client knows one name per shard, as in DNS. The name moves to a new leader at once, but the
   client keeps using its last lookup until `name-cache` is over. A lookup takes no time.
 - `proxy`: a proxy on the client's machine checks the nodes once per heartbeat, as HAProxy does with Patroni.
@@ -15,6 +16,7 @@ from typing import TYPE_CHECKING
 
 from server.cluster.events import LeaderLearned
 from server.cluster.messages import NodeId
+from server.cluster.settings import ONE_ADDRESS
 
 if TYPE_CHECKING:
     from server.cluster.client import Client
@@ -53,9 +55,18 @@ class Discovery:
         """Return the believed leader of a shard or, without one, the next node to ask."""
         if self._cached_until_us and self._cached_until_us[shard] <= self.simulation.now_us:
             self._look_up(shard)
-        if self.simulation.settings.protocol == "fetch" and self.follows_redirects:
+        if self.uses_metadata:
             self._refresh_metadata(shard)
-        return self.leaders[shard] or self.client.balancer.next_in_turn(shard)
+        node = self.leaders[shard] or self.client.balancer.next_in_turn(shard)
+        if self.simulation.settings.discovery == "connections" and self.has_crashed(node):
+            nodes = self.simulation.placements[shard].nodes
+            return min((each for each in nodes if not self.has_crashed(each)), default=node)
+        return node
+
+    def has_crashed(self, node: NodeId) -> bool:
+        """Return whether an attempt to connect to a node would be refused."""
+        machine = self.simulation.nodes.get(node)
+        return machine is None or machine.state == "dead"
 
     def _believe(self, shard: int, node: NodeId | None) -> None:
         simulation = self.simulation
@@ -70,7 +81,12 @@ class Discovery:
     @property
     def follows_redirects(self) -> bool:
         """False if the client has only one address: a name, or its proxy."""
-        return self.simulation.settings.discovery == "redirects"
+        return self.simulation.settings.discovery not in ONE_ADDRESS
+
+    @property
+    def uses_metadata(self) -> bool:
+        """True if the client looks up the leader instead of trying one node after another."""
+        return self.simulation.settings.protocol == "fetch" and self.follows_redirects
 
     def on_answer(self, shard: int, leader: NodeId | None) -> None:
         """Believe what an answer says about the leader."""

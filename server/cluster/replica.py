@@ -69,6 +69,8 @@ class Replica:
 
     needs_majority = True
     """True if a majority must agree on who belongs to the cluster."""
+    has_connections = False
+    """True if a dead node refuses connections. If not, it's silent, like a machine without power."""
     applies_unflushed = False
     """True if entries can be read before they're on disk."""
 
@@ -140,7 +142,14 @@ class Replica:
         raise NotImplementedError
 
     def on_undelivered(self, source: Address, message: Message) -> None:
-        """React to a message that finds this node dead. A machine without power says nothing."""
+        """Refuse a client's connection, as the operating system does after the server has crashed."""
+        if self.has_connections and isinstance(message, ClientRequest) and self._is_first_copy(message):
+            self.reject(source, message, "down")
+
+    def reject(self, client: Address, request: ClientRequest, error: str) -> None:
+        """Answer a request with an error, such as `read only`: it certainly wasn't done here."""
+        self.record(RequestRefused, request.operation, error, None)
+        self.send(client, ClientReply(request.operation, request.attempt, error, None, 0, None))
 
     def _is_first_copy(self, request: ClientRequest) -> bool:
         """Return whether to handle this attempt. As over a TCP connection, duplicates of a change are

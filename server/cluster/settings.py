@@ -261,6 +261,9 @@ _NEED_IDS = {
     "keep-unapplied": False, "recover-as": "follower", "strict-order": True,
 }  # fmt: skip
 
+ONE_ADDRESS = ("names", "proxy")
+"""The values of `discovery` with which a client can't choose a node, so it can't follow a redirect."""
+
 READ_ROUTES = ("leader", "any", "round-robin", "least-busy", "best-of-two", "nearest", "sticky")
 """Ways to choose the node for a read, besides naming one."""
 
@@ -475,8 +478,9 @@ _TABLE = (
             minimum=0, maximum=10),
     Setting("discovery", "discovery", "choice",
             "How clients find a new leader: they ask the nodes (redirects), look up a name and cache the "
-            "answer (names), or use a proxy that checks the nodes once per heartbeat (proxy).",
-            choices=("redirects", "names", "proxy")),
+            "answer (names), or use a proxy that checks the nodes once per heartbeat (proxy). With "
+            "connections, they ask the nodes, but skip those that have crashed.",
+            choices=("redirects", "names", "proxy", "connections")),
     Setting("name-cache", "name_cache_us", "time",
             "How long a client keeps the answer when it looks up the leader's name, like a TTL in DNS.",
             minimum=0, maximum=600 * SECOND),

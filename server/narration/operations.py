@@ -7,6 +7,7 @@ from typing import Any
 
 from server.cluster import commands, events
 from server.cluster.events import Event
+from server.cluster.settings import ONE_ADDRESS
 from server.guarantees import Life
 from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.standbys import ANSWERS, ENDINGS
@@ -59,7 +60,7 @@ def _retried(memory: Memory, event: events.OperationRetried) -> Telling | None:
         return None  # The caption before says it.
     if operation.is_on_leader_path and (stale := _stale_address(memory, event.target)):
         return bad(f"{who} sends {operation.noun} again, but its {stale}.", precise)
-    if event.reason == "no leader known" and _discovery(memory) != "redirects":
+    if event.reason == "no leader known" and _discovery(memory) in ONE_ADDRESS:
         return info(f"{who} sends {operation.noun} again, to {event.target}.", precise)
     if event.reason == "no answer":
         return bad(f"{who} got no answer, so it sends {operation.noun} again, to {event.target}.", precise)
@@ -78,7 +79,7 @@ def _stale_address(memory: Memory, target: str) -> str:
 
 def _learned(memory: Memory, event: events.LeaderLearned) -> Telling | None:
     """Tell how a name or a proxy leads to the new leader. Redirects have captions of their own."""
-    if event.after_us is None or _discovery(memory) == "redirects":
+    if event.after_us is None or _discovery(memory) not in ONE_ADDRESS:
         return None
     found = f"{event.leader}, which took over {spoken(event.after_us)} ago"
     if _discovery(memory) == "proxy":
@@ -126,7 +127,7 @@ def _refused(memory: Memory, event: events.RequestRefused) -> Telling | None:
         return bad(f"{node} refuses {operation.noun}: too few followers are in sync.", precise)
     if event.reason == "queue full":
         return bad(f"{node} refuses {operation.noun}: too many requests are waiting for it already.", precise)
-    if event.reason == "not leader" and _discovery(memory) != "redirects":
+    if event.reason == "not leader" and _discovery(memory) in ONE_ADDRESS:
         return info(f"{node} isn't the leader, so it refuses {operation.noun}.", precise)
     if event.leader is None:
         return info(f"{node} isn't the leader and doesn't know who is. {who} has to try another.", precise)

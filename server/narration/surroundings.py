@@ -61,6 +61,7 @@ _PLAIN_SETTINGS: dict[tuple[str, str | int | bool], str] = {
     ("delivery", "by-hand"): "Time is paused. A message now arrives only when you deliver it.",
     ("delivery", "automatic"): "Messages arrive by themselves again.",
     ("discovery", "redirects"): "Clients now find the leader by asking the nodes.",
+    ("discovery", "connections"): "Clients now find the leader by asking the nodes that haven't crashed.",
     ("discovery", "names"): "Clients now find the leader by looking up its name, and they cache the answer.",
     ("discovery", "proxy"): "Each client now uses a proxy, which keeps checking which node leads.",
     ("level", "received"): "A follower now confirms a write as soon as it's in memory.",

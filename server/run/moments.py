@@ -63,11 +63,10 @@ def reading_ms(text: str) -> int:
 
 
 _ASKS_AGAIN = {
-    "redirects": " instead",
     "names": ", where its cached name points",
     "proxy": ", through its proxy",
 }
-"""The end of the caption for another attempt, by the `discovery` setting."""
+"""The end of the caption for another attempt, for each `discovery` that has only one address."""
 
 
 class Moments:
@@ -309,7 +308,7 @@ class Moments:
             case ClientRequest(operation=number):
                 operation = self._followed(number)
                 if operation is not None and not self._keeps_retrying(operation):
-                    again = _ASKS_AGAIN[self._state["settings"]["discovery"]]
+                    again = _ASKS_AGAIN.get(self._state["settings"]["discovery"], " instead")
                     what = f" to {_request(operation)}" if operation["attempts"] == 1 else again
                     text = f"Client {event.source} asks {event.target}{what}."
                     self._phase, self._asked_us = ASKING, event.at_us
@@ -415,7 +414,7 @@ class Moments:
         if message.outcome == "refused":
             if message.leader is None:
                 return f"{node} isn't the leader and doesn't know who is."
-            if self._state["settings"]["discovery"] != "redirects":
+            if self._state["settings"]["discovery"] in _ASKS_AGAIN:
                 return f"{node} isn't the leader, so it refuses."
             return f"{node} isn't the leader. It sends client {operation['client']} to {message.leader}."
         if message.outcome in ANSWERS:

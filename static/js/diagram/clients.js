@@ -69,7 +69,7 @@ export function linkOf(state, layout, client) {
 
 /** Say where a client's cached name or proxy points, and how long it took to find a new leader. @param {ClusterState} state @param {string} client */
 function addressWords({ settings: { discovery }, clients, leaders }, client) {
-  if (discovery === "redirects") return "";
+  if (discovery !== "names" && discovery !== "proxy") return "";
   const { knows, noticed_us, cached_until_us } = clients[client];
   const isRight = knows[0] === leaders[0];
   const isProxy = discovery === "proxy";

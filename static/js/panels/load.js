@@ -73,6 +73,7 @@ export function showLoad(page) {
         ["redirects", "redirects"],
         ["names", "a cached name"],
         ["proxy", "a proxy"],
+        ["connections", "connections"],
       ],
       ({ settings }) => String(settings.discovery),
       (way) => send(() => [`set discovery ${way}`]),

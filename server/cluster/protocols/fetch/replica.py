@@ -30,6 +30,7 @@ class FetchReplica(Replica):
     """One replica of a partition. The first replica on each machine also sends the machine's heartbeats."""
 
     needs_majority = False
+    has_connections = True
     applies_unflushed = True
 
     def __init__(self, machine: Node, shard: int) -> None:

@@ -4,16 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import RequestRefused
 from server.cluster.log import ReplicatedLog
 from server.cluster.messages import (
-    Address,
     AppendEntries,
     AppendEntriesReply,
-    ClientReply,
-    ClientRequest,
     InstallSnapshot,
-    Message,
     NodeId,
     NodeMessage,
     TimeoutNow,
@@ -31,8 +26,6 @@ class PrimaryReplica(Replica):
 
     needs_majority = False
     can_rewind = True
-    has_connections = False
-    """True if clients notice at once that a node is dead."""
 
     def __init__(self, machine: Node, shard: int) -> None:
         super().__init__(machine, shard)
@@ -53,16 +46,6 @@ class PrimaryReplica(Replica):
                 self.role.on_append_entries_reply(source, message)
         elif isinstance(message, TimeoutNow) and source == self.upstream and message.term >= self.term:
             self.lead(message.successor_term, "handed over", ())
-
-    def on_undelivered(self, source: Address, message: Message) -> None:
-        """Refuse a client's connection, as the operating system does after the server has crashed."""
-        if self.has_connections and isinstance(message, ClientRequest) and self._is_first_copy(message):
-            self.reject(source, message, "down")
-
-    def reject(self, client: Address, request: ClientRequest, error: str) -> None:
-        """Answer a write with an error, such as `read only`: it certainly wasn't done here."""
-        self.record(RequestRefused, request.operation, error, None)
-        self.send(client, ClientReply(request.operation, request.attempt, error, None, 0, None))
 
     # --- roles --------------------------------------------------------------------------------------
 

@@ -26,9 +26,10 @@ class Standby(Follower):
         self._delay: Timer | None = None
 
     def on_client_request(self, source: Address, request: ClientRequest) -> None:
-        """Answer a read. The setting `standby-writes` says what happens to a write."""
-        if request.operation_kind != "read" and self.machine.settings.standby_writes == "error":
-            self.replica.reject(source, request, "read only")
+        """Answer a read. The setting `standby-writes` says what happens to a request for the primary."""
+        is_read = request.operation_kind == "read"
+        if (request.leader_only or not is_read) and self.machine.settings.standby_writes == "error":
+            self.replica.reject(source, request, "follower" if is_read else "read only")
         else:
             super().on_client_request(source, request)
 
