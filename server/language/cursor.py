@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from server.cluster.messages import ACTORS
 from server.language.words import LanguageError, shown, suggestion
 from server.systems import TEXTBOOK, System
 
@@ -36,7 +37,9 @@ class Cursor:
         self, text: str, nodes: Sequence[str], clients: Sequence[str], system: System = TEXTBOOK
     ) -> None:
         self.text = text
-        self.nodes = nodes
+        self.ends = nodes
+        """Node letters and other actors, such as the controller, to offer as the ends of a link."""
+        self.nodes = [each for each in nodes if each not in ACTORS]
         """Node letters to offer in completion."""
         self.clients = clients
         self.system = system

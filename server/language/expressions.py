@@ -12,6 +12,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, NamedTuple
 
+from server.cluster.messages import ACTORS
 from server.cluster.settings import NODE_LETTERS, SETTINGS
 from server.language import evaluation
 from server.language.evaluation import COMPARISONS, Expression, Part, Run, Watch, constant
@@ -404,6 +405,9 @@ class ExpressionReader(TokenReader):
     def _argument(self, token: Token, kind: Kind) -> Part:
         if kind in (NODE, END):
             self._peek(*NODE_LETTERS[:3], *_ROLES)
+        if kind is END and self._peek().text in ACTORS:
+            actor = self._take()
+            return Part(END, constant(actor.text), actor.at, actor.text, True)
         part = self._settled(self._sum(), NODE if kind is END else kind)
         if kind is END and part.kind is NUMBER and part.literal:
             return part._replace(run=constant(part.source))

@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from server.cluster.commands import CommandRefused
+from server.cluster.messages import ACTORS
 from server.cluster.settings import SECOND, SETTINGS
 from server.cluster.shards.routing import Routing, no_such_shard
 from server.guarantees import Judges
@@ -213,7 +214,10 @@ class Facts:
     def link(self, source: str, target: str) -> tuple[str, str]:
         """Return one direction of a link. Raises `CommandRefused` if this run lacks one of the ends."""
         for end in (source, target):
-            if end not in self.state["nodes"] and end not in self.state["clients"]:
+            if end in ACTORS:
+                if end not in self.state["others"]:
+                    raise CommandRefused(f"There is no {end} in this run.")
+            elif end not in self.state["nodes"] and end not in self.state["clients"]:
                 if end.isdigit():
                     raise CommandRefused(f"There is no client {end} in this run.")
                 self.machine(end)
@@ -229,8 +233,8 @@ class Facts:
         own = self.link_facts(link).get("latency_us")
         if own is not None:
             return int(own)
-        between_nodes = all(end in self.state["nodes"] for end in link)
-        return int(self.state["settings"]["latency" if between_nodes else "client-latency"])
+        is_to_client = any(end in self.state["clients"] for end in link)
+        return int(self.state["settings"]["client-latency" if is_to_client else "latency"])
 
     def setting(self, name: str, letter: str | None = None) -> Any:
         """Return a setting's stored value, for the cluster or for one node; None if it's `none`."""

@@ -9,30 +9,39 @@ from server.language.grammar import GROUPS, ROWS, Row
 from server.language.slots import print_value
 from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION, Field
 from server.language.words import LanguageError, shown, suggestion
+from server.systems import PARAMETERS, SYSTEMS, System
+from server.systems.parameters import AmountParameter, Parameter
 
 _FIELD_TITLES = {NODE: "Node fields", LOG: "Log fields", LINK: "Link fields", OPERATION: "Operation fields"}
-_TOPICS = ("commands", "settings", "facts", *GROUPS)
+_TOPICS = ("commands", "settings", "facts", "systems", *GROUPS)
 
 
 def help_text(topic: str | None = None) -> str:
-    """Return help for a group, a command, a setting or a fact; for all commands if `topic` is None.
+    """Return help for a group, a command, a setting, a fact or a system; for all commands if `topic` is None.
 
     Raises `LanguageError` for an unknown topic.
     """
     if topic is None or topic.lower() == "commands":
         lines = [line for group in GROUPS for line in ("", group.capitalize(), *_group_lines(group))]
-        closing = "For more, try help settings, help facts, or help and the name of a command."
+        closing = "For more, try help settings, help facts, help systems, or help and the name of a command."
         return "\n".join((*lines[1:], "", closing))
     name = topic.lower().replace("_", "-")
     if name == "settings":
         return "\n".join(line for row in SETTINGS.values() for line in _setting_lines(row))
     if name in ("facts", "expressions"):
         return _facts_text()
+    if name in ("system", "systems"):
+        return _systems_text()
     lines = [line for row in ROWS if name in (row.words[0], row.group) for line in _command_lines(row)]
     lines += _setting_lines(SETTINGS[name]) if name in SETTINGS else []
     lines += _fact_lines(topic.lower())
+    for system in SYSTEMS.values():
+        if name in (system.name, system.title.lower()):
+            lines += _system_lines(system)
+        elif topic.lower() in system.parameters:
+            lines += [f"In {system.title}", *_parameter_lines(system.parameters[topic.lower()])]
     if not lines:
-        known = (*_TOPICS, *(row.words[0] for row in ROWS), *SETTINGS, *FACTS, *CALLS)
+        known = (*_TOPICS, *(row.words[0] for row in ROWS), *SETTINGS, *FACTS, *CALLS, *SYSTEMS, *PARAMETERS)
         hint = suggestion(topic, known) or f" Topics: {', '.join(_TOPICS)}."
         raise LanguageError(f"There is no help on {shown(topic)}.{hint}", topic, 0, known)
     return "\n".join(lines)
@@ -61,6 +70,30 @@ def _setting_lines(row: Setting) -> list[str]:
         else ""
     )
     return [f"{row.name}: {values} (default {plain})", f"    {row.says}{notes}"]
+
+
+def _systems_text() -> str:
+    lines = [f"  {each.name:12}{each.title}: {each.about}" for each in SYSTEMS.values()]
+    closing = "A scenario file chooses one with system: kafka. To see its settings, try help kafka."
+    return "\n".join(("Systems", *lines, "", closing))
+
+
+def _system_lines(system: System) -> list[str]:
+    lines = [f"{system.title} (system: {system.name})", f"  {system.about}"]
+    if system.parameters:
+        lines += ["", *(line for each in system.parameters.values() for line in _parameter_lines(each))]
+        lines += ["", "Not modelled", *(f"  {text}" for text in system.not_modelled)]
+    return lines
+
+
+def _parameter_lines(parameter: Parameter) -> list[str]:
+    if isinstance(parameter, AmountParameter):
+        values = f"a time in {parameter.unit}" if parameter.unit else "a number"
+    elif parameter.kind == "choice":
+        values = " | ".join(parameter.examples)
+    else:
+        values = f'a text such as "{parameter.examples[-1]}"'
+    return [f"{parameter.name}: {values} (default {parameter.default or 'empty'})", f"    {parameter.says}"]
 
 
 def _facts_text() -> str:

@@ -173,7 +173,8 @@ def complete(
 ) -> Completion:
     """Suggest how to continue a line whose last word may be half typed. Never raises.
 
-    Only the given `nodes` and `clients`, and the parameters of `system`, are suggested.
+    Only the given `nodes` and `clients`, and the parameters of `system`, are suggested. `nodes` may include
+    other actors, such as the controller.
     """
     try:
         check_length(text)

@@ -220,7 +220,7 @@ def _read_shard(cursor: Cursor) -> Values:
 def read_end(cursor: Cursor) -> str:
     """Read one end of a link: a node's letter, a role that names nodes, `client 1`, or another actor."""
     noun = f"{_NODE_NOUN}, or a client, such as client 1"
-    fits = (*cursor.nodes, *_SEVERAL, "client")
+    fits = (*cursor.ends, *_SEVERAL, "client")
     word = cursor.take(noun, fits)
     if word.text.upper() in tuple(NODE_LETTERS):
         return word.text.upper()
@@ -278,7 +278,7 @@ def _read_groups(cursor: Cursor) -> Values:
     groups: list[tuple[str, ...]] = []
     members: list[str] = []
     while True:
-        fits = (*cursor.nodes, *_SEVERAL, "client", *(("|",) if members else ()))
+        fits = (*cursor.ends, *_SEVERAL, "client", *(("|",) if members else ()))
         word = cursor.peek(fits if members or groups else ())
         if members and (word is None or word.text == "|"):
             groups.append(tuple(members))
@@ -385,6 +385,8 @@ def _quoted(text: str) -> str:
 
 def _read_parameter(name: str, cursor: Cursor) -> Values:
     word = cursor.take(f"a value for {name}", map(_quoted, PARAMETERS[name].examples))
+    if word.text.lower() in ("=", "to"):
+        raise LanguageError(f"Leave out {shown(word.text)}: the value comes right after {name}.", *word)
     if (extra := cursor.peek()) is not None and extra.text.lower() != "on":
         raise LanguageError(f"{name} takes only one value. If it has spaces, put it in quotes.", *extra)
     return name, _parameter_value(name, word)

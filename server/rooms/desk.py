@@ -105,6 +105,7 @@ class Desk:
         match request:
             case requests.CompleteRequest():
                 nodes, clients = list(run.state.get("nodes", ())), list(run.state.get("clients", ()))
+                nodes += run.state.get("others", ())
                 system = str(run.start["settings"].get("system", TEXTBOOK.name))
                 completion = complete(request.text, nodes, clients, system)
                 return {"ok": True, "completions": list(completion.words), "hint": completion.hint}
