@@ -218,7 +218,7 @@ Running replicas:
       A sender keeps only so much data in flight, so it delivers at most one window per round trip. If you write
       faster than that, lag keeps growing.
     plays: [window-limits]
-    source: RFC 7323, §1.1
+    source: RFC 7323, TCP Extensions for High Performance
   - claim: If `Seconds_Behind_Source` is 0, the replica is up to date.
     truth: >-
       It only tells you that the replica has applied what it has received. On a slow link, it can show 0 while the

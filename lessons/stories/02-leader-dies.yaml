@@ -2,7 +2,7 @@ title: The leader dies, default settings
 about: >-
   **A stores x=2 and dies before anyone else gets it.** PostgreSQL and MySQL have already told the client OK by then.
   Kafka and etcd haven't.
-footnote: etcd needs three nodes. We gave Kafka's topic two replicas, and its producer a shorter timeout.
+footnote: etcd needs three nodes to fail over. We gave Kafka's topic two replicas, and its producer a shorter timeout.
 ends: 18s
 settings: { nodes: 2, clients: 1, jitter: 0 }
 script:
