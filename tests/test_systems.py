@@ -1,15 +1,18 @@
 """Presets: real names lead to the right settings everywhere, and every case ends as it says."""
 
+import json
 from itertools import combinations
 
 import pytest
 
 from server.cluster.commands import CommandRefused
 from server.language import Expect, complete
+from server.language.help import help_text
 from server.rooms.catalogue import ours
 from server.run.run import Run
 from server.run.scenario import read_scenario, write_scenario
 from server.sharing.links import read_link, scenario_of, shared_run, write_link
+from server.sharing.trace import write_trace
 from server.systems import SYSTEMS, TEXTBOOK
 from server.systems.wording import Wording
 
@@ -36,7 +39,7 @@ def test_every_case_can_be_read():
 def test_a_preset_gives_its_defaults_back_and_names_its_sources(name):
     system = SYSTEMS[name]
     parameters = system.parameters.values()
-    assert system.values(system.defaults) == {each.name: each.default for each in parameters}
+    assert system.values(system.defaults) == {each.name: each.initial or each.default for each in parameters}
     assert all(each.source and each.says and each.file in system.files for each in parameters)
     assert system.sources
     assert system.not_modelled
@@ -75,6 +78,8 @@ def test_standbys_are_listed_in_postgresqls_grammar(written, shown):
         ("postgresql", "set replication quorum", f"Use its setting {STANDBYS}"),
         ("postgresql", "set semi-sync-timeout 1s", "has no way"),
         ("postgresql", "set system raft", "when a run starts"),
+        ("postgresql", "set synchronous_commit = on", "Leave out '='"),
+        ("mysql", "set sync_binlog 1", "a real setting, but it isn't modelled"),
         ("raft", "set election-timeout 400", "5 times"),
         ("raft", "set election-timeout 1min", "50000"),
         ("textbook", "set synchronous_commit on", "no setting called synchronous_commit"),
@@ -109,6 +114,49 @@ def test_links_and_files_keep_the_system_and_its_parameters():
 def test_only_a_systems_own_parameters_are_suggested():
     assert STANDBYS in complete("set syn", system=SYSTEMS["postgresql"]).words
     assert STANDBYS not in complete("set syn").words
+
+
+@pytest.mark.parametrize(
+    ("system", "failover"),
+    [
+        ("postgresql", "promote C"),  # B still follows the dead A.
+        ("mysql", "promote C"),
+        ("raft", "wait until leader != none"),
+        ("kafka", "wait 1s"),  # The election is still to come.
+    ],
+)
+def test_clients_find_the_new_leader_without_a_timeout(system, failover):
+    script = f"kill A, {failover}, write x 1, read x by 2, wait until leader != none, wait 1500ms"
+    run = Run(scenario=read_scenario(f"system: {system}\nscript: [{script}]", "failover.yaml"))
+    run.play_script()
+    assert run.evaluate("op(1).ok and op(2).ok")
+
+
+@pytest.mark.parametrize("name", PRESETS)
+def test_a_trace_can_be_exported_with_the_systems_own_messages(name):
+    run = Run(settings={"system": name})
+    for line in ("write x 1", "kill B", "restart B", "read x from C"):
+        run.command(line)
+        run.advance(run.now_us + 10_000)
+    assert len(json.loads("".join(write_trace(run)))["events"]) == run.event_count
+
+
+def test_the_controller_is_an_end_of_a_link_but_not_a_node():
+    run = Run(settings={"system": "kafka", "latency": 2000})
+    run.command("cut A controller")
+    assert run.evaluate("link(A, controller).cut and link(controller, B).delay == 2ms")
+    with pytest.raises(CommandRefused, match="no store"):
+        run.evaluate("link(A, store).cut")
+    assert "controller" in complete("cut A ", ("A", "controller")).words
+    assert "controller" not in complete("kill ", ("A", "controller")).words
+
+
+def test_help_and_refusals_lead_to_a_system_and_its_real_defaults():
+    assert all(name in help_text("systems") for name in SYSTEMS)
+    assert "heartbeat-interval: a time in ms (default 100)" in help_text("etcd")
+    assert "OFF | ON (default OFF)" in help_text("rpl_semi_sync_replica_enabled")
+    with pytest.raises(CommandRefused, match="For etcd, write raft"):
+        Run(settings={"system": "etcd"})
 
 
 def test_captions_use_the_systems_words():

@@ -369,6 +369,10 @@ class RunFacts(TypedDict):
     """Under a preset: the system's name, as people write it."""
     words: NotRequired[dict[str, str]]
     """Under a preset: the system's words, by the textbook word that each replaces."""
+    has_terms: NotRequired[bool]
+    """Under a preset: false if the system doesn't number its leaders."""
+    impossible: NotRequired[list[str]]
+    """Under a preset: the commands that the system doesn't have."""
     configuration: NotRequired[dict[str, ConfigurationState]]
     """Under a preset: for `all` nodes, and for each node that has settings of its own."""
 

@@ -65,7 +65,10 @@ def system_named(name: object) -> System:
     """Return a system. Raises `CommandRefused` if there's none with this name."""
     system = SYSTEMS.get(name) if isinstance(name, str) else None
     if system is None:
-        raise CommandRefused(f"system: there's no system {str(name)[:40]!r}. Systems: {', '.join(SYSTEMS)}.")
+        text = str(name)[:40]
+        meant = [each for each in SYSTEMS.values() if each.title.lower().startswith(text.lower())]
+        hint = f" For {meant[0].title}, write {meant[0].name}." if len(meant) == 1 else ""
+        raise CommandRefused(f"system: there's no system {text!r}.{hint} Systems: {', '.join(SYSTEMS)}.")
     return system
 
 

@@ -43,6 +43,8 @@ class Parameter(ABC):
     kind: str
     default: str
     """The real system's default, as you'd write it."""
+    initial: str = ""
+    """The value that the preset starts with, if that isn't the default."""
     says: str
     source: str
     file: str

@@ -74,6 +74,8 @@ class System:
     impossible: Mapping[str, str] = field(default_factory=dict)
     """Commands that the system doesn't have, each with its refusal: `promote`, or `as` for `write … as`."""
     parameters: Mapping[str, Parameter] = field(default_factory=dict)
+    other_parameters: Sequence[str] = ()
+    """Well-known settings that the simulator lacks. A refusal mustn't say that they don't exist."""
     per_write: Mapping[str, str] = field(default_factory=dict)
     """The system's words for `write x 1 as …`, each with the cluster's word."""
     conflicts: Sequence[Conflict] = ()
@@ -100,15 +102,22 @@ class System:
 
     @property
     def naming(self) -> dict[str, Any]:
-        """Its title and words, for the visible state. The textbook needs neither."""
-        return {"title": self.title, "words": dict(self.words)} if self.parameters else {}
+        """The facts that a skin needs, for the visible state. The textbook has no skin."""
+        if not self.parameters:
+            return {}
+        return {
+            "title": self.title,
+            "words": dict(self.words),
+            "has_terms": self.has_terms,
+            "impossible": list(self.impossible),
+        }
 
     @cached_property
     def defaults(self) -> Settings:
-        """The settings of a new installation."""
+        """The settings that a run starts with."""
         values = dict(self.settings)
         for parameter in self.parameters.values():
-            values |= parameter.to_settings(parameter.default)
+            values |= parameter.to_settings(parameter.initial or parameter.default)
         return Settings().with_values(values)
 
     def configure(self, values: Values) -> Settings:
@@ -163,6 +172,8 @@ class System:
         if not self.parameters:
             return f"There is no setting called {name} in the textbook cluster."
         says = {**_REFUSALS, **self.refusals}["unknown"].format(name=name, title=self.title)
+        if name.lower() in self.other_parameters:
+            says = f"{name} is a real setting, but it isn't modelled."
         return f"{says} The simulator has these settings of {self.title}: {', '.join(self.parameters)}."
 
     def _changed(self, before: Settings, changes: Values) -> Settings:
@@ -205,13 +216,14 @@ class System:
 
     def describe(self) -> dict[str, Any]:
         """Return what pages show about the system."""
-        hidden = ("parameters", "conflicts", "refusals", "files", "settings")
+        hidden = ("parameters", "other_parameters", "conflicts", "refusals", "files", "settings")
         parameters = [
             {
                 **{
                     name: getattr(each, name)
                     for name in ("name", "kind", "default", "says", "source", "file")
                 },
+                "initial": each.initial or each.default,
                 "unit": getattr(each, "unit", ""),
                 "needs": self.files[each.file].switch,
                 "examples": each.examples,

@@ -314,6 +314,10 @@ interface RunFacts {
   title?: string;
   /** Under a preset: the system's words, by the textbook word that each replaces. */
   words?: Record<string, string>;
+  /** Under a preset: false if the system doesn't number its leaders. */
+  has_terms?: boolean;
+  /** Under a preset: the commands that the system doesn't have. */
+  impossible?: string[];
   /** Under a preset: for `all` nodes, and for each node that has settings of its own. */
   configuration?: Record<string, ConfigurationState>;
 }

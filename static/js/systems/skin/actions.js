@@ -8,7 +8,7 @@ export function nodeActions(state, node, usual) {
   const { actions, isAwaited, fetches } = dialectOf(state);
   const [leader] = state.leaders;
   const isPossible = (/** @type {Action} */ { label }) => {
-    if (label === "Remove") return node !== leader || state.settings.failover !== "manual";
+    if (label === "Remove") return !fetches && (node !== leader || state.settings.failover !== "manual");
     if (label === "Rejoin") return false; // See `repairs`.
     if (label === "Promote" && state.leader_key?.holder) return false;
     if (label === "Promote") return fetches ? leader === null : replicaOf(state, node).role !== "leader";
@@ -16,7 +16,7 @@ export function nodeActions(state, node, usual) {
     return fetches ? isAwaited(state, node) : replicaOf(state, node).leader === leader;
   };
   return [...repairs(state, node), ...usual.filter(isPossible)]
-    .filter(({ label }) => actions[label] !== null)
+    .filter(({ label }) => !state.run.impossible?.includes(label.toLowerCase()))
     .map((action) => ({ ...action, about: actions[action.label] ?? worded(action.about ?? "", state) }));
 }
 

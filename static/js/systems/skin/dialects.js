@@ -99,11 +99,9 @@ const isRefused = ({ stopped }) => stopped === "diverged" || stopped === "purged
  */
 const binaryLog = (names) => ({
   positionCount: 2,
-  lacksTerms: true,
   phrases: NO_VOTES,
   actions: {
     Promote: "stops replicating and takes the writes",
-    Rewind: null,
     Rejoin: names.repoint,
     Cancel: "KILL",
   },
@@ -200,8 +198,6 @@ const FETCHING = {
   actions: {
     Promote: "an unclean election, if it isn’t in sync",
     "Switch over": "makes it the preferred leader",
-    Remove: null,
-    Cancel: null,
   },
   logName: () => "log",
   status(state, node) {
@@ -236,7 +232,7 @@ const FETCHING = {
 /** @type {Dialect} */
 const VOTING = {
   positionCount: 2,
-  actions: { Promote: null, Rejoin: null, Cancel: null, "Switch over": "etcdctl move-leader" },
+  actions: { "Switch over": "etcdctl move-leader" },
   logName: () => "Raft log",
   status: (state, node) => `term ${replicaOf(state, node).term}`,
   isAwaited: (state, node) => replicaOf(state, node).voter,

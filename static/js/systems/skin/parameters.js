@@ -103,7 +103,7 @@ export class Parameters {
         input.add(new Option(shown(value), value));
       if (value !== field.value) input.value = field.value = value;
       input.disabled = scope.value !== "all" && !parameter.per_node;
-      field.element.classList.toggle("changed", value !== parameter.default);
+      field.element.classList.toggle("changed", value !== parameter.initial);
       const others = Object.entries(scope.value === "all" ? all : {}).flatMap(([node, own]) =>
         own.values[parameter.name] === value ? [] : `On ${node}: ${shown(own.values[parameter.name] ?? "")}`,
       );
@@ -112,7 +112,7 @@ export class Parameters {
     const rest = offered.slice(MAIN_COUNT);
     arrange(this.main, offered.slice(0, MAIN_COUNT));
     arrange(this.more.children[1], rest);
-    const changed = rest.filter(({ value, parameter }) => value !== parameter.default).length;
+    const changed = rest.filter(({ value, parameter }) => value !== parameter.initial).length;
     const more = `${rest.length} more${changed > 0 ? ` (${changed} changed)` : ""}, and the config file`;
     setText(this.summary, rest.length > 0 ? more : "The config file");
     setText(this.text, text);

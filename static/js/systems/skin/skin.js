@@ -25,6 +25,7 @@ function makeSkin(state) {
     say(text.replace(/\b(?:index|entry) ([1-9]\d*)/g, (_, index) => `offset ${index - 1}`));
   return {
     ...dialect,
+    lacksTerms: !state.run.has_terms,
     say: dialect.fetches ? withOffsets : say,
     nodeActions,
     cancelActions,

@@ -25,14 +25,12 @@ interface StatusView {
 interface Dialect {
   /** The most positions that a node has. */
   positionCount: number;
-  /** True if the system doesn't number its leaderships. */
-  lacksTerms?: boolean;
   /** True if followers ask for entries, and logs are numbered from 0 and have a high watermark. */
   fetches?: boolean;
   /** Replacements for phrases of the page that would be wrong for this system. */
   phrases?: Record<string, string>;
-  /** The system's own names for actions, by their label. Null for those that it doesn't have. */
-  actions: Record<string, string | null>;
+  /** The system's own names for actions, by their label. */
+  actions: Record<string, string | undefined>;
   logName(state: ClusterState, node: string): string;
   /** Return the words below a running node's role. */
   status(state: ClusterState, node: string): string;
@@ -44,6 +42,8 @@ interface Dialect {
 }
 
 interface Skin extends Dialect {
+  /** True if the system doesn't number its leaderships. */
+  lacksTerms: boolean;
   /** Return a text in the system's words. */
   say(text: string): string;
   /** Return a node's actions, given those of the textbook cluster. */
@@ -59,6 +59,8 @@ interface PresetParameter {
   name: string;
   kind: string;
   default: string;
+  /** The value that a run starts with. It's almost always the default. */
+  initial: string;
   unit: string;
   says: string;
   source: string;
