@@ -10,7 +10,6 @@ from server.cluster.events import Event
 from server.cluster.messages import AppendEntriesReply, CancelRequest, ClientReply
 from server.guarantees import Finding
 from server.narration.agents import DEMOTIONS, key_sentence
-from server.narration.words import listed
 from server.run.moments import ANSWERING, CRASH_US, Moments
 
 
@@ -55,20 +54,6 @@ class StreamingMoments(Moments):
             return
         if self._topic != ("confirmations", self._operation) or event.source not in self._gathered:
             super()._on_confirmation_sent(event, message)
-
-    def _tell_stuck(self, event: events.MessageDelivered | events.MessageDropped) -> None:
-        """Say so, too, when the standbys that a commit needs are cut off."""
-        super()._tell_stuck(event)
-        operation = self._followed(self._operation)
-        if operation is None or self._phase == ANSWERING or not (awaited := operation["waits_for"]):
-            return
-        links, primary = self._state["links"], operation["target"]
-        away = [name for name in awaited["nodes"] if links.get(f"{primary}>{name}", {}).get("cut")]
-        if away and len(awaited["nodes"]) - len(away) < awaited["more"]:
-            self._phase = ANSWERING
-            self._wait(
-                event, operation, f"{primary} can't reach {listed(away)}, so the OK has to wait.", away
-            )
 
     def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
         is_written = message.outcome == "ok" and operation["kind"] != "read"
