@@ -209,7 +209,8 @@ class PostgresqlWatcher(PollWatcher):
             self.mirror.reveal(node, entry)
         # A diverged standby is listed for a moment each time it tries again.
         senders = [row for row in senders if not self._has_diverged(self.mirror.nodes[row[0]])]
-        if self._senders.get(node.name) != (states := [row[:3] for row in senders]):
+        # Drawn replies keep the positions up to date, but heavy traffic may end with one that wasn't drawn.
+        if self._senders.get(node.name) != (states := [(*row[:3], self.is_busy) for row in senders]):
             self._senders[node.name] = states
             rows = [
                 SenderRow._make((*row[:3], *(self.index_at(node.log, each) for each in row[3:])))
@@ -246,7 +247,7 @@ class WalStream(Stream):
             (start,) = struct.unpack_from(">Q", packet, 6)
             end = start + len(packet) - 30 if kind == b"dw" else start
             return self.carrying(index_at(node.log, start), index_at(node.log, end))
-        if kind != b"dr":
+        if kind != b"dr" or self.is_crowded:
             return None
         positions = struct.unpack_from(">QQQ", packet, 6)
         self.watcher.note_positions(node, *positions)

@@ -28,6 +28,11 @@ class Stream(ABC):
         self._drawn_us = -BUSY_GAP_US
         self._undrawn: AppendEntries | None = None
 
+    @property
+    def is_crowded(self) -> bool:
+        """True if the next message comes too soon after the last one to be drawn."""
+        return self.watcher.is_busy and self.journal.now_us - self._drawn_us < BUSY_GAP_US
+
     def sent(self, data: bytes) -> None:
         """Take a chunk that has left its sender."""
         self.journal.post(partial(self._on_sent, data))
@@ -84,10 +89,9 @@ class Stream(ABC):
             if self._undrawn is not None:
                 message = self._undrawn._replace(entries=self._undrawn.entries + message.entries)
             self._undrawn = message
-        now_us = self.journal.now_us
-        if now_us == 0 or (self.watcher.is_busy and now_us - self._drawn_us < BUSY_GAP_US):
+        if self.journal.now_us == 0 or self.is_crowded:
             return None
-        self._drawn_us, self._undrawn = now_us, None
+        self._drawn_us, self._undrawn = self.journal.now_us, None
         return self.mirror.send(self.source.name, self.target.name, message)
 
     def _on_delivered(self) -> None:
