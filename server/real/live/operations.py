@@ -24,7 +24,8 @@ class Exchange:
     arrival: int | None = None
     """The event at which the request arrived."""
     reply: events.MessageSent | None = None
-    version: int = 0
+    version: int | None = None
+    """The entry that it wrote or read, once it's answered."""
 
 
 class Exchanges:
@@ -87,11 +88,13 @@ class Exchanges:
 
     def _answer(self, operation: RealOperation) -> None:
         exchange, node = self.open.get(operation.number), self.mirror.nodes[operation.node]
-        if exchange is None or exchange.reply is not None:
+        if exchange is None or exchange.version is not None:
             return
         self._arrive(operation)
         answer = self._answer_read if operation.kind == "read" else self._acknowledge
         exchange.version = answer(node, operation)
+        if exchange.is_background and self.watcher.is_busy:
+            return  # Heavy traffic is drawn as a flow, without its answers.
         outcome = "warning" if operation.says else "ok"
         reply = ClientReply(operation.number, 1, outcome, operation.result, exchange.version, None)
         exchange.reply = self.journal.send(node.name, operation.client, reply, is_inferred=True)
@@ -141,7 +144,7 @@ class Exchanges:
         if is_ok and is_write and self._known.get(operation.client, "A") != operation.node:
             self._known[operation.client] = operation.node
             journal.record(events.LeaderLearned(operation.client, 0, operation.node))
-        result = operation.outcome, operation.result, exchange.version, operation.node if is_ok else None
+        result = operation.outcome, operation.result, exchange.version or 0, operation.node if is_ok else None
         journal.record(events.OperationEnded(operation.number, operation.client, *result))
         if operation.says and not exchange.is_background:
             journal.record(events.Remark(f"Client {operation.client} is told: “{operation.says}”"))

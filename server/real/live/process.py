@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 import threading
 import time
+from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from queue import Queue
@@ -17,6 +19,7 @@ from server.run.tape import ServersStopped, read_command, read_line
 
 EVENTS_MAX = 1_000_000
 """A real run can't be played again from its commands, so all its events stay in memory."""
+CHUNK_BYTES = 65_536
 STOPPED = "The servers have stopped."
 CRASHED = "The process that watched the servers has ended unexpectedly, so they have stopped too."
 
@@ -36,7 +39,7 @@ class LiveCluster:
         assert self.process.stdin is not None
         assert self.process.stdout is not None
         self._input, self._output = self.process.stdin, self.process.stdout
-        self._lines = (read_line(line.decode()) for line in self._output if line.endswith(b"\n"))
+        self._lines = map(read_line, _lines(self._output.fileno()))
         self._refusals: Queue[str | None] = Queue()
         self._asking = threading.Lock()
         self.ending = CRASHED
@@ -83,8 +86,6 @@ class LiveCluster:
                 if self.tape.event_count >= EVENTS_MAX:
                     self.ending = f"The servers were stopped at the limit of {EVENTS_MAX:,} events."
                     break
-                if "now_us" in line:
-                    time.sleep(0)  # In the web server, this lets others have their turn.
         finally:
             self.tape.now_us, self.tape.cause = self.tape.now_us + 1, None
             self.tape.record(ServersStopped(self.ending))
@@ -98,3 +99,12 @@ class LiveCluster:
         self._output.close()
         with suppress(OSError):
             self._input.close()
+
+
+def _lines(descriptor: int) -> Iterator[str]:
+    """Yield the complete lines from a pipe. The web server's own pipes would read a byte at a time."""
+    rest = b""
+    while chunk := os.read(descriptor, CHUNK_BYTES):
+        *lines, rest = (rest + chunk).split(b"\n")
+        yield from map(bytes.decode, lines)
+        time.sleep(0)  # In the web server, this lets others have their turn.
