@@ -113,7 +113,7 @@ class LiveSession:
             self.journal.record(events.NodeAdded(name, is_voter=True))
         for address in self.cluster.others:
             self.journal.record(events.ActorAdded(address))
-        says = f"Three real {server} servers are running."
+        says = f"These events come from three real {server} servers."
         self.journal.record(ServersStarted(says, server, watcher.seen, watcher.inferred, watcher.unseen))
         leader, *followers = mirror.nodes.values()
         for node in followers:
