@@ -359,9 +359,9 @@ def address(listener: socket.socket) -> str:
 def delegate(flags: argparse.Namespace) -> int:
     """Run a subcommand in its own module and return its exit code."""
     if flags.subcommand == "run":
-        from server.run import run
+        from server.run import outcome
 
-        return run.run_file(flags.file, as_json=flags.json)
+        return outcome.run_file(flags.file, as_json=flags.json)
     if flags.subcommand == "sweep":
         from server.explore.sweeps import command as sweeping
 

@@ -15,7 +15,7 @@ from server.explore import POLICIES, PROMISES, ROWS, main, play_seed, replay, ro
 from server.explore.case import Case
 from server.explore.report import BAD_USE, BROKEN
 from server.explore.trial import STILL_MAX, Move, Trial
-from server.run.run import run_file
+from server.run.outcome import run_file
 from tests import tiers
 
 pytestmark = pytest.mark.slow

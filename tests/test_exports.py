@@ -15,6 +15,7 @@ from server.cluster import Settings, events
 from server.cluster.commands import CommandRefused, DuplicateMessage
 from server.cluster.settings import SETTINGS
 from server.language import print_command
+from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing import exports, mermaid, shiviz
@@ -78,7 +79,7 @@ def test_the_trace_has_every_event_and_the_outcome() -> None:
     """An exported trace has every command, every event and the run's outcome."""
     document = json.loads(written(STORY, "trace.json"))
     assert (document["format"], document["version"]) == ("follow-the-leader-trace", 1)
-    assert document["run"] == STORY.document()
+    assert document["run"] == outcome_of(STORY)
     assert [each["text"] for each in document["commands"]] == [command.text for command in STORY.commands]
     assert [each["sequence"] for each in document["events"]] == list(range(STORY.event_count))
     for told, event in zip(document["events"], STORY.simulation.trace, strict=True):

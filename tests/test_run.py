@@ -13,7 +13,8 @@ import pytest
 from server.cluster.commands import AddNode, CommandRefused, Kill
 from server.cluster.events import LeaderLearned
 from server.run.branches import TimedCommand
-from server.run.run import Run, run_file
+from server.run.outcome import outcome_of, run_file
+from server.run.run import Run
 from server.run.scenario import FILE_BYTES_MAX, LINES_MAX, load_scenario, read_scenario
 
 SCENES = Path(__file__).resolve().parent.parent / "lessons" / "scenes"
@@ -285,7 +286,7 @@ def document() -> dict[str, Any]:
     """Return the story's final document after a round trip through JSON."""
     run = Run(scenario=read_scenario(STORY, "story.yaml"))
     run.play_script()
-    read: dict[str, Any] = json.loads(json.dumps(run.document()))
+    read: dict[str, Any] = json.loads(json.dumps(outcome_of(run)))
     return read
 
 
@@ -329,7 +330,7 @@ def test_document_of_a_run_without_a_leader() -> None:
     """Without a leader, the document's `leader` is null and its `term` is the highest of any node."""
     run = Run(scenario=read_scenario("script: [kill A, kill B, wait 20s]", "x"))
     run.play_script()
-    document = run.document()
+    document = outcome_of(run)
     assert document["leader"] is None
     assert document["term"] == max(node["term"] for node in document["nodes"].values()) > 1
 

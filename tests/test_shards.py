@@ -14,6 +14,7 @@ from server.cluster.shards.spreading import even_leaders, first_replicas
 from server.guarantees.linearizability import check_history
 from server.guarantees.live import as_history
 from server.language.facts import replicas_of
+from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.links import read_link
@@ -42,7 +43,7 @@ def captions(run: Run) -> list[str]:
 
 
 def test_each_shard_begins_one_machine_further() -> None:
-    shards = played("nodes: 4, shards: 3, replication-factor: 3").document()["shards"]
+    shards = outcome_of(played("nodes: 4, shards: 3, replication-factor: 3"))["shards"]
     assert [(each["leader"], "".join(each["nodes"])) for each in shards] == [
         ("A", "ABC"),
         ("B", "BCD"),

@@ -17,7 +17,8 @@ from server.cluster.settings import LIMITS, SAFETY_SWITCHES, SETTINGS, Settings
 from server.language import parse, print_command, print_value
 from server.rooms.catalogue import ours
 from server.run.branches import TimedCommand
-from server.run.run import Run, run_file
+from server.run.outcome import run_file
+from server.run.run import Run
 from server.run.scenario import (
     FILE_BYTES_MAX,
     LINES_MAX,

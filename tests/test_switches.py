@@ -9,6 +9,7 @@ import pytest
 
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import SAFETY_SWITCHES, SETTINGS
+from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.run.scenario import Scenario, load_scenario
 
@@ -87,12 +88,12 @@ def test_a_run_with_a_switch_off_is_labelled_modified(switch: str) -> None:
     """A run is labelled as modified while a safety switch is off."""
     run = Run(settings={switch: False})
     assert run.picture.state["run"]["modified"] == [switch]
-    assert run.document()["modified"] == [switch]
+    assert outcome_of(run)["modified"] == [switch]
     run.command(f"set {switch} on")
     assert run.picture.state["run"]["modified"] == []
 
 
 def test_a_sound_run_is_not_labelled() -> None:
     """A run isn't labelled as modified by default or with pre-vote on, because pre-vote is optional."""
-    assert Run().document()["modified"] == []
-    assert Run(settings={"pre-vote": True}).document()["modified"] == []
+    assert outcome_of(Run())["modified"] == []
+    assert outcome_of(Run(settings={"pre-vote": True}))["modified"] == []

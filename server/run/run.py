@@ -6,13 +6,10 @@ picture, the narrator and the judges, and collects the changes as steps.
 
 from __future__ import annotations
 
-import json
-import sys
 from collections.abc import Mapping
 from dataclasses import replace
 from itertools import chain
-from pathlib import Path
-from typing import Any, Protocol, TextIO
+from typing import Any, Protocol
 
 from server.cluster import Simulation
 from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting, StartLoad
@@ -30,7 +27,6 @@ from server.cluster.events import (
     ReplicaAdded,
     SettingChanged,
 )
-from server.cluster.replica import Replica
 from server.guarantees import Finding, Judges, Verdict
 from server.language import (
     Directive,
@@ -40,7 +36,7 @@ from server.language import (
     parse,
     print_command,
 )
-from server.language.facts import Facts, replicas_of
+from server.language.facts import Facts
 from server.narration import Narrator, Telling, course, describe
 from server.run.branches import TimedCommand
 from server.run.document import ConfigurationState
@@ -50,7 +46,7 @@ from server.run.frames import ScriptFrame, StartFrame, StepFrame
 from server.run.meter import Meter
 from server.run.moments import Hop, Moments
 from server.run.pacing import Pacer, slowest
-from server.run.scenario import Scenario, ScriptPlayer, load_scenario
+from server.run.scenario import Scenario, ScriptPlayer
 from server.run.state import Patch, Picture
 from server.run.streaming import StreamingMoments
 from server.systems import TEXTBOOK, System, settings_of, system_of
@@ -594,54 +590,6 @@ class Run:
             name: say(each) if isinstance(each, str) else each for name, each in verdict._asdict().items()
         }
 
-    # --- the record ---------------------------------------------------------------------------------
-
-    def document(self, trace_sha256: str | None = None) -> dict[str, Any]:
-        """Return the outcome of the run, as `run --json` prints it.
-
-        Computing the trace's hash is slow for a long run, so you can pass it in.
-        """
-        simulation = self.simulation
-        if isinstance(simulation, Feed):
-            shards = [_watched_document(self.state)]
-        else:
-            shards = [self._shard_document(simulation, each) for each in range(simulation.router.shard_count)]
-        return {
-            "title": self.scenario.title,
-            "system": self.scenario.system,
-            "seed": self.scenario.seed,
-            "settings": self.scenario.printed_settings,
-            "modified": list(self.picture.state["run"]["modified"]),
-            "end_ms": _milliseconds(simulation.now_us),
-            "trace_sha256": trace_sha256 or simulation.trace_sha256(),
-            **shards[0],
-            "nodes": {name: {"state": node["state"]} for name, node in self.state["nodes"].items()}
-            | shards[0]["nodes"],
-            **({"shards": shards} if len(shards) > 1 else {}),
-            "operations": [_operation_document(each) for each in self.picture.state["operations"].values()],
-            "guarantees": self.judges.summary(),
-            "expectations": [{"text": each.text, "held": each.held} for each in self.script.expectations],
-        }
-
-    def _shard_document(self, simulation: Simulation, shard: int) -> dict[str, Any]:
-        replicas = simulation.replicas(shard)
-        return {
-            "leader": self.simulation.leadership.leader(shard),
-            "term": max(replica.term for replica in replicas),
-            "nodes": {
-                replica.machine.name: {
-                    "state": replica.machine.state,
-                    **_replica_document(replica),
-                    "discarded": self._discarded(replica.machine.name, shard),
-                }
-                for replica in replicas
-            },
-        }
-
-    def _discarded(self, name: str, shard: int) -> list[dict[str, Any]]:
-        entries = self.picture.state["nodes"][name]["replicas"][shard]["discarded"]
-        return [_entry_document(entry) for entry in entries]
-
 
 def _broken(findings: list[Finding], lost_count: int) -> str:
     """Return a sentence for each promise that broke at one event.
@@ -665,88 +613,3 @@ def _broken(findings: list[Finding], lost_count: int) -> str:
     elif lost:
         others.insert(0, f"1 acknowledged write is lost: {lost[0].says}")
     return " ".join(others)
-
-
-def _milliseconds(time_us: int | None) -> int | None:
-    return None if time_us is None else round(time_us / 1000)
-
-
-def _entry_document(entry: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: entry[name] for name in ("index", "term", "kind", "key", "value")}
-
-
-def _replica_document(replica: Replica) -> dict[str, Any]:
-    return {
-        "role": replica.role.name or "follower",
-        "term": replica.term,
-        "log": [_entry_document(entry._asdict()) for entry in replica.log.entries],
-        "commit_index": replica.commit_index,
-        "applied_index": replica.applied_index,
-        "store": {key: replica.store[key][0] for key in sorted(replica.store)},
-    }
-
-
-def _watched_document(state: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the shard of real servers. With no actors to ask, logs have only their newest entries."""
-    nodes = {
-        name: {
-            "state": state["nodes"][name]["state"],
-            **{field: replica[field] for field in ("role", "term", "commit_index", "applied_index")},
-            **{field: [_entry_document(each) for each in replica[field]] for field in ("log", "discarded")},
-            "store": {key: each["value"] for key, each in sorted(replica["store"].items())},
-        }
-        for name, replica in replicas_of(state, 0).items()
-    }
-    return {
-        "leader": state["leaders"][0],
-        "term": max(each["term"] for each in nodes.values()),
-        "nodes": nodes,
-    }
-
-
-def _operation_document(operation: Mapping[str, Any]) -> dict[str, Any]:
-    names = ("id", "client", "kind", "key", "value")
-    return {
-        **{name: operation[name] for name in names},
-        "client": int(operation["client"]),
-        "node": operation["node"] or operation["target"],
-        "called_ms": _milliseconds(operation["called_us"]),
-        "returned_ms": _milliseconds(operation["returned_us"]),
-        "outcome": operation["outcome"],
-        "result": operation["result"],
-    }
-
-
-def run_file(path: Path, as_json: bool, out: TextIO = sys.stdout) -> int:
-    """Play a scenario file without a browser and print how it went.
-
-    Return the exit status: 0 if all expectations held, 1 if one failed, 2 if the file or a command in it
-    is invalid.
-    """
-    try:
-        run = Run(scenario=load_scenario(path), operations_shown=100_000)
-    except CommandRefused as problem:
-        print(str(problem), file=sys.stderr)
-        return 2
-    try:
-        run.play_script()
-        if run.feed is not None:
-            run.advance(run.feed.tape.now_us)
-    except CommandRefused as problem:
-        print(f"{path.name}: {problem}", file=sys.stderr)
-        return 2
-    has_held = all(each.held for each in run.script.expectations)
-    if as_json:
-        print(json.dumps(run.document(), ensure_ascii=False, indent=1), file=out)
-    else:
-        _tell(run, out)
-    return 0 if has_held else 1
-
-
-def _tell(run: Run, out: TextIO) -> None:
-    print(run.scenario.title, file=out)
-    for step in run.take_steps():
-        if step["text"]:
-            print(f"{step['at_us'] / 1e6:8.2f} s  {step['text']}", file=out)
-    for each in run.script.expectations:
-        print(f"  {'✓' if each.held else '✗'} {each.text}", file=out)

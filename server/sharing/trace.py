@@ -15,6 +15,7 @@ from typing import Any
 
 from server.cluster.commands import Command
 from server.language import print_command
+from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.sharing.links import shared_run
 
@@ -33,7 +34,7 @@ def write_trace(run: Run) -> Iterator[str]:
         "format": "follow-the-leader-trace",
         "version": 1,
         "now_us": run.now_us,
-        "run": run.document(fingerprint),
+        "run": outcome_of(run, fingerprint),
         "commands": [
             {"at_us": each.at_us, "text": each.text, "after": each.after} for each in shared_run(run).commands
         ],

@@ -1,0 +1,151 @@
+"""The outcome of a run as JSON, and the command `run`, which plays a file and prints it."""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, TextIO
+
+from server.cluster import Simulation
+from server.cluster.commands import CommandRefused
+from server.cluster.replica import Replica
+from server.language.facts import replicas_of
+from server.run.feed import Feed
+from server.run.run import Run
+from server.run.scenario import load_scenario
+
+
+def outcome_of(run: Run, trace_sha256: str | None = None) -> dict[str, Any]:
+    """Return the outcome of the run, as `run --json` prints it.
+
+    Computing the trace's hash is slow for a long run, so you can pass it in.
+    """
+    simulation = run.simulation
+    if isinstance(simulation, Feed):
+        shards = [_watched_document(run.state)]
+    else:
+        shards = [_shard_document(run, simulation, each) for each in range(simulation.router.shard_count)]
+    return {
+        "title": run.scenario.title,
+        "system": run.scenario.system,
+        "seed": run.scenario.seed,
+        "settings": run.scenario.printed_settings,
+        "modified": list(run.state["run"]["modified"]),
+        "end_ms": _milliseconds(simulation.now_us),
+        "trace_sha256": trace_sha256 or simulation.trace_sha256(),
+        **shards[0],
+        "nodes": {name: {"state": node["state"]} for name, node in run.state["nodes"].items()}
+        | shards[0]["nodes"],
+        **({"shards": shards} if len(shards) > 1 else {}),
+        "operations": [_operation_document(each) for each in run.state["operations"].values()],
+        "guarantees": run.judges.summary(),
+        "expectations": [{"text": each.text, "held": each.held} for each in run.script.expectations],
+    }
+
+
+def _shard_document(run: Run, simulation: Simulation, shard: int) -> dict[str, Any]:
+    replicas = simulation.replicas(shard)
+    return {
+        "leader": run.simulation.leadership.leader(shard),
+        "term": max(replica.term for replica in replicas),
+        "nodes": {
+            replica.machine.name: {
+                "state": replica.machine.state,
+                **_replica_document(replica),
+                "discarded": _discarded(run, replica.machine.name, shard),
+            }
+            for replica in replicas
+        },
+    }
+
+
+def _discarded(run: Run, name: str, shard: int) -> list[dict[str, Any]]:
+    entries = run.state["nodes"][name]["replicas"][shard]["discarded"]
+    return [_entry_document(entry) for entry in entries]
+
+
+def _milliseconds(time_us: int | None) -> int | None:
+    return None if time_us is None else round(time_us / 1000)
+
+
+def _entry_document(entry: Mapping[str, Any]) -> dict[str, Any]:
+    return {name: entry[name] for name in ("index", "term", "kind", "key", "value")}
+
+
+def _replica_document(replica: Replica) -> dict[str, Any]:
+    return {
+        "role": replica.role.name or "follower",
+        "term": replica.term,
+        "log": [_entry_document(entry._asdict()) for entry in replica.log.entries],
+        "commit_index": replica.commit_index,
+        "applied_index": replica.applied_index,
+        "store": {key: replica.store[key][0] for key in sorted(replica.store)},
+    }
+
+
+def _watched_document(state: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the shard of real servers. With no actors to ask, logs have only their newest entries."""
+    nodes = {
+        name: {
+            "state": state["nodes"][name]["state"],
+            **{field: replica[field] for field in ("role", "term", "commit_index", "applied_index")},
+            **{field: [_entry_document(each) for each in replica[field]] for field in ("log", "discarded")},
+            "store": {key: each["value"] for key, each in sorted(replica["store"].items())},
+        }
+        for name, replica in replicas_of(state, 0).items()
+    }
+    return {
+        "leader": state["leaders"][0],
+        "term": max(each["term"] for each in nodes.values()),
+        "nodes": nodes,
+    }
+
+
+def _operation_document(operation: Mapping[str, Any]) -> dict[str, Any]:
+    names = ("id", "client", "kind", "key", "value")
+    return {
+        **{name: operation[name] for name in names},
+        "client": int(operation["client"]),
+        "node": operation["node"] or operation["target"],
+        "called_ms": _milliseconds(operation["called_us"]),
+        "returned_ms": _milliseconds(operation["returned_us"]),
+        "outcome": operation["outcome"],
+        "result": operation["result"],
+    }
+
+
+def run_file(path: Path, as_json: bool, out: TextIO = sys.stdout) -> int:
+    """Play a scenario file without a browser and print how it went.
+
+    Return the exit status: 0 if all expectations held, 1 if one failed, 2 if the file or a command in it
+    is invalid.
+    """
+    try:
+        run = Run(scenario=load_scenario(path), operations_shown=100_000)
+    except CommandRefused as problem:
+        print(str(problem), file=sys.stderr)
+        return 2
+    try:
+        run.play_script()
+        if run.feed is not None:
+            run.advance(run.feed.tape.now_us)
+    except CommandRefused as problem:
+        print(f"{path.name}: {problem}", file=sys.stderr)
+        return 2
+    has_held = all(each.held for each in run.script.expectations)
+    if as_json:
+        print(json.dumps(outcome_of(run), ensure_ascii=False, indent=1), file=out)
+    else:
+        _tell(run, out)
+    return 0 if has_held else 1
+
+
+def _tell(run: Run, out: TextIO) -> None:
+    print(run.scenario.title, file=out)
+    for step in run.take_steps():
+        if step["text"]:
+            print(f"{step['at_us'] / 1e6:8.2f} s  {step['text']}", file=out)
+    for each in run.script.expectations:
+        print(f"  {'✓' if each.held else '✗'} {each.text}", file=out)
