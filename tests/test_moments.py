@@ -78,8 +78,7 @@ def test_a_split_brain_is_told_from_the_split_to_the_repair() -> None:
         "The network splits. No message gets across.",
         "B and C don't answer, so the OK has to wait.",
         "The network is repaired.",
-        "A stops leading: it has heard about the new leader.",
-        "A drops x=1: the new leader doesn't have it.",
+        "A hears from the new leader, steps down and drops x=1.",
     ]
     assert [text for text in told if text in story] == story
 

@@ -35,27 +35,27 @@ texts:
 
   # An airport kept its departures on three machines, and all three accepted changes. One ended up with gate 4, and another with gate 9.
   #
-  # Databases call a machine a *node*, and a change a *write*.
+  # In a database, each machine is called a *node*. Each change is called a *write*, and a node lists its writes in a *log*.
   #
   # The fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy each write from the leader.
   step.meet.prose.1:
-    base: "acfc187227"
+    base: "4eef282e3e"
     text: |
       Ein Flughafen hatte seinen Flugplan auf drei Rechnern, und alle drei nahmen Änderungen an. Am Ende stand auf einem Gate 4, auf einem anderen Gate 9.
 
-      Bei Datenbanken heißt ein Rechner *Knoten* und eine Änderung *Schreibvorgang*.
+      Bei Datenbanken heißt ein Rechner *Knoten* und eine Änderung *Schreibvorgang*. Jeder Knoten führt seine Schreibvorgänge in einem *Log*.
 
       Die Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren jeden Schreibvorgang vom Leader.
 
-  # Watch one write
+  # Watch it in slow motion
   run.change.text:
-    base: "376fdc9d81"
-    text: "Einen Schreibvorgang ansehen"
+    base: "27a7effafd"
+    text: "In Zeitlupe ansehen"
 
-  # The write went to node A first, and A copied it to B and C. All three now agree on gate 4.
+  # The write went to node A first, and A copied it to B and C. All three now agree on gate 4. The small dots are the nodes checking on each other.
   step.meet.explain.1:
-    base: "8a841ff4bd"
-    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Jetzt steht bei allen dreien Gate 4."
+    base: "606b7a971b"
+    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Jetzt steht bei allen dreien Gate 4. Mit den kleinen Punkten prüfen die Knoten, ob die anderen noch da sind."
 
   # [beat] Read the complaint aloud. [beat] Follow the write with your finger: from the client to A, then to B and C.
   step.meet.note.1.say:
@@ -71,11 +71,6 @@ texts:
   step.bet.title:
     base: "d194221648"
     text: "Einen Follower fragen"
-
-  # Each node lists its writes in a *log*. The rows marked A, B and C are the three logs.
-  step.bet.prose.1:
-    base: "8f62c3f1d1"
-    text: "Jeder Knoten führt seine Schreibvorgänge in einem *Log*. Die Zeilen A, B und C sind die drei Logs."
 
   # B turned the write away, and A accepted it. B got its copy {x} later.
   question.bet.means:
@@ -97,10 +92,10 @@ texts:
     base: "c029b85df4"
     text: "B ist ein `Follower` und hat es deshalb nicht angenommen. B hat die Airline an A verwiesen."
 
-  # Node A, because B sends the airline there.
+  # Node A, after B refuses and says “ask A”.
   question.bet.refused.text:
-    base: "e72ed5b9b7"
-    text: "Knoten A, weil B die Airline dorthin verweist."
+    base: "cb71b4b78b"
+    text: "Knoten A, nachdem B ablehnt und „frag A“ sagt."
 
   # All three, at the same moment.
   question.bet.together.text:
@@ -172,10 +167,10 @@ texts:
     base: "f2b72fc4bd"
     text: "A hat geantwortet und die Airline an C verwiesen."
 
-  # Node C, because A sends the airline there.
+  # Node C, after A refuses and says “ask C”.
   question.roles.sends.text:
-    base: "0eaa4a9335"
-    text: "Knoten C, weil A die Airline dorthin verweist."
+    base: "cf70a7921d"
+    text: "Knoten C, nachdem A ablehnt und „frag C“ sagt."
 
   # Only the current `leader` accepts writes, and that's C now.
   question.roles.sends.why:
@@ -262,10 +257,10 @@ texts:
     base: "5674723e7b"
     text: "Den Leader finden"
 
-  # Real servers don't wear crowns. How could you tell which of three nodes is the leader?
+  # Suppose the crown and the labels were hidden. How could you tell which node is the leader?
   question.find.ask:
-    base: "26b24d2fbd"
-    text: "Echte Server tragen keine Krone. Wie findest du heraus, welcher von drei Knoten der Leader ist?"
+    base: "7a8b167dd2"
+    text: "Angenommen, Krone und Beschriftung wären verdeckt. Wie findest du heraus, wer der Leader ist?"
 
   # It's always the first node, A.
   question.find.first.text:
@@ -314,9 +309,9 @@ texts:
 
   # - Tell the roles apart: the `leader` accepts writes. A `follower` refuses them, but answers reads.
   # - Find the roles in your database: PostgreSQL says *primary* and *standby*, MySQL says *source* and *replica*.
-  # - Check one setting: a MySQL replica accepts writes, too, until you turn on `read_only`.
+  # - Make sure your followers really do refuse writes. In MySQL, you have to turn on `read_only` for that.
   step.keep.prose.1:
-    base: "f92eb12b99"
+    base: "147cc8d070"
     text: |
       - Sie unterscheiden: Der `Leader` nimmt Schreibvorgänge an. Ein `Follower` lehnt sie ab, beantwortet aber Leseanfragen.
       - Sie in deiner Datenbank finden: PostgreSQL sagt *Primary* und *Standby*, MySQL *Source* und *Replica*.

@@ -107,6 +107,8 @@ class Moments:
         """The names in a caption that grows while more nodes do the same."""
         self._trials: dict[tuple[str, int], int] = {}
         """When each node first asked if it could win a term."""
+        self._deposed = ("", -1)
+        """The last leader that gave way to a newer one, and when."""
         self._refusal = ""
         """Why a node last refused its vote."""
 
@@ -199,11 +201,12 @@ class Moments:
         return self._state["nodes"][target]["state"] == "up" and not (link and link["cut"])
 
     def _lacking(self, operation: Mapping[str, Any]) -> list[str]:
-        """Return the running nodes that don't have a write yet."""
+        """Return the running followers that don't have a write yet."""
         return [
             name
             for name, replica in replicas_of(self._state, operation["shard"]).items()
             if self._state["nodes"][name]["state"] == "up"
+            and replica["role"] != "leader"
             and not any(
                 entry["index"] == operation["index"] and entry["term"] == operation["term"]
                 for entry in replica["log"]
@@ -572,6 +575,7 @@ class Moments:
         }
         if event.was == "leader" and self._state["leaders"][event.shard] not in (None, event.node):
             because["higher term"] = "it has heard about the new leader"
+            self._deposed = (event.node, event.at_us)
         if event.reason in because:
             text, until_us = (
                 f"{event.node} stops leading: {because[event.reason]}.",
@@ -588,6 +592,9 @@ class Moments:
         names = [entry.label for entry in event.entries if entry.key is not None]
         if event.reason in ("conflict", "rewind") and names:
             text = f"{event.node} drops {_writes(names)}: the new leader doesn't have {_them(names)}."
+            if self._deposed == (event.node, event.at_us):
+                self.hop = None  # The picture shows both at once, so one caption has to tell both.
+                text = f"{event.node} hears from the new leader, steps down and drops {_writes(names)}."
             self._tell_loss(event, text, [event.node])
         self._on_trouble(event)
 
@@ -608,7 +615,11 @@ class Moments:
         leader = self._state["leaders"][self._shard]
         names = [_noun(each) for each in lost]
         who, place = ("no running node", list[str]()) if leader is None else (leader, [leader])
-        has = f"has {_them(names)}" if leader is None else f"doesn't have {_them(names)}"
+        has = (
+            f"has {_them(names)}"
+            if leader is None
+            else f"is missing the {'write' if len(names) == 1 else 'writes'}"
+        )
         text = opening(f"{_writes(names)} got an OK, but {who} {has}.")
         self._tell_loss(event, text, place)
 
@@ -697,7 +708,7 @@ def _ending(who: str, operation: Mapping[str, Any]) -> str:
             return f"{who} reads that {key} has no value."
         return f"{who} reads {key}={value}{', an old value' if operation['stale'] else ''}."
     if outcome == "unknown":
-        return f"{who} gives up. {opening(noun)} may or may not have happened."
+        return f"{who} gives up, and can't tell whether {noun} happened."
     if outcome == "failed":
         return f"{who} learns that {noun} didn't happen."
     return f"{who} gets its OK after {spoken(operation['returned_us'] - operation['called_us'])}."

@@ -116,7 +116,9 @@ def test_a_lesson_about_lag_shows_its_curve(page: Page) -> None:
     curve = page.get_by_role("slider", name="How far each follower is behind over time, in writes")
     expect(curve).to_be_visible()
     expect(page.locator("#dock").get_by_role("slider")).to_have_count(1)
-    expect(page.locator("#diagram :is(.log, .rows)")).to_have_count(0)
+    expect(page.locator("#diagram .rows")).to_have_count(0)
+    page.goto("/lessons/lag?step=bet&present")
+    expect(curve).to_be_in_viewport()
     page.goto("/lessons/lag?step=instant")
     expect(page.locator("#diagram .rows")).to_be_visible()
     expect(curve).to_be_hidden()
@@ -167,8 +169,8 @@ def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:
 @pytest.mark.parametrize(
     ("width", "height", "step"),
     [
-        (390, 844, "elections?step=four"),
-        (1920, 1080, "elections?step=four&present"),
+        (390, 844, "elections?step=again"),
+        (1920, 1080, "elections?step=again&present"),
     ],
 )
 def test_a_question_about_nodes_keeps_the_votes_in_view(
@@ -177,7 +179,7 @@ def test_a_question_about_nodes_keeps_the_votes_in_view(
     """A step without rows of logs shows nodes and votes, even if there's no room for the whole picture."""
     page = make_context(viewport={"width": width, "height": height}).new_page()
     page.goto(f"/lessons/{step}")
-    votes = page.locator("#diagram .hub")
+    votes = page.locator("#diagram .hub", has_text="2 of 4")
     expect(votes).to_be_in_viewport(ratio=WHOLE)
     for letter in page.locator("#diagram .node .letter").all():
         expect(letter).to_be_in_viewport(ratio=WHOLE)

@@ -44,6 +44,7 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
 const PITCH_MAX = 130;
 /** The label of the empty entry that begins a term, if there's room for it. */
 const NEW_LEADER = "new leader";
+const NEW_LEADER_WIDTH = { narrow: 81, wide: 110 };
 
 // --- what the logs hold ------------------------------------------------------------------------------
 
@@ -189,7 +190,7 @@ export class Rows {
     this.#drawn = { state, layout, columns, xs };
     set(this.root, { transform: `translate(0,${layout.logY})` });
     const middle = grid.x / 2 + 1;
-    write(this.title, columns.some(({ writes }) => writes.length > 0) ? "told" : "");
+    write(this.title, columns.some(({ writes }) => writes.length > 0) ? "reply" : "");
     set(this.title, { x: middle, y: ANSWER_Y + 4 });
     show(this.apart, isApart(columns));
     set(this.apart, {
@@ -403,8 +404,9 @@ function makeCell(layer) {
 function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
   const { width, height } = gridOf(layout);
-  // A new leader's empty entry in the place of a lost write says no more than a hole.
-  const isEmpty = entry === null || (isInLoss && entry.kind === "noop");
+  const isNamed = entry?.kind === "noop" && width >= NEW_LEADER_WIDTH[layout.isNarrow ? "narrow" : "wide"];
+  // In the place of a lost write, a new leader's empty entry without a label says no more than a hole.
+  const isEmpty = entry === null || (isInLoss && entry.kind === "noop" && (!isNamed || gone !== null));
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
     : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}`;
@@ -420,8 +422,10 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
   // What was replaced stands above what replaced it.
   const isReplaced = !isEmpty && gone !== null && !isLow;
-  const isNamed = entry?.kind === "noop" && fitted(NEW_LEADER) === NEW_LEADER;
-  write(figure.label, fitted(isEmpty ? (gone ?? (isInLoss ? "–" : "")) : isNamed ? NEW_LEADER : entry.label));
+  write(
+    figure.label,
+    isEmpty ? fitted(gone ?? (isInLoss ? "–" : "")) : isNamed ? NEW_LEADER : fitted(entry.label),
+  );
   set(figure.label, {
     x: width / 2,
     y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < PITCH_MAX - 20) ? 4 : 0),

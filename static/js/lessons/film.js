@@ -24,7 +24,14 @@ export function withNames(text, names) {
  */
 export function nameClients(names) {
   wording.of = (text) =>
-    document.body.hasAttribute("data-plain") ? withNames(withoutTime(text), names) : text;
+    document.body.hasAttribute("data-plain") ? withNames(simplified(text), names) : text;
+}
+
+/** Return a label without the details that a story doesn't need. @param {string} text */
+function simplified(text) {
+  return withoutTime(text)
+    .replace(/^side \d · ([^·]+) · client (\d)$/, "Client $2’s side: $1")
+    .replace(/^still (believes|trusts) .*/, "");
 }
 
 /** Don't mark a write as lost while the leader that accepted it still leads. @param {Page} page @param {boolean} isPlaying */
