@@ -94,6 +94,8 @@ class PostgresqlCluster(RealCluster):
         scratch = self.scratch
         self.upstreams: dict[NodeId, NodeId | None] = {}
         """The node that each standby streams from."""
+        self._recovering: dict[NodeId, NodeId] = {}
+        """The primary from which a rewound node gets the rest of its WAL, past any cut."""
         self._settings = {node: dict(self.parameters) for node in self.nodes}
         self._idle: dict[NodeId, SimpleQueue[psycopg.Connection[Row]]] = {}
         self._backends: dict[int, int] = {}
@@ -298,8 +300,12 @@ class PostgresqlCluster(RealCluster):
         try:
             self.scratch.run([self.programs / "pg_rewind", *options])
             self._make_standby(node, self.upstreams.get(node))
+            # It accepts no queries until it has the WAL that the primary wrote during the rewind.
+            self._recovering[node] = primary
         finally:
             self.boot(node)
+        del self._recovering[node]
+        self._reload(node)
 
     def _make_standby(self, node: NodeId, primary: NodeId | None) -> None:
         self.upstreams[node] = primary
@@ -334,8 +340,9 @@ class PostgresqlCluster(RealCluster):
 
     def _write_configuration(self, node: NodeId) -> Path:
         own = {"unix_socket_directories": f'"{self.scratch.root}"', "port": str(self._port(node))}
-        if primary := self.upstreams.get(node):
-            own["primary_conninfo"] = f"{self._address(primary, node)} application_name={node.lower()}"
+        if primary := self._recovering.get(node) or self.upstreams.get(node):
+            address = self._address(primary, None if node in self._recovering else node)
+            own["primary_conninfo"] = f"{address} application_name={node.lower()}"
         settings = CONFIGURATION | self._settings[node] | own
         return self.scratch.write(f"{node}.conf", _configuration_file(settings))
 

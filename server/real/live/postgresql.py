@@ -136,6 +136,7 @@ class PostgresqlWatcher(PollWatcher):
                 reports.append(partial(self._on_primary_running, node))
         if rewound is not None:
             reports.append(partial(self._on_rewound, nodes[rewound]))
+            self.journal.post(reports[-1])  # Once more, for what the primary wrote in the meantime.
         for report in reports:
             self.journal.post(partial(self.as_effect, report), at_us)
 
