@@ -152,10 +152,10 @@ texts:
     base: "576947c3d7"
     text: "Knoten A, weil er zuerst der Leader war."
 
-  # Leading is a role, not a machine. A has handed it over, so now it's a `follower` like B.
+  # Any node can be the leader. A has handed that role to C, so now it's a `follower` like B.
   question.roles.takes.why:
-    base: "8c14b9cc1c"
-    text: "Leader ist eine Rolle, kein Rechner. A hat sie abgegeben und ist jetzt ein `Follower` wie B."
+    base: "c7361ecffe"
+    text: "Jeder Knoten kann der Leader sein. A hat diese Rolle an C abgegeben und ist jetzt ein `Follower` wie B."
 
   # None, because A ignores it.
   question.roles.silent.text:

@@ -75,7 +75,9 @@ def test_a_wrong_answer_is_shown_before_it_is_explained(page: Page) -> None:
     page.get_by_role("button", name="Show me why").click()
     expect(page.locator("#time")).not_to_have_text(str(end))
     expect(page.locator(".proof path")).to_have_count(0)
-    expect(says).to_have_text("Sent isn't stored. A message on the wire can still get lost.", timeout=LONG_MS)
+    expect(says).to_have_text(
+        "A had sent them, but a message can still get lost on the way.", timeout=LONG_MS
+    )
     expect(page.locator("#diagram .node.leader .letter")).to_have_text("B")
     expect(page.locator("#time")).to_have_text(str(end))
     expect(page.locator(".proof path")).to_have_count(1)
@@ -231,5 +233,5 @@ def test_the_wall_shows_one_thing_at_a_time(make_context: MakeContext) -> None:
     expect(title).to_have_text("What you can do now")
     page.keyboard.press("PageDown")
     expect(page.get_by_role("region", name="End of the lesson")).to_contain_text(
-        "An OK is worth the copies it waited for."
+        "An OK is only as safe as the copies it waited for."
     )
