@@ -152,7 +152,12 @@ def test_postgresql_loses_a_write_and_its_old_primary_is_rewound() -> None:
         tell(cluster, "restart A")
         assert cluster.leaders() == ["A", "B"]
         assert answer(cluster, "read x from A").result == "1"
-        tell(cluster, "rewind A", "rejoin A")
+        tell(cluster, "kill A", "cut B -> A")
+        with pytest.raises(CommandRefused, match="A can't reach B"):
+            tell(cluster, "rewind A")
+        tell(cluster, "heal", "rewind A", "restart A")
+        assert cluster.leaders() == ["B"]
+        tell(cluster, "rejoin A")
         wait_for(lambda: all(cluster.store(node) == {"y": "2"} for node in "ABC"), "the same rows")
 
         with pytest.raises(CommandRefused, match='invalid value for parameter "synchronous_commit"'):

@@ -38,6 +38,11 @@ def refuse(says: str) -> NoReturn:
     raise CommandRefused(says)
 
 
+def refuse_cut_rewind(node: str, leader: str) -> NoReturn:
+    """Refuse to rewind a node that's cut off from the leader."""
+    refuse(f"{node} can't reach {leader}, and a rewind has to read from it. Heal their link first.")
+
+
 class Controller:
     """Carries out commands on the actors of one run."""
 
@@ -466,6 +471,9 @@ class Controller:
             refuse(f"{node.name} does that by itself as soon as it follows {others[0].machine.name}.")
         if not others[0].can_rewind:
             refuse(f"This system has no tool to rewind {node.name}. Remove it, and add a fresh copy instead.")
+        for source in (leader.machine for leader in others if node.settings.streaming):
+            if any(link.is_cut for link in self.simulation.network.both_ways(node.name, source.name)):
+                refuse_cut_rewind(node.name, source.name)
         self.simulation.accept(command)
         for leader in others:
             replica = node.replicas[leader.shard]

@@ -14,7 +14,7 @@ from typing import ClassVar, NoReturn, Self
 
 from server.cluster import commands
 from server.cluster.commands import Command
-from server.cluster.controller import refuse
+from server.cluster.controller import refuse, refuse_cut_rewind
 from server.cluster.messages import Address, NodeId
 from server.cluster.settings import LIMITS, SETTINGS, Settings, check_value
 from server.language import print_command
@@ -330,8 +330,28 @@ class RealCluster(ABC):
     def _bring_back(self, command: commands.Rejoin | commands.Rewind) -> None:
         if self.leader() is None:
             refuse("There's no leader to follow.")
-        action = self.rejoin if isinstance(command, commands.Rejoin) else self.rewind
-        action(self._follower(command.node))
+        if isinstance(command, commands.Rejoin):
+            self.rejoin(self._follower(command.node))
+            return
+        node, leader = self.one(command.node), self.one("leader", must_run=True)
+        if self.links.cuts & {(node, leader), (leader, node)}:
+            refuse_cut_rewind(node, leader)
+        if self.states[node] == "dead":
+            self._rewind_dead(node)
+        else:
+            self.rewind(self._follower(node))
+
+    def _rewind_dead(self, node: NodeId) -> None:
+        """Rewind a node and leave it dead. It has to recover from its crash first, so it runs fenced."""
+        fenced = self.links.fenced
+        self.links.set_fenced({*fenced, node})
+        try:
+            self.boot(node)
+            self.rewind(node)
+        finally:
+            self.processes[node].kill()
+            self.links.reset(node)
+            self.links.set_fenced(fenced)
 
     def _ends(self, end: Address) -> list[Address]:
         return [end] if end in (*CLIENTS, *self.others) else self.select(end)

@@ -95,7 +95,7 @@ class PostgresqlCluster(RealCluster):
         self.upstreams: dict[NodeId, NodeId | None] = {}
         """The node that each standby streams from."""
         self._recovering: dict[NodeId, NodeId] = {}
-        """The primary from which a rewound node gets the rest of its WAL, past any cut."""
+        """The primary from which a rewound node gets the rest of its WAL, without a proxy."""
         self._settings = {node: dict(self.parameters) for node in self.nodes}
         self._idle: dict[NodeId, SimpleQueue[psycopg.Connection[Row]]] = {}
         self._backends: dict[int, int] = {}
