@@ -25,6 +25,10 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     visitor.press("Cancel x=1")
     expect(visitor.log("A")).to_contain_text("readers see x=1")
 
+    for label in ("Isolate A", "Kill A", "Promote C", "Heal links", "Rewind and restart A", "Rejoin A"):
+        page.locator(".try-it").get_by_role("button", name=label, exact=True).click()
+    expect(visitor.node("A")).to_contain_text("Standby")
+
     visitor.press("Behaves like PostgreSQL")
     page.get_by_role("menuitem", name="Textbook").click()
     expect(visitor.radio("Replication", "Async")).to_be_visible()

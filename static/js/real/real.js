@@ -92,6 +92,13 @@ export class Panel {
     if (isLive) store.follows = store.viewUs !== null; // Only the past can be shown in slow motion.
     document.body.classList.toggle("is-live", isLive);
     setText(byId("real-status"), this.#doing || (isLive ? "running on this machine" : "a recording"));
+    setText(
+      byId("beliefs-title"),
+      isLive ? "What each server believes" : "What each server believed while it ran",
+    );
+    const start = document.getElementById("start-servers");
+    start?.classList.toggle("primary", !isLive);
+    if (start) setText(start, isLive ? "Start over" : "Start");
     if (real !== undefined && real !== this.#shown) show(real, Object.keys(store.newest.nodes));
     this.#shown = real;
     this.controls.change();

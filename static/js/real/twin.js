@@ -73,7 +73,8 @@ export class Twin {
 
   /** List the differences, and light them up in both diagrams. @param {DifferenceState[]} differences */
   #list(differences) {
-    const same = "Nowhere so far: both have the same answers, data and roles.";
+    const same =
+      "Nowhere so far in what clients were told, what readers see on running nodes, or who was promoted. Logs and timing aren’t compared.";
     const listed = JSON.stringify(differences);
     if (listed === this.#listed) return;
     this.#listed = listed;

@@ -24,7 +24,11 @@ export function nodeActions(state, node, usual) {
 function repairs(state, node) {
   const [leader] = state.leaders;
   const isManual = state.settings.protocol === "primary" && state.others.length === 0;
-  if (!isManual || leader === null || leader === node || state.nodes[node].state !== "up") return [];
+  if (!isManual || leader === null || leader === node) return [];
+  const condition = state.nodes[node].state;
+  if (condition === "dead" && state.settings.streaming && replicaOf(state, node).role === "leader")
+    return [{ label: "Rewind and restart", commands: [`rewind ${node}`, `restart ${node}`] }];
+  if (condition !== "up") return [];
   return [
     apart(state, node).extra > 0 ? { label: "Rewind", commands: [`rewind ${node}`] } : [],
     replicaOf(state, node).leader === leader && !replicaOf(state, node).stopped
@@ -56,10 +60,14 @@ export function nextActions(page, state) {
         .map((action) => ({ ...action, label: `${action.label} ${node}` })),
     );
   const isYours = state.leaders[0] === null && state.others.length === 0;
+  const isCut = Object.values(state.links).some(({ cut }) => cut);
   return [
     of("Kill", "Restart"),
+    isCut
+      ? { label: "Heal links", commands: ["heal"], about: "repairs the whole network" }
+      : of("Isolate").filter(({ label }) => label === `Isolate ${state.leaders[0]}`),
     isYours ? of("Promote") : [],
-    of("Rewind", "Rejoin"),
+    of("Rewind and restart", "Rewind", "Rejoin"),
     cancelActions(state),
   ].flat();
 }

@@ -34,6 +34,7 @@ const STREAMING = {
   actions: {
     Promote: "pg_promote(): starts a new timeline",
     Rewind: "pg_rewind: discards what the primary doesn’t have",
+    "Rewind and restart": "pg_rewind: it comes back as a standby",
     Rejoin: "points primary_conninfo at the new primary",
     Cancel: "pg_cancel_backend()",
   },
