@@ -75,6 +75,23 @@ def test_a_race_ends_as_it_expects(race):
     played(race)
 
 
+ALONE = "cut A followers; write x 1; wait 4s"
+POWER_CUT = f"set flush 30s; {ALONE}; kill A; restart A; wait 15s"
+
+
+@pytest.mark.parametrize(
+    ("script", "says"),
+    [
+        (POWER_CUT, "the controller falls back on A"),
+        (POWER_CUT, "B learns that A leads, but can't fetch"),
+        (f"set unclean.leader.election.enable true; {ALONE}; kill A; wait 12s", ". Now 1 acknowledged write"),
+        (f"set min.insync.replicas 2; {ALONE}; write x 2; wait 1s", "x=2 didn't happen: too few replicas"),
+    ],
+)
+def test_the_captions_say_what_went_wrong(script, says):
+    assert says in str(played(script).take_steps())
+
+
 MUTATIONS = [
     (FetchLeader, "_awaited", "if self.proposal", "if False", "the leader doesn't hear that C has joined"),
     (FetchLeader, "_maybe_admit", "self.inherited_index", "0", "a new leader's high watermark is behind"),

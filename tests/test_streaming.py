@@ -100,6 +100,22 @@ def test_a_primary_that_is_rewound_while_down_starts_as_a_standby():
     )
 
 
+@pytest.mark.parametrize("fault", ["cut A -> B", "cut B -> A"])
+def test_a_rewind_has_to_reach_the_primary(fault):
+    run = played(f"kill A; promote B; wait 1s; {fault}")
+    with pytest.raises(CommandRefused, match="a rewind has to read"):
+        run.command("rewind A")
+
+
+def test_an_old_primary_returns_with_a_warning_and_advice():
+    run = played(
+        "cut A followers; write x 1; wait 1s; kill A; promote B; heal; wait 1s; restart A; rejoin A; wait 1s"
+    )
+    warnings = " ".join(step["text"] for step in run.take_steps() if step["tone"] == "bad")
+    assert "there are two primaries now" in warnings
+    assert "Rewind A with pg_rewind first." in warnings
+
+
 def test_a_primary_is_demoted_in_time_even_if_both_requests_of_a_loop_stall():
     """The read gets through on its last attempt, and the renewal never does."""
     run = played("cut A store; wait 18500ms; heal; wait 500.7ms; cut A store; wait 12s", patroni="on")

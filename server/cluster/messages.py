@@ -390,7 +390,7 @@ class ClientReply(NamedTuple):
         if self.outcome in ("deposed", "not leader"):
             return "not leader"
         if self.outcome in ("too few", "too few after append"):
-            return "too few in sync"
+            return "too few"
         if self.outcome == "busy":
             return "too busy"
         if self.outcome == "gone":

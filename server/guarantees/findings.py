@@ -65,7 +65,7 @@ class Promise:
             return _unbroken(self.title, self.claim, "" if self.is_judged else self.waits_for)
         more = self.broken_count - 1
         after = f" ({more} more since.)" if more else ""
-        brief = "once" if self.broken_count == 1 else f"{self.broken_count:,} times"
+        brief = f"(broken {self.broken_count:,} times)" if more else "(broken once)"
         return Verdict(self.title, False, self.first.says + after, brief)
 
 

@@ -3,7 +3,7 @@
 - **One leader per term** (election safety).
 - **Log matching**: two logs that share an entry (index and term) are identical up to it. Each entry remembers
   the term of the one before it, so comparing that at every append proves the rest by induction.
-- **Committed never lost** (leader completeness): an entry is committed once a leader's `commit.advanced`
+- **Commits kept** (leader completeness): an entry is committed once a leader's `commit.advanced`
   covers it. Every leader of a later term must have it from the start.
 - **State machine agreement**: no two nodes treat different entries at one index as committed. An entry may be
   applied before it's committed and truncated later: some policies let clients read it early.
@@ -39,9 +39,7 @@ def _log_matching() -> Promise:
 
 
 def _committed() -> Promise:
-    return Promise(
-        "committed_never_lost", "Committed never lost", "Every later leader had all committed entries."
-    )
+    return Promise("committed_never_lost", "Commits kept", "Every later leader had all committed entries.")
 
 
 def _agreement() -> Promise:

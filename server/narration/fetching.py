@@ -48,6 +48,10 @@ def _election(before: AssignmentChanged, event: AssignmentChanged) -> Telling:
         return good(f"{elects}, {why.get(event.reason, 'the first assigned replica that is still in sync')}.")
     if leader in before.eligible:
         return good(f"{elects}. It isn't in the ISR, but it's eligible: it has every committed record.")
+    if not before.in_sync and not before.eligible:
+        return bad(
+            f"No safe replica is left, so the controller falls back on {leader}. Any record it lacks is lost."
+        )
     return bad(f"{elects} in an unclean election. Any record that {leader} doesn't have is lost.")
 
 
@@ -55,7 +59,7 @@ def _members(before: AssignmentChanged, event: AssignmentChanged) -> Telling | N
     if joined := [node for node in event.in_sync if node not in before.in_sync]:
         return good(f"{listed(joined)} has caught up, so the ISR grows to {listed(event.in_sync)}.")
     if left := [node for node in before.in_sync if node not in event.in_sync]:
-        why = "fell too far behind" if event.reason == "lagging" else "is fenced"
+        why = "fell too far behind" if event.reason == "lagging" else "counts as down (fenced)"
         alone = " alone" if len(event.in_sync) == 1 else ""
         return info(f"{listed(left)} {why}, so the ISR shrinks to {listed(event.in_sync)}{alone}.")
     if dropped := [node for node in before.eligible if node not in event.eligible]:
@@ -66,10 +70,11 @@ def _members(before: AssignmentChanged, event: AssignmentChanged) -> Telling | N
 
 def _registration(memory: Memory, event: events.RegistrationChanged) -> Telling:
     if event.is_active:
-        return good(f"The controller hears from {event.member} again and unfences it.")
+        return good(f"The controller hears from {event.member} again and unfences it: it counts as up.")
     timeout = spoken(int(memory.settings["session-timeout"]))
     return info(
-        f"{event.member}'s session ends after {timeout} without a heartbeat. The controller fences it."
+        f"{event.member}'s session ends after {timeout} without a heartbeat. "
+        "The controller fences it: it counts as down and can't lead."
     )
 
 
@@ -95,6 +100,8 @@ def _stepped(memory: Memory, event: events.LeaderStepped) -> Telling:
 def _recognised(memory: Memory, event: events.LeaderRecognised) -> Telling | None:
     if event.leader is None or event.cause is None:
         return None
+    if (event.node, event.leader) in memory.cuts or (event.leader, event.node) in memory.cuts:
+        return info(f"{event.node} learns that {event.leader} leads, but can't fetch: their link is cut.")
     return info(f"{event.node} now fetches from {event.leader}.")
 
 

@@ -134,6 +134,8 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
         return Telling(f"{who} leader of term {term}.{lacks}", precise, "bad" if lacks else "good")
     if event.how == "handed over":
         return good(f"{node} takes over as planned and is now leader of term {term}.", precise)
+    if (other := memory.leader(event.shard)) not in (None, node):
+        return bad(f"{node} still thinks it leads, and so does {other}: there are two leaders now.", precise)
     return good(f"{node} is still leader of term {term}: as far as it knows, nobody replaced it.", precise)
 
 
@@ -196,6 +198,9 @@ def _diverged(memory: Memory, event: events.StandbyDiverged) -> Telling:
     record = memory.replica(node, event.shard).log.get(event.index)
     extra = "entries" if record is None else entry_text(record.entry)
     plain = f"{node} can't copy {primary}: it has {extra}, which {primary} doesn't have."
+    if not memory.settings.get("auto-rewind"):
+        tool = " with the rewind tool" if memory.settings.get("streaming") else ""
+        plain = with_more(plain, f"Rewind {node}{tool} first.")
     return bad(plain, f"{node}'s log differs from {primary}'s at entry {event.index}: rewind {node}.")
 
 
@@ -319,7 +324,8 @@ def _truncated(memory: Memory, event: events.LogTruncated) -> Telling:
             f"{event.node} loses {gone}: {_they(event.entries)} hadn't been written to its disk yet.", precise
         )
     missing = "it isn't" if len(event.entries) == 1 else "they aren't"
-    return bad(f"{event.node} discards {gone}: {missing} in the leader's log.", precise)
+    tool = " with the rewind tool" if event.reason == "rewind" and memory.settings.get("streaming") else ""
+    return bad(f"{event.node} discards {gone}{tool}: {missing} in the leader's log.", precise)
 
 
 def _snapshot(memory: Memory, event: events.SnapshotInstalled) -> Telling:

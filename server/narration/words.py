@@ -50,6 +50,12 @@ def with_more(plain: str, more: str) -> str:
     return both if more and len(both) <= CHARACTERS_MAX else plain
 
 
+def joined(first: str, second: str) -> str:
+    """Join two sentences, with a word between two numbers: "term 2. 2 writes" would read as 2.2."""
+    gap = " Now " if first[-2:-1].isdigit() and second[:1].isdigit() else " "
+    return f"{first}{gap}{second}".strip()
+
+
 def listed(names: Sequence[str], word: str = "and") -> str:
     """Return a list in words: `A`, `A and B`, `A, B and C`."""
     return f" {word} ".join(filter(None, [", ".join(names[:-1]), names[-1]]))

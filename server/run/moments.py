@@ -111,6 +111,8 @@ class Moments:
         """The last leader that gave way to a newer one, and when."""
         self._refusal = ""
         """Why a node last refused its vote."""
+        self._too_few_for: int | None = None
+        """The operation that was refused because too few replicas are in sync."""
 
     def observe(self, event: Event, findings: Sequence[Finding] = ()) -> bool:
         """Take in an event and what the judges found. Return whether `hop` changed."""
@@ -259,6 +261,10 @@ class Moments:
         if event.operation == self._operation:
             self._holders = event.held_by
 
+    def _on_request_refused(self, event: events.RequestRefused) -> None:
+        if self._followed(event.operation):
+            self._too_few_for = event.operation if event.reason == "too few in sync" else None
+
     def _on_read_deferred(self, event: events.ReadDeferred) -> None:
         if self._followed(event.operation) is None:
             return
@@ -295,6 +301,8 @@ class Moments:
             text = f"{who} gets its OK before {_some(late, 'some nodes')} {have} {_noun(operation)}."
         elif operation["stale"]:
             tone = "bad"
+        elif event.outcome == "failed" and self._too_few_for == event.operation:
+            text = f"{text.removesuffix('.')}: too few replicas are in sync."
         self._show(event, text, [event.client], event.at_us + self._scaled(HOLD_US), tone=tone)
 
     # --- messages -----------------------------------------------------------------------------------
@@ -561,7 +569,9 @@ class Moments:
         }
         if event.how in texts:
             text, until_us = texts[event.how], event.at_us + self._scaled(HOLD_US)
-            self._show(event, text, [event.node], until_us, tone="good", is_about_cluster=True)
+            is_replaced = event.how == "resumed" and self._state["leaders"][event.shard] != event.node
+            tone = "bad" if is_replaced else "good"
+            self._show(event, text, [event.node], until_us, tone=tone, is_about_cluster=True)
 
     def _on_promotion_deferred(self, event: events.PromotionDeferred) -> None:
         text = f"{event.node} waits until the old leader's lease is over. Then it leads."
@@ -745,6 +755,7 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.StandbyDiverged: Moments._on_trouble,
     events.RelayLogAwaited: Moments._on_trouble,
     events.WriteAcknowledged: Moments._on_write_acknowledged,
+    events.RequestRefused: Moments._on_request_refused,
     events.ReadDeferred: Moments._on_read_deferred,
     events.MessageSent: Moments._on_message_sent,
     events.MessageDelivered: Moments._on_message_delivered,

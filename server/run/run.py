@@ -38,6 +38,7 @@ from server.language import (
 )
 from server.language.facts import Facts
 from server.narration import Narrator, Telling, course, describe
+from server.narration.words import joined
 from server.run.branches import TimedCommand
 from server.run.document import ConfigurationState
 from server.run.feed import Feed
@@ -495,9 +496,9 @@ class Run:
             _broken(self.narrator.worth_telling(event, findings), self.judges.lost_count) if findings else ""
         )
         if said:
-            text, tone = f"{text} {said}" if text else said, "bad"
+            text, tone = joined(text or "", said), "bad"
         if text is not None:
-            precise = f"{telling.precise} {said}".strip() if telling else said
+            precise = joined(telling.precise, said) if telling else said
             text, precise = self.system.wording.say(text), self.system.wording.say(precise)
             self._tellings[event.sequence] = Telling(text, precise, tone or "info")
             self.told_count += 1
