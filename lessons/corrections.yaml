@@ -4,7 +4,7 @@
 Synchronous replication:
   - claim: Synchronous means waiting for all followers.
     truth: >-
-      It usually waits for fewer. PostgreSQL waits for some standbys from a list, MySQL's semi-sync for one by
+      Most systems wait for fewer. PostgreSQL waits for some standbys from a list, MySQL's semi-sync for one by
       default, Kafka for those in sync, and Raft for a majority. Waiting for all would let any one follower stop
       your writes.
     plays: [postgresql-any-one, mysql-any-replica, quorum-survives]
@@ -74,8 +74,8 @@ Reads:
     source: The Raft paper, §8
   - claim: Monotonic reads is stronger than read-your-writes.
     truth: >-
-      Neither implies the other. One says that you never go back behind what you've read. The other says that you
-      never go back behind what you've written.
+      Neither implies the other. With monotonic reads, you never see anything older than what you've already read.
+      With read-your-writes, you never see anything older than what you've written.
     plays: [monotonic-only, own-writes-only]
     source: Terry and others, Session Guarantees for Weakly Consistent Replicated Data
   - claim: A lease needs synchronised clocks.
@@ -123,7 +123,7 @@ Kafka:
     source: Kafka source, PartitionChangeBuilder
   - claim: The in-sync set is a majority quorum.
     truth: >-
-      Replicas never vote, so two of them can survive one failure. A majority would need three. Only the controllers
+      Replicas never vote, so two are enough to survive one failure. With voting, you'd need three. Only the controllers
       use Raft, to agree on who's in sync.
     plays: [kafka-two-brokers]
     source: "Kafka documentation, Design: Replication"
@@ -169,14 +169,14 @@ Failover:
     caveat: The run shows both promotions, but the simulator gives them different numbers.
   - claim: Fencing means refusing an old term number.
     truth: >-
-      That's one kind. PostgreSQL and MySQL don't stop an old leader that way, so you have to: power it off or take
+      That's one kind. PostgreSQL and MySQL don't stop an old leader that way, so it's up to you. Power it off or take
       away its network before you promote another node.
     plays: [postgresql-split-brain, fence-first]
     source: PostgreSQL manual, Failover
   - claim: GitHub lost data in its October 2018 failover.
     truth: >-
-      GitHub reported that no user data was lost. Each coast had writes that the other lacked, and MySQL discards
-      neither. GitHub accepted a day of degraded service to keep the data intact.
+      GitHub reported that no user data was lost. Two data centres each had writes that the other lacked, and
+      MySQL keeps both sets. GitHub accepted a day of degraded service to keep the data intact.
     plays: [both-coasts]
     source: GitHub, October 21 post-incident analysis
     caveat: The run shows the mechanism, not the incident.
@@ -202,7 +202,7 @@ Running replicas:
     source: MySQL manual, Using Replication for Scale-Out
   - claim: Another follower costs the leader nothing.
     truth: >-
-      The leader sends each follower its own copy of the log, and may have to keep old log for it. If writes wait
+      The leader sends each follower its own copy of the log, and may have to keep old entries for it. If writes wait
       for that follower, they can also get slower.
     plays: [price-of-waiting]
     source: PostgreSQL manual, Cascading Replication and Replication Slots

@@ -84,7 +84,7 @@ in-sync replica:
 unknown outcome:
   says: The client got no answer in time. The write may or may not have happened.
 idempotent retry:
-  says: Sending a write again in a way that can't carry it out twice.
+  says: Sending a write again without the risk that it happens twice.
   aliases: { kafka: enable.idempotence }
 idempotency key:
   says: An identifier that the client gives to a write, so that a repeat can be recognised.
@@ -124,13 +124,13 @@ linearizability:
   says: Every operation takes effect at a single moment between its start and its end, and everyone agrees on the order.
   aliases: { mongodb: linearizable read concern }
 read index:
-  says: Before the leader answers a read, a majority confirms that it's still the leader. It must also have committed an entry in its own term.
+  says: Before the leader answers a read, a majority confirms that it's still the leader. The leader must also have committed an entry in its own term.
   aliases: { raft: "ReadIndex; ReadOnlySafe in etcd" }
 lease:
   says: A period during which no other node can be elected. It relies on clocks that run at the same speed.
   aliases: { raft: "ReadOnlyLeaseBased in etcd", postgresql: Patroni's leader key }
 clock drift:
-  says: Two clocks run at different speeds. That can break a lease. Clocks that only show different times can't.
+  says: Two clocks run at different speeds. That can break a lease. It doesn't matter whether they show the same time.
 
 # --- detecting, choosing, changing leaders ---
 heartbeat:
@@ -169,7 +169,7 @@ epoch:
   says: "Another word for term: a number that goes up with every change of leader."
   aliases: { kafka: leader epoch, redis: config epoch }
 vote:
-  says: A node's yes to a candidate. Each node has one vote per term.
+  says: A node's yes to a candidate. Each node may only vote once per term.
 vote check:
   says: A node refuses to vote for a candidate whose log is behind its own.
 split vote:
@@ -186,7 +186,7 @@ minority:
 split brain:
   says: Two nodes lead at the same time, and both accept writes.
 fencing:
-  says: Making sure that a replaced leader can't do any harm. Either switch it off before you promote another, or refuse everything that carries its old number.
+  says: Making sure that a replaced leader can't do any harm. Either switch it off before you promote another, or refuse everything that carries its old term.
   aliases: { postgresql: "STONITH, or Patroni's watchdog", mysql: "STONITH, or super_read_only", kafka: leader epoch }
 fencing token:
   says: A number that a leader sends with each request, so that requests from an older leader can be refused.
@@ -224,4 +224,4 @@ hot key:
 resharding:
   says: Changing which keys belong to which shard, and moving them there.
 consistent hashing:
-  says: A way to assign keys to shards in which a new shard takes only its own share, and all other keys stay.
+  says: A way to assign keys to shards. When you add a shard, it takes its share of the keys, and no other keys move.

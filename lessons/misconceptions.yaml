@@ -17,7 +17,7 @@ M-REPLICA-IS-BACKUP:
   step: bet
 M-ORDER-FREE:
   belief: It doesn't matter in which order changes are copied.
-  tempting: They all arrive in the end, and if they change different keys, the order doesn't show.
+  tempting: They all arrive in the end, and if they change different keys, the order makes no difference.
   lesson: the-log
   step: order
 M-OK-IS-FOREVER:
@@ -97,7 +97,7 @@ M-FAILOVER-LOSSLESS:
   step: emergency
 M-FAILOVER-IS-BUILT-IN:
   belief: A database that replicates also replaces its leader by itself.
-  tempting: Managed services do both, so it's easy to think that the database does.
+  tempting: Managed services do both, so it's easy to think that failover is built into the database.
   lesson: real-system
   step: bet
 M-EVEN-IS-SAFER:
@@ -137,7 +137,7 @@ M-CLOCKS-AGREE:
   step: clock
 M-LAG-IS-LOSS:
   belief: Whatever is delayed is lost.
-  tempting: At the moment of a crash, the two look the same.
+  tempting: At the moment of a crash, a delayed write looks just like a lost one.
   lesson: the-log
   step: pause
 M-CLIENT-RETRIES:
@@ -232,7 +232,7 @@ M-SHORTER-IS-BETTER:
   step: long
 M-LINKS-BREAK-BOTH-WAYS:
   belief: When a link breaks, both ends notice.
-  tempting: A cable has two ends.
+  tempting: When you unplug a cable, it stops working in both directions.
   lesson: dead-or-quiet
   step: one-way
 M-FRESHER-TEACHES:

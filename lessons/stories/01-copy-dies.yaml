@@ -21,7 +21,7 @@ panels:
     notes:
       - says: A commit waits until standby B has it on disk.
       - when: node(A).flushed == 2 and op(2).pending
-        says: It's on A's disk, but the commit waits for B, however long that takes.
+        says: x=2 is on A's disk, but the commit waits for B, however long that takes.
       - when: node(A).flushed == 3 and op(2).pending and op(3).pending
         says: Both commits hang until B is back or you change the list of standbys.
   - system: mysql
@@ -40,9 +40,9 @@ panels:
     notes:
       - says: A record is acknowledged once every in-sync replica has it.
       - when: log(A).last == 2 and B in in_sync
-        says: B counts as in sync until the controller hasn't heard from it for 9 seconds.
+        says: B still counts as in sync. The controller drops it after 9 seconds of silence.
       - when: count(in_sync) == 1 and op(2).pending
         says: B is out of the in-sync set. One replica is too few, so x=2 keeps waiting.
         moment: Kafka drops B
       - when: op(3).failed and op(2).pending and log(A).last == 2
-        says: With too few replicas in sync, A doesn't even store it. x=2 waits until it times out.
+        says: With too few replicas in sync, A doesn't even store y=1, and x=2 waits until it times out.

@@ -55,4 +55,4 @@ panels:
       - when: not op(2).ok and not node(A).up
         says: No majority had x=2, so A hadn't said OK.
       - when: op(2).unknown and lost == 0 and leader != none
-        says: The write is gone, but it was never promised.
+        says: The write is gone, but it never got an OK.

@@ -1,6 +1,6 @@
 title: The old leader returns
 about: >-
-  A died with a write that nobody else has: y=1, and its client was told OK. B leads now and has x=2.
+  A said OK to y=1, and died before anyone else got that write. B leads now and has x=2.
   **Then A comes back.**
 footnote: In production, make sure that an old primary can't take writes before you start it.
 topic: return
@@ -27,11 +27,11 @@ panels:
       - { at: 21s, do: [rejoin A] }
       - { at: 25s, do: [expect store(A).x == 1, rewind A] }
     notes:
-      - says: It's in A's WAL, and A is down.
+      - says: y=1 is in A's WAL, and A is down.
       - when: leaders == 2
         says: A starts up as a primary again. Nothing tells it about B.
       - when: node(A).role == follower
-        says: You made A a standby, but its WAL runs past the fork, so it can't follow B.
+        says: You made A a standby, but its WAL has forked from B's, so it can't follow B.
         moment: You point A at B
       - when: node(A).discarded > 0
         says: You ran pg_rewind, which takes A back to the fork. It keeps no copy.
@@ -42,16 +42,16 @@ panels:
       - { at: 3s, do: [promote B] }
       - { at: 21s, do: [rejoin A] }
     notes:
-      - says: It's in A's binary log, and A is down.
+      - says: y=1 is in A's binary log, and A is down.
       - when: leaders == 2
         says: A starts up writable. Nothing tells it about B.
       - when: store(A).x == 2 and store(A).y == 1
-        says: It's now an errant transaction. A follows B, and no error tells you.
+        says: A follows B without an error, but keeps y=1 as an errant transaction.
   - system: mariadb
     settings: { rpl_semi_sync_master_enabled: OFF, read_only: OFF }
     script: *by-hand
     notes:
-      - says: It's in A's binary log, and A is down.
+      - says: y=1 is in A's binary log, and A is down.
       - when: leaders == 2
         says: A starts up writable. Nothing tells it about B.
       - when: node(A).role == follower and store(A).x == 1
@@ -59,6 +59,6 @@ panels:
   - system: kafka
     settings: { acks: 1 }
     notes:
-      - says: It's in A's log, where consumers never saw it.
+      - says: y=1 is in A's log, where consumers never saw it.
       - when: node(A).discarded > 0 and always(leaders < 2)
         says: A starts as a follower, and the leader epoch shows it where to cut its log. It keeps no copy.

@@ -2,7 +2,7 @@ title: Reading your own write
 about: >-
   A client writes x=2, gets its OK and reads from B. **B has the write, but can't show it yet.**
   Then we try again, with a fix.
-footnote: In both databases, we made B take 500 ms to apply a row. That's usually much faster.
+footnote: In both databases, we made B take 500 ms to apply a row. Normally it takes far less.
 topic: reads
 begins: 2s
 ends: 4400ms
@@ -55,6 +55,6 @@ panels:
     notes:
       - says: This consumer is set up to fetch from follower B.
       - when: op(3).ok and op(3).stale and log(B).last == 2
-        says: B had x=2, but hears up to 500 ms later that it's committed. The consumer gets it late.
+        says: B hides x=2 until it hears that the record is committed, up to 500 ms later.
       - when: op(4).pending
         says: Now the consumer fetches from the leader, which is the first to know what's committed.

@@ -52,10 +52,10 @@ panels:
         says: The source pushes it to each replica, which writes it to a relay log and then applies it.
       - moment: position
         when: node(B).flushed == 1
-        says: Every transaction has a global ID. A GTID set lists all that a server has.
+        says: Every transaction has a global ID. A GTID set lists the transactions that a server has.
       - moment: acknowledge
         when: op(1).ok
-        says: This is off by default, so the client gets its OK once the source has committed.
+        says: Semi-sync is off by default, so the client gets its OK once the source has committed.
       - moment: failover
         when: not node(A).up
         says: The source dies. Nothing happens until somebody makes a replica the new source.
@@ -81,7 +81,7 @@ panels:
         says: A replica remembers only the last transaction of each domain, such as 0-1-1.
       - moment: acknowledge
         when: op(1).ok
-        says: This is off by default, so the client gets its OK once the primary has committed.
+        says: Semi-sync is off by default, so the client gets its OK once the primary has committed.
       - moment: failover
         when: not node(A).up
         says: The primary dies. Nothing happens until somebody promotes a replica.
