@@ -79,6 +79,9 @@ class FetchChaos(Chaos):
         """Change a clock. Disks stay as they are: the promises depend on them."""
         self._do(commands.SetSetting("clock", self._pick((50, 80, 125, 200)), self._any_node()))
 
+    def _shrink(self) -> None:
+        """Do nothing: nodes can't be removed, and this storm would also slow down disks."""
+
     def _change_timing(self) -> None:
         name = self._pick(tuple(_SWITCHED))
         self._do(commands.SetSetting(name, self._pick(_SWITCHED[name])))
