@@ -5,6 +5,7 @@ import yaml
 
 from server.cluster import CommandRefused
 from server.cluster.events import LeaderKeyChanged, LeaderStepped, WriteAcknowledged
+from server.cluster.protocols.primary.agents.signals import KeyRequest
 from server.cluster.settings import LIMITS, MILLISECOND, SECOND
 from server.language import parse, print_command
 from server.run.run import Run
@@ -168,3 +169,12 @@ def test_the_diagram_says_why(script, says):
 def test_a_standby_that_could_win_the_race_yields_to_one_that_is_ahead():
     script = "cut A B; write x 1; wait 1s; kill A; heal; latency C store 100ms; wait 31s; expect leader == C"
     played(script, patroni="on")
+
+
+def test_a_primary_that_was_replaced_cannot_take_the_key_late():
+    """Its request was under way while B came and went. With the key, it would lead on B's timeline."""
+    run = played("pause A; pause C; wait until leader == B; kill B; wait 31s", patroni="on")
+    store = run.simulation.actors["store"]
+    assert store.holder is None
+    store.receive("A", 0, KeyRequest(1, "take", 1, 0, True))
+    assert store.holder is None

@@ -45,7 +45,9 @@ class CoordinationStore(Actor):
     def receive(self, source: NodeId, shard: int, message: Signal) -> None:
         """Change the key if the request's condition is met, and say who has it."""
         assert isinstance(message, KeyRequest)
-        is_taken = message.action == "take" and self.holder is None
+        # Another primary may have come and gone while a slow one was asking for its key back.
+        is_replaced = message.is_primary and message.term < self._term
+        is_taken = message.action == "take" and self.holder is None and not is_replaced
         is_holder = source == self.holder
         if is_taken or (is_holder and message.action in ("take", "renew")):
             # Numbering timelines here keeps them unique. A repeated request gets the same number.
