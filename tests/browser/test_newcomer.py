@@ -9,7 +9,7 @@ from playwright.sync_api import Page, WebSocketRoute, expect
 
 from tests import tiers
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, WHOLE, Visitor, hurry
+from tests.browser.visitor import QUICKLY, WHOLE, Visitor, hurry, until
 
 SPLIT = """() => [...document.querySelectorAll('#table td:not(.long), #table th')].filter((cell) => {
   const lines = new Range();
@@ -291,12 +291,9 @@ def test_on_a_phone_what_is_done_and_what_happens_share_the_screen(make_context:
     context = make_context(viewport={"width": 390, "height": 844}, has_touch=True, is_mobile=True)
     visitor = Visitor(context.new_page()).open()
     page = visitor.page
-    for place in ("#diagram", "#narration", "#verdicts", "#write-form"):
-        box = page.locator(place).bounding_box()
-        scrub = page.locator(".dock").bounding_box()
-        assert box is not None
-        assert scrub is not None
-        assert box["y"] + box["height"] <= scrub["y"], place
+    fits = "parts => parts.map(part => part.getBoundingClientRect().bottom <= document.querySelector('.dock').getBoundingClientRect().top)"
+    parts = page.locator("#diagram, #narration, #verdicts, #write-form")
+    until(page, lambda: parts.evaluate_all(fits) == [True] * 4)
 
 
 def test_a_write_can_be_handed_to_a_named_node(quiet: Visitor) -> None:

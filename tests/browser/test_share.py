@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
 from tests.browser.conftest import FEWER_FRAMES, MakeContext
-from tests.browser.visitor import Visitor, until
+from tests.browser.visitor import QUICKLY, Visitor, until
 from tests.serving import Server
 
 LINK = "v=1&seed=4711&set=fencing:off&do=500:write+x+1;2500:kill+A&end=4000"
@@ -113,6 +113,7 @@ def test_a_moment_is_shown_to_somebody_else(quiet: Visitor, make_context: MakeCo
     other.press("Step back")
     expect(other.button("Back to now")).to_be_visible()
     other.press("Back to now")
+    other.go_at(QUICKLY)  # On a slow machine, a lot of virtual time has passed before the kill.
     other.play()
     expect(other.node("A")).to_have_class(re.compile("dead"))
 
