@@ -231,3 +231,8 @@ def test_nothing_slows_a_fast_run(slow: House) -> None:
     say(slow, "speed", 2)
     slow.pass_time(0.1)
     assert slow.run().now_us == pytest.approx(200_000, abs=2)
+
+
+def test_a_leader_that_wakes_up_in_time_ends_the_wait() -> None:
+    """The wait for its heartbeat passes quickly, so it must not run on over what happens next."""
+    assert captions("pause A, wait 1s, resume A")[-1] == "A wakes up and reads the messages it missed."

@@ -496,6 +496,8 @@ class Moments:
         self._show(event, text, self._state["nodes"], event.at_us + self._scaled(HOLD_US))
 
     def _on_node_resumed(self, event: events.NodeResumed) -> None:
+        if self.hop is not None and self.hop["place"] == [event.node] and self.hop["then"] is not None:
+            self.hop = None  # The others have stopped waiting for it.
         text = f"{event.node} wakes up and reads the messages it missed."
         self._show(event, text, [event.node], event.at_us + self._scaled(HOLD_US))
 
