@@ -17,10 +17,11 @@ import { steer, ticks, viewButtons } from "./view.js";
 /** @typedef {{ us: number, value: number | null }} Dot */
 /** @typedef {{ name: string, colour: string, dash: number[], kind: "step" | "line" | "dots" | "crosses", points: Dot[] }} Plotted */
 /** @typedef {{ curves: Plotted[], most: number, bands?: { from_us: number, to_us: number }[] }} Reading */
-/** @typedef {{ chart: Chart, canvas: HTMLCanvasElement, field: HTMLElement, value: HTMLElement, sum: HTMLElement, legend: HTMLElement, named: string, width: number, height: number }} Figure */
+/** @typedef {{ chart: Chart, canvas: HTMLCanvasElement, field: HTMLElement, value: HTMLElement, sum: HTMLElement, legend: HTMLElement, named: string, width: number, height: number, zoom: number }} Figure */
 /** @typedef {{ title: string, unit: string, name?: string, says: (value: number) => string, read(series: Series, from: number, to: number, columns: number, colours: Colours): Reading, at(series: Series, us: number): string, sum(series: Series, us: number): string }} Chart */
 
 const REFRESH_MS = 90;
+const LABEL_SIZE = 10.5;
 const LEFT = 44;
 const RIGHT = 14;
 const TOP = 8;
@@ -244,15 +245,20 @@ export class ChartsTab {
       value,
     );
     /** @type {Figure} */
-    const figure = { chart, canvas, field, value, sum, legend, named: "", width: 0, height: 0 };
+    const figure = { chart, canvas, field, value, sum, legend, named: "", width: 0, height: 0, zoom: 1 };
     this.#figures.push(figure);
     new ResizeObserver(() => {
-      [figure.width, figure.height] = [field.clientWidth, field.clientHeight];
+      // The style sheet sets the size of the labels, and the whole drawing grows with them.
+      figure.zoom = parseFloat(getComputedStyle(field).fontSize) / LABEL_SIZE || 1;
+      [figure.width, figure.height] = [field.clientWidth / figure.zoom, field.clientHeight / figure.zoom];
       this.redraw();
     }).observe(field);
-    const plot = () => ({ left: LEFT, width: Math.max(1, figure.width - LEFT - RIGHT) });
+    const plot = () => ({
+      left: LEFT * figure.zoom,
+      width: Math.max(1, figure.width - LEFT - RIGHT) * figure.zoom,
+    });
     const timeAt = (/** @type {number} */ x) =>
-      Math.max(0, view.fromUs + ((x - LEFT) / plot().width) * view.spanUs);
+      Math.max(0, view.fromUs + ((x - plot().left) / plot().width) * view.spanUs);
     steer(field, view, plot, (x) => page.seek(Math.round(timeAt(x))));
     field.addEventListener("pointermove", (event) =>
       this.#read(timeAt(event.clientX - field.getBoundingClientRect().left)),
@@ -330,7 +336,7 @@ export class ChartsTab {
 
   /** @param {Figure} figure @param {number} shownUs @param {Colours} colours */
   #draw(figure, shownUs, colours) {
-    const { chart, canvas, field, value, sum, legend, width, height } = figure;
+    const { chart, canvas, field, value, sum, legend, width, height, zoom } = figure;
     const { view, feed, page } = this;
     if (width === 0 || height < TOP + BOTTOM + 10) return;
     const readUs = this.#readUs ?? shownUs;
@@ -340,7 +346,8 @@ export class ChartsTab {
     const plot = { left: LEFT, right: width - RIGHT, top: TOP, bottom: height - BOTTOM };
     const x = (/** @type {number} */ us) => plot.left + view.at(us) * (plot.right - plot.left);
     const y = (/** @type {number} */ v) => plot.bottom - (v / scale.top) * (plot.bottom - plot.top);
-    const context = blank(canvas, width, height);
+    const context = blank(canvas, width * zoom, height * zoom);
+    context.scale(zoom, zoom);
     drawGrid(context, plot, scale, chart, view, x, y, colours);
     context.save();
     context.beginPath();
@@ -393,7 +400,7 @@ export function axisOf(most) {
 
 /** @param {CanvasRenderingContext2D} context @param {{ left: number, right: number, top: number, bottom: number }} plot @param {ReturnType<typeof axisOf>} scale @param {Chart} chart @param {TimeView} view @param {(us: number) => number} x @param {(value: number) => number} y @param {Colours} colours */
 function drawGrid(context, plot, scale, chart, view, x, y, colours) {
-  context.font = `10.5px ${SANS}`;
+  context.font = `${LABEL_SIZE}px ${SANS}`;
   context.fillStyle = colours["ink-3"];
   context.strokeStyle = colours.line;
   context.lineWidth = 1;
