@@ -225,3 +225,9 @@ def test_the_terminal_says_once_what_is_wrong_with_a_file(
     path.write_text(SMALL.replace("id: small", "id: mine"))
     assert said() == []
     assert browser.get("/lessons/mine").status_code == 200
+
+
+def test_the_list_names_each_path_above_its_first_lesson(browser: FlaskClient) -> None:
+    """A lesson with `path` gets a heading, and the others don't."""
+    found = re.findall(r'<h2>([^<]+)</h2></li>\s*<li data-entry="([\w-]+)"', browser.get("/lessons").text)
+    assert found[:2] == [("The first hour", "one-writer"), ("When things break", "my-own-write")]

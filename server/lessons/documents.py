@@ -22,6 +22,7 @@ def summary(lesson: Lesson) -> dict[str, Any]:
         "level": lesson.level,
         "status": lesson.status,
         "goal": lesson.goal,
+        "path": lesson.learning_path,
         "keep": lesson.keep,
         "question": lesson.question,
         **_asked(lesson),

@@ -66,6 +66,7 @@ def read_lesson(text: str, file: str, kind: str) -> Lesson:
         settings=front.settings("settings"),
         seeds=_seeds(front),
         goal=front.text("goal"),
+        learning_path=front.optional_text("path"),
         keep=front.optional_text("keep"),
         clients=front.words("clients"),
         is_plain=front.flag("plain", False),

@@ -84,6 +84,8 @@ class Lesson:
     settings: dict[str, str | int | bool]
     seeds: tuple[int, ...]
     goal: str
+    learning_path: str | None
+    """The name of the learning path that begins with this lesson."""
     keep: str | None
     """The one sentence to remember, shown at the end of a lecture."""
     is_plain: bool
