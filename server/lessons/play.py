@@ -10,9 +10,13 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+from server.cluster import Simulation
 from server.cluster.commands import CommandRefused, SetSetting
+from server.cluster.events import Event
 from server.language import parse, print_command
+from server.lessons.blocks.focus import Focus
 from server.lessons.fields import Commands
+from server.lessons.gauges import read_gauges
 from server.lessons.library import Library
 from server.lessons.opening import Opening, open_place, show_lines
 from server.lessons.records import Lesson, Step
@@ -45,6 +49,8 @@ class LessonPlay(Run):
         self.lesson_start = start
         self.library = library
         self.opening: Opening = open_place(library.scenes, lesson, step, start.place, start.seed)
+        blocks = (block for each in lesson.steps for block in each.blocks)
+        self._has_gauges = any(isinstance(block, Focus) and block.gauge != "none" for block in blocks)
         super().__init__(scenario=self.opening.scenario, scenario_id=self.opening.scene)
         self.before = self._play_before(lesson, step)
         """Plays everything that leads up to the step, yielding after each event."""
@@ -55,6 +61,13 @@ class LessonPlay(Run):
     def __getstate__(self) -> dict[str, Any]:
         """Return what a copy of the run needs to go on, once the step has begun."""
         return {**super().__getstate__(), "before": iter(())}
+
+    def _watch_event(self, event: Event) -> None:
+        super()._watch_event(event)
+        if self._has_gauges and isinstance(self.simulation, Simulation):
+            before = self.state.get("gauges")
+            if (gauges := read_gauges(before, event, self.simulation)) != before:
+                self._steps[-1]["patches"].append(self.picture.amend(["gauges"], gauges))
 
     # --- what the room asks ---
 

@@ -407,6 +407,21 @@ class PaceState(TypedDict):
     then: PaceState | None
 
 
+class LeaseState(TypedDict):
+    """A leader's lease, from its last renewal to its end."""
+
+    from_us: int
+    until_us: int
+
+
+class GaugesState(TypedDict):
+    """The measurements that only lessons draw."""
+
+    leases: dict[str, LeaseState]
+    outage_us: list[int]
+    """The first outage so far: the times of the crash, the election, the new leader and the next OK."""
+
+
 class ShardState(TypedDict):
     """The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s."""
 
@@ -511,6 +526,8 @@ class ClusterState(TypedDict):
     verdicts: dict[str, VerdictState]
     command: str | None
     """The last command."""
+    gauges: NotRequired[GaugesState]
+    """Only in a lesson that has a gauge."""
     pace: NotRequired[PaceState]
     """Only in a run in real time, where it sets the speed of playback instead of `moment`."""
     moment: MomentState | None

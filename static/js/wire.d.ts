@@ -350,6 +350,19 @@ interface PaceState {
   then: PaceState | null;
 }
 
+/** A leader's lease, from its last renewal to its end. */
+interface LeaseState {
+  from_us: number;
+  until_us: number;
+}
+
+/** The measurements that only lessons draw. */
+interface GaugesState {
+  leases: Record<string, LeaseState>;
+  /** The first outage so far: the times of the crash, the election, the new leader and the next OK. */
+  outage_us: number[];
+}
+
 /** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */
 interface ShardState {
   rate: number;
@@ -446,6 +459,8 @@ interface ClusterState {
   verdicts: Record<string, Verdict>;
   /** The last command. */
   command: string | null;
+  /** Only in a lesson that has a gauge. */
+  gauges?: GaugesState;
   /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
   pace?: PaceState;
   /** The newest key moment. It may already be over. */

@@ -84,6 +84,19 @@ def test_a_wrong_answer_is_shown_before_it_is_explained(page: Page) -> None:
     expect(page.get_by_role("button", name="Show me again")).to_be_visible()
 
 
+def test_a_gauge_belongs_to_its_step(page: Page) -> None:
+    """The bar names the parts of the outage that was played, and goes with its step."""
+    page.goto("/lessons/outage?step=shorten")
+    expect(page.locator(".outage")).to_be_attached()
+    page.locator("[data-item=find] button").click()
+    expect(page.locator(".outage")).to_be_visible()
+    hurry(page)
+    expect(page.locator(".try-says:visible")).to_contain_text("Right", timeout=LONG_MS)
+    expect(page.locator(".outage span")).to_contain_text(["Noticing 2.", "Electing 0.6 s", "Reconnecting"])
+    page.locator("#go-on").click()
+    expect(page.locator(".outage")).to_have_count(0)
+
+
 def test_settings_to_try_keep_their_results(page: Page) -> None:
     """Each setting shows what it cost and lost, next to the others, and the right one finishes the step."""
     page.goto("/lessons/lost-after-ok?step=fix")

@@ -20,6 +20,8 @@ class Focus(Block):
     leaves them out."""
     entries: int | None
     """How many entries each row has room for; `None` for the usual number."""
+    gauge: str
+    """`lease` adds a ring for each leader's lease, and `outage` a bar with the parts of an outage."""
 
     once_per = "step"
 
@@ -28,4 +30,5 @@ class Focus(Block):
         """Read the targets, and how to draw the logs."""
         logs = fields.choice("logs", ("columns", "rows", "none"), "columns")
         entries = fields.whole("entries", 2, 8) if "entries" in fields else None
-        return cls(fields.words("targets"), fields.flag("dim", True), logs, entries)
+        gauge = fields.choice("gauge", ("none", "lease", "outage"), "none")
+        return cls(fields.words("targets"), fields.flag("dim", True), logs, entries, gauge)

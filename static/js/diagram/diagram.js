@@ -38,6 +38,8 @@ export class Diagram {
   #isStale = true;
   /** The caption shown. @type {MomentState | null} */
   hop = null;
+  /** @type {((state: ClusterState, layout: Layout, timeUs: number) => void) | null} */
+  drawGauge = null;
   /** True if messages wait at fixed places, because nothing moves and no key moment is shown. */
   #isStill = false;
   /** Draws captions; loaded for the first one. @type {import("./caption.js").Caption | null} */
@@ -219,6 +221,7 @@ export class Diagram {
     this.messages.move(timeUs);
     if (!this.#isStill) this.#flows?.move(timeUs);
     this.#turnRings(timeUs);
+    if (this.#layout) this.drawGauge?.(state, this.#layout, timeUs);
   }
 
   async #loadSkins() {

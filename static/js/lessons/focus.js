@@ -9,6 +9,10 @@ export function point(focus, diagram) {
   const style = focus?.getAttribute("data-logs") ?? "columns";
   const entries = Number(focus?.getAttribute("data-entries")) || undefined;
   void diagram.showLogs(/** @type {import("../diagram/layout.js").LogStyle} */ (style), entries);
+  if (document.querySelector("[data-gauge]"))
+    void import("./gauges.js").then(({ showGauge }) =>
+      showGauge(diagram, focus?.getAttribute("data-gauge") ?? ""),
+    );
   const targets = (focus?.getAttribute("data-focus") ?? "")
     .split(" ")
     .filter((target) => /^(node|log|client|link|panel):[\w-]+$/.test(target));
