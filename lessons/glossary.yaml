@@ -191,7 +191,7 @@ fencing:
 fencing token:
   says: A number that a leader sends with each request, so that requests from an older leader can be refused.
   aliases: { raft: term, kafka: leader epoch }
-check quorum:
+quorum check:
   says: A leader steps down by itself if it doesn't hear from a majority for an election timeout.
   aliases: { raft: CheckQuorum }
 divergent tail:

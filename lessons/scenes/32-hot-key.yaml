@@ -11,5 +11,6 @@ script:
   - expect refused == 0
   - load writes 30/s hot x 90%
   - wait 7s
+  - wait until refused > 0 and node(B).busy > 0.95 and node(C).busy > 0.95 within 10s
   - expect node(A).busy > 0.95 and node(B).busy > 0.95 and node(C).busy > 0.95 and refused > 0
   - expect node(D).busy < 0.2 and node(E).busy < 0.2 and node(F).busy < 0.2
