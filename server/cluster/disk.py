@@ -28,6 +28,10 @@ class Disk:
 
     def flush(self, replica: Replica) -> None:
         """Make everything durable that this replica has received, once the flush in progress is over."""
+        if self._flush is None and not self._waiting:
+            if replica.log.flushed_index < replica.log.last_index:
+                self._write({replica: replica.log.last_index})
+            return
         self._waiting[replica] = None
         if self._flush is None:
             self._begin()
@@ -38,8 +42,10 @@ class Disk:
             last_index = replica.log.last_index
             if replica.log.flushed_index < last_index:
                 targets[replica] = last_index
-        if not targets:
-            return
+        if targets:
+            self._write(targets)
+
+    def _write(self, targets: dict[Replica, int]) -> None:
         self._targets = targets
         delay_us = self.machine.settings.flush_us
         if delay_us:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from fractions import Fraction
 from functools import partial
+from math import floor
 from typing import TYPE_CHECKING
 
 from server.cluster.chance import draw_exponential, draw_zipf
@@ -76,7 +77,7 @@ class LoadGenerator:
         if self.simulation.settings.arrivals == "poisson":
             delay_us = int(draw_exponential(self._stream) * load.interval_us)
         else:
-            delay_us = load.interval_us // 2 + int(self._stream.random() * (load.interval_us + 1))
+            delay_us = load.interval_us // 2 + floor(self._stream.random() * (load.interval_us + 1))
         action = partial(self._start_operation, load)
         self._next[load.operation_kind] = self.simulation.set_timer(delay_us or 1, action, None)
 

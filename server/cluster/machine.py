@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
+from math import floor
 from typing import TYPE_CHECKING
 
 from server.cluster.disk import Disk
@@ -76,8 +77,9 @@ class Node:
 
     def set_timer(self, delay_us: int, action: Callable[[], None]) -> Timer:
         """Call `action` later, unless the timer is cancelled or this machine dies first."""
-        # A clock that runs at 80% takes 1.25 s to count one second.
-        return self.simulation.set_timer(delay_us * 100 // self.settings.clock_percent, action, self)
+        if self.settings.clock_percent != 100:  # A clock that runs at 80% takes 1.25 s to count one second.
+            delay_us = delay_us * 100 // self.settings.clock_percent
+        return self.simulation.set_timer(delay_us, action, self)
 
     def set_alarm(self, at_us: int, action: Callable[[], None]) -> Timer:
         """Call `action` at a moment of virtual time, regardless of this machine's clock."""
@@ -97,7 +99,7 @@ class Node:
         shortest_us = self.settings.election_timeout_min_us
         longest_us = self.settings.election_timeout_max_us
         spread_us = longest_us - shortest_us if longest_us > shortest_us else 0
-        counted_us = shortest_us + int(self._election_stream.random() * (spread_us + 1))
+        counted_us = shortest_us + floor(self._election_stream.random() * (spread_us + 1))
         return counted_us * 100 // self.settings.clock_percent
 
     def placement(self, shard: int) -> Placement:

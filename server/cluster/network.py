@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable
+from math import floor
 from random import Random
 from typing import TYPE_CHECKING
 
@@ -84,9 +85,8 @@ class Envelope:
     def happen(self, due_us: int) -> None:
         """Arrive, unless this message was rescheduled, is already at its target, is gone, or has to be
         delivered by hand."""
-        is_due = due_us == self.arrives_at_us and not self.has_arrived
         network = self.network
-        if is_due and self.message_id in network.in_flight:
+        if due_us == self.arrives_at_us and not self.has_arrived and self.message_id in network.in_flight:
             if network.is_by_hand and self.message_id not in network.released and self.fate is None:
                 return
             network.finish(self)
@@ -137,7 +137,7 @@ class Network:
         flight_us = self.latency_us(link)
         if jitter_percent := simulation.settings.jitter_percent:
             spread_us = flight_us * jitter_percent // 100
-            flight_us += int(link.latency_stream.random() * (2 * spread_us + 1)) - spread_us
+            flight_us += floor(link.latency_stream.random() * (2 * spread_us + 1)) - spread_us
         arrives_at_us = simulation.now_us + flight_us
         if arrives_at_us < link.last_arrival_us:
             arrives_at_us = link.last_arrival_us  # Messages don't overtake each other.

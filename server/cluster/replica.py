@@ -33,6 +33,8 @@ from server.cluster.events import (
 from server.cluster.log import ReplicatedLog
 from server.cluster.messages import (
     Address,
+    AppendEntries,
+    AppendEntriesReply,
     CancelRequest,
     ClientReply,
     ClientRequest,
@@ -121,7 +123,9 @@ class Replica:
 
     def receive(self, source: Address, message: Message) -> None:
         """Handle one message."""
-        if type(message) is ClientRequest:
+        if type(message) is AppendEntries or type(message) is AppendEntriesReply:
+            self.on_message(source, message)
+        elif type(message) is ClientRequest:
             if self._is_first_copy(message):
                 self.role.on_client_request(source, message)
         elif type(message) is ImportKeys:
@@ -289,18 +293,19 @@ class Replica:
             self.commit_index = index
             self.machine.record(CommitAdvanced(self.machine.name, self.shard, index))
             self.apply()
-            self.retry_reads()
+            if self._waiting_reads:
+                self.retry_reads()
             if len(self.log.entries) > self.machine.settings.keep_log:
                 self._shorten_log()
 
     def apply(self) -> None:
         """Apply entries in order, as far as the role allows them to be read."""
-        stored_index = self.log.last_index if self.applies_unflushed else self.log.flushed_index
-        if self._apply is not None or self.applied_index == stored_index:
-            return
-        delay_us, capacity = self.machine.settings.apply_us, self.machine.settings.capacity
         log = self.log
+        if self._apply is not None or self.applied_index == log.last_index:
+            return
+        stored_index = log.last_index if self.applies_unflushed else log.flushed_index
         while self.applied_index < stored_index and self.applied_index < self.role.readable_index():
+            delay_us, capacity = self.machine.settings.apply_us, self.machine.settings.capacity
             work_count = self._count_work(stored_index) if capacity else 0
             # If the capacity is limited, the time for a write includes applying it. Were it to wait in the
             # queue once more for each entry, a busy leader would apply hardly any.
@@ -338,39 +343,33 @@ class Replica:
         self.apply()
 
     def _apply_next(self) -> None:
-        self.applied_index += 1
-        entry = self.log.entry(self.applied_index)
-        changed = self._take_effect(entry)
-        held = self.store.get(entry.key) if entry.key is not None else None
+        index = self.applied_index = self.applied_index + 1
+        entry = self.log.entry(index)
+        changed, key = self._take_effect(entry), entry.key
+        value = self.store[key][0] if key in self.store else None
         self.machine.record(
-            EntryApplied(
-                self.machine.name,
-                self.shard,
-                entry.index,
-                entry.term,
-                entry.key,
-                held[0] if held else None,
-                changed,
-            )
+            EntryApplied(self.machine.name, self.shard, index, entry.term, key, value, changed)
         )
-        self.retry_reads()
+        if self._waiting_reads:
+            self.retry_reads()
 
     def _take_effect(self, entry: LogEntry) -> bool:
         """Change the store as the entry says. The same log gives the same store on every replica."""
-        if entry.key is None:
+        kind, key, value = entry.kind, entry.key, entry.value
+        if key is None:
             return False
-        held = self.store.get(entry.key)
-        if entry.kind in ("delete", "evict"):
+        held = self.store.get(key)
+        if kind in ("delete", "evict"):
             if held is not None:
-                del self.store[entry.key]
-                self.deleted[entry.key] = entry.index
+                del self.store[key]
+                self.deleted[key] = entry.index
             return held is not None
-        if entry.kind == "cas" and (held[0] if held else None) != entry.expected:
+        if kind == "cas" and (held[0] if held else None) != entry.expected:
             self.refused_cas[entry.index] = held[0] if held else None
             return False
-        assert entry.value is not None
-        self.deleted.pop(entry.key, None)
-        self.store[entry.key] = (entry.value, entry.index, entry.term)
+        assert value is not None
+        self.deleted.pop(key, None)
+        self.store[key] = (value, entry.index, entry.term)
         return True
 
     def truncate_from(self, index: int, reason: str) -> None:
@@ -488,7 +487,11 @@ class Replica:
 
     def send(self, target: Address, message: Message) -> None:
         """Send a message about this shard."""
-        self.machine.send(target, self.shard, message)
+        machine = self.machine
+        if machine.state == "paused":
+            machine.send(target, self.shard, message)
+        else:
+            machine.simulation.network.send(machine.name, target, self.shard, message)
 
     def record(
         self,

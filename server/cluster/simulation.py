@@ -7,8 +7,8 @@ the order of a set; only `step` and `run_until` advance time. Read `trace` to se
 
 from __future__ import annotations
 
-import heapq
 from collections.abc import Callable
+from heapq import heappop, heappush
 from random import Random
 from typing import Protocol
 
@@ -62,11 +62,13 @@ class Timer:
 
     def happen(self, due_us: int) -> None:
         """Ring, or wait until the machine has time for it."""
-        if self.node is not None and self.node.is_deferring:
-            self.node.defer(self)
-        else:
+        node = self.node
+        if node is not None and node.is_deferring:
+            node.defer(self)
+        elif self.is_active and (node is None or node.incarnation == self.incarnation):  # As in `ring`.
             self.simulation.cause = self.cause
-            self.ring()
+            self.is_active = False
+            self.action()
 
     def ring(self) -> None:
         """Call the action, unless the timer was cancelled or its machine has died since."""
@@ -94,8 +96,10 @@ class Simulation(Chronicle):
         self.router = Router(self)
         self.network = Network(self)
         self.controller = Controller(self)
-        self._queue: list[tuple[int, int, Due]] = []
-        self._queued_count = 0
+        self._times_us: list[int] = []
+        """A heap of the times at which something is due. Plain numbers compare much faster than tuples."""
+        self._due: dict[int, list[Due]] = {}
+        """The items that are due at each of those times, in the order they were scheduled."""
         self._streams: dict[str, Random] = {}
         self._load_value = 0
         self._begin()
@@ -131,7 +135,7 @@ class Simulation(Chronicle):
 
     def next_at_us(self) -> int | None:
         """Return when the next item is due, or `None` if the queue is empty."""
-        return self._queue[0][0] if self._queue else None
+        return self._times_us[0] if self._times_us else None
 
     @property
     def awaits_delivery(self) -> bool:
@@ -142,21 +146,25 @@ class Simulation(Chronicle):
 
     def step(self) -> bool:
         """Handle the next item in the queue. Return `False` if there is none."""
-        if not self._queue:
+        if not self._times_us:
             return False
-        at_us, _, due = heapq.heappop(self._queue)
-        self.now_us = at_us
+        at_us = self.now_us = self._times_us[0]
+        items = self._due[at_us]
+        due = items.pop(0)
+        if not items:
+            del self._due[heappop(self._times_us)]
         self.cause = None
         due.happen(at_us)
         return True
 
     def run_until(self, at_us: int) -> None:
         """Handle everything due up to and including `at_us`, then stop the clock there."""
-        queue, pop = self._queue, heapq.heappop
-        while queue and queue[0][0] <= at_us:
-            self.now_us, _, due = pop(queue)
-            self.cause = None
-            due.happen(self.now_us)
+        times_us = self._times_us
+        while times_us and times_us[0] <= at_us:
+            now_us = self.now_us = heappop(times_us)
+            for due in self._due.pop(now_us):
+                self.cause = None
+                due.happen(now_us)
         self.now_us = max(self.now_us, at_us)
 
     def execute(self, command: Command) -> None:
@@ -166,14 +174,16 @@ class Simulation(Chronicle):
 
     def schedule(self, at_us: int, due: Due) -> None:
         """Put an item in the queue; items due at the same time happen in the order they were scheduled."""
-        self._queued_count += 1
-        heapq.heappush(self._queue, (at_us, self._queued_count, due))
+        if at_us in self._due:
+            self._due[at_us].append(due)
+        else:
+            self._due[at_us] = [due]
+            heappush(self._times_us, at_us)
 
     def set_timer(self, delay_us: int, action: Callable[[], None], node: Node | None) -> Timer:
         """Call `action` after `delay_us`, unless `node` dies first."""
         timer = Timer(self, action, node)
-        self._queued_count += 1
-        heapq.heappush(self._queue, (self.now_us + delay_us, self._queued_count, timer))
+        self.schedule(self.now_us + delay_us, timer)
         return timer
 
     # --- randomness ---------------------------------------------------------------------------------

@@ -50,16 +50,17 @@ class Follower(Role):
             index = self._first_difference(message)
             if index is not None and index <= log.snapshot_index:
                 self._start_over()
-        tolerates = not self.machine.settings.truncate_on_rejoin and previous <= log.last_index
-        if log.term_at(previous) != message.previous_term and not tolerates:
+        if log.term_at(previous) != message.previous_term and (
+            self.machine.settings.truncate_on_rejoin or previous > log.last_index
+        ):
             self._refuse(source, previous)
             return
-        last_new = message.previous_index + len(message.entries)
+        last_new = previous + len(message.entries)
         received = self._receive(message)
         if last_new > self.matched_index:
             self.matched_index = last_new
-        if message.commit_index > replica.commit_index:
-            replica.advance_commit(min(message.commit_index, self.matched_index))
+        if (commit_index := message.commit_index) > replica.commit_index:
+            replica.advance_commit(commit_index if commit_index < self.matched_index else self.matched_index)
         self._take_proof(message)
         if received and self.machine.settings.level != "received":
             self.owes_reply = True

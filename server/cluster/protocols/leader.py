@@ -425,9 +425,9 @@ class Leader(Role):
         held.sort()
         index = held[-replica.majority]
         # Entries of earlier terms commit only through one of this term (Raft §5.4.2, figure 8).
-        is_own = replica.log.term_at(index) == replica.term
-        may_commit = is_own or not self.machine.settings.commit_only_own_term
-        if index > replica.commit_index and may_commit:
+        if index > replica.commit_index and (
+            replica.log.term_at(index) == replica.term or not self.machine.settings.commit_only_own_term
+        ):
             replica.advance_commit(index)
         self.acknowledged_index = self._policy_index()
         replica.apply()
@@ -449,17 +449,24 @@ class Leader(Role):
         settings, log = self.machine.settings, self.replica.log
         condition = self.standbys.condition_of(replication)
         index = log.flushed_index
-        if condition.needed:
-            copies = [self.copied_index(node) for node in condition.nodes]
+        if needed := condition.needed:
+            copies = []
+            for node in condition.nodes:
+                copies.append(self.copied_index(node))
             copies.sort()
-            copied = copies[-condition.needed] if condition.needed <= len(copies) else 0
+            copied = copies[-needed] if needed <= len(copies) else 0
             index = copied if copied < index else index
-            if settings.commit_only_own_term and log.term_at(index) != self.replica.term:
+            if (
+                index > self.replica.commit_index
+                and settings.commit_only_own_term
+                and log.term_at(index) != self.replica.term
+            ):
                 # A retry may ask for an entry of an earlier term. However many nodes hold it, a later leader
                 # may replace it until an entry of this term commits it (Raft §5.4.2, figure 8).
-                index = min(index, self.replica.commit_index)
-        is_committed = ACKNOWLEDGE_POLICIES[replication].readable == "committed"
-        return self.replica.commit_index if is_committed and index > self.replica.commit_index else index
+                index = self.replica.commit_index
+        if index > self.replica.commit_index and ACKNOWLEDGE_POLICIES[replication].readable == "committed":
+            return self.replica.commit_index
+        return index
 
     def copied_index(self, follower: NodeId) -> int:
         """Return how far a follower counts as having this log, at the `level` setting."""

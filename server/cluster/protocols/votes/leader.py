@@ -96,7 +96,7 @@ class RaftLeader(Leader):
 
     def on_round_answered(self, progress: Progress, message: AppendEntriesReply) -> None:
         """Extend the lease, and learn what a majority has confirmed."""
-        progress.heard_us = self.machine.now_us
+        progress.heard_us = self.machine.simulation.now_us
         if message.promise_us:
             self._extend_lease(progress, message)
         self._confirm(progress, message.round)
@@ -155,7 +155,8 @@ class RaftLeader(Leader):
         """Continue a change of the members, or a hand-over, that waited for a follower."""
         if self.is_changing:
             self._change_members()
-        self._maybe_hand_over()
+        if self.successor is not None:
+            self._maybe_hand_over()
 
     def on_members_wanted(self) -> None:
         """Begin a change of the members, or remember it until the last one is certain."""

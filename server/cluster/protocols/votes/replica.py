@@ -51,10 +51,9 @@ class RaftReplica(Replica):
 
     def on_message(self, source: NodeId, message: NodeMessage) -> None:
         """Compare terms first, which fences old leaders (Raft §5.1), then ask the role."""
-        is_of_this_term = message.term == self.term
-        if is_of_this_term and type(message) is AppendEntries:
+        if type(message) is AppendEntries and message.term == self.term:
             self.role.on_append_entries(source, message)
-        elif is_of_this_term and type(message) is AppendEntriesReply:
+        elif type(message) is AppendEntriesReply and message.term == self.term:
             self.role.on_append_entries_reply(source, message)
         else:
             self._on_unusual(source, message)
