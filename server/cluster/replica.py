@@ -487,11 +487,7 @@ class Replica:
 
     def send(self, target: Address, message: Message) -> None:
         """Send a message about this shard."""
-        machine = self.machine
-        if machine.state == "paused":
-            machine.send(target, self.shard, message)
-        else:
-            machine.simulation.network.send(machine.name, target, self.shard, message)
+        self.machine.send(target, self.shard, message)
 
     def record(
         self,

@@ -34,7 +34,7 @@ class RaftFollower(Follower):
 
     def on_leader_heard(self) -> None:
         """Promise the leader to wait, if it needs that, and restart the election timer."""
-        self.heard_at_us, self.trial_votes = self.machine.simulation.now_us, []
+        self.heard_at_us, self.trial_votes = self.machine.now_us, []
         self._promise()
         self.set_election_timer()
 
@@ -71,7 +71,7 @@ class RaftFollower(Follower):
         machine = self.machine
         if machine.settings.failover != "automatic" or not self.replica.is_voter:
             return
-        timeout_at_us = machine.simulation.now_us + machine.draw_election_timeout_us()
+        timeout_at_us = machine.now_us + machine.draw_election_timeout_us()
         promised_us = self.replica.promised_until_us
         self.election_at_us = timeout_at_us if timeout_at_us > promised_us else promised_us
         self._election_cause = machine.record(

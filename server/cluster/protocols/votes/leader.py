@@ -96,7 +96,7 @@ class RaftLeader(Leader):
 
     def on_round_answered(self, progress: Progress, message: AppendEntriesReply) -> None:
         """Extend the lease, and learn what a majority has confirmed."""
-        progress.heard_us = self.machine.simulation.now_us
+        progress.heard_us = self.machine.now_us
         if message.promise_us:
             self._extend_lease(progress, message)
         self._confirm(progress, message.round)
