@@ -178,3 +178,8 @@ def test_a_primary_that_was_replaced_cannot_take_the_key_late():
     assert store.holder is None
     store.receive("A", 0, KeyRequest(1, "take", 1, 0, True))
     assert store.holder is None
+
+
+def test_a_switchover_ends_if_its_successor_is_removed():
+    script = "pause C; write x 1; wait 1s; resume C; switchover C; remove C; write y 1; wait 2s"
+    played(f"{script}; expect leader == A and last_write.ok")

@@ -67,6 +67,8 @@ class Primary(Leader):
                 self.progress[name] = Progress(replica.log.last_index + 1)
         for name in [each for each in self.progress if each not in wanted]:
             del self.progress[name]
+            if name == self.successor:
+                self._end_hand_over()
         self._count_standbys()
         self.replica.placement.release(replica.members)
 
