@@ -202,7 +202,10 @@ class Trial:
 
     def _probe(self) -> bool:
         self.execute(commands.SetSetting("operation-timeout", PATIENCE_US))
-        for number in range(1, PROBES + 1):
+        # No write is answered before the entries ahead of it are applied, and that can take minutes.
+        backlog = max(each.log.last_index - each.applied_index for each in self.simulation.replicas())
+        count = PROBES + backlog * self.simulation.settings.apply_us // PATIENCE_US
+        for number in range(1, count + 1):
             end_us = self.now_us + PATIENCE_US
             self.execute(commands.Write("x", f"probe{number}"))
             operation = next(reversed(self.simulation.clients["1"].pending), 0)
@@ -211,7 +214,7 @@ class Trial:
             if self.judges.ledger.lives[operation].outcome == "ok":
                 return True
             self.advance(end_us)  # A refusal comes at once, but followers need time to get back in sync.
-        says = f"All faults are over, but {PROBES} writes in a row weren't answered OK."
+        says = f"All faults are over, but {count} writes in a row weren't answered OK."
         self.break_with(Breach("available", self.now_us, says))
         return False
 
