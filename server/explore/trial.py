@@ -149,6 +149,9 @@ class Trial:
             if renewal_us >= settings.election_timeout_min_us:
                 self.execute(commands.SetSetting("capacity", 0))
         if self._probe():
+            if settings.agents:  # While nodes were still overloaded, they may have failed over once more.
+                for name in self.simulation.nodes:
+                    self.execute(commands.Rewind(name))
             self._compare_replicas()
 
     def _repair_by_hand(self) -> None:
