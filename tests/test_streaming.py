@@ -5,6 +5,7 @@ import yaml
 
 from server.cluster import CommandRefused
 from server.cluster.events import LeaderKeyChanged, LeaderStepped, WriteAcknowledged
+from server.cluster.messages import AppendEntries, LogEntry
 from server.cluster.protocols.primary.agents.signals import KeyRequest
 from server.cluster.settings import LIMITS, MILLISECOND, SECOND
 from server.language import parse, print_command
@@ -183,3 +184,10 @@ def test_a_primary_that_was_replaced_cannot_take_the_key_late():
 def test_a_switchover_ends_if_its_successor_is_removed():
     script = "pause C; write x 1; wait 1s; resume C; switchover C; remove C; write y 1; wait 2s"
     played(f"{script}; expect leader == A and last_write.ok")
+
+
+def test_a_node_that_rejoins_ignores_what_its_primary_sent_on_an_earlier_timeline():
+    run = played("promote B; wait 1s; promote C; wait 1s; rewind B; rejoin B; wait 1s; promote B; rejoin A")
+    standby = run.simulation.nodes["A"].replicas[0]
+    standby.receive("B", AppendEntries(2, 0, 0, (LogEntry(1, 2, "write", "x", "old", None, None),), 0))
+    assert standby.log.last_index == 0

@@ -32,9 +32,13 @@ class PrimaryReplica(Replica):
         self.upstream: NodeId | None = None
         """The node that this standby copies (PostgreSQL: `primary_conninfo`). It's on disk, and only a person
         changes it."""
+        self._upstream_term = 0
+        """The upstream's term when this standby was pointed at it. Older messages belong to no connection."""
 
     def on_message(self, source: NodeId, message: NodeMessage) -> None:
         """Copy the primary this replica was told to follow, and ignore every other one."""
+        if source == self.upstream and message.term < self._upstream_term:
+            return
         if isinstance(message, AppendEntries):
             if source == self.upstream and message.term >= self.term:
                 self.role.on_append_entries(source, message)
@@ -59,7 +63,8 @@ class PrimaryReplica(Replica):
 
     def follow(self, leader: NodeId | None, reason: str) -> None:
         """Become a standby of this primary, or of none."""
-        self.upstream = leader
+        if leader != self.upstream:
+            self.upstream, self._upstream_term = leader, 0
         self.led_term = 0
         super().follow(leader, reason)
 
@@ -100,6 +105,7 @@ class PrimaryReplica(Replica):
     def rejoin(self, leader: NodeId, term: int) -> None:
         """Copy another primary from now on."""
         self.follow(leader, "operator")
+        self._upstream_term = term
 
     def follows(self, leader: NodeId) -> bool:
         """Return whether this is the standby of that primary."""
