@@ -7,6 +7,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
+from server.run.twin import COMPARE_US, SETTLE_US
 from tests.browser.visitor import Visitor
 from tests.real_servers import installed
 from tests.serving import Server
@@ -23,6 +24,12 @@ def server() -> Iterator[Server]:
 
 def shows(page: Page, selector: str, text: str) -> None:
     expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE_MS)
+
+
+def both_show(page: Page, node: str, entry: str) -> None:
+    """Wait until a node has an entry, on the real servers and in their twin."""
+    for diagram in ("#diagram", "#twin"):
+        shows(page, f'{diagram} .log[data-log="{node}"]', entry)
 
 
 def tell(page: Page, *lines: str) -> None:
@@ -45,8 +52,7 @@ def test_real_postgresql_loses_a_write_and_its_old_primary_is_rewound(page: Page
     page.get_by_role("button", name="Start", exact=True).click()
     shows(page, "#real-status", "running on this machine")
     Visitor(page).write("k", "1")
-    for diagram in ("#diagram", "#twin"):
-        shows(page, f'{diagram} .log[data-log="B"]', "k=1")
+    both_show(page, "B", "k=1")
     tell(page, "set wal_receiver_timeout 0", "cut A followers", "write k 2")
     shows(page, '#diagram .client:has([data-id="1"])', "k=2 OK")
     tell(page, "kill A")
@@ -54,9 +60,11 @@ def test_real_postgresql_loses_a_write_and_its_old_primary_is_rewound(page: Page
     tell(page, "promote B", "heal", "restart A")
     shows(page, '[data-verdict="durable"]', "lost")
     shows(page, "#beliefs", "In fact: B is the newest primary.")
+    # C still follows A. The twins reconnect at different moments, and the rewind must not fall between them.
+    both_show(page, "C", "k=2")
     tell(page, "rewind A", "rejoin A", "write k 3")
-    for diagram in ("#diagram", "#twin"):
-        shows(page, f'{diagram} .log[data-log="A"]', "k=3")
+    both_show(page, "A", "k=3")
+    page.wait_for_timeout((SETTLE_US + 2 * COMPARE_US) / 1_000)  # Until then, no difference would be listed.
     shows(page, "#differences", "Nowhere so far")
     with page.expect_download() as saved:
         page.get_by_role("button", name="Save as a case").click()
