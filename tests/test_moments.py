@@ -7,7 +7,7 @@ import itertools
 import pytest
 
 from server.rooms.requests import PlaybackRequest
-from server.run.moments import Hop, hop_at, pace, reading_ms
+from server.run.hops import Hop, hop_at, pace, reading_ms
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from tests.conftest import House, MakeHouse

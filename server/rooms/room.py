@@ -21,7 +21,7 @@ from server.rooms.storage import StoredRoom
 from server.run.branches import Branches, TimedCommand
 from server.run.comparison import AnyRun
 from server.run.frames import BranchFrame, Frame, Keyframe, Narrated, StepFrame
-from server.run.moments import Hop, hop_at, pace
+from server.run.hops import Hop, hop_at, pace
 from server.run.start import Start
 
 MICROSECONDS = 1_000_000

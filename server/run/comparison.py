@@ -17,7 +17,7 @@ from typing import Any
 from server.cluster.commands import CommandRefused
 from server.narration import describe
 from server.run.frames import StartFrame, StepFrame
-from server.run.moments import Hop
+from server.run.hops import Hop
 from server.run.pacing import slowest
 from server.run.run import Run
 from server.run.start import Start

@@ -31,9 +31,7 @@ from server.language.facts import replicas_of
 from server.narration.binlog import trouble
 from server.narration.standbys import ANSWERS
 from server.narration.words import listed, opening, spoken
-
-Hop = dict[str, Any]
-"""One caption, as `MomentState` in `document.py` describes it."""
+from server.run.hops import Hop, copied, end_us, make_hop
 
 HOLD_US = 220_000
 """How long the last hop of a chain lasts, in virtual time."""
@@ -47,19 +45,12 @@ REAL_TIME_SCALE = 1000
 """In a run in real time, messages and all of these durations are this many times shorter."""
 ATTEMPTS_TOLD = 2
 """Real clients retry many times a second, so only their first attempts get a caption."""
-PACE_MAX = 20.0
-"""How fast quiet time may pass."""
 NAMES_MAX = 3
 """A list longer than this is summed up."""
 
 _OPERATIONS = (commands.Write, commands.Read, commands.CompareAndSet, commands.Delete)
 ASKING, SAVING, COPYING, CONFIRMING, ANSWERING = range(1, 6)
 """The phases of an operation. Once a later one has begun, events of an earlier one aren't told."""
-
-
-def reading_ms(text: str) -> int:
-    """Return how long it takes to find and read a caption."""
-    return max(1200, 600 + 200 * len(text.split()))
 
 
 _ASKS_AGAIN = {
@@ -147,22 +138,22 @@ class Moments:
         is_about_cluster: bool = False,
     ) -> None:
         """Begin a hop now. If `is_quiet`, nothing happens until it ends, so time may pass quickly."""
-        is_busy = self._is_about_cluster and self.hop is not None and _end_us(self.hop) > event.at_us
+        is_busy = self._is_about_cluster and self.hop is not None and end_us(self.hop) > event.at_us
         if is_busy and not is_about_cluster:
             return
         self._is_about_cluster = is_about_cluster and not is_quiet
-        self.hop = _hop(event.sequence, self._shard, text, place, event.at_us, until_us, tone, is_quiet)
+        self.hop = make_hop(event.sequence, self._shard, text, place, event.at_us, until_us, tone, is_quiet)
 
     def _then(
         self, text: str, place: Iterable[str], until_us: int, *, tone: str = "info", is_quiet: bool = False
     ) -> None:
         """Add a hop that begins when the newest one ends."""
         assert self.hop is not None
-        last = self.hop = _copy(self.hop)
+        last = self.hop = copied(self.hop)
         while last["then"] is not None:
             last = last["then"]
         if until_us > last["until_us"]:
-            last["then"] = _hop(
+            last["then"] = make_hop(
                 last["sequence"], self._shard, text, place, last["until_us"], until_us, tone, is_quiet
             )
 
@@ -476,7 +467,7 @@ class Moments:
             event, text, [node], event.at_us + self._scaled(CRASH_US), tone="bad", is_about_cluster=True
         )
         if missed is not None:
-            self._then(missed["text"], missed["place"], _end_us(missed) + self._scaled(CRASH_US), tone="bad")
+            self._then(missed["text"], missed["place"], end_us(missed) + self._scaled(CRASH_US), tone="bad")
         if self._state["shards"] or (self._replica(node) or {}).get("role") != "leader":
             return  # With several shards, each waits by itself.
         others = [
@@ -638,55 +629,11 @@ class Moments:
     def _tell_loss(self, event: Event, text: str, place: list[str]) -> None:
         """Tell of a loss, after its cause if that happened at the same moment."""
         if self.hop is not None and self.hop["from_us"] == event.at_us and self._is_about_cluster:
-            self._then(text, place, _end_us(self.hop) + self._scaled(LOSS_US), tone="bad")
+            self._then(text, place, end_us(self.hop) + self._scaled(LOSS_US), tone="bad")
         else:
             self._show(
                 event, text, place, event.at_us + self._scaled(LOSS_US), tone="bad", is_about_cluster=True
             )
-
-
-def _hop(
-    sequence: int,
-    shard: int | None,
-    text: str,
-    place: Iterable[str],
-    from_us: int,
-    until_us: int,
-    tone: str,
-    is_quiet: bool,
-) -> Hop:
-    pace = (until_us - from_us) / 1000 / reading_ms(text)
-    return {
-        "sequence": sequence, "shard": shard, "text": text, "tone": tone, "place": list(place),
-        "from_us": from_us, "until_us": until_us, "rate": min(PACE_MAX if is_quiet else 1.0, pace),
-        "then": None,
-    }  # fmt: skip
-
-
-def _copy(hop: Hop) -> Hop:
-    """Return a copy of a hop and of those that follow it, since pages may hold the original."""
-    return {**hop, "then": _copy(hop["then"]) if hop["then"] is not None else None}
-
-
-def _end_us(hop: Hop) -> int:
-    """Return when a hop and those that follow it are over."""
-    while hop["then"] is not None:
-        hop = hop["then"]
-    return int(hop["until_us"])
-
-
-def hop_at(hop: Hop | None, at_us: float) -> Hop | None:
-    """Return the hop that covers a moment, out of one and those that follow it."""
-    while hop is not None and at_us >= hop["until_us"]:
-        hop = hop["then"]
-    return hop
-
-
-def pace(hop: Hop, speed: float) -> float:
-    """Return how many virtual seconds pass in a second during a hop. Slow motion is slowed no further than
-    reading needs."""
-    rate: float = hop["rate"]
-    return min(speed, rate) if rate < 1 else speed * rate
 
 
 # --- words ----------------------------------------------------------------------------------------

@@ -13,7 +13,7 @@ from typing import Any
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
-from server.run.moments import Hop, hop_at
+from server.run.hops import Hop, hop_at
 
 Pace = dict[str, Any]
 """A stretch of time with one speed, and those that follow it: see `PaceState` in `document.py`."""

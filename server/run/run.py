@@ -44,8 +44,9 @@ from server.run.document import ConfigurationState
 from server.run.feed import Feed
 from server.run.fetching import FetchMoments, FetchPicture
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
+from server.run.hops import Hop
 from server.run.meter import Meter
-from server.run.moments import Hop, Moments
+from server.run.moments import Moments
 from server.run.pacing import Pacer, slowest
 from server.run.scenario import Scenario, ScriptPlayer
 from server.run.state import Patch, Picture
