@@ -53,6 +53,28 @@ def test_a_writes_way_names_the_rule_behind_its_ok(settings: str, says: str) -> 
     assert ("A sends x=1 to B and C." in told) == ("async" not in settings)
 
 
+def test_followers_that_get_a_write_together_are_named_together() -> None:
+    assert "B and C have x=1 now, and save it." in captions("write x 1", "replication: sync, jitter: 0")
+
+
+def test_a_vote_that_comes_after_the_election_is_not_told() -> None:
+    """A frozen leader wakes up to an old request for its vote. The news is that it has been replaced."""
+    told = captions("pause A, wait until leaders == 2, wait 1s, resume A", until_s=12)
+    assert told[-1] == "A wakes up, hears about the new leader and steps down."
+
+
+def test_a_last_heartbeat_makes_the_wait_longer() -> None:
+    told = hops("wait 2100ms, kill A", "jitter: 0, election-timeout-min: 3s, election-timeout-max: 3100ms")
+    _, wait, asking, *_ = told
+    assert wait["text"] == "B and C wait for A's next heartbeat."
+    assert wait["until_us"] == asking["from_us"]
+
+
+def test_a_cut_names_the_acknowledged_writes_that_it_stops() -> None:
+    script = "wait 1s, write x 1, wait until last_write.ok, cut A B"
+    assert "x=1 never reaches B." in captions(script, "replication: async, latency: 1s")
+
+
 def test_in_real_time_a_hopeless_candidate_is_told_once() -> None:
     """Otherwise, its captions would stop the clock every second or two."""
     assert sum("could win" in text for text in captions("kill A, kill B", "system: raft")) == 1

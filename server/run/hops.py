@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 Hop = dict[str, Any]
@@ -36,9 +36,15 @@ def make_hop(
     }  # fmt: skip
 
 
-def copied(hop: Hop) -> Hop:
-    """Return a copy of a hop and of those that follow it, since pages may hold the original."""
-    return {**hop, "then": copied(hop["then"]) if hop["then"] is not None else None}
+def chained(hops: Sequence[Hop]) -> Hop | None:
+    """Return the first hop, with the others under `then`. All are copies: pages may hold the originals."""
+    return {**hops[0], "then": chained(hops[1:])} if hops else None
+
+
+def remaining(hop: Hop | None, at_us: int) -> list[Hop]:
+    """Return a hop and those that follow it, except those that are over at a moment."""
+    hop = hop_at(hop, at_us)
+    return [] if hop is None else [hop, *remaining(hop["then"], at_us)]
 
 
 def end_us(hop: Hop) -> int:

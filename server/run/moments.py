@@ -31,7 +31,7 @@ from server.language.facts import replicas_of
 from server.narration.binlog import trouble
 from server.narration.standbys import ANSWERS
 from server.narration.words import listed, opening, spoken
-from server.run.hops import Hop, copied, end_us, make_hop
+from server.run.hops import Hop, chained, end_us, make_hop, remaining
 
 HOLD_US = 220_000
 """How long the last hop of a chain lasts, in virtual time."""
@@ -100,6 +100,10 @@ class Moments:
         """When each node first asked if it could win a term."""
         self._deposed = ("", -1)
         """The last leader that gave way to a newer one, and when."""
+        self._woken = ("", -1)
+        """The last node that woke up, and when."""
+        self._waiting = ""
+        """The last caption about followers that wait for a silent leader."""
         self._refusal = ""
         """Why a node last refused its vote."""
         self._too_few_for: int | None = None
@@ -148,14 +152,11 @@ class Moments:
         self, text: str, place: Iterable[str], until_us: int, *, tone: str = "info", is_quiet: bool = False
     ) -> None:
         """Add a hop that begins when the newest one ends."""
-        assert self.hop is not None
-        last = self.hop = copied(self.hop)
-        while last["then"] is not None:
-            last = last["then"]
-        if until_us > last["until_us"]:
-            last["then"] = make_hop(
-                last["sequence"], self._shard, text, place, last["until_us"], until_us, tone, is_quiet
-            )
+        hops = remaining(self.hop, -1)
+        sequence, from_us = hops[-1]["sequence"], hops[-1]["until_us"]
+        if until_us > from_us:
+            hop = make_hop(sequence, self._shard, text, place, from_us, until_us, tone, is_quiet)
+            self.hop = chained([*hops, hop])
 
     def _gather(self, topic: tuple[Any, ...], *names: str) -> list[str]:
         """Add names to those already told about the same topic, and return them all."""
@@ -243,10 +244,13 @@ class Moments:
 
     def _on_entry_received(self, event: events.EntryReceived) -> None:
         operation = self._followed(event.entry.operation)
-        if operation is not None and self._phase == COPYING:
+        topic = ("received", self._operation, event.at_us)
+        if operation is not None and (self._phase == COPYING or self._topic == topic):
             self._phase = CONFIRMING
-            text = f"{event.node} has {_noun(operation)} now, and saves it."
-            self._show(event, text, [event.node], self._flushed_us(event, event.node))
+            nodes = self._gather(topic, event.node)
+            have = f"{_some(nodes, f'{len(nodes)} followers')} {_verb('have', nodes)}"
+            text = f"{have} {_noun(operation)} now, and {_verb('save', nodes)} it."
+            self._show(event, text, nodes, self._flushed_us(event, event.node))
 
     def _on_write_acknowledged(self, event: events.WriteAcknowledged) -> None:
         if event.operation == self._operation:
@@ -333,6 +337,9 @@ class Moments:
         operation = self._followed(self._operation)
         if operation is None or self._phase not in (SAVING, COPYING) or operation["waits_for"] is None:
             return  # If the OK needs no copy, it's told first.
+        is_later = self._phase == COPYING and self.hop is not None and self.hop["from_us"] < event.at_us
+        if is_later and not self._reaches(event.source, event.target):
+            return
         if any(entry.operation == self._operation for entry in message.entries):
             targets = self._gather(("copies", self._operation, event.source), event.target)
             self._phase = COPYING
@@ -364,7 +371,12 @@ class Moments:
         entries = self._carried.pop(event.message_id, ())
         if event.reason == "dead" or (event.reason == "cut" and entries):
             self._tell_stuck(event)
-        mine = [entry.label for entry in entries if entry.operation in self._acts]
+        operations = self._state["operations"]
+        mine = [
+            each.label
+            for each in entries
+            if operations.get(str(each.operation), {}).get("background") is False
+        ]
         if mine and event.reason == "cut" and event.cause == self._command:
             self._tell_missed(event, mine)
 
@@ -473,13 +485,29 @@ class Moments:
         others = [
             name for name in self._voters if self._state["nodes"][name]["state"] == "up" and name != node
         ]
-        alarms = [self._replica(name)["election_at_us"] for name in others]
-        ring_us = min((at_us for at_us in alarms if at_us is not None), default=None)
-        if ring_us is not None:
-            waiting = f"{_some(others, 'The others')} {_verb('wait', others)} for {node}'s next heartbeat."
-            self._then(waiting, others, ring_us, is_quiet=True)
+        if (ring_us := self._first_timeout_us(others)) is not None:
+            self._waiting = (
+                f"{_some(others, 'The others')} {_verb('wait', others)} for {node}'s next heartbeat."
+            )
+            self._then(self._waiting, others, ring_us, is_quiet=True)
         elif (key := self._state.get("leader_key")) and key["holder"] == node:
             self._then(f"{node}'s leader key has to expire first.", [node], key["until_us"], is_quiet=True)
+
+    def _first_timeout_us(self, nodes: list[str]) -> int | None:
+        alarms = [self._replica(name)["election_at_us"] for name in nodes if name in self._voters]
+        return min((at_us for at_us in alarms if at_us is not None), default=None)
+
+    def _on_timer_set(self, event: events.ElectionTimerSet) -> None:
+        """Prolong the wait for a silent leader if its last heartbeat was still on the way."""
+        hops = remaining(self.hop, event.at_us)
+        if not hops or (wait := hops.pop())["text"] != self._waiting:
+            return
+        if (ring_us := self._first_timeout_us(wait["place"]) or 0) > wait["until_us"]:
+            times = max(wait["from_us"], event.at_us), ring_us
+            longer = make_hop(
+                event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", True
+            )
+            self.hop = chained([*hops, longer])
 
     def _on_network_changed(self, event: events.NetworkPartitioned | events.NetworkHealed) -> None:
         is_healed = isinstance(event, events.NetworkHealed)
@@ -487,8 +515,11 @@ class Moments:
         self._show(event, text, self._state["nodes"], event.at_us + self._scaled(HOLD_US))
 
     def _on_node_resumed(self, event: events.NodeResumed) -> None:
-        if self.hop is not None and self.hop["place"] == [event.node] and self.hop["then"] is not None:
-            self.hop = None  # The others have stopped waiting for it.
+        self._woken = (event.node, event.at_us)
+        if self.hop is not None:
+            is_own = self.hop["place"] == [event.node] and self.hop["then"] is not None
+            if is_own or self.hop["text"] == self._waiting:
+                self.hop = None  # The others have stopped waiting for it.
         text = f"{event.node} wakes up and reads the messages it missed."
         self._show(event, text, [event.node], event.at_us + self._scaled(HOLD_US))
 
@@ -521,7 +552,7 @@ class Moments:
 
     def _on_vote_sent(self, event: events.MessageSent, message: RequestVoteReply) -> None:
         voter, candidate = event.source, event.target
-        if message.is_trial:
+        if message.is_trial or self._state["leaders"][event.shard] == candidate:
             return
         if message.granted:
             votes = self._gather(("votes", event.shard, candidate, message.term), voter)
@@ -580,10 +611,10 @@ class Moments:
             because["higher term"] = "it has heard about the new leader"
             self._deposed = (event.node, event.at_us)
         if event.reason in because:
-            text, until_us = (
-                f"{event.node} stops leading: {because[event.reason]}.",
-                event.at_us + self._scaled(CRASH_US),
-            )
+            text = f"{event.node} stops leading: {because[event.reason]}."
+            if self._woken == self._deposed == (event.node, event.at_us):
+                text = f"{event.node} wakes up, hears about the new leader and steps down."
+            until_us = event.at_us + self._scaled(CRASH_US)
             self._show(event, text, [event.node], until_us, is_about_cluster=True)
 
     def _on_trouble(self, event: Any) -> None:
@@ -715,6 +746,7 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.NodeKilled: Moments._on_node_killed,
     events.NodePaused: Moments._on_node_paused,
     events.NodeRestarted: Moments._on_node_restarted,
+    events.ElectionTimerSet: Moments._on_timer_set,
     events.VoteRefused: Moments._on_vote_refused,
     events.VoteCounted: Moments._on_vote_counted,
     events.LeaderStarted: Moments._on_leader_started,
