@@ -134,3 +134,18 @@ test("a person, a controller, watchers, a store and a proxy have a place beside 
       }
     }
 });
+
+test("in a partition, each client stands on its own side, or else none moves", () => {
+  const cast = { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 1, isSplit: true };
+  for (const { width, height, canGrow } of ROOMS) {
+    const split = (...sides) =>
+      layOut(width, height, { ...cast, sides: sides.map((side) => [...side]) }, canGrow);
+    const { nodes, clients } = split("A2", "BC1");
+    const border = (nodes.A.x + nodes.B.x) / 2;
+    assert.ok(clients[2].x + clients[2].width / 2 < border && border < clients[1].x - clients[1].width / 2);
+    for (const layout of [split("AC2", "B1"), split("A2", "BC"), split("ABC2", "1")]) {
+      assert.equal(layout.sidesY, undefined);
+      assert.deepEqual(layout.clients, layOut(width, height, cast, canGrow).clients);
+    }
+  }
+});

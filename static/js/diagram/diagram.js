@@ -304,6 +304,7 @@ export class Diagram {
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
       hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
       isSplit: state.groups !== null,
+      sides: state.groups,
       logs: /** @type {LogStyle} */ (
         this.logs === NO_LOGS ? "none" : this.logs instanceof Logs ? "columns" : "rows"
       ),
@@ -325,6 +326,7 @@ export class Diagram {
         viewBox: `0 0 ${layout.width} ${layout.height}`,
       });
     this.host.style.setProperty("--needs", `${Math.ceil(layout.height * layout.zoom)}px`);
+    this.host.style.setProperty("--logs", `${Math.floor((layout.height - layout.logY) * layout.zoom)}px`);
     return (this.#layout = layout);
   }
 
@@ -420,10 +422,11 @@ function regionsOf(state, layout) {
   const { needed } = majority(state);
   const groupOf = (/** @type {string} */ node) => groups.findIndex((group) => group.includes(node));
   const sides = [...new Set(Object.keys(state.nodes).map(groupOf))]; // Numbered from the left.
+  const top = layout.sidesY ?? layout.y - layout.radius - 14;
   /** @type {Region[]} */
   const regions = [];
   for (const node of Object.keys(state.nodes)) {
-    const { x, y } = layout.nodes[node];
+    const { x } = layout.nodes[node];
     const group = groupOf(node);
     const newest = regions[regions.length - 1];
     if (newest && newest.group === group) newest.width = x + layout.column / 2 - 4 - newest.x;
@@ -446,9 +449,9 @@ function regionsOf(state, layout) {
         group,
         name: wording.of(words.join(" · ")),
         x: x - layout.column / 2 + 4,
-        y: y - layout.radius - 14,
+        y: top,
         width: layout.column - 8,
-        height: layout.bottom - y + layout.radius + 14,
+        height: layout.bottom - top,
       });
     }
   }

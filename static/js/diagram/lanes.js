@@ -146,6 +146,19 @@ function isWalled({ groups }, a, b) {
   return side(a) !== side(b);
 }
 
+/**
+ * Return where the way from one node to another leaves its side of a partition, or null if it doesn't.
+ * @param {ClusterState} state @param {Layout} layout @param {string} from @param {string} to
+ */
+export function borderX(state, { nodes, column }, from, to) {
+  if (!isWalled(state, from, to)) return null;
+  const way = Math.sign(nodes[to].x - nodes[from].x);
+  const distances = Object.keys(nodes)
+    .filter((node) => isWalled(state, from, node))
+    .map((node) => way * (nodes[node].x - nodes[from].x));
+  return nodes[from].x + way * (Math.min(...distances.filter((each) => each > 0)) - column / 2);
+}
+
 /** Create a link that can be chosen, with everything that any link shows. @param {Element} layer @returns {LinkFigure} */
 export function makeLink(layer) {
   const root = shape(
@@ -209,7 +222,8 @@ function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state)
   ];
   show(figure.head, (!isOwn || isFetched) && !trouble.isCut && !isSilenced);
   set(figure.head, { d: heads.join("") });
-  const middle = `translate(${x},${(y + end) / 2 - side * layout.box * 0.2})`;
+  const border = borderX(state, layout, speaker.node, node);
+  const middle = `translate(${border ?? x},${border === null ? (y + end) / 2 - side * layout.box * 0.2 : y})`;
   for (const part of [figure.gap, figure.slashes]) {
     show(part, trouble.isCut);
     set(part, { transform: middle });

@@ -34,6 +34,7 @@ import { clamp } from "./svg.js";
  * @property {number} cellRows rows of cells in one log
  * @property {number} columns entries shown of each log, for logs drawn as rows
  * @property {number} rowPitch from one node's row to the next, for logs drawn as rows; 0 if they aren't
+ * @property {number} [sidesY] top of a partition's sides, if each client stands on its own side
  * @property {Record<string, Point>} nodes
  * @property {Record<string, Point & { width: number, height: number }>} clients centres
  * @property {Layout["clients"]} others centres of the other actors
@@ -52,6 +53,7 @@ const MARGIN = 10;
 const CLIENT_WIDTH = 156;
 /** Clients shrink to this width before other actors get a row of their own. */
 const CLIENT_WIDTH_MIN = 110;
+const CLIENT_WIDTH_ON_SIDE_MIN = 90;
 const CLIENT_GAP = 16;
 export const CELL_HEIGHT = 32;
 /** A row of cells, with its applied bar and a gap. */
@@ -123,6 +125,7 @@ const BEND = 14;
  * @property {string[]} [others] actors that are neither: a person, a controller, watchers, a store, a proxy
  * @property {number} lanes how many lanes there have to be room for
  * @property {boolean} isSplit whether a partition's sides have to be named
+ * @property {string[][] | null} [sides] the nodes and clients on each side of it
  * @property {boolean} [hasTrays] whether a node has a limited capacity
  * @property {number} [positions] rows wanted below each log, if there's room
  * @property {LogStyle} [logs]
@@ -251,7 +254,27 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   const port = (Object.values(layout.nodes)[0]?.x ?? 0) - asideOf(layout);
   layout.clients = lineUp(clients, port, end, top, size.client);
   layout.others = lineUp(others, width, width - MARGIN, top - othersRow, size.client);
+  if (cast.sides && others.length === 0) takeSides(layout, cast.sides, top, size.client);
   return layout;
+}
+
+/**
+ * Move each client above the nodes that it can reach, if there's room for all of them.
+ * @param {Layout} layout @param {string[][]} sides @param {number} top @param {number} height
+ */
+function takeSides(layout, sides, top, height) {
+  const { nodes, clients, column } = layout;
+  /** @type {Layout["clients"]} */
+  const moved = {};
+  for (const side of sides) {
+    const xs = side.flatMap((name) => nodes[name]?.x ?? []);
+    const [first, last, half] = [Math.min(...xs), Math.max(...xs), column / 2 - MARGIN];
+    if (xs.length === 0 || last - first > column * (xs.length - 0.5)) return; // Its nodes aren't neighbours.
+    const own = side.filter(isClient);
+    Object.assign(moved, lineUp(own, first - asideOf(layout), last + half, top, height, first - half));
+  }
+  if (Object.keys(clients).every((name) => moved[name]?.width >= CLIENT_WIDTH_ON_SIDE_MIN))
+    Object.assign(layout, { clients: moved, sidesY: top - 5 });
 }
 
 /** Return the distance between two rows: smaller if there are many. @param {number} count */
@@ -265,14 +288,14 @@ const gapBelow = (radius, column) =>
   radius < LABELS_INSIDE_FROM && column >= LABELS_BELOW_FROM ? LABELS_HEIGHT : LABELS_GAP;
 
 /**
- * Return a row of boxes, with the first as near to `x` as the row's `end` allows.
+ * Return a row of boxes, with the first as near to `x` as the row's `start` and `end` allow.
  * @param {string[]} names @param {number} x @param {number} end @param {number} top @param {number} height
  */
-function lineUp(names, x, end, top, height) {
-  const room = end - MARGIN - (names.length - 1) * CLIENT_GAP;
+function lineUp(names, x, end, top, height, start = MARGIN) {
+  const room = end - start - (names.length - 1) * CLIENT_GAP;
   const width = Math.floor(Math.min(CLIENT_WIDTH, room / names.length));
   const pitch = width + CLIENT_GAP;
-  const first = Math.max(MARGIN + width / 2, Math.min(x, end - width / 2 - (names.length - 1) * pitch));
+  const first = Math.max(start + width / 2, Math.min(x, end - width / 2 - (names.length - 1) * pitch));
   return Object.fromEntries(
     names.map((name, position) => [
       name,

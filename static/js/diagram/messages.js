@@ -9,6 +9,7 @@
  */
 import { isFlow, isIdle, replicaOf, skinOf } from "../store.js";
 import { linkOf, tagAt } from "./clients.js";
+import { borderX } from "./lanes.js";
 import { clientPath, isClient, lanePath, pointOn } from "./layout.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
@@ -78,7 +79,9 @@ export class Messages {
     this.tags = Object.keys(layout.clients)
       .map((client) => tagAt(layout, client, linkOf(state, layout, client)?.tag ?? ""))
       .flatMap((at) => (at.width > 0 ? { at, width: at.width - 12, height: 0, size: 1 } : []));
-    const single = Object.values(state.messages).filter((message) => !isInFlow(state, message));
+    const single = Object.values(state.messages).filter(
+      (message) => !isInFlow(state, message) && !isRepaired(state, message),
+    );
     const messages = withoutClutter(single, this.isRealTime);
     const { activeElement } = document;
     const focused = [...this.tokens.used.values()].find(({ root }) => root === activeElement)?.message;
@@ -151,6 +154,10 @@ function isInFlow(state, { kind, source, target, operation, dropped_us }) {
   return own.background && isFlow(state, client, own.kind === "read" ? "read" : "write");
 }
 
+/** Return whether a message was lost to a cut that's gone now. A dead sender's last words stay. @param {ClusterState} state @param {MessageState} message */
+const isRepaired = ({ links, nodes }, { reason, source, target }) =>
+  reason === "cut" && !links[`${source}>${target}`]?.cut && nodes[source]?.state !== "dead";
+
 /**
  * Leave out lost messages that say nothing new: heartbeats to a dead node, and all but the newest on a path.
  * @param {MessageState[]} messages oldest first @param {boolean} isRealTime
@@ -198,7 +205,10 @@ function pathFor(state, layout, message, lane) {
   if (!layout.nodes[source] || !layout.nodes[target]) return null;
   const isInbound = isAnswer(message) || ("routine" in message && target === state.leaders[0]);
   const [speaker, listener] = isInbound ? [target, source] : [source, target];
-  return lanePath(layout, lane, speaker, listener, isInbound);
+  const path = lanePath(layout, lane, speaker, listener, isInbound);
+  const border = isInbound ? null : borderX(state, layout, source, target);
+  // A message on a cut link is lost halfway, which must be where its side ends.
+  return border === null ? path : [path[0], { x: 2 * border - path[0].x, y: path[0].y }];
 }
 
 // --- drawing ---------------------------------------------------------------------------------------

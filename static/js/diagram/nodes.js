@@ -3,7 +3,7 @@
 import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../store.js";
 import { apartWords } from "./logs.js";
 import { LABELS_BELOW_FROM } from "./layout.js";
-import { clamp, Keyed, makeGrip, set, shape, show, write } from "./svg.js";
+import { clamp, Keyed, makeGrip, set, shape, show, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "readLevel" | "writeLevel" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
@@ -97,7 +97,7 @@ function drawNode(figure, node, state, label, layout, selected) {
   });
   show(figure.role, isDead ? layout.column >= LABELS_BELOW_FROM : layout.hasLabels);
   show(figure.term, layout.hasLabels && !isDead);
-  write(figure.role, isDead ? "dead" : label);
+  write(figure.role, isDead ? "dead" : wording.of(label));
   const roleSize = isInside ? clamp(11, Math.round(13 * scale), 15) : 12;
   if (isDead)
     set(figure.role, { x: radius * 0.68, y: radius + 6, "font-size": roleSize }); // Beside the cross.
@@ -138,6 +138,8 @@ function termLine(state, node, layout) {
   const { needed, voters } = majority(state);
   const count = `${replica.votes.length} of ${voters}`;
   if (hasMixedElections(state)) return `term ${replica.term}: ${count}`;
+  // The hub has the count, and a small circle has no room for both.
+  if (layout.hasLabelsInside && layout.radius < 48 && layout.above.hub > 0) return `needs ${needed}`;
   const isShort = layout.hasLabelsInside || layout.column < 150;
   return `${isShort ? "" : `term ${replica.term}: `}${count}, needs ${needed}`;
 }

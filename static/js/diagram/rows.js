@@ -188,7 +188,8 @@ export class Rows {
     const xs = edgesOf(layout, columns);
     const areMixed = hasTerms(columns) && !skinOf(state)?.lacksTerms;
     this.#drawn = { state, layout, columns, xs };
-    set(this.root, { transform: `translate(0,${layout.logY})` });
+    const isBlank = nodes.every((node) => lastIndex(replicaOf(state, node)) === 0);
+    set(this.root, { class: isBlank ? "rows unwritten" : "rows", transform: `translate(0,${layout.logY})` });
     const middle = grid.x / 2 + 1;
     write(this.title, columns.some(({ writes }) => writes.length > 0) ? "reply" : "");
     set(this.title, { x: middle, y: ANSWER_Y + 4 });

@@ -3,6 +3,7 @@
 import { withoutTime } from "../diagram/clients.js";
 import { wording } from "../diagram/svg.js";
 import { byId, make, setText } from "../dom.js";
+import { hopAt } from "../store.js";
 
 /**
  * Return a text with names in place of the clients' numbers. A label drops the name's article.
@@ -30,7 +31,9 @@ export function nameClients(names) {
 /** Return a label without the details that a story doesn't need. @param {string} text */
 function simplified(text) {
   return withoutTime(text)
-    .replace(/^side \d · ([^·]+) · client (\d)$/, "Client $2’s side: $1")
+    .replace(/^side \d · [^·]+ · client (\d)$/, "Client $1’s side")
+    .replace(/^side \d · ([^·]+)$/, "$1")
+    .replace(/^Follower \d$/, "Follower")
     .replace(/^still (believes|trusts) .*/, "");
 }
 
@@ -52,7 +55,8 @@ export function followFilms(page) {
     const isPlaying = document.body.matches("[data-plain][data-film]");
     delayLosses(page, isPlaying);
     if (!isPlaying) return setText(subtitle, "");
-    const { hop } = page.diagram;
+    const { store, diagram } = page;
+    const hop = store.showsAll ? hopAt(store.whole?.moment, store.shownUs) : diagram.hop;
     if (hop !== null) setText(subtitle, wording.of(hop.text));
     frame = requestAnimationFrame(follow);
   };
