@@ -202,6 +202,17 @@ def test_a_question_about_nodes_keeps_the_votes_in_view(
     until(page, lambda: bottom_of(head) <= top_of(votes))
 
 
+def test_a_phone_shows_every_option_and_no_empty_logs(make_context: MakeContext) -> None:
+    page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
+    page.goto("/lessons/dead-or-quiet?step=freeze")
+    step = page.locator(".step[data-step=freeze]")
+    expect(step.locator(".run-it")).to_be_visible()
+    until(page, lambda: bottom_of(step.locator(".option").last) <= top_of(step.locator(".run-it")))
+    page.goto("/lessons/split-brain?step=promote")
+    expect(page.locator("#diagram .rows")).to_be_attached()
+    expect(page.locator("#diagram .node.leader .letter")).to_be_in_viewport(ratio=WHOLE)
+
+
 def test_a_phone_has_room_for_five_logs(make_context: MakeContext) -> None:
     """On a phone, a question about five nodes shows all their logs and what the client was told. Its run has the whole screen."""
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
