@@ -57,6 +57,10 @@ def test_followers_that_get_a_write_together_are_named_together() -> None:
     assert "B and C have x=1 now, and save it." in captions("write x 1", "replication: sync, jitter: 0")
 
 
+def test_nodes_that_die_together_are_named_together() -> None:
+    assert captions("wait 1s, kill B, kill C")[0] == "B and C lose power."
+
+
 def test_a_vote_that_comes_after_the_election_is_not_told() -> None:
     """A frozen leader wakes up to an old request for its vote. The news is that it has been replaced."""
     told = captions("pause A, wait until leaders == 2, wait 1s, resume A", until_s=12)
@@ -72,7 +76,7 @@ def test_a_last_heartbeat_makes_the_wait_longer() -> None:
 
 def test_a_cut_names_the_acknowledged_writes_that_it_stops() -> None:
     script = "wait 1s, write x 1, wait until last_write.ok, cut A B"
-    assert "x=1 never reaches B." in captions(script, "replication: async, latency: 1s")
+    assert "x=1 doesn't reach B." in captions(script, "replication: async, latency: 1s")
 
 
 def test_in_real_time_a_hopeless_candidate_is_told_once() -> None:

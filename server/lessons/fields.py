@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from typing import Any, TypeVar
 
 import yaml
@@ -232,11 +233,8 @@ class Fields:
 
     def commands(self, name: str) -> Commands:
         """Return a list of command lines; empty if it's missing."""
-        lines = self._each_compiled(name, parse)
-        return tuple(
-            ScriptLine(" ".join(text.split()), action, number)
-            for number, (text, action) in enumerate(lines, 1)
-        )
+        lines = self._each_compiled(name, _script_line)
+        return tuple(replace(line, entry=number) for number, (_, line) in enumerate(lines, 1))
 
     def _each_compiled(self, name: str, compiler: Callable[[str], T]) -> list[tuple[str, T]]:
         return [
@@ -265,6 +263,12 @@ class Fields:
         for name in self.values:
             self._read[name] = None
         return dict(self.values)
+
+
+def _script_line(text: str) -> ScriptLine:
+    """Read a line. A wait may end with a caption: `wait 2s # Nobody answers.`"""
+    text, _, caption = text.partition(" # ") if text.startswith("wait ") else (text, "", "")
+    return ScriptLine(" ".join(text.split()), parse(text), 0, caption=caption.strip())
 
 
 def _compiled(text: str, compiler: Callable[[str], T], place: Place, called: str) -> T:

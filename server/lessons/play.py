@@ -13,7 +13,7 @@ from typing import Any
 from server.cluster import Simulation
 from server.cluster.commands import CommandRefused, SetSetting
 from server.cluster.events import Event
-from server.language import parse, print_command
+from server.language import Wait, WaitUntil, parse, print_command
 from server.lessons.blocks.focus import Focus
 from server.lessons.fields import Commands
 from server.lessons.gauges import read_gauges
@@ -21,7 +21,9 @@ from server.lessons.library import Library
 from server.lessons.opening import Opening, open_place, show_lines
 from server.lessons.records import Lesson, Step
 from server.lessons.session import Act, LearnerRecord, Session
+from server.lessons.subtitles import Subtitles
 from server.run.frames import ScriptFrame
+from server.run.hops import Hop
 from server.run.run import END_US, Run
 from server.run.scenario import Expectation, ScriptLine, ScriptPlayer
 from server.run.start import Start
@@ -40,6 +42,7 @@ class LessonPlay(Run):
 
         Raises `CommandRefused` if the lesson doesn't have what `start` names."""
         self._is_ready = False
+        self._subtitles: Subtitles | None = None
         self.expectations: list[tuple[Act, Expectation]] = []
         """Results of all `expect` lines played in this run."""
         self.is_touched = False
@@ -68,6 +71,13 @@ class LessonPlay(Run):
             before = self.state.get("gauges")
             if (gauges := read_gauges(before, event, self.simulation)) != before:
                 self._steps[-1]["patches"].append(self.picture.amend(["gauges"], gauges))
+
+    def _captions(self, event: Event) -> Hop | None:
+        if self._subtitles is None or self.session.act is None:
+            return self.moments.hop
+        lines = self.script.script[self.script.next_line :]
+        wait = next((line for line in lines if isinstance(line.action, Wait | WaitUntil)), None)
+        return self._subtitles.follow(event, self.moments.hop, wait)
 
     # --- what the room asks ---
 
@@ -187,6 +197,8 @@ class LessonPlay(Run):
         """Start playing something; it goes on as time passes."""
         self.session.begin(act, self.facts())
         self.script = ScriptPlayer(self, act.lines)
+        is_film = self.session.lesson.is_plain and act.kind != "setup"
+        self._subtitles = Subtitles(self.pacer is not None) if is_film else None
         self._play_script(self.now_us)
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:

@@ -97,8 +97,8 @@ class FetchMoments(Moments):
     def _assignments(self) -> dict[int, events.AssignmentChanged]:
         return {}
 
-    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> bool:
-        """Take in an event and what the judges found. Return whether `hop` changed."""
+    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> None:
+        """Take in an event and what the judges found."""
         before = self.hop
         self._shard = getattr(event, "shard", None)
         match event:
@@ -123,7 +123,6 @@ class FetchMoments(Moments):
                 self.hop = before  # The request is still on its way.
             case _:
                 super().observe(event, findings)
-        return self.hop is not before
 
     def _on_records_sent(self, event: events.MessageSent, records: Records) -> None:
         operation = self._followed(self._operation)

@@ -84,8 +84,8 @@ class Moments:
         self._operation: int | None = None
         """The operation being told."""
         self._phase = 0
-        self._asked_us = 0
-        """When its client last sent it."""
+        self._asked, self._asked_us = "", 0
+        """The node that its client last sent it to, and when."""
         self._holders: tuple[str, ...] = ()
         """The nodes that had the write when it was acknowledged."""
         self._carried: dict[int, tuple[LogEntry, ...]] = {}
@@ -93,6 +93,7 @@ class Moments:
         self._missed_us = -1
         self._missed: dict[str, list[str]] = {}
         """The writes that each follower missed because of the cuts at one moment."""
+        self._missed_hop: Hop | None = None
         self._topic: tuple[Any, ...] = ()
         self._gathered: list[str] = []
         """The names in a caption that grows while more nodes do the same."""
@@ -109,9 +110,8 @@ class Moments:
         self._too_few_for: int | None = None
         """The operation that was refused because too few replicas are in sync."""
 
-    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> bool:
-        """Take in an event and what the judges found. Return whether `hop` changed."""
-        before = self.hop
+    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> None:
+        """Take in an event and what the judges found."""
         follow = _FOLLOWERS.get(type(event))
         if follow is not None:
             self._shard = getattr(event, "shard", None)
@@ -119,7 +119,6 @@ class Moments:
                 follow(self, event)
         if findings:
             self._on_findings(event, findings)
-        return self.hop is not before
 
     # --- showing a hop ------------------------------------------------------------------------------
 
@@ -314,10 +313,11 @@ class Moments:
             case ClientRequest(operation=number):
                 operation = self._followed(number)
                 if operation is not None and not self._keeps_retrying(operation):
-                    again = _ASKS_AGAIN.get(self._state["settings"]["discovery"], " instead")
+                    again = " again" if event.target == self._asked else " instead"
+                    again = _ASKS_AGAIN.get(self._state["settings"]["discovery"], again)
                     what = f" to {_request(operation)}" if operation["attempts"] == 1 else again
                     text = f"Client {event.source} asks {event.target}{what}."
-                    self._phase, self._asked_us = ASKING, event.at_us
+                    self._phase, self._asked, self._asked_us = ASKING, event.target, event.at_us
                     self._show(event, text, [event.source, event.target], event.arrives_at_us)
             case ClientReply() as message:
                 operation = self._followed(message.operation)
@@ -356,7 +356,10 @@ class Moments:
         _, level = self._policy(event.target, operation)
         if getattr(message, f"{level}_index") < operation["index"]:
             return
-        sources = self._gather(("confirmations", self._operation), event.source)
+        topic = ("confirmations", self._operation)
+        if self._topic == topic and event.source in self._gathered:
+            return  # Every answer to a heartbeat says it again.
+        sources = self._gather(topic, event.source)
         text = f"{_some(sources, 'The followers')} {_verb('confirm', sources)} {_noun(operation)}."
         until_us = self._arrival_us(
             event, lambda each: each["kind"] == "reply" and each["count"] > 0 and each["source"] in sources
@@ -388,9 +391,10 @@ class Moments:
         self._missed.setdefault(event.target, []).extend(names)
         fewest = min(self._missed.values(), key=len)
         targets = [target for target, missed in self._missed.items() if missed == fewest]
-        text = f"{_writes(fewest)} never {_verb('reach', fewest)} {_some(targets, 'any follower')}."
+        text = f"{_writes(fewest)} {_verb('do', fewest)}n't reach {_some(targets, 'any follower')}."
         place, until_us = [event.source, *targets], event.at_us + self._scaled(LOSS_US)
         self._show(event, text, place, until_us, tone="bad", is_about_cluster=True)
+        self._missed_hop = self.hop
 
     def _tell_stuck(self, event: events.MessageDelivered | events.MessageDropped) -> None:
         """Say so when the operation being told can't end until the client gives up."""
@@ -399,10 +403,12 @@ class Moments:
             return
         message = self._state["messages"].get(str(event.message_id))
         awaited, node = operation["waits_for"], operation["target"]
-        if awaited is None and self._phase == SAVING and self._policy(node, operation)[0] == "quorum":
+        policy = self._policy(node, operation)[0]
+        if awaited is None and self._phase == SAVING and policy in ("quorum", "sync"):
             # The state only says what the newest leader waits for, and this one has been replaced.
             voters = self._voters
-            awaited = {"nodes": [name for name in voters if name != node], "more": len(voters) // 2}
+            more = len(voters) // 2 if policy == "quorum" else len(voters) - 1
+            awaited = {"nodes": [name for name in voters if name != node], "more": more}
         if message is not None and message["operation"] == operation["id"]:
             text = f"{event.target} is dead, so nobody answers client {operation['client']}."
             place = [event.target]
@@ -466,15 +472,16 @@ class Moments:
     def _on_node_killed(self, event: events.NodeKilled) -> None:
         settings = self._state["settings"]
         is_process = settings.get("streaming") or settings.get("transaction-ids", "none") != "none"
-        dies = "crashes" if is_process or "real" in self._state else "loses power"
-        self._tell_silence(event, event.node, f"{event.node} {dies}.")
+        dead = self._gather(("killed", event.at_us), event.node)
+        die = _verb("crash", dead) if is_process or "real" in self._state else f"{_verb('lose', dead)} power"
+        self._tell_silence(event, event.node, f"{_some(dead, f'{len(dead)} nodes')} {die}.")
 
     def _on_node_paused(self, event: events.NodePaused) -> None:
         self._tell_silence(event, event.node, f"{event.node} freezes. To the others, it looks dead.")
 
     def _tell_silence(self, event: Event, node: str, text: str) -> None:
         """Say that a node has fallen silent and, if it led, how long the others wait."""
-        missed = self.hop if self._missed_us == event.at_us else None
+        missed = self._missed_hop if self._missed_us == event.at_us else None
         self._show(
             event, text, [node], event.at_us + self._scaled(CRASH_US), tone="bad", is_about_cluster=True
         )
@@ -721,7 +728,7 @@ def _verb(verb: str, subjects: Sequence[str]) -> str:
     """Return a verb that fits one or several subjects."""
     if len(subjects) != 1:
         return verb
-    return {"have": "has", "reach": "reaches", "do": "does"}.get(verb, f"{verb}s")
+    return {"have": "has", "do": "does", "crash": "crashes"}.get(verb, f"{verb}s")
 
 
 _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {

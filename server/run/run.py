@@ -119,6 +119,7 @@ class Run:
         self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""
         self.moments = moments(self.picture.state, self.pacer is not None)
+        self._moment: Hop | None = None
         self.judges = Judges()
         self.meter = Meter(self.picture, self.judges)
         self.narrator = Narrator(self.judges)
@@ -265,7 +266,7 @@ class Run:
     @property
     def moment(self) -> Hop | None:
         """The newest key moment, with what follows it. It may already be over."""
-        return self.moments.hop
+        return self._moment
 
     def blank_state(self) -> dict[str, Any]:
         """Return the visible state before the first event."""
@@ -508,8 +509,10 @@ class Run:
         if self.judges.verdicts() is not self._verdicts:
             patches += self._changed_verdicts()
         patches += self.meter.observe(event)
-        if has_caption := self.moments.observe(event, findings):
-            patches.append(self.picture.amend(["moment"], self._reworded(self.moments.hop)))
+        self.moments.observe(event, findings)
+        before, self._moment = self._moment, self._captions(event)
+        if has_caption := self._moment is not before:
+            patches.append(self.picture.amend(["moment"], self._reworded(self._moment)))
         if self.pacer is not None and (self.pacer.observe(event) or has_caption):
             patches.append(self.picture.amend(["pace"], slowest([self.pacer.pace, self.moment], event.at_us)))
         self._steps.append(
@@ -520,6 +523,10 @@ class Run:
         )  # fmt: skip
         if self.picture.state["shards"] and hasattr(event, "shard"):
             self._steps[-1]["shard"] = event.shard
+
+    def _captions(self, event: Event) -> Hop | None:
+        """Return the captions to show after an event."""
+        return self.moments.hop
 
     def _reworded(self, hop: Hop | None) -> Hop | None:
         """Return a key moment in the system's words."""

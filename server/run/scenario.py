@@ -68,6 +68,8 @@ class ScriptLine:
     at_us: int | None = None
     after: int | None = None
     """The event right after which it's due, if there are several at `at_us`."""
+    caption: str = ""
+    """In a plain lesson, the author's words about this wait."""
 
 
 @dataclass(frozen=True, slots=True)

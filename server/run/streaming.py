@@ -16,9 +16,8 @@ from server.run.moments import ANSWERING, CRASH_US, Moments
 class StreamingMoments(Moments):
     """Adds what a commit waits for, and what agents decide."""
 
-    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> bool:
-        """Take in an event and what the judges found. Return whether `hop` changed."""
-        before = self.hop
+    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> None:
+        """Take in an event and what the judges found."""
         super().observe(event, findings)
         match event:
             case events.MessageSent(message=CancelRequest(operation=number)):
@@ -34,7 +33,6 @@ class StreamingMoments(Moments):
                 self._announce(event, node, f"{node}'s agent demotes it: {DEMOTIONS[event.reason]}.", "info")
             case events.StandbyDiverged(node=node):
                 self._announce(event, node, f"{node} can't follow {event.primary}: their logs differ.", "bad")
-        return self.hop is not before
 
     def _announce(self, event: Event, node: str, text: str, tone: str) -> None:
         if node in self._state["nodes"]:
@@ -47,13 +45,12 @@ class StreamingMoments(Moments):
         self._show(event, text, place, until_us, tone="bad", is_quiet=True)
 
     def _on_confirmation_sent(self, event: events.MessageSent, message: AppendEntriesReply) -> None:
-        """Tell only of reports that count: those of synchronous standbys, once each."""
+        """Tell only of reports that count: those of synchronous standbys."""
         operation, primary = self._followed(self._operation), self._state["nodes"].get(event.target)
         row = primary and primary["replicas"][0].get("senders", {}).get(event.source)
         if operation is None or not row or row["sync_state"] not in ("sync", "quorum"):
             return
-        if self._topic != ("confirmations", self._operation) or event.source not in self._gathered:
-            super()._on_confirmation_sent(event, message)
+        super()._on_confirmation_sent(event, message)
 
     def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
         is_written = message.outcome == "ok" and operation["kind"] != "read"

@@ -42,7 +42,8 @@ export class Clock {
     this.#frameAtMs = atMs;
     // In real time, the little that the clock has run ahead is longer than a whole write.
     const hasBraked = isRealTime && rate < past.rate / BRAKING_FACTOR;
-    if (isNewRun || !isPlaying || hasBraked) this.#shownUs = nowUs;
+    const hasSkipped = paceEndsUs !== past.paceEndsUs && this.#shownUs >= paceEndsUs; // A whole caption.
+    if (isNewRun || !isPlaying || hasBraked || hasSkipped) this.#shownUs = nowUs;
   }
 
   /** @param {number} atMs real time @returns {number} microseconds to show */

@@ -323,7 +323,9 @@ export class Store {
 
   /** Return how many virtual seconds pass in a second during a hop, or between key moments for null. @param {PaceState | null} hop */
   rateIn(hop) {
-    return this.speed * (this.follows && hop !== null ? hop.rate : 1);
+    const rate = this.follows && hop !== null ? hop.rate : 1;
+    // As on the server, slow motion is slowed no further than reading needs.
+    return rate < 1 && this.speed < 1 && !this.isRealTime ? Math.min(this.speed, rate) : this.speed * rate;
   }
 
   /** The earliest time that `stateAt` can rebuild. */

@@ -199,3 +199,19 @@ test("in real time, the clock returns to a hop that began between two frames", (
   clock.follow({ ...run, nowUs: 50_000, rate: 0.0005, paceEndsUs: 50_300 }, 90);
   assert.equal(Math.round(clock.read(390)), 50_150);
 });
+
+test("a clock that has run past a short caption goes back to it", () => {
+  const clock = new Clock();
+  clock.follow({ nowUs: 0, isPlaying: true, rate: 1, paceEndsUs: Infinity }, 0);
+  assert.ok(clock.read(100) > 60_000);
+  clock.follow({ nowUs: 40_000, isPlaying: true, rate: 0.01, paceEndsUs: 60_000 }, 100);
+  assert.ok(clock.read(116) < 60_000);
+});
+
+test("in slow motion, a replayed caption takes no longer than it did live", () => {
+  const store = Object.assign(new Store(), { follows: true, speed: 0.25 });
+  assert.deepEqual(
+    [0.1, 0.5, 8].map((rate) => store.rateIn({ rate })),
+    [0.1, 0.25, 2],
+  );
+});

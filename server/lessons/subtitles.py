@@ -1,0 +1,110 @@
+"""The captions of a plain lesson: the run's own, each shown until it's read, and the author's in between.
+
+In the playground, a new caption replaces the last one at once, because a person is waiting to see what their
+click did. A lesson's film has time: it almost stands still until the sentence is finished.
+"""
+
+from __future__ import annotations
+
+from server.cluster.events import Event
+from server.language import Wait
+from server.run.hops import Hop, chained, make_hop, reading_ms, remaining
+from server.run.pacing import WAITING_RATE
+from server.run.run import END_US
+from server.run.scenario import ScriptLine
+
+UNREAD_MS_MIN = 750
+"""A caption with less reading time left counts as read."""
+BORROWED_US_MAX = 20_000
+"""How much of the next caption's virtual time an unread one may take."""
+WAIT_US_MIN = 1_000_000
+"""A longer caption describes a wait. It's no longer true once something has happened."""
+GAP_US_MAX = 250_000
+"""A shorter pause between the run's captions doesn't use up the author's."""
+
+
+class Subtitles:
+    """The captions of one film, from its first line to its last."""
+
+    def __init__(self, is_real_time: bool) -> None:
+        self._is_real_time = is_real_time
+        self._shown: Hop | None = None
+        self._at_us = -1
+        self._before: list[Hop] = []
+        """The captions as they were before anything happened at that moment."""
+        self._told: Hop | None = None
+        self._line: ScriptLine | None = None
+        """The last wait that had a caption."""
+        self._authored = ""
+        """Its caption, until the run has something new to tell."""
+
+    def follow(self, event: Event, told: Hop | None, wait: ScriptLine | None) -> Hop | None:
+        """Return the captions after an event: the same object unless they've changed.
+
+        `told` has the run's own, and `wait` is the line that the script waits on next."""
+        line = wait if wait is not None and wait.caption else self._line
+        if told is self._told and line is self._line:
+            return self._shown
+        if event.at_us != self._at_us:
+            self._at_us, self._before = event.at_us, remaining(self._shown, event.at_us)
+        hops = [_within(hop, wait) for hop in remaining(told, event.at_us)]
+        if line is not None and line is not self._line:
+            self._authored = line.caption
+        elif hops and any(
+            old["text"] == self._authored and event.at_us - old["from_us"] > GAP_US_MAX
+            for old in self._before
+        ):
+            self._authored = ""
+        self._told, self._line = told, line
+        if self._authored:
+            from_us = hops[-1]["until_us"] if hops else event.at_us
+            own = make_hop(event.sequence, 0, self._authored, (), from_us, END_US, "info", is_quiet=False)
+            hops.append({**own, "rate": WAITING_RATE if self._is_real_time else 1.0})
+        self._shown = chained(self._after_unread(hops))
+        return self._shown
+
+    def _after_unread(self, hops: list[Hop]) -> list[Hop]:
+        """Return new captions, after those that they would cut short."""
+        at_us = self._at_us
+        unread = [
+            old
+            for old in self._before
+            if old["until_us"] - old["from_us"] < WAIT_US_MIN
+            and _left_ms(old, at_us) >= UNREAD_MS_MIN
+            and not any(_continues(new, old) for new in hops)
+        ]
+        room_us = hops[0]["until_us"] - at_us if hops else END_US
+        each_us = min(BORROWED_US_MAX, room_us // (len(unread) + 2))
+        if not unread or not each_us:
+            return hops
+        borders = [at_us + place * each_us for place in range(len(unread) + 1)]
+        spans = zip([*unread, *hops[:1]], borders, [*borders[1:], at_us + room_us], strict=False)
+        moved = [
+            {**hop, "from_us": start, "until_us": end, "rate": _rate(hop, at_us, end - start)}
+            for hop, start, end in spans
+        ]
+        return [*moved, *hops[1:]]
+
+
+def _within(hop: Hop, wait: ScriptLine | None) -> Hop:
+    """Slow a caption about a long wait down, if the script is going to end that wait early."""
+    if wait is None or not isinstance(wait.action, Wait):
+        return hop
+    rate_max = max(1.0, wait.action.time_us / 1000 / reading_ms(hop["text"]))
+    return {**hop, "rate": min(hop["rate"], rate_max)}
+
+
+def _left_ms(hop: Hop, at_us: int) -> float:
+    """Return how much longer a caption would be on the screen."""
+    return float((hop["until_us"] - max(hop["from_us"], at_us)) / 1000 / hop["rate"])
+
+
+def _rate(hop: Hop, at_us: int, length_us: int) -> float:
+    """Return the rate that keeps a caption on the screen just as long in another stretch of virtual time."""
+    return float(hop["rate"]) if length_us >= WAIT_US_MIN else length_us / 1000 / _left_ms(hop, at_us)
+
+
+def _continues(new: Hop, old: Hop) -> bool:
+    """Return whether a caption is the same as another, or only names more nodes."""
+    has_grown = len(old["place"]) > 1 and set(old["place"]) < set(new["place"]) and new["tone"] == old["tone"]
+    return bool(has_grown or new["text"] == old["text"])

@@ -1,0 +1,69 @@
+"""The course's films, timed as a learner sees them: no caption flashes by, and no silence drags on."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import groupby
+
+import pytest
+
+from server.lessons.blocks.tries import Tries
+from server.lessons.check.player import Player
+from server.lessons.play import LessonPlay
+from server.lessons.records import Lesson, Step
+from server.lessons.session import Act
+from server.rooms.catalogue import ours
+from server.run.hops import hop_at, pace, reading_ms
+
+SILENCE_MS_MAX = 2_600
+READ_SHARE_MIN = 0.6
+LESSONS = [each for each in ours().library.shelf("lesson").values() if each.is_plain]
+
+
+def stretches(play: LessonPlay, act: Act, speed: float) -> Iterator[tuple[str, float]]:
+    """Play a film, and yield the caption and the real milliseconds between any two changes."""
+    at_us = play.now_us
+    play.begin(act)
+    while play.session.act is not None:
+        captions, paces = play.moment, play.state.get("pace")
+        play.step()
+        while at_us < play.now_us:
+            hop, own = hop_at(captions, at_us), hop_at(paces, at_us)
+            until_us = min([play.now_us, *(each["until_us"] for each in (hop, own) if each)])
+            rate = speed * own["rate"] if own else pace(hop, speed) if hop else speed
+            yield hop["text"] if hop else "", (until_us - at_us) / 1000 / rate
+            at_us = until_us
+
+
+def films(step: Step) -> Iterator[tuple[Act, str | None]]:
+    """Yield everything that a step can play, with the place where it begins."""
+    for experiment in step.experiments:
+        yield Act("run", experiment.id, experiment.script), None
+    if any(isinstance(block, Tries) for block in step.blocks):
+        for option in step.sentences:
+            yield Act("sentence", option.id, option.script), f"item:{option.id}"
+
+
+def sentence(stretch: tuple[str, float]) -> str:
+    """Return a caption without the list of those who confirm, which grows while it's being read."""
+    before, verb, after = stretch[0].replace(" confirms ", " confirm ").partition(" confirm ")
+    return verb + after if verb else before
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.id)
+def test_every_caption_can_be_read(lesson: Lesson) -> None:
+    player = Player(ours().library, lesson)
+    for step in lesson.steps:
+        speed = next((each.speed for each in (step.setup, lesson.base(step).setup) if each and each.speed), 1)
+        if speed > 1:
+            continue  # A time-lapse doesn't slow down for captions.
+        for act, place in films(step):
+            played = stretches(player.open(step, lesson.seeds[0], place), act, speed)
+            shown = [(text, sum(ms for _, ms in group)) for text, group in groupby(played, sentence)]
+            for text, ms in shown:
+                is_fine = ms >= READ_SHARE_MIN * reading_ms(text) if text else ms <= SILENCE_MS_MAX
+                assert is_fine, f"{act.name}: {text or 'a silence'!r} lasts {ms:.0f} ms"
+            assert {sentence((line.caption, 0)) for line in act.lines if line.caption} <= dict(
+                shown
+            ).keys(), act.name
