@@ -40,6 +40,7 @@ export class Clock {
       this.#pastRate = nowUs > past.paceEndsUs ? Math.max(past.rate, rate) : past.rate;
     this.#frame = { nowUs, isPlaying, rate, paceEndsUs };
     this.#frameAtMs = atMs;
+    if (isNewRun || !past.isPlaying) this.#readAtMs = atMs; // Nothing is painted during a pause.
     // In real time, the little that the clock has run ahead is longer than a whole write.
     const hasBraked = isRealTime && rate < past.rate / BRAKING_FACTOR;
     const hasSkipped = paceEndsUs !== past.paceEndsUs && this.#shownUs >= paceEndsUs; // A whole caption.
@@ -48,7 +49,7 @@ export class Clock {
 
   /** @param {number} atMs real time @returns {number} microseconds to show */
   read(atMs) {
-    const passedMs = Math.max(0, atMs - this.#readAtMs);
+    const passedMs = Math.min(STRAY_MS_MAX, Math.max(0, atMs - this.#readAtMs));
     this.#readAtMs = atMs;
     const { nowUs, isPlaying, rate, paceEndsUs } = this.#frame;
     if (!isPlaying) return this.#shownUs;

@@ -215,3 +215,15 @@ test("in slow motion, a replayed caption takes no longer than it did live", () =
     [0.1, 0.25, 2],
   );
 });
+
+test("the time that a learner spends reading doesn't count once the run plays", () => {
+  const clock = new Clock();
+  const run = { nowUs: 0, rate: 1, paceEndsUs: Infinity };
+  clock.follow({ ...run, isPlaying: false }, 0);
+  clock.read(0);
+  clock.follow({ ...run, isPlaying: true }, 25_000);
+  assert.ok(clock.read(25_016) < 30_000);
+  // Nor does a tab get ahead of the server after it was hidden.
+  clock.follow({ ...run, nowUs: 100_000, isPlaying: true }, 50_000);
+  assert.ok(clock.read(50_016) < 500_000);
+});
