@@ -61,6 +61,12 @@ def test_nodes_that_die_together_are_named_together() -> None:
     assert captions("wait 1s, kill B, kill C")[0] == "B and C lose power."
 
 
+def test_writes_that_are_dropped_in_two_steps_are_told_once() -> None:
+    script = "cut A C, write x 1, write x 2, wait 2s, kill A, wait 1s, promote C"
+    told = [text for text in captions(script, "failover: manual, jitter: 0") if "drops" in text]
+    assert told == ["B drops x=1 and x=2: the new leader doesn't have them."]
+
+
 def test_a_vote_that_comes_after_the_election_is_not_told() -> None:
     """A frozen leader wakes up to an old request for its vote. The news is that it has been replaced."""
     told = captions("pause A, wait until leaders == 2, wait 1s, resume A", until_s=12)

@@ -54,10 +54,10 @@ ASKING, SAVING, COPYING, CONFIRMING, ANSWERING = range(1, 6)
 
 
 _ASKS_AGAIN = {
-    "names": ", where its cached name points",
-    "proxy": ", through its proxy",
+    "names": ("asks {} again, because that address is cached", "looks the leader up again, and finds {}"),
+    "proxy": ("asks {} again, through its proxy", "asks {}, through its proxy"),
 }
-"""The end of the caption for another attempt, for each `discovery` that has only one address."""
+"""Another attempt at the same node and at a different one, for each `discovery` that has only one address."""
 
 
 class Moments:
@@ -101,6 +101,8 @@ class Moments:
         """When each node first asked if it could win a term."""
         self._deposed = ("", -1)
         """The last leader that gave way to a newer one, and when."""
+        self._dropping: tuple[str, int, int] | None = None
+        """The node, shard and index of a truncation whose caption covers the next one too."""
         self._woken = ("", -1)
         """The last node that woke up, and when."""
         self._waiting = ""
@@ -313,10 +315,7 @@ class Moments:
             case ClientRequest(operation=number):
                 operation = self._followed(number)
                 if operation is not None and not self._keeps_retrying(operation):
-                    again = " again" if event.target == self._asked else " instead"
-                    again = _ASKS_AGAIN.get(self._state["settings"]["discovery"], again)
-                    what = f" to {_request(operation)}" if operation["attempts"] == 1 else again
-                    text = f"Client {event.source} asks {event.target}{what}."
+                    text = f"Client {event.source} {self._asking(event.target, operation)}."
                     self._phase, self._asked, self._asked_us = ASKING, event.target, event.at_us
                     self._show(event, text, [event.source, event.target], event.arrives_at_us)
             case ClientReply() as message:
@@ -332,6 +331,13 @@ class Moments:
                 self._on_vote_sent(event, message)
             case _:
                 pass
+
+    def _asking(self, node: str, operation: Mapping[str, Any]) -> str:
+        if operation["attempts"] == 1:
+            return f"asks {node} to {_request(operation)}"
+        usual = ("asks {} again", "asks {} instead")
+        same, other = _ASKS_AGAIN.get(self._state["settings"]["discovery"], usual)
+        return (same if node == self._asked else other).format(node)
 
     def _on_copy_sent(self, event: events.MessageSent, message: AppendEntries) -> None:
         operation = self._followed(self._operation)
@@ -418,6 +424,8 @@ class Moments:
                 return
             silent = f"{_some(place, 'The others')} {_verb('do', place)}n't answer"
             text = f"{silent}, so the OK has to wait."
+            if any(self._replica(name)["role"] == "leader" for name in place):
+                place = [node]  # Or the caption would point at the other leader's count.
         else:
             return
         self._phase, self._shard = ANSWERING, operation["shard"]
@@ -436,7 +444,7 @@ class Moments:
                 return f"{node} isn't the leader and doesn't know who is."
             if self._state["settings"]["discovery"] in _ASKS_AGAIN:
                 return f"{node} isn't the leader, so it refuses."
-            return f"{node} isn't the leader. It sends client {operation['client']} to {message.leader}."
+            return f"{node} isn't the leader. It tells client {operation['client']} to ask {message.leader}."
         if message.outcome in ANSWERS:
             return ANSWERS[message.outcome].format(node=node, noun=noun)
         if message.outcome == "moved":
@@ -631,13 +639,27 @@ class Moments:
 
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
         names = [entry.label for entry in event.entries if entry.key is not None]
-        if event.reason in ("conflict", "rewind") and names:
+        is_told = self._dropping == (event.node, event.shard, event.from_index + len(event.entries))
+        if event.reason in ("conflict", "rewind") and names and not is_told:
+            doomed = self._conflicting(event)
+            self._dropping = (event.node, event.shard, event.from_index) if doomed else None
+            names = [*doomed, *names]
             text = f"{event.node} drops {_writes(names)}: the new leader doesn't have {_them(names)}."
             if self._deposed == (event.node, event.at_us):
                 self.hop = None  # The picture shows both at once, so one caption has to tell both.
                 text = f"{event.node} hears from the new leader, steps down and drops {_writes(names)}."
             self._tell_loss(event, text, [event.node])
         self._on_trouble(event)
+
+    def _conflicting(self, event: events.LogTruncated) -> list[str]:
+        """Return the writes that a follower will drop next, when the leader's own entries arrive."""
+        leader = self._state["leaders"][event.shard]
+        terms = {each["index"]: each["term"] for each in self._replica(leader)["log"]} if leader else {}
+        return [
+            each["label"]
+            for each in self._replica(event.node)["log"]
+            if each["operation"] is not None and terms.get(each["index"], 0) > each["term"]
+        ]
 
     def _on_findings(self, event: Event, findings: Sequence[Finding]) -> None:
         """Tell which acknowledged writes are lost."""
