@@ -128,11 +128,11 @@ STORY = [
         True,
     ),
     (
-        "No. There’s a new leader, and A has to match it. Then how do you keep every OK?",
+        "No. There’s a new leader, and A has to match it. So how do you make an OK safe?",
         "Let OK wait for a copy",
         True,
     ),
-    ("By waiting. x=2 didn’t make it this time either, but nobody told you it was safe.", None, False),
+    ("By waiting. x=2 is gone again, but you never got an OK, so you know to retry.", None, False),
 ]
 """Each turn: its words, its button, and whether a write with an OK is lost by then."""
 
@@ -190,7 +190,7 @@ def false_claims(turn: Turn, state: dict[str, Any]) -> list[str]:
         "has no power|is paused": resting and nodes[resting[1]]["state"] != "up",
         "is lost": write["lost"],
         "you have your OK": write["outcome"] == "ok",
-        "never got an OK|nobody told you|doesn’t say OK yet": write["acknowledged_us"] is None,
+        "never got an OK|doesn’t say OK yet": write["acknowledged_us"] is None,
         "any one of them can die|on three machines": len(copies) == len(nodes),
     }
     return [claim for claim, is_true in truth.items() if re.search(claim, said) and not is_true]

@@ -52,10 +52,10 @@ texts:
     base: "27a7effafd"
     text: "In Zeitlupe ansehen"
 
-  # The write went to node A first, and A copied it to B and C. All three now agree on gate 4. The small dots are the nodes checking on each other.
+  # The write went to node A first, and A copied it to B and C. All three now agree on gate 4. The small dots you saw were *heartbeats*, which just say “I'm still here.”
   step.meet.explain.1:
-    base: "606b7a971b"
-    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Jetzt steht bei allen dreien Gate 4. Mit den kleinen Punkten prüfen die Knoten, ob die anderen noch da sind."
+    base: "47a6afb934"
+    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Jetzt steht bei allen dreien Gate 4. Die kleinen Punkte waren *Heartbeats*. Sie sagen nur: „Ich bin noch da.“"
 
   # [beat] Read the complaint aloud. [beat] Follow the write with your finger: from the client to A, then to B and C.
   step.meet.note.1.say:
@@ -272,9 +272,9 @@ texts:
     base: "d31633c6a7"
     text: "Jeder Knoten kann der Leader sein. Vorhin hat C von A übernommen."
 
-  # Send each a write. Only the leader accepts it.
+  # Send a write to each. Only the leader accepts it.
   question.find.write.text:
-    base: "f4a5670545"
+    base: "85fbfd2db3"
     text: "Bei allen schreiben. Nur der Leader nimmt es an."
 
   # That's the difference: the `leader` accepts writes, and a `follower` refuses them.
@@ -282,9 +282,9 @@ texts:
     base: "7331e6984d"
     text: "Das ist der Unterschied: Der `Leader` nimmt Schreibvorgänge an, ein `Follower` lehnt sie ab."
 
-  # Send each a read. Only the leader answers.
+  # Send a read to each. Only the leader answers.
   question.find.silence.text:
-    base: "f9c66f8c65"
+    base: "3061e4c98c"
     text: "Bei allen lesen. Nur der Leader antwortet."
 
   # Followers answer reads too. B just answered two of them.

@@ -65,16 +65,16 @@ def test_five_presses_tell_the_story(home: Visitor) -> None:
     )
     expect(lost).to_have_text("x=2")
     press(home, "Bring A back")
-    says(home, "No. There’s a new leader, and A has to match it.", "Then how do you keep every OK?")
+    says(home, "No. There’s a new leader, and A has to match it.", "So how do you make an OK safe?")
     expect(home.cell("A", "x=2")).to_have_count(0)
     press(home, "Let OK wait for a copy")
-    says(home, "By waiting. x=2 didn’t make it this time either, but nobody told you it was safe.")
+    says(home, "By waiting. x=2 is gone again, but you never got an OK, so you know to retry.")
     expect(lost).to_have_count(0)
     expect(page.locator("#found li")).to_have_text(
         [
             "Does B know x=2? No, only A had it.",
             "Will it come back with A? No, A drops it.",
-            "How do you keep every OK? Let it wait for a copy.",
+            "How do you make an OK safe? Let it wait for a copy.",
         ]
     )
     for name in ("Open the playground", "Practise for interviews"):

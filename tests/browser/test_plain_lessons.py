@@ -128,7 +128,7 @@ def test_only_what_the_lesson_needs_is_there(page: Page) -> None:
 def test_a_lesson_about_lag_shows_its_curve(page: Page) -> None:
     """A step can show a single curve of how far each follower is behind. The next step puts it away."""
     page.goto("/lessons/lag?step=bet")
-    curve = page.get_by_role("slider", name="How far each follower is behind over time, in writes")
+    curve = page.get_by_role("slider", name="Each follower’s lag over time, in writes")
     expect(curve).to_be_visible()
     expect(page.locator("#dock").get_by_role("slider")).to_have_count(1)
     expect(page.locator("#diagram .rows")).to_have_count(0)
@@ -143,7 +143,10 @@ def test_a_quiz_can_be_tried_again(page: Page) -> None:
     """After a wrong answer to a quiz, its options stay, and the right one leads on."""
     page.goto("/lessons/one-writer?step=check")
     quiz, following = page.locator(".step:not([hidden]) .question"), page.locator("#go-on")
-    for name, title in (("It's always the first node, A.", "✗ Not quite"), ("Send each a write.", "✓ Right")):
+    for name, title in (
+        ("It's always the first node, A.", "✗ Not quite"),
+        ("Send a write to each.", "✓ Right"),
+    ):
         expect(following).to_be_hidden()
         quiz.locator(".option label", has_text=name).click()
         quiz.get_by_role("button", name="Check").click()

@@ -63,7 +63,7 @@ export function linkOf(state, layout, client) {
     node,
     look: isPending ? (operation.kind === "read" ? "reading" : "writing") : "idle",
     isCut,
-    tag: [tag, address || wording.of(belief)].filter(Boolean).join(", "),
+    tag: [tag, wording.of(address || belief)].filter(Boolean).join(", "),
   };
 }
 

@@ -255,7 +255,8 @@ function wordsOf({ kind, label, source, success, count, routine }) {
     case "heartbeat":
       return "";
     case "append": // One that only repeats an earlier message says nothing new.
-      return count > 0 && label !== "–" ? label : "";
+      if (count === 0 || label === "–") return "";
+      return label.replace(/^– \+(\d+)/, (_, more) => `${Number(more) + 1} entries`);
     case "reply":
       return success === false ? `${source} ${label}` : count > 0 ? `${source} ✓` : "";
     case "position": // It has no lane that would name its sender.

@@ -44,7 +44,7 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
 const PITCH_MAX = 130;
 /** The label of the empty entry that begins a term, if there's room for it. */
 const NEW_LEADER = "new leader";
-const NEW_LEADER_WIDTH = { narrow: 81, wide: 110 };
+const NEW_LEADER_WIDTH = { small: 68, narrow: 81, wide: 110 };
 
 // --- what the logs hold ------------------------------------------------------------------------------
 
@@ -131,7 +131,9 @@ export function lossesOf(columns) {
 /** Say what happened to the lost writes: `got an OK, but missing on B`. @param {ClusterState} state @param {Column[]} columns */
 export function lossWords({ leaders: [leader] }, columns) {
   const isTold = columns.every(({ writes }) => writes.every((each) => !each.isLost || each.isTold));
-  return `${isTold ? "got an OK" : "OK sent"}, ${leader === null ? "then lost" : `but missing on ${leader}`}`;
+  // A write that has taken a lost one's place is inside the frame too, so say which ones are meant.
+  const isShared = columns.some((column) => hasLoss(column) && column.writes.some(({ isLost }) => !isLost));
+  return `${isShared ? "crossed out: " : ""}${isTold ? "got an OK" : "OK sent"}, ${leader === null ? "then lost" : `but missing on ${leader}`}`;
 }
 
 // --- where they stand --------------------------------------------------------------------------------
@@ -423,14 +425,15 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
   // What was replaced stands above what replaced it.
   const isReplaced = !isEmpty && gone !== null && !isLow;
+  const isSmall = !isEmpty && !isNamed && entry.kind === "noop" && room >= NEW_LEADER_WIDTH.small;
   write(
     figure.label,
-    isEmpty ? fitted(gone ?? (isInLoss ? "–" : "")) : isNamed ? NEW_LEADER : fitted(entry.label),
+    isEmpty ? fitted(gone ?? (isInLoss ? "–" : "")) : isNamed || isSmall ? NEW_LEADER : fitted(entry.label),
   );
   set(figure.label, {
     x: width / 2,
     y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < PITCH_MAX - 20) ? 4 : 0),
-    "font-size": size,
+    "font-size": isSmall ? 11 : size,
   });
   show(figure.gone, isReplaced);
   write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `10px ${MONO}`) : "");

@@ -140,7 +140,7 @@ const CHARTS = [
     "no entry was waiting to be applied",
   ),
   lagChart(
-    "How far each follower is behind",
+    "Each follower’s lag",
     "writes",
     (series) =>
       new Map([...series.behind].filter(([, samples]) => samples.some(({ value }) => value !== null))),

@@ -34,6 +34,7 @@ function simplified(text) {
     .replace(/^side \d · [^·]+ · client (\d)$/, "Client $1’s side")
     .replace(/^side \d · ([^·]+)$/, "$1")
     .replace(/^Follower \d$/, "Follower")
+    .replace(/^(\w) cached until .*/, "remembers $1’s address")
     .replace(/^still (believes|trusts) .*/, "");
 }
 

@@ -594,7 +594,8 @@ function drawItems({ items, playing, place }) {
     says.dataset.result = tried?.solves ? "right" : "wrong";
     const verdict = make("b", {}, `${verdictOf(tried?.held ? tried.solves : null)}. `);
     says.replaceChildren(verdict, told(make("span"), tried?.why ?? ""));
-    if (isNew) says.scrollIntoView({ block: "nearest" });
+    // By the next frame, the button for the next step has taken its room.
+    if (isNew) requestAnimationFrame(() => says.scrollIntoView({ block: "nearest" }));
   }
 }
 

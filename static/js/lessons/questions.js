@@ -255,6 +255,7 @@ export class Question {
     this.#hasSeen = true;
     if (this.#state !== null) this.#showResult(this.#state);
     document.dispatchEvent(new CustomEvent("lesson:replayed"));
+    requestAnimationFrame(() => this.outcome.querySelector(".says")?.scrollIntoView({ block: "nearest" }));
   }
 
   /** Number an option that is repeated in the verdict like in the list. @param {HTMLElement} element @param {LessonAnswer} answer */

@@ -79,7 +79,8 @@ function withoutLeader(state, down) {
       next: bringBack(state, down[0]),
     };
   const candidate = nodes.find((node) => !down.includes(node) && replicaOf(state, node).role === "candidate");
-  if (candidate !== undefined) return { says: `${candidate} hears from no leader, so it asks for votes.` };
+  if (candidate !== undefined)
+    return { says: `${candidate} stops hearing from the leader, so it asks for votes.` };
   return { says: down.length > 0 ? `${trouble(state, down[0])}.` : "Nobody leads right now." };
 }
 
@@ -134,8 +135,8 @@ function unpromised(state, leader, write) {
   return {
     says: isThere
       ? `${what} made it, although you never got an OK for it.`
-      : `By waiting. ${what} didn’t make it this time either, but nobody told you it was safe.`,
-    found: ["How do you keep every OK?", "Let it wait for a copy."],
+      : `By waiting. ${what} is gone again, but you never got an OK, so you know to retry.`,
+    found: ["How do you make an OK safe?", "Let it wait for a copy."],
     isLast: true,
   };
 }
@@ -149,7 +150,7 @@ function lost(state, leader, write) {
   if (holder === undefined)
     return {
       says: `No. There’s a new leader, and ${old} has to match it.`,
-      asks: "Then how do you keep every OK?",
+      asks: "So how do you make an OK safe?",
       next: {
         label: "Let OK wait for a copy",
         at_us: write.called_us - 1,
