@@ -21,6 +21,7 @@ import { clamp } from "./svg.js";
  * @property {boolean} hasLabelsInside whether role and term fit inside the circle
  * @property {boolean} hasLabels whether there's room for them at all
  * @property {number} y centre of the circles
+ * @property {number} lanes how many there is room for
  * @property {number} box size of the box that a node has on each lane
  * @property {Side} above measures of the lanes above the row
  * @property {Side} below measures of those below it, which are used rarely and get less space
@@ -229,6 +230,7 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
     hasLabelsInside: radius >= LABELS_INSIDE_FROM,
     hasLabels: radius >= LABELS_INSIDE_FROM || (column >= LABELS_BELOW_FROM && lanes < 2),
     y,
+    lanes,
     box: size.box,
     above,
     below: size.below,

@@ -92,7 +92,7 @@ export class Messages {
       messages,
       (message) => String(message.id),
       (token, message, isNew) => {
-        const lane = laneOf(state, message);
+        const lane = layout.lanes > 1 ? laneOf(state, message) : 0; // Or it would fly over the logs.
         // By hand, a message shows the number that `deliver message` takes.
         if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
         const setting = `${lane} ${order}`;
