@@ -424,7 +424,8 @@ class Moments:
                 return
             silent = f"{_some(place, 'The others')} {_verb('do', place)}n't answer"
             text = f"{silent}, so the OK has to wait."
-            if any(self._replica(name)["role"] == "leader" for name in place):
+            replicas = replicas_of(self._state, operation["shard"])
+            if any(each["role"] == "leader" and name in place for name, each in replicas.items()):
                 place = [node]  # Or the caption would point at the other leader's count.
         else:
             return
