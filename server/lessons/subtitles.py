@@ -1,7 +1,7 @@
 """The captions of a plain lesson: the run's own, each shown until it's read, and the author's in between.
 
 In the playground, a new caption replaces the last one at once, because a person is waiting to see what their
-click did. A lesson's film has time: it almost stands still until the sentence is finished.
+click did. In a lesson, playback slows almost to a stop until the sentence has been read.
 """
 
 from __future__ import annotations

@@ -147,7 +147,7 @@ function isWalled({ groups }, a, b) {
 }
 
 /**
- * Return where the way from one node to another leaves its side of a partition, or null if it doesn't.
+ * Return the x of the first partition border between two nodes, or null if they're on the same side.
  * @param {ClusterState} state @param {Layout} layout @param {string} from @param {string} to
  */
 export function borderX(state, { nodes, column }, from, to) {
