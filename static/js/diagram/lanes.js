@@ -147,11 +147,11 @@ function isWalled({ groups }, a, b) {
 }
 
 /**
- * Return the x of the first partition border between two nodes, or null if they're on the same side.
+ * Return the x of the first partition border between two nodes, or null if none stops their messages.
  * @param {ClusterState} state @param {Layout} layout @param {string} from @param {string} to
  */
 export function borderX(state, { nodes, column }, from, to) {
-  if (!isWalled(state, from, to)) return null;
+  if (!isWalled(state, from, to) || !state.links[`${from}>${to}`]?.cut) return null;
   const way = Math.sign(nodes[to].x - nodes[from].x);
   const distances = Object.keys(nodes)
     .filter((node) => isWalled(state, from, node))
