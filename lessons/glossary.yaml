@@ -50,7 +50,7 @@ apply:
   says: To carry out a log entry, so that reads show what it changed.
   aliases: { postgresql: replay, mysql: applier or SQL thread }
 catch-up:
-  says: A follower that was away gets the entries it missed.
+  says: Sending a follower the entries it missed while it was away.
   aliases: { postgresql: catchup, redis: partial or full resync }
 backlog:
   says: Work that has arrived but isn't done yet, such as entries that were received but not applied.
@@ -87,11 +87,11 @@ idempotent retry:
   says: Sending a write again without the risk that it happens twice.
   aliases: { kafka: enable.idempotence }
 idempotency key:
-  says: An identifier that the client gives to a write, so that a repeat can be recognised.
+  says: An ID that the client attaches to a write, so that the server can recognise a retry.
 
 # --- reading ---
 replication lag:
-  says: How far a replica is behind the leader, in entries or in time. If you measure the time since its last write, lag also grows while nobody writes.
+  says: How far a replica is behind the leader, in entries or in time. If you measure it as the age of the last applied write, it also grows while the leader is idle.
   aliases: { postgresql: write_lag flush_lag replay_lag, mysql: Seconds_Behind_Source }
 stale read:
   says: A read that returns an old value, even though a newer one was acknowledged before the read began.
@@ -113,7 +113,7 @@ load balancing:
 capacity:
   says: The most reads and writes that a node can handle in a second.
 utilisation:
-  says: The share of its time that a node is busy. Close to 100%, even a small burst makes requests wait.
+  says: The percentage of time that a node is busy. Close to 100%, even a small burst makes requests wait.
 throughput:
   says: How many operations succeed in a second.
 percentile:
@@ -127,7 +127,7 @@ read index:
   says: Before the leader answers a read, a majority confirms that it's still the leader. The leader must also have committed an entry in its own term.
   aliases: { raft: "ReadIndex; ReadOnlySafe in etcd" }
 lease:
-  says: A period during which no other node can be elected. It relies on clocks that run at the same speed.
+  says: A promise to the leader that no other node will be elected for a set time. It relies on clocks that run at the same speed.
   aliases: { raft: "ReadOnlyLeaseBased in etcd", postgresql: Patroni's leader key }
 clock drift:
   says: Two clocks run at different speeds. That can break a lease. It doesn't matter whether they show the same time.
@@ -155,11 +155,11 @@ promotion:
   says: Making a follower the leader by hand. First make sure that the old leader is off.
   aliases: { postgresql: pg_promote }
 outage:
-  says: The time during which writes get no answer.
+  says: The time during which clients can't write.
 availability:
-  says: Every request gets an answer.
+  says: Every request to a running node gets an answer that isn't an error.
 recovery point:
-  says: "The moment that a failure takes you back to. The recovery point objective (RPO) is a time: how far back that moment may be. Compare it with the lag."
+  says: "The moment that a failure takes you back to. The recovery point objective (RPO) is a time: how many seconds of writes you can afford to lose. Compare it with the lag."
 election:
   says: The nodes vote on who becomes the leader.
 term:
@@ -209,7 +209,7 @@ rollback:
 data loss:
   says: A write was acknowledged, but it isn't in the current leader's log.
 consistency:
-  says: Here it means that everyone gets answers that fit a single history.
+  says: Here it means that clients get the same answers as if there were only one copy of the data.
 CAP:
   says: While the network is split, a node that can't reach a majority either refuses to answer, or answers and may diverge.
 PACELC:

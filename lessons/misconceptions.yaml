@@ -16,7 +16,7 @@ M-REPLICA-IS-BACKUP:
   lesson: replica-or-backup
   step: bet
 M-ORDER-FREE:
-  belief: It doesn't matter in which order changes are copied.
+  belief: It doesn't matter what order changes are copied in.
   tempting: They all arrive in the end, and if they change different keys, the order makes no difference.
   lesson: the-log
   step: order
@@ -26,7 +26,7 @@ M-OK-IS-FOREVER:
   lesson: lost-after-ok
   step: bet
 M-QUORUM-AVERAGE:
-  belief: Waiting for a majority takes the average time of all the copies.
+  belief: Waiting for a majority takes as long as the average replica.
   tempting: A majority sounds like the middle of a group.
   lesson: what-ok-promises
   step: race
@@ -66,7 +66,7 @@ M-FREE-READS:
   lesson: fresh-reads
   step: index
 M-COPIES-ARE-FREE:
-  belief: Writes are work only for the leader.
+  belief: Writes only put load on the leader.
   tempting: No client ever writes to a follower.
   lesson: scaling-reads
   step: share
@@ -167,7 +167,7 @@ M-LONGEST-LOG-WINS:
   step: bet
 M-FOLLOWER-IS-DEAF:
   belief: A follower doesn't talk to clients.
-  tempting: It doesn't accept writes, so it seems not to accept anything.
+  tempting: It doesn't accept writes, so it's easy to assume that it ignores all requests.
   lesson: one-writer
   step: bet
 M-LEADER-IS-FIXED:
