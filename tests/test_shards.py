@@ -302,6 +302,7 @@ def test_resharding_keeps_every_promise_through_random_faults(seeds: range) -> N
         (SIX, ["move shard 2 to A"], "A has no replica of shard 2, which is on C, D and E."),
         (SIX, ["promote C for 2"], "C is already the leader in shard 2."),
         (SIX, ["write z 1 to A"], "A has no replica of shard 2"),
+        (SIX, ["set ring-points 0"], "256"),
         (SIX, ["set splits g,p"], "Splits only apply to ranges"),
         (SIX, ["write z 1", "wait 1s", "set shards 2", "set shards 3"], "Keys are still moving"),
         ("sharding: range", ["set splits p,g"], "These ranges would overlap"),

@@ -17,7 +17,7 @@ from server.cluster.limits import MILLISECOND as MILLISECOND
 from server.cluster.limits import NODE_LETTERS as NODE_LETTERS
 from server.cluster.limits import SECOND as SECOND
 from server.cluster.limits import WRITE_BYTES
-from server.cluster.shards.routing import Routing
+from server.cluster.shards.routing import RING_POINTS, Routing
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,6 +68,7 @@ class Settings:
     replication_factor: int = 0
     sharding: str = "hash"
     splits: str = "even"
+    ring_points: int = RING_POINTS
     protocol: str = "votes"
     replication: str = "async"
     level: str = "flushed"
@@ -146,7 +147,7 @@ class Settings:
     @property
     def routing(self) -> Routing:
         """The rule that gives each key its shard."""
-        return Routing(self.shards, self.sharding, self.splits)
+        return Routing(self.shards, self.sharding, self.splits, self.ring_points)
 
     def value(self, name: str) -> str | int | bool:
         """Return the value of a setting by its public name. Raises `KeyError` if there's none."""
@@ -284,8 +285,11 @@ _TABLE = (
             choices=("hash", "consistent", "range")),
     Setting("splits", "splits", "keys",
             "The keys at which a new range begins: g,p makes three shards. With even, each shard "
-            "gets an equal "
-            "part of the alphabet."),
+            "gets an equal part of the alphabet."),
+    Setting("ring-points", "ring_points", "number",
+            "With consistent hashing, how many points each shard has on the ring (virtual nodes). More "
+            "points spread the keys more evenly.",
+            minimum=1, maximum=256),
     Setting("protocol", "protocol", "choice",
             "Who decides which node leads: the nodes themselves, and all obey the newest leader (votes); "
             "only people, and an old leader knows nothing of a new one (primary); or a controller (fetch).",

@@ -5,12 +5,13 @@ from __future__ import annotations
 import hashlib
 from bisect import bisect_right
 from collections.abc import Mapping
-from functools import cache, lru_cache
+from functools import lru_cache
 from string import ascii_lowercase
 from typing import Any, NamedTuple
 
 RING_POINTS = 200
-"""Points of each shard on the ring. With one point each, some shards would get three times their share."""
+"""The default number of points per shard. With only one, some shards get three times their share."""
+_HASH_BYTES = 8
 _SALT = 73
 """Any number would do. This one puts x, y and z into shards 0, 1 and 2 of 3, 4, 6 or 12."""
 
@@ -21,11 +22,12 @@ class Routing(NamedTuple):
     shards: int = 1
     sharding: str = "hash"
     splits: str = "even"
+    ring_points: int = RING_POINTS
 
     @classmethod
     def of(cls, settings: Mapping[str, Any]) -> Routing:
         """Return the routing that settings describe, given by their public names."""
-        return cls(*(settings[name] for name in cls._fields))
+        return cls(*(settings[name] for name in ROUTING_SETTINGS))
 
     def shard_of(self, key: str) -> int:
         """Return the number of a key's shard."""
@@ -37,8 +39,12 @@ class Routing(NamedTuple):
             return bisect_right(self.boundaries(), key.lower())
         # A key belongs to the next point on the ring, so a new shard's points take keys only from their
         # neighbours (Karger et al. 1997).
-        ring = _ring(self.shards)
-        return ring[bisect_right(ring, (_hash(key),)) % len(ring)][1]
+        ring = self.ring()
+        return ring[bisect_right(ring, (ring_position(key),)) % len(ring)][1]
+
+    def ring(self) -> list[tuple[float, int]]:
+        """Return the position and shard of every point on the ring, clockwise."""
+        return _ring(self.shards, self.ring_points)
 
     def boundaries(self) -> list[str]:
         """Return the first key of each range except the first."""
@@ -46,6 +52,14 @@ class Routing(NamedTuple):
             return self.splits.split(",")
         letters = len(ascii_lowercase)
         return [ascii_lowercase[letters * shard // self.shards] for shard in range(1, self.shards)]
+
+
+ROUTING_SETTINGS = tuple(name.replace("_", "-") for name in Routing._fields)
+
+
+def ring_position(text: str) -> float:
+    """Return where a key or a shard's point lies on the ring, from 0 to 1."""
+    return _hash(text) / (1 << 8 * _HASH_BYTES)
 
 
 def no_such_shard(shard: object, count: int) -> str:
@@ -56,12 +70,11 @@ def no_such_shard(shard: object, count: int) -> str:
 
 @lru_cache(maxsize=4096)
 def _hash(text: str) -> int:
-    return int.from_bytes(hashlib.sha256(f"{_SALT}/{text}".encode()).digest()[:8])
+    return int.from_bytes(hashlib.sha256(f"{_SALT}/{text}".encode()).digest()[:_HASH_BYTES])
 
 
-@cache
-def _ring(shards: int) -> list[tuple[int, int]]:
-    """Return the place and shard of every point, in order."""
+@lru_cache(maxsize=64)
+def _ring(shards: int, points: int) -> list[tuple[float, int]]:
     return sorted(
-        (_hash(f"{shard}#{point}"), shard) for shard in range(shards) for point in range(RING_POINTS)
+        (ring_position(f"{shard}#{point}"), shard) for shard in range(shards) for point in range(points)
     )

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, NoReturn, cast
 from server.cluster.commands import CommandRefused
 from server.cluster.messages import NodeId
 from server.cluster.protocols.fetch.messages import CONTROLLER
+from server.cluster.shards.routing import ROUTING_SETTINGS, Routing
 from server.guarantees import Judges
 from server.language import Expression
 from server.language.facts import Facts
@@ -83,7 +84,7 @@ class Outcomes:
         operations = {
             str(number): _Visible(each._asdict(), id=number) for number, each in enumerate(self.operations, 1)
         }
-        settings = _Visible(shards=1, sharding="hash", splits="even")
+        settings = _Visible(zip(ROUTING_SETTINGS, Routing(), strict=True))
         assignment = _Visible() if self.in_sync is None else _Visible(in_sync=self.in_sync)
         return _Visible(
             nodes=nodes,

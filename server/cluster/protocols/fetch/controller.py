@@ -20,6 +20,7 @@ from server.cluster.protocols.fetch.messages import (
     Registration,
 )
 from server.cluster.settings import CLIENT_CHOOSES, SECOND
+from server.cluster.shards.routing import ROUTING_SETTINGS
 
 if TYPE_CHECKING:
     from server.cluster.simulation import Simulation, Timer
@@ -164,7 +165,7 @@ class MetadataController(Actor):
             changed = [name for name, _ in command.changes]
         if "replication" in changed:
             raise CommandRefused(CLIENT_CHOOSES)
-        if any(name in ("shards", "sharding", "splits") for name in changed):
+        if any(name in ROUTING_SETTINGS for name in changed):
             raise CommandRefused("Entries never move between shards here. Start a new run to change that.")
 
     def carry_out(self, command: Command) -> bool:
