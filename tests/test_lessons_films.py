@@ -67,3 +67,16 @@ def test_every_caption_can_be_read(lesson: Lesson) -> None:
             assert {sentence((line.caption, 0)) for line in act.lines if line.caption} <= dict(
                 shown
             ).keys(), act.name
+
+
+def test_the_entries_that_fill_a_gap_are_news() -> None:
+    """A later entry that's on its way will be refused, so it mustn't hide the message that fills the gap."""
+    lesson = ours().library.lessons["lost-after-ok"]
+    step = lesson.step("bet")
+    assert step is not None
+    act, place = next(films(step))
+    play = Player(ours().library, lesson).open(step, lesson.seeds[0], place)
+    news = set()
+    for _ in stretches(play, act, 1):
+        news |= {each["label"] for each in play.state["messages"].values() if each["count"] > 0}
+    assert "x=4 +2" in news

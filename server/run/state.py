@@ -432,15 +432,18 @@ class Picture:
         first_index = replica["log"][0]["index"] if replica["log"] else 1
         way = (event.source, event.target, event.shard)
         coming = max(self._carrying[way].values(), default=(0, 0))
-        fresh = 0
-        for entry in message.entries:
-            position = entry.index - first_index
+
+        def lacks(term: int, index: int) -> bool:
+            position = index - first_index
             # The document drops a log's oldest entries, but the node still has them.
             has_it = position < 0 or (
-                position < len(replica["log"]) and replica["log"][position]["term"] == entry.term
+                position < len(replica["log"]) and replica["log"][position]["term"] == term
             )
-            fresh += not has_it and (entry.term, entry.index) > coming
-        if message.entries:
+            return not has_it and (term, index) > coming
+
+        fresh = sum(lacks(entry.term, entry.index) for entry in message.entries)
+        # After a gap, the target will refuse these entries.
+        if message.entries and not lacks(message.previous_term, message.previous_index):
             last = message.entries[-1]
             self._ways[event.message_id] = way
             self._carrying[way][event.message_id] = (last.term, last.index)
