@@ -99,7 +99,7 @@ def test_an_early_ok_names_who_lacks_the_write() -> None:
 def test_an_ok_that_waits_names_who_is_missing() -> None:
     """If a dead follower holds up the OK, the caption says so."""
     told = captions("kill B, wait 1s, write x 1", "replication: sync")
-    assert "B doesn't answer, so the OK has to wait." in told
+    assert "B can't answer, so the OK has to wait." in told
 
 
 def test_a_split_brain_is_told_from_the_split_to_the_repair() -> None:
@@ -108,7 +108,7 @@ def test_a_split_brain_is_told_from_the_split_to_the_repair() -> None:
     told = captions(script, "replication: quorum, failover: manual, jitter: 0")
     story = [
         "The network splits. No message gets across.",
-        "B and C don't answer, so the OK has to wait.",
+        "B and C can't answer, so the OK has to wait.",
         "The network is repaired.",
         "A hears from the new leader, steps down and drops x=1.",
     ]
@@ -136,14 +136,14 @@ def test_the_votes_of_a_contested_election_can_be_counted() -> None:
     assert told[0] == "A loses power."
     assert "D and E ask for votes at the same time." in told
     assert "D doesn't vote for E: it has voted in this term already." in told
-    assert "E has 2 of 5 votes. It needs 3." in told
+    assert "E has 2 votes and D has 1. A winner needs 3." in told
     assert told[-1] == "E has 3 of 5 votes, a majority. It's the new leader."
 
 
 def test_a_lost_write_is_told_when_its_loss_is_certain() -> None:
     """The write got its OK; the new leader doesn't have it; the old leader drops it when it's back."""
     told = captions("cut A B, cut A C, write x 1, wait 1s, kill A, wait 8s, restart A, heal", until_s=15)
-    assert any(text.startswith("x=1 got an OK, but ") for text in told)
+    assert any(text.endswith(" doesn't have x=1, which already got an OK.") for text in told)
     assert "A drops x=1: the new leader doesn't have it." in told
 
 
@@ -268,3 +268,10 @@ def test_nothing_slows_a_fast_run(slow: House) -> None:
 def test_a_leader_that_wakes_up_in_time_ends_the_wait() -> None:
     """The wait for its heartbeat passes quickly, so it must not run on over what happens next."""
     assert captions("pause A, wait 1s, resume A")[-1] == "A wakes up and reads the messages it missed."
+
+
+def test_a_vote_says_who_gives_way() -> None:
+    """A's vote is lost on the broken link, so B counts fewer votes than were given."""
+    told = captions("cut A -> B", "jitter: 0", 8)
+    assert "A steps down. A and C vote for B." in told
+    assert "B wins as soon as it has counted 2 of 3 votes, a majority." in told

@@ -30,7 +30,7 @@ from server.guarantees import Finding
 from server.language.facts import replicas_of
 from server.narration.binlog import trouble
 from server.narration.standbys import ANSWERS
-from server.narration.words import listed, opening, spoken
+from server.narration.words import listed, spoken
 from server.run.hops import Hop, chained, end_us, make_hop, remaining
 
 HOLD_US = 220_000
@@ -101,6 +101,8 @@ class Moments:
         """When each node first asked if it could win a term."""
         self._deposed = ("", -1)
         """The last leader that gave way to a newer one, and when."""
+        self._stepped: events.LeaderStepped | None = None
+        """The last time that a leader or a candidate became a follower."""
         self._dropping: tuple[str, int, int] | None = None
         """The node, shard and index of a truncation whose caption covers the next one too."""
         self._woken = ("", -1)
@@ -190,6 +192,10 @@ class Moments:
     def _voters(self) -> list[str]:
         return [name for name, each in replicas_of(self._state, self._shard or 0).items() if each["voter"]]
 
+    def _candidates(self, term: int) -> list[str]:
+        in_term = [name for name in self._voters if self._replica(name)["term"] == term]
+        return [name for name in in_term if self._replica(name)["role"] == "candidate"]
+
     def _reaches(self, source: str, target: str) -> bool:
         """Return whether a node is running, and gets what `source` sends it."""
         link = self._state["links"].get(f"{source}>{target}")
@@ -267,7 +273,7 @@ class Moments:
         node = event.node
         because = {
             "proof": f"{node} first checks with a majority that it still leads.",
-            "session": f"{node} is behind what this client has seen, so it waits.",
+            "session": f"{node} is missing a write that this reader knows about, so it waits.",
             "leader": f"{node} checks with the leader before it answers.",
             "staleness": f"{node} isn't sure its data is fresh enough, so it waits.",
             "commit": f"{node} waits until what it would show is committed.",
@@ -422,7 +428,7 @@ class Moments:
             place = [name for name in awaited["nodes"] if not self._reaches(node, name)]
             if len(awaited["nodes"]) - len(place) >= awaited["more"]:
                 return
-            silent = f"{_some(place, 'The others')} {_verb('do', place)}n't answer"
+            silent = f"{_some(place, 'The others')} can't answer"
             text = f"{silent}, so the OK has to wait."
             replicas = replicas_of(self._state, operation["shard"])
             if any(each["role"] == "leader" and name in place for name, each in replicas.items()):
@@ -551,8 +557,7 @@ class Moments:
             and self._trials.setdefault((source, term), event.at_us) < event.at_us
         ):
             return  # Without a majority, it asks again every second or two.
-        in_term = [name for name in self._voters if self._replica(name)["term"] == term]
-        asking = [name for name in in_term if self._replica(name)["role"] == "candidate"]
+        asking = self._candidates(term)
         text = f"{source} times out, votes for itself and asks the others."
         if message.is_trial:
             text = f"{source} hears no leader. It asks if it could win an election."
@@ -573,6 +578,9 @@ class Moments:
         if message.granted:
             votes = self._gather(("votes", event.shard, candidate, message.term), voter)
             text = f"{_some(votes, f'{len(votes)} nodes')} {_verb('vote', votes)} for {candidate}."
+            if (stepped := self._stepped) and stepped.node in votes and stepped.at_us == event.at_us:
+                gives_up = f"{stepped.node} {'steps down' if stepped.was == 'leader' else 'drops out'}"
+                text = f"{gives_up}. {text}" if len(votes) > 1 else f"{gives_up} and votes for {candidate}."
         elif self._topic[:1] == ("votes",) and self.hop is not None and self.hop["from_us"] == event.at_us:
             return  # A vote that's given at the same time matters more.
         else:
@@ -593,6 +601,11 @@ class Moments:
         needed = voters // 2 + 1
         if count < needed:
             text = f"{event.node} has {count} of {voters} votes. It needs {needed}."
+            rivals = set(self._candidates(self._replica(event.node)["term"])) - {event.node}
+            if len(rivals) == 1:
+                [rival] = rivals
+                theirs = len(self._replica(rival)["votes"])
+                text = f"{event.node} has {count} votes and {rival} has {theirs}. A winner needs {needed}."
             until_us = self._arrival_us(
                 event, lambda each: each["kind"] == "vote" and each["target"] == event.node
             )
@@ -607,6 +620,11 @@ class Moments:
             "handed over": f"{event.node} takes over as leader.",
             "resumed": f"As far as {event.node} knows, it's still the leader.",
         }
+        if self._topic[:3] == ("votes", event.shard, event.node) and len(self._gathered) >= count:
+            # More nodes have voted than the count shows.
+            texts["elected"] = (
+                f"{event.node} wins as soon as it has counted {count} of {voters} votes, a majority."
+            )
         if event.how in texts:
             text, until_us = texts[event.how], event.at_us + self._scaled(HOLD_US)
             is_replaced = event.how == "resumed" and self._state["leaders"][event.shard] != event.node
@@ -623,6 +641,7 @@ class Moments:
             "no majority": "no majority answers it",
             "removed": "it leaves the cluster",
         }
+        self._stepped = event
         if event.was == "leader" and self._state["leaders"][event.shard] not in (None, event.node):
             because["higher term"] = "it has heard about the new leader"
             self._deposed = (event.node, event.at_us)
@@ -641,7 +660,9 @@ class Moments:
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
         names = [entry.label for entry in event.entries if entry.key is not None]
         is_told = self._dropping == (event.node, event.shard, event.from_index + len(event.entries))
-        if event.reason in ("conflict", "rewind") and names and not is_told:
+        if is_told:
+            self._dropping = None
+        elif event.reason in ("conflict", "rewind") and names:
             doomed = self._conflicting(event)
             self._dropping = (event.node, event.shard, event.from_index) if doomed else None
             names = [*doomed, *names]
@@ -678,14 +699,9 @@ class Moments:
         self._shard = lost[0]["shard"]
         leader = self._state["leaders"][self._shard]
         names = [_noun(each) for each in lost]
-        who, place = ("no running node", list[str]()) if leader is None else (leader, [leader])
-        has = (
-            f"has {_them(names)}"
-            if leader is None
-            else f"is missing the {'write' if len(names) == 1 else 'writes'}"
-        )
-        text = opening(f"{_writes(names)} got an OK, but {who} {has}.")
-        self._tell_loss(event, text, place)
+        lacks = "No running node has" if leader is None else f"{leader} doesn't have"
+        text = f"{lacks} {_writes(names)}, which already got an OK."
+        self._tell_loss(event, text, [] if leader is None else [leader])
 
     def _tell_loss(self, event: Event, text: str, place: list[str]) -> None:
         """Tell of a loss, after its cause if that happened at the same moment."""
