@@ -129,10 +129,10 @@ STORY = [
     ),
     (
         "No. There’s a new leader, and A has to match it. So how do you make an OK safe?",
-        "Let OK wait for a copy",
+        "Rewind, and make OK wait",
         True,
     ),
-    ("By waiting. x=2 is gone again, but you never got an OK, so you know to retry.", None, False),
+    ("Wait for a copy. x=2 is gone again, but this time you got no OK, so you know to retry.", None, False),
 ]
 """Each turn: its words, its button, and whether a write with an OK is lost by then."""
 

@@ -1,4 +1,4 @@
-"""The gauges of lessons: leases, and the parts of an outage."""
+"""The gauges of lessons: leases, the parts of an outage, and the hash ring."""
 
 from __future__ import annotations
 
@@ -45,3 +45,23 @@ def test_the_parts_of_an_outage_reach_from_the_crash_to_the_next_ok() -> None:
     assert round((noticed - crashed) / 1e6) == 3
     assert 0 < elected - noticed < 1e6
     assert 30e6 < served - elected < 32e6
+
+
+def test_the_ring_shows_where_the_keys_really_are() -> None:
+    """Each key is drawn in the shard that stores it. As the lesson says, only shard 2 gives any away."""
+    play = playing("sharding", "ring")
+    before = play.state["gauges"]["ring_keys"]
+    while play.session.act is not None:
+        play.step()
+    points, keys = play.state["gauges"]["ring_points"], play.state["gauges"]["ring_keys"]
+    assert [point["shard"] for point in points] == [1, 0, 3, 2]
+    assert 0.5 < points[2]["position"] < 0.75  # "At the lower left."
+    assert len(keys) == 100
+    for name, key in keys.items():
+        shard = next((point for point in points if point["position"] > key["position"]), points[0])["shard"]
+        assert key["shard"] == shard
+        assert name in play.state["nodes"][play.state["leaders"][shard]]["replicas"][shard]["store"]
+    assert {(before[name]["shard"], key["shard"]) for name, key in keys.items() if key["has_moved"]} == {
+        (2, 3)
+    }
+    assert misfits(play.state, ClusterState) == []

@@ -37,25 +37,25 @@ texts:
   #
   # In a database, each machine is called a *node*. Each change is called a *write*, and a node lists its writes in a *log*.
   #
-  # The fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy each write from the leader.
+  # The fix is to let only one node accept writes: the `leader`. The other nodes are `followers`. They copy its writes, in the same order.
   step.meet.prose.1:
-    base: "4eef282e3e"
+    base: "0c9ec978a5"
     text: |
       Ein Flughafen hatte seinen Flugplan auf drei Rechnern, und alle drei nahmen Änderungen an. Am Ende stand auf einem Gate 4, auf einem anderen Gate 9.
 
       Bei Datenbanken heißt ein Rechner *Knoten* und eine Änderung *Schreibvorgang*. Jeder Knoten führt seine Schreibvorgänge in einem *Log*.
 
-      Die Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren jeden Schreibvorgang vom Leader.
+      Die Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren seine Schreibvorgänge in derselben Reihenfolge.
 
   # Watch it in slow motion
   run.change.text:
     base: "27a7effafd"
     text: "In Zeitlupe ansehen"
 
-  # The write went to node A first, and A copied it to B and C. All three now agree on gate 4. The small dots you saw were *heartbeats*, which just say “I'm still here.”
+  # The write went to node A first, and A copied it to B and C. Each row shows one node's log, and all three say gate 4.
   step.meet.explain.1:
-    base: "47a6afb934"
-    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Jetzt steht bei allen dreien Gate 4. Die kleinen Punkte waren *Heartbeats*. Sie sagen nur: „Ich bin noch da.“"
+    base: "fd7ef98368"
+    text: "Der Schreibvorgang ging zuerst an Knoten A, und A hat ihn zu B und C kopiert. Jede Zeile zeigt das Log eines Knotens, und in allen dreien steht Gate 4."
 
   # [beat] Read the complaint aloud. [beat] Follow the write with your finger: from the client to A, then to B and C.
   step.meet.note.1.say:
@@ -307,11 +307,11 @@ texts:
     base: "fa0d0940dc"
     text: "Was du jetzt kannst"
 
-  # - Tell the roles apart: the `leader` accepts writes. A `follower` refuses them, but answers reads.
+  # - Tell the roles apart: the `leader` accepts writes. A `follower` refuses them, but can answer reads.
   # - Find the roles in your database: PostgreSQL says *primary* and *standby*, MySQL says *source* and *replica*.
   # - Make sure your followers really do refuse writes. In MySQL, you have to turn on `read_only` for that.
   step.keep.prose.1:
-    base: "147cc8d070"
+    base: "9911519219"
     text: |
       - Sie unterscheiden: Der `Leader` nimmt Schreibvorgänge an. Ein `Follower` lehnt sie ab, beantwortet aber Leseanfragen.
       - Sie in deiner Datenbank finden: PostgreSQL sagt *Primary* und *Standby*, MySQL *Source* und *Replica*.

@@ -250,6 +250,8 @@ _ROWS: dict[Kind, tuple[Field, ...]] = {
         _UP, _also("alive", _UP),
         Field("role", ROLE, "leader, follower or candidate, as the node itself believes.", _replica("role")),
         Field("term", NUMBER, "The highest term it has seen.", _replica("term")),
+        Field("votes", NUMBER, "How many votes it has counted, including its own.",
+              lambda facts, node: len(facts.replica(node)["votes"])),
         Field("leader", NODE, "The leader it follows, or none.", _replica("leader")),
         _LAST_INDEX, _LAST_TERM, _FLUSHED, _COMMIT, _APPLIED,
         _also("flushed", _FLUSHED), _also("commit", _COMMIT), _also("applied", _APPLIED),

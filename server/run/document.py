@@ -414,12 +414,28 @@ class LeaseState(TypedDict):
     until_us: int
 
 
+class RingPointState(TypedDict):
+    """A shard's point on the ring of consistent hashing."""
+
+    position: float
+    """From 0 to 1, clockwise."""
+    shard: int
+
+
+class RingKeyState(RingPointState):
+    """A key on that ring, with the shard that logged it last."""
+
+    has_moved: bool
+
+
 class GaugesState(TypedDict):
     """The measurements that only lessons draw."""
 
     leases: dict[str, LeaseState]
     outage_us: list[int]
     """The first outage so far: the times of the crash, the election, the new leader and the next OK."""
+    ring_points: list[RingPointState]
+    ring_keys: dict[str, RingKeyState]
 
 
 class ShardState(TypedDict):

@@ -356,11 +356,27 @@ interface LeaseState {
   until_us: number;
 }
 
+/** A shard's point on the ring of consistent hashing. */
+interface RingPointState {
+  /** From 0 to 1, clockwise. */
+  position: number;
+  shard: number;
+}
+
+/** A key on that ring, with the shard that logged it last. */
+interface RingKeyState {
+  position: number;
+  shard: number;
+  has_moved: boolean;
+}
+
 /** The measurements that only lessons draw. */
 interface GaugesState {
   leases: Record<string, LeaseState>;
   /** The first outage so far: the times of the crash, the election, the new leader and the next OK. */
   outage_us: number[];
+  ring_points: RingPointState[];
+  ring_keys: Record<string, RingKeyState>;
 }
 
 /** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */

@@ -67,8 +67,8 @@ def test_five_presses_tell_the_story(home: Visitor) -> None:
     press(home, "Bring A back")
     says(home, "No. There’s a new leader, and A has to match it.", "So how do you make an OK safe?")
     expect(home.cell("A", "x=2")).to_have_count(0)
-    press(home, "Let OK wait for a copy")
-    says(home, "By waiting. x=2 is gone again, but you never got an OK, so you know to retry.")
+    press(home, "Rewind, and make OK wait")
+    says(home, "Wait for a copy. x=2 is gone again, but this time you got no OK, so you know to retry.")
     expect(lost).to_have_count(0)
     expect(page.locator("#found li")).to_have_text(
         [

@@ -97,6 +97,56 @@ def test_a_gauge_belongs_to_its_step(page: Page) -> None:
     expect(page.locator(".outage")).to_have_count(0)
 
 
+def run_first_option(page: Page, address: str) -> None:
+    """Open a step, choose its first option, and wait for the verdict."""
+    page.goto(f"/lessons/{address}")
+    step = page.locator(".step:not([hidden])")
+    expect(page.locator("body[data-connection=open]")).to_be_attached()
+    step.locator(".option label").first.click()
+    step.locator(".run-it").click()
+    hurry(page)
+    expect(step.locator(".outcome")).to_be_visible(timeout=LONG_MS)
+
+
+def test_the_ring_agrees_with_the_verdict(page: Page) -> None:
+    """The ring stands in for the shards until the learner explores."""
+    run_first_option(page, "sharding?step=ring")
+    held = page.locator(".hash-ring [data-shard='3'] .held")
+    expect(held).to_have_text("34 keys")
+    expect(page.locator(".outcome:visible")).to_contain_text("Only 34 keys moved")
+    expect(held).to_be_visible()
+    expect(page.locator(".overview")).to_be_hidden()
+    page.get_by_role("button", name="Explore freely").click()
+    expect(held).to_be_hidden()
+    expect(page.locator(".overview")).to_be_visible()
+
+
+def test_a_long_wait_has_a_stopwatch(page: Page) -> None:
+    run_first_option(page, "real-systems?step=postgresql")
+    expect(page.locator(".stopwatch")).to_have_text("waiting 15.0 s")
+
+
+def test_an_explanation_does_not_wait_for_a_skipped_step(page: Page) -> None:
+    run_first_option(page, "real-systems?step=kafka")
+    expect(page.get_by_text("refuses the order without storing it")).to_be_visible()
+
+
+def test_a_split_vote_is_labelled_on_a_phone(page: Page) -> None:
+    page.set_viewport_size({"width": 390, "height": 844})
+    run_first_option(page, "elections?step=tie")
+    expect(page.locator(".hub .sum:visible")).to_have_text(["2 votes", "1 vote"])
+    expect(page.locator(".node .term:visible")).to_have_text(["term 2"] * 3)
+
+
+def test_a_second_press_on_next_does_not_skip_a_step(page: Page) -> None:
+    run_first_option(page, "one-writer?step=bet")
+    page.locator("#go-on").evaluate("button => { button.click(); button.click(); }")
+    # Requests are answered in order, so a second step would have opened before this one is.
+    page.get_by_role("button", name="Explore freely").click()
+    expect(page.locator("#verdicts")).to_be_visible()
+    expect(page.locator(".step:not([hidden])")).to_have_attribute("data-step", "roles")
+
+
 def test_settings_to_try_keep_their_results(page: Page) -> None:
     """Each setting shows what it cost and lost, next to the others, and the right one finishes the step."""
     page.goto("/lessons/lost-after-ok?step=fix")
@@ -197,7 +247,7 @@ def test_a_question_about_nodes_keeps_the_votes_in_view(
     """A step without rows of logs shows nodes and votes, even if there's no room for the whole picture."""
     page = make_context(viewport={"width": width, "height": height}).new_page()
     page.goto(f"/lessons/{step}")
-    votes = page.locator("#diagram .hub", has_text="2 of 4")
+    votes = page.locator("#diagram .hub", has_text=re.compile("2 of 4|2 votes"))
     expect(votes).to_be_in_viewport(ratio=WHOLE)
     for letter in page.locator("#diagram .node .letter").all():
         expect(letter).to_be_in_viewport(ratio=WHOLE)

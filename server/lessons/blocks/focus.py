@@ -21,7 +21,9 @@ class Focus(Block):
     entries: int | None
     """How many entries each row has room for; `None` for the usual number."""
     gauge: str
-    """`lease` adds a ring for each leader's lease, and `outage` a bar with the parts of an outage."""
+    """`lease` adds a ring for each leader's lease, and `outage` a bar with the parts of an outage. `wait`
+    times the newest write, and `leaderless` the first failover. `ring` replaces the picture with the
+    ring of consistent hashing."""
 
     once_per = "step"
 
@@ -30,5 +32,5 @@ class Focus(Block):
         """Read the targets, and how to draw the logs."""
         logs = fields.choice("logs", ("columns", "rows", "none"), "columns")
         entries = fields.whole("entries", 2, 8) if "entries" in fields else None
-        gauge = fields.choice("gauge", ("none", "lease", "outage"), "none")
+        gauge = fields.choice("gauge", ("none", "lease", "outage", "wait", "leaderless", "ring"), "none")
         return cls(fields.words("targets"), fields.flag("dim", True), logs, entries, gauge)

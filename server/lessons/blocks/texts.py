@@ -79,7 +79,9 @@ class Explain(Written):
         return cls(source, *render(source), after, tuple(reveal), number - 1, bool(after))
 
     def linked(self, lesson: Lesson, step: Step) -> Block:
-        """Without `after`, wait for the measured questions of this step and the one before."""
+        """Without `after`, wait for the measured questions of this step and the one before.
+
+        Each step of a plain lesson stands alone."""
         known = {question.id: [option.id for option in question.options] for question in lesson.questions()}
         place = Place(lesson.file, self.line)
         for name in (*self.after, *(name for name, _ in self.reveal_if)):
@@ -92,7 +94,8 @@ class Explain(Written):
         if self.after:
             return self
         here = lesson.steps.index(step)
-        near = [question for each in lesson.steps[max(0, here - 1) : here + 1] for question in each.questions]
+        first = here if lesson.is_plain else max(0, here - 1)
+        near = [question for each in lesson.steps[first : here + 1] for question in each.questions]
         waits = tuple(each.id for each in near if each.measure is not None and each.explain_after)
         return replace(self, after=waits)
 

@@ -225,5 +225,5 @@ function lastWords(operation, state) {
     : { texts: [`${found}${at}`, found], class: "good" };
 }
 
-/** Drop the timestamp from those words, for pages without a clock. @param {string} text */
-export const withoutTime = (text) => text.replace(/ at [\d.]+ s$/, "");
+/** Drop what a story doesn't explain from a label: timestamps, and the numbers of followers and copies. @param {string} text */
+export const withoutDetails = (text) => text.replace(/( at [\d.]+ s| ×\d+|(?<=^Follower) \d)$/, "");

@@ -40,6 +40,8 @@ export class Diagram {
   hop = null;
   /** @type {((state: ClusterState, layout: Layout, timeUs: number) => void) | null} */
   drawGauge = null;
+  /** @type {((state: ClusterState) => void) | null} */
+  drawShardsGauge = null;
   /** True if messages wait at fixed places, because nothing moves and no key moment is shown. */
   #isStill = false;
   /** Draws captions; loaded for the first one. @type {import("./caption.js").Caption | null} */
@@ -183,6 +185,7 @@ export class Diagram {
 
   /** Draw all shards, once their picture has loaded. @param {ClusterState} state */
   drawOverview(state) {
+    this.drawShardsGauge?.(state);
     if (this.#size.width === 0 || (state === this.#state && !this.#isStale)) return;
     [this.#state, this.#isStale] = [state, false];
     this.#overview?.draw(state, this.#size, this.#emphasised);

@@ -6,7 +6,7 @@
  */
 import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../store.js";
 import { hubAt, hubWidth, landingY, laneY, measuresOf, portOf, sideOf } from "./layout.js";
-import { fit, fitLabel, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
@@ -198,9 +198,11 @@ function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state)
     role === "silent" || (!isOwn && skinOf(state)?.isConnected(state, speaker.node, node) === false);
   // Arrows point the way requests go: followers that fetch ask their leader.
   const isFetched = state.settings.protocol === "fetch";
+  // If only the answers are lost, the label says so, and the arrow stays.
+  const isBlocked = trouble.isCut && (isFetched || state.links[`${speaker.node}>${node}`]?.cut === true);
   const isElection = role !== "leader" && !isSilenced;
   set(figure.root, {
-    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark}`}`,
+    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark} ${speaker.tally?.kind}`}`,
     "aria-label": name,
     // The speaker's own box isn't a link. It belongs to the node, which has its own place in the tab order.
     "data-kind": isOwn ? "node" : "link",
@@ -220,12 +222,12 @@ function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state)
       ? `M${x - 5},${y + -side * (layout.box / 2 + 9)}h10l-5,${side * 8}z`
       : "",
   ];
-  show(figure.head, (!isOwn || isFetched) && !trouble.isCut && !isSilenced);
+  show(figure.head, (!isOwn || isFetched) && !isBlocked && !isSilenced);
   set(figure.head, { d: heads.join("") });
   const border = borderX(state, layout, speaker.node, node);
   const middle = `translate(${border ?? x},${border === null ? (y + end) / 2 - side * layout.box * 0.2 : y})`;
   for (const part of [figure.gap, figure.slashes]) {
-    show(part, trouble.isCut);
+    show(part, isBlocked);
     set(part, { transform: middle });
   }
   const half = layout.box / 2;
@@ -266,13 +268,15 @@ function drawHub(figure, { node, lane, role, tally }, layout, state) {
     "data-operation": tally.operation ?? "",
   });
   set(figure.box, { x: -width / 2, y: -height / 2, width, height });
-  const words = `${count} of ${voters}`;
-  write(figure.sum, textWidth(words, `700 14px ${SANS}`) <= width - 6 ? words : `${count}/${voters}`);
+  // Without a second line, the sum itself has to say what it counts.
+  const votes = isSmall && kind === "votes" ? [`${count} vote${count === 1 ? "" : "s"}`] : [];
+  const fits = (/** @type {string} */ words) =>
+    textWidth(words, `700 ${isSmall ? 13 : 14}px ${SANS}`) <= width - 6;
+  write(figure.sum, [...votes, `${count} of ${voters}`].find(fits) ?? `${count}/${voters}`);
   set(figure.sum, { y: isSmall ? 5 : -1, "font-size": isSmall ? 13 : 15 });
   show(figure.small, !isSmall);
   const font = `500 11px ${SANS}`;
-  const held =
-    textWidth(`have ${what}`, font) <= width - 6 ? `have ${what}` : fitLabel(what, width - 6, font);
+  const held = textWidth(`have ${what}`, font) <= width - 6 ? `have ${what}` : "have it";
   const due = hasMixedElections(state) ? `in term ${replicaOf(state, node).term}` : `needs ${needed}`;
   write(figure.small, kind === "copies" ? held : isMet ? "elected" : due);
   set(figure.small, { y: 14 });

@@ -68,7 +68,7 @@ export const SIDE_NAME_HEIGHT = 14;
 const HUB_GAP = 4;
 /** Role and term fit inside circles from this radius, and below them in columns from this width. */
 const LABELS_INSIDE_FROM = 39;
-export const LABELS_BELOW_FROM = 64;
+const LABELS_BELOW_FROM = 64;
 const LABELS_HEIGHT = 32;
 const LABELS_GAP = 8;
 export const TRAY_HEIGHT = 38;
@@ -340,7 +340,7 @@ export function landingY(layout, lane) {
 
 /** Return the width of a lane's hubs. @param {Layout} layout @param {number} lane */
 export const hubWidth = (layout, lane) =>
-  Math.min(measuresOf(layout, lane).hub > 30 ? 76 : 56, layout.column - 4);
+  Math.min(measuresOf(layout, lane).hub > 30 ? 76 : 62, layout.column - 4);
 
 /** Return the centre of a speaker's hub. @param {Layout} layout @param {string} speaker @param {number} lane @returns {Point} */
 export function hubAt(layout, speaker, lane) {

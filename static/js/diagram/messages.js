@@ -11,7 +11,7 @@ import { isFlow, isIdle, replicaOf, skinOf } from "../store.js";
 import { linkOf, tagAt } from "./clients.js";
 import { borderX } from "./lanes.js";
 import { clientPath, isClient, lanePath, pointOn } from "./layout.js";
-import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Pick<Token, "at" | "width" | "height" | "size">} Words */
@@ -27,6 +27,7 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
  * @property {Layout | null} layout
  * @property {string} setting its lane and its number when it was last drawn
  * @property {string} words empty for a message that's only a dot
+ * @property {string} address follows the words of a single copy, such as ` to C`
  * @property {number} wordsWidth
  * @property {string} font
  * @property {string} name for screen readers
@@ -52,6 +53,8 @@ const ANSWERS = new Set(["reply", "vote", "fetch", "connect"]);
 const ELECTION_KINDS = new Set(["vote-request", "vote", "hand-over"]);
 /** With reduced motion, messages stay at these points of their path, before the middle so that answers stay apart. */
 const STILL_PARTS = [0.4, 0.22, 0.31, 0.13, 0.48];
+/** A copy this slow lingers above other nodes, so it says where it's going. */
+const ADDRESSED_FROM_US = 900_000;
 const GAP = 3;
 const DOT_SIZE = 9;
 /** The most answers that queue: one from each other node. More would be pushed out of the picture. */
@@ -98,6 +101,7 @@ export class Messages {
         const setting = `${lane} ${order}`;
         if (isNew || message !== token.message || layout !== token.layout || setting !== token.setting)
           drawToken(token, message, pathFor(state, layout, message, lane), layout, order);
+        if (isNew) token.root.toggleAttribute("data-unawaited", isUnawaited(state, message));
         token.setting = setting;
         if (!isStill) return;
         const way = `${message.source}>${message.target}`;
@@ -153,6 +157,13 @@ function isInFlow(state, { kind, source, target, operation, dropped_us }) {
   if (own === undefined) return isFlow(state, client, "read") || isFlow(state, client, "write");
   return own.background && isFlow(state, client, own.kind === "read" ? "read" : "write");
 }
+
+/** Return whether a follower's reply is one that no OK waits for. Stories leave those out. @param {ClusterState} state @param {MessageState} message */
+const isUnawaited = ({ settings, clients, operations }, { kind, success }) =>
+  kind === "reply" &&
+  (success === false ||
+    settings.replication === "async" ||
+    !Object.values(clients).some(({ last }) => operations[last ?? -1]?.outcome === "pending"));
 
 /** Return whether a message was lost to a cut that's gone now. A dead sender's last words stay. @param {ClusterState} state @param {MessageState} message */
 const isRepaired = ({ links, nodes }, { reason, source, target }) =>
@@ -233,6 +244,7 @@ function makeToken(layer) {
     layout: null,
     setting: "",
     words: "",
+    address: "",
     wordsWidth: 0,
     font: "",
     name: "",
@@ -275,21 +287,23 @@ function drawToken(token, message, path, layout, order) {
   const isDropped = message.dropped_us !== null;
   const size = layout.isCompact ? 11 : 12.5;
   const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
-  const words = fitLabel(wordsOf(message), layout.isNarrow ? 64 : 92, font);
+  const words = fitLabel(wording.of(wordsOf(message)), layout.isNarrow ? 80 : 100, font);
   token.path = path;
   token.layout = layout;
   token.message = message;
   token.drawn = null;
   token.font = font;
   token.words = words === "" || order === 0 || path === null ? words : `${order} ${words} ${heading(path)}`;
-  token.wordsWidth = textWidth(token.words, font);
+  const isSlow = message.kind === "append" && message.arrives_us - message.sent_us >= ADDRESSED_FROM_US;
+  token.address = isSlow && order === 0 && !isDropped ? ` to ${message.target}` : "";
+  token.wordsWidth = textWidth(token.words + token.address, font);
   token.height = size + (layout.isCompact ? 6 : 9);
   const direction = path === null ? 0 : Math.sign(path[1].x - path[0].x);
   // Answers name their sender, so only questions can travel as one.
   token.way = isAnswer(message) || isDropped || words === "" ? "" : `${message.source} ${words} ${direction}`;
   show(token.root, path !== null);
   set(token.root, {
-    class: `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${/ \+\d+$/.test(message.label) ? " more" : ""}`,
+    class: `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${/ \+\d+$/.test(message.label) ? " more" : ""}`,
     "data-id": message.id,
     "data-operation": message.operation ?? "",
   });
@@ -311,7 +325,7 @@ function heading(path) {
 function nameOf(message, order) {
   const { kind, label, source, target, dropped_us } = message;
   const ends = [source, target].map((end) => (isClient(end) ? `client ${end}` : end)).join(" to ");
-  const words = wordsOf(message) || label;
+  const words = wording.of(wordsOf(message)) || label;
   const more = words === label ? "" : `, ${label}`;
   const carried = order > 0 ? `${order} ${words}, ${kind}${more}` : `${kind} ${words}${more}`;
   return `${kind === "heartbeat" ? kind : carried}, ${ends}${dropped_us === null ? "" : ", dropped"}`;
@@ -414,7 +428,8 @@ function separate(tokens, tags, isStill) {
 }
 
 /** @param {Token} token */
-const textOf = ({ words, count }) => (count > 1 ? `${words} ×${count}` : words);
+const textOf = ({ words, address, count }) =>
+  count > 1 ? wording.of(`${words} ×${count}`) : words + address;
 
 /** @param {Token} token */
 function place(token) {
@@ -425,7 +440,7 @@ function place(token) {
   set(root, {
     transform: isHidden ? "scale(0)" : `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`,
     opacity: strength >= 1 ? "1" : Math.max(0, strength).toFixed(2),
-    "aria-label": count > 1 && !isDot ? token.name.replace(token.words, words) : token.name,
+    "aria-label": !isDot && words !== token.words ? token.name.replace(token.words, words) : token.name,
   });
   if (isHidden && token.drawn !== null) return;
   set(inner, { transform: size === 1 ? "" : `scale(${size.toFixed(2)})` });

@@ -2,7 +2,6 @@
 /** The nodes: a circle each, with letter, role and term. */
 import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../store.js";
 import { apartWords } from "./logs.js";
-import { LABELS_BELOW_FROM } from "./layout.js";
 import { clamp, Keyed, makeGrip, set, shape, show, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
@@ -89,18 +88,25 @@ function drawNode(figure, node, state, label, layout, selected) {
     transform: `translate(0,${isInside ? -radius * 0.63 : -radius * 0.36}) scale(${isInside ? Math.min(1.15, scale).toFixed(2) : 0.72})`,
   });
 
+  // A second lane takes the labels' place below the circles, just when the terms matter most.
+  const isTermInside = !layout.hasLabels && !isDead && !isLeading && radius >= 28 && !skinOf(state);
   const letterSize = isInside ? Math.round(26 * scale) : Math.round(clamp(18, radius * 0.6, 30));
   write(figure.letter, node);
   set(figure.letter, {
-    y: Math.round(isInside ? (isLeading ? 5 : -1) * scale : letterSize * (isLeading ? 0.52 : 0.36)),
+    y: Math.round(
+      isInside ? (isLeading ? 5 : -1) * scale : letterSize * (isLeading ? 0.52 : isTermInside ? 0 : 0.36),
+    ),
     "font-size": letterSize,
   });
-  show(figure.role, isDead ? layout.column >= LABELS_BELOW_FROM : layout.hasLabels);
-  show(figure.term, layout.hasLabels && !isDead);
+  show(figure.role, layout.hasLabels);
+  show(figure.term, (layout.hasLabels && !isDead) || isTermInside);
   write(figure.role, isDead ? "dead" : wording.of(label));
   const roleSize = isInside ? clamp(11, Math.round(13 * scale), 15) : 12;
-  if (isDead)
-    set(figure.role, { x: radius * 0.68, y: radius + 6, "font-size": roleSize }); // Beside the cross.
+  if (isTermInside) {
+    set(figure.term, { y: 15, "font-size": 10.5 });
+    write(figure.term, statusOf(state, node));
+  } else if (isDead && hasLabelsInside)
+    set(figure.role, { x: radius * 0.68 + 1.3 * roleSize, y: radius + 6, "font-size": roleSize }); // Beside the cross.
   else {
     const roleY = isInside ? Math.round((isLeading ? 25 : 20) * scale) : radius + (isLeading ? 22 : 18);
     set(figure.role, { x: 0, y: roleY, "font-size": roleSize });
@@ -151,6 +157,9 @@ function nodeName(state, node, label) {
   const late = apartWords(state, node);
   const { busy_percent: busy, requests_waiting: queue } = state.nodes[node];
   const work = isLimited(state, node) && condition !== "dead" ? `, ${busy}% busy, ${queue} waiting` : "";
-  const votes = replica.role === "candidate" ? `, ${replica.votes.length} votes` : "";
+  const votes =
+    replica.role === "candidate"
+      ? `, ${replica.votes.length} vote${replica.votes.length === 1 ? "" : "s"}`
+      : "";
   return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}, ${statusOf(state, node)}${votes}, ${lastIndex(replica)} entries${late === "" ? "" : `, ${late}`}${work}`;
 }

@@ -19,6 +19,7 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
  * What one node's log has at an index.
  * @typedef {object} Cell
  * @property {Entry | null} entry
+ * @property {string} leads the label for an empty entry that begins a term: `B leads`
  * @property {string | null} gone the entry that it had there and dropped
  * @property {boolean} isLost whether `entry`, or else `gone`, was acknowledged and is lost
  * @property {boolean} isFlushed
@@ -42,9 +43,8 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
 
 /** The widest that a column gets where there are few of them. */
 const PITCH_MAX = 130;
-/** The label of the empty entry that begins a term, if there's room for it. */
-const NEW_LEADER = "new leader";
-const NEW_LEADER_WIDTH = { small: 68, narrow: 81, wide: 110 };
+/** From this width, a cell has room to explain the empty entry that begins a term. */
+const NAMED_FROM = 72;
 
 // --- what the logs hold ------------------------------------------------------------------------------
 
@@ -91,8 +91,12 @@ function cellOf(state, node, index) {
   const gone = discarded.findLast((each) => each.index === index && each.kind !== "noop");
   const shown = entry ?? gone;
   const operation = shown?.operation ? state.operations[shown.operation] : undefined;
+  const author = Object.keys(state.nodes).find(
+    (each) => replicaOf(state, each).role === "leader" && replicaOf(state, each).term === entry?.term,
+  );
   return {
     entry,
+    leads: author === undefined ? "new leader" : `${author} leads`,
     gone: gone?.label ?? null,
     isLost: operation?.lost === true && operation.index === index && operation.term === shown?.term,
     isFlushed: index <= flushed_index,
@@ -193,7 +197,7 @@ export class Rows {
     const isBlank = nodes.every((node) => lastIndex(replicaOf(state, node)) === 0);
     set(this.root, { class: isBlank ? "rows unwritten" : "rows", transform: `translate(0,${layout.logY})` });
     const middle = grid.x / 2 + 1;
-    write(this.title, columns.some(({ writes }) => writes.length > 0) ? "reply" : "");
+    write(this.title, "Logs");
     set(this.title, { x: middle, y: ANSWER_Y + 4 });
     show(this.apart, isApart(columns));
     set(this.apart, {
@@ -407,9 +411,9 @@ function makeCell(layer) {
 function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
   const { width, height } = gridOf(layout);
-  const isNamed = entry?.kind === "noop" && width >= NEW_LEADER_WIDTH[layout.isNarrow ? "narrow" : "wide"];
-  // In the place of a lost write, a new leader's empty entry without a label says no more than a hole.
-  const isEmpty = entry === null || (isInLoss && entry.kind === "noop" && (!isNamed || gone !== null));
+  const isNamed = entry?.kind === "noop" && width >= NAMED_FROM;
+  // In the place of a lost write, a new leader's empty entry would hide the hole.
+  const isEmpty = entry === null || (isInLoss && entry.kind === "noop");
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
     : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}`;
@@ -425,15 +429,18 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
   // What was replaced stands above what replaced it.
   const isReplaced = !isEmpty && gone !== null && !isLow;
-  const isSmall = !isEmpty && !isNamed && entry.kind === "noop" && room >= NEW_LEADER_WIDTH.small;
   write(
     figure.label,
-    isEmpty ? fitted(gone ?? (isInLoss ? "–" : "")) : isNamed || isSmall ? NEW_LEADER : fitted(entry.label),
+    isEmpty
+      ? fitted(gone ?? (isInLoss ? (width >= NAMED_FROM ? "missing" : "–") : ""))
+      : isNamed
+        ? cell.leads
+        : fitted(entry.label),
   );
   set(figure.label, {
     x: width / 2,
     y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < PITCH_MAX - 20) ? 4 : 0),
-    "font-size": isSmall ? 11 : size,
+    "font-size": isNamed && !isEmpty ? 12 : size,
   });
   show(figure.gone, isReplaced);
   write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `10px ${MONO}`) : "");

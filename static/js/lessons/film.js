@@ -1,9 +1,10 @@
 // @ts-check
 /** Makes the diagram tell a plain lesson's story: clients get their names, and captions become subtitles. */
-import { withoutTime } from "../diagram/clients.js";
+import { withoutDetails } from "../diagram/clients.js";
 import { wording } from "../diagram/svg.js";
 import { byId, make, setText } from "../dom.js";
 import { hopAt } from "../store.js";
+import { unbroken } from "./marks.js";
 
 /**
  * Return a text with names in place of the clients' numbers. A label drops the name's article.
@@ -30,12 +31,12 @@ export function nameClients(names) {
 
 /** Return a label without the details that a story doesn't need. @param {string} text */
 function simplified(text) {
-  return withoutTime(text)
+  return withoutDetails(text)
     .replace(/^side \d · [^·]+ · client (\d)$/, "Client $1’s side")
     .replace(/^side \d · ([^·]+)$/, "$1")
-    .replace(/^Follower \d$/, "Follower")
     .replace(/^(\w) cached until .*/, "remembers $1’s address")
-    .replace(/^still (believes|trusts) .*/, "");
+    .replace(/^(\w+=\S+) \+\d+$/, "$1, …")
+    .replace(/^(still believes|still trusts|lookup found) .*/, "");
 }
 
 /** Don't mark a write as lost while the leader that accepted it still leads. @param {Page} page @param {boolean} isPlaying */
@@ -58,7 +59,7 @@ export function followFilms(page) {
     if (!isPlaying) return setText(subtitle, "");
     const { store, diagram } = page;
     const hop = store.showsAll ? hopAt(store.whole?.moment, store.shownUs) : diagram.hop;
-    if (hop !== null) setText(subtitle, wording.of(hop.text));
+    if (hop !== null) setText(subtitle, unbroken(wording.of(hop.text)));
     frame = requestAnimationFrame(follow);
   };
   new MutationObserver(follow).observe(document.body, { attributeFilter: ["data-film"] });

@@ -1,8 +1,9 @@
 // @ts-check
-/** Draws a step's gauge: a ring for each leader's lease, or a bar with the parts of an outage. */
+/** Draws a step's gauge: the leaders' leases, the parts of an outage, a stopwatch, or the hash ring. */
 import { clamp, Keyed, set, shape } from "../diagram/svg.js";
 import { make, setText } from "../dom.js";
 import { seconds } from "../store.js";
+import { hashRing } from "./ring.js";
 
 /** @typedef {Page["diagram"]} Diagram */
 
@@ -10,16 +11,25 @@ const PARTS = ["Noticing", "Electing", "Reconnecting"];
 /** The bar's full length. It grows with the longest outage, so that a shorter one looks shorter. */
 let longestUs = 10_000_000;
 
+/** @type {Record<string, (diagram: Diagram) => Diagram["drawGauge"]>} */
+const GAUGES = {
+  lease: leaseRings,
+  outage: outageBar,
+  wait: stopwatch(writeWait),
+  leaderless: stopwatch(leaderWait),
+};
+
 /** Replace the gauge. @param {Diagram} diagram @param {string} name empty for none */
 export function showGauge(diagram, name) {
-  document.querySelector(".leases, .outage")?.remove();
-  diagram.drawGauge = name === "lease" ? leaseRings(diagram) : name === "outage" ? outageBar(diagram) : null;
+  document.querySelector(".stage .gauge")?.remove();
+  diagram.drawGauge = GAUGES[name]?.(diagram) ?? null;
+  diagram.drawShardsGauge = name === "ring" ? hashRing(diagram) : null;
   diagram.listener.redraw();
 }
 
 /** @param {Diagram} diagram @returns {Diagram["drawGauge"]} */
 function leaseRings(diagram) {
-  const layer = shape("g", { class: "leases" });
+  const layer = shape("g", { class: "gauge leases" });
   diagram.above.prepend(layer);
   const figures = new Keyed(() => {
     const root = shape("g", {}, layer);
@@ -44,7 +54,7 @@ function leaseRings(diagram) {
 function outageBar(diagram) {
   const bars = PARTS.map(() => make("i"));
   const labels = PARTS.map(() => make("span"));
-  const root = make("div", { className: "outage" }, make("div", {}, ...bars), make("p", {}, ...labels));
+  const root = make("div", { className: "gauge outage" }, make("div", {}, ...bars), make("p", {}, ...labels));
   diagram.host.after(root);
   return (state, _layout, timeUs) => {
     const marks = state.gauges?.outage_us ?? [];
@@ -57,4 +67,33 @@ function outageBar(diagram) {
       setText(labels[place], lengthUs > 0 ? `${name} ${seconds(lengthUs, 1)}` : "");
     });
   };
+}
+
+/**
+ * Return a gauge that shows a time beside the clients.
+ * @param {(state: ClusterState, timeUs: number) => string} read @returns {(diagram: Diagram) => Diagram["drawGauge"]}
+ */
+function stopwatch(read) {
+  return (diagram) => {
+    const label = shape("text", { class: "gauge stopwatch" }, diagram.above);
+    return (state, { clients }, timeUs) => {
+      const [{ x, y, width }] = Object.values(clients).slice(-1);
+      set(label, { x: x + width / 2 + 12, y: y + 6 });
+      setText(label, read(state, timeUs));
+    };
+  };
+}
+
+/** Say how long the newest write has waited for its answer. @param {ClusterState} state @param {number} timeUs */
+function writeWait({ operations }, timeUs) {
+  const write = Object.values(operations).findLast(({ kind }) => kind === "write");
+  if (write === undefined) return "";
+  const waitedUs = Math.max(0, (write.returned_us ?? timeUs) - write.called_us);
+  return `${write.returned_us === null ? "waiting" : "waited"} ${seconds(waitedUs, 1)}`;
+}
+
+/** Say how long the first crash has left the cluster without a leader. @param {ClusterState} state @param {number} timeUs */
+function leaderWait({ gauges }, timeUs) {
+  const [crashedUs, , electedUs = timeUs] = gauges?.outage_us ?? [];
+  return crashedUs === undefined ? "" : `no leader for ${seconds(Math.max(0, electedUs - crashedUs), 1)}`;
 }

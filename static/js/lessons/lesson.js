@@ -8,7 +8,7 @@ import { byId, isConfirmed, make, setText } from "../dom.js";
 import { Panel as Controls } from "../panels/controls.js";
 import { Caption, drawMeasured } from "./caption.js";
 import { followFilms, nameClients } from "./film.js";
-import { mark, offerPointing, words } from "./marks.js";
+import { markAll, offerPointing, words } from "./marks.js";
 import { learn, keyOf, stepRecord, update } from "./progress.js";
 import { Question, told, tongue, verdictOf } from "./questions.js";
 
@@ -66,7 +66,7 @@ export class Panel {
       this.root.dataset.kind === "interview"
         ? new Caption(this.root, (item) => void this.act({ action: "sentence", item }))
         : null;
-    for (const code of this.root.querySelectorAll("code")) mark(code);
+    markAll(this.root);
     offerPointing(page, this.root);
     nameClients(JSON.parse(this.root.dataset.clients ?? "[]"));
     if (this.#isPlain) followFilms(page);
@@ -92,7 +92,12 @@ export class Panel {
 
   #listen() {
     button("go-back").addEventListener("click", () => void this.back());
-    button("go-on").addEventListener("click", () => void this.next());
+    let isLeaving = false;
+    button("go-on").addEventListener("click", async () => {
+      if (isLeaving) return; // A second press on a slow connection would skip a step.
+      isLeaving = true;
+      await this.next().finally(() => (isLeaving = false));
+    });
     button("show-me").addEventListener("click", () => void this.act({ action: "show" }));
     button("restore").addEventListener("click", () => void this.act({ action: "restore" }));
     button("explore").addEventListener("click", () => void this.act({ action: "explore" }));

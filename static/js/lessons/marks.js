@@ -22,6 +22,17 @@ export function mark(code) {
   return code;
 }
 
+/** Keep each number on the same line as its unit. @param {string} text */
+export const unbroken = (text) => text.replace(/(\d\**) (?=m?s\b)/g, "$1\u00a0");
+
+/** Do for a page's own text what `words` does. @param {HTMLElement} root */
+export function markAll(root) {
+  for (const code of root.querySelectorAll("code")) mark(code);
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  for (let node; (node = walker.nextNode());)
+    if (!node.parentElement?.closest("code, script")) node.nodeValue = unbroken(node.nodeValue ?? "");
+}
+
 /** Turn plain text into nodes, with `backticks` set as code and *stars* as emphasis. @param {string} text @returns {(Node | string)[]} */
 export function words(text) {
   return text
@@ -32,7 +43,7 @@ export function words(text) {
 
 /** @param {string} text @returns {(Node | string)[]} */
 function emphasised(text) {
-  return text
+  return unbroken(text)
     .split(/\B\*+\b([^*]+)\*+/)
     .map((part, place) => (place % 2 === 0 ? part : make("em", {}, part)));
 }

@@ -101,11 +101,21 @@ export class Proof {
     }
   }
 
+  /** Return where a spot is in the window. @param {Spot | { chart: true }} spot */
+  #placeOf(spot) {
+    if ("chart" in spot) return byId("dock").getBoundingClientRect();
+    const point =
+      "shard" in spot && document.querySelector(`[data-plain] .hash-ring [data-shard="${spot.shard}"]`);
+    if (!point) return this.page.diagram.anchor(spot);
+    const { x, y, width, height } = point.getBoundingClientRect();
+    return new DOMRect(x - 2 * GAP, y, width, height);
+  }
+
   /** Return the line and its ends, or an empty string if there's no room for one: then the ring must do. */
   #path() {
     if (this.#shown === null) return "";
     const { spot } = this.#shown;
-    const place = "chart" in spot ? byId("dock").getBoundingClientRect() : this.page.diagram.anchor(spot);
+    const place = this.#placeOf(spot);
     const isCrowded = narrow.matches || document.body.hasAttribute("data-present");
     if (!place || isCrowded || this.page.store.viewUs !== null) return "";
     const from = this.#shown.from.getBoundingClientRect();

@@ -228,10 +228,7 @@ export class Question {
       this.#number(said, wrong);
       // An answer that only leaves something out needs no rebuttal.
       if (!Array.isArray(wrong) || wrong.length > 0)
-        children.push(
-          make("p", { className: "label" }, isOption && isExplained ? "Here’s why it isn’t" : "You said"),
-          said,
-        );
+        children.push(make("p", { className: "label" }, "You said"), said);
     }
     if (isExplained) children.push(told(make("p", { className: "says" }), says));
     if (this.block === "quiz" && right === false && this.#state?.open)

@@ -5,7 +5,7 @@
  * `turnOf` says what is true now, and how to go on from there.
  */
 import { address } from "../connection.js";
-import { withoutTime } from "../diagram/clients.js";
+import { withoutDetails } from "../diagram/clients.js";
 import { wording } from "../diagram/svg.js";
 import { byId, make, setText } from "../dom.js";
 import { replicaOf } from "../store.js";
@@ -117,7 +117,7 @@ function copied(state, leader, write) {
     return {
       says: isAsync(state)
         ? asking(write)
-        : `${leader} has ${what}, but doesn’t say OK yet. It waits for a copy.`,
+        : `${leader} takes ${what}, but doesn’t say OK yet. It waits for a copy.`,
     };
   return { says: `${isTold ? "" : `${leader} says OK. `}The copies of ${what} are on their way.` };
 }
@@ -135,7 +135,7 @@ function unpromised(state, leader, write) {
   return {
     says: isThere
       ? `${what} made it, although you never got an OK for it.`
-      : `By waiting. ${what} is gone again, but you never got an OK, so you know to retry.`,
+      : `Wait for a copy. ${what} is gone again, but this time you got no OK, so you know to retry.`,
     found: ["How do you make an OK safe?", "Let it wait for a copy."],
     isLast: true,
   };
@@ -152,7 +152,7 @@ function lost(state, leader, write) {
       says: `No. There’s a new leader, and ${old} has to match it.`,
       asks: "So how do you make an OK safe?",
       next: {
-        label: "Let OK wait for a copy",
+        label: "Rewind, and make OK wait",
         at_us: write.called_us - 1,
         commands: ["set replication quorum", command(what)],
         // At the same moment as before.
@@ -390,7 +390,7 @@ const marked = (text) =>
 
 /** Reword a text of the diagram so that the client is "you". @param {string} text */
 export function toVisitor(text) {
-  return withoutTime(text)
+  return withoutDetails(text)
     .replace(/^Client 1(?:( \w+)s\b)?/, "You$1")
     .replace("get its", "get your")
     .replace("client 1", "you");

@@ -1,0 +1,66 @@
+// @ts-check
+/** Draws the ring of consistent hashing: each shard's points, the arcs that they own, and the keys. */
+import { Keyed, set, shape, write } from "../diagram/svg.js";
+import { counted } from "../shards/words.js";
+
+const RADIUS = 88;
+const COLOURS = ["--follower", "--leader", "--ok", "--candidate"];
+/** Keys stand in several circles, so that neighbours don't hide each other. */
+const KEY_RADII = [77, 70, 63];
+
+/** @param {number} position from 0 to 1, clockwise from the top @param {number} radius @returns {Point} */
+const pointAt = (position, radius) => ({
+  x: radius * Math.sin(2 * Math.PI * position),
+  y: -radius * Math.cos(2 * Math.PI * position),
+});
+
+/** @param {number} shard */
+const colourOf = (shard) => `var(${COLOURS[shard % COLOURS.length]})`;
+
+/** Add the ring to the stage, and return the function that draws it. @param {Page["diagram"]} diagram */
+export function hashRing(diagram) {
+  const root = shape("svg", { class: "gauge hash-ring", viewBox: "-190 -135 380 245", role: "img" });
+  diagram.host.after(root);
+  const [arcs, dots, marks] = [0, 1, 2].map(() => shape("g", {}, root));
+  const [total, moved] = [-2, 16].map((y) => shape("text", { y }, root));
+  const owned = new Keyed(() => ({ root: shape("path", { class: "arc" }, arcs) }));
+  const keys = new Keyed(() => ({ root: shape("circle", { class: "key", r: 3 }, dots) }));
+  const points = new Keyed(() => {
+    const root = shape("g", {}, marks);
+    const [name, count] = ["name", "held"].map((each) => shape("text", { class: each }, root));
+    return { root, name, count, point: shape("circle", { class: "point", r: 8 }, root) };
+  });
+  return (/** @type {ClusterState} */ { gauges }) => {
+    const [ring, stored] = [gauges?.ring_points ?? [], Object.entries(gauges?.ring_keys ?? {})];
+    const held = (/** @type {number} */ shard) =>
+      counted(stored.filter(([, key]) => key.shard === shard).length, "key");
+    owned.update(ring.keys(), String, (figure, place) => {
+      const [start, end] = [ring.at(place - 1)?.position ?? 0, ring[place].position];
+      const [from, to] = [pointAt(start, RADIUS), pointAt(end, RADIUS)];
+      const isLong = (end - start + 1) % 1 > 0.5;
+      const d = `M${from.x},${from.y}A${RADIUS},${RADIUS} 0 ${Number(isLong)} 1 ${to.x},${to.y}`;
+      set(figure.root, { d, stroke: colourOf(ring[place].shard) });
+    });
+    points.update(ring.keys(), String, ({ root, point, name, count }, place) => {
+      const { position, shard } = ring[place];
+      set(root, { "data-shard": shard });
+      const [at, label] = [pointAt(position, RADIUS), pointAt(position, RADIUS + 28)];
+      set(point, { cx: at.x, cy: at.y, fill: colourOf(shard) });
+      write(name, `Shard ${shard}`);
+      write(count, held(shard));
+      // Labels are wider than they're high, so they need more distance at the sides.
+      set(name, { x: 1.2 * label.x, y: label.y - 2 });
+      set(count, { x: 1.2 * label.x, y: label.y + 11 });
+    });
+    keys.update(stored.keys(), String, (figure, place) => {
+      const [, { position, shard }] = stored[place];
+      const { x, y } = pointAt(position, KEY_RADII[place % KEY_RADII.length]);
+      set(figure.root, { cx: x, cy: y, fill: colourOf(shard) });
+    });
+    const movedCount = stored.filter(([, key]) => key.has_moved).length;
+    write(total, counted(stored.length, "key"));
+    write(moved, movedCount > 0 ? `${movedCount} moved` : "");
+    const order = ring.map(({ shard }) => `shard ${shard} with ${held(shard)}`);
+    set(root, { "aria-label": `The ring, clockwise: ${order.join(", ")}` });
+  };
+}
