@@ -54,3 +54,10 @@ def test_a_restored_scene_keeps_no_arrows(page: Page) -> None:
     expect(page.locator(".client").first).to_contain_text("no requests yet")
     for way in ways.all():
         expect(way).to_be_hidden()
+
+
+def test_the_short_answer_can_be_read_as_one_paragraph(page: Page) -> None:
+    Learner(page).open("/interview/handle-failover?step=answer")
+    sentences = page.locator(".step:not([hidden]) .sentences li > p:first-child").all_inner_texts()
+    page.get_by_text("Read it as one paragraph").click()
+    expect(page.locator(".one-breath p:visible")).to_have_text(" ".join(sentences))

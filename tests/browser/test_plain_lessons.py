@@ -126,6 +126,25 @@ def test_a_long_wait_has_a_stopwatch(page: Page) -> None:
     expect(page.locator(".stopwatch")).to_have_text("waiting 15.0 s")
 
 
+def test_a_failover_has_a_stopwatch(page: Page) -> None:
+    page.goto("/lessons/dead-or-quiet?step=long")
+    expect(page.locator(".stopwatch")).to_be_attached()
+    page.locator("[data-item=long] button").click()
+    hurry(page)
+    expect(page.locator(".try-says:visible")).to_contain_text("about 20 s", timeout=LONG_MS)
+    expect(page.locator(".stopwatch")).to_have_text("no leader for 20.4 s")
+
+
+def test_a_story_only_shows_the_messages_it_explains(page: Page) -> None:
+    """Slow copies say where they're going. Heartbeats and unawaited replies only appear when exploring."""
+    page.goto("/lessons/lost-after-ok?step=bet")
+    expect(page.locator("#diagram .message:visible", has_text="x=6 to C")).to_have_count(1)
+    others = page.locator("#diagram .message:is(.reply, .heartbeat):visible")
+    expect(others).to_have_count(0)
+    page.get_by_role("button", name="Explore freely").click()
+    expect(others.first).to_be_visible()
+
+
 def test_an_explanation_does_not_wait_for_a_skipped_step(page: Page) -> None:
     run_first_option(page, "real-systems?step=kafka")
     expect(page.get_by_text("refuses the order without storing it")).to_be_visible()

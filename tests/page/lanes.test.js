@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { speakersOf, tallyOf, troubleBetween } from "../../static/js/diagram/lanes.js";
+import { borderX, speakersOf, tallyOf, troubleBetween } from "../../static/js/diagram/lanes.js";
 
 const ENTRY = { index: 1, term: 1, kind: "write", label: "x=1", operation: 1 };
 
@@ -89,4 +89,11 @@ test("a latency names its direction, as the texts do", () => {
   assert.equal(tag({ "A>C": slow(4e5), "C>A": slow(4e5) }, 200), "400 ms each way");
   assert.equal(tag({ "A>C": slow(4e6) }, 40), "4 s");
   assert.equal(tag({}), "");
+});
+
+test("a partition's border only stops the messages of a link that's still cut", () => {
+  const state = { groups: [["A"], ["B", "C"]], links: { "A>C": { cut: true } } };
+  const layout = { column: 100, nodes: { A: { x: 50 }, B: { x: 150 }, C: { x: 250 } } };
+  assert.equal(borderX(state, layout, "A", "C"), 100);
+  assert.equal(borderX(state, layout, "A", "B"), null);
 });

@@ -3,7 +3,7 @@
  * The load tab: throughput, waiting times and staleness over the last 30 s. It draws the server's samples, so
  * it costs the same at any rate. The tables have the newest of these numbers.
  */
-import { shape } from "../diagram/svg.js";
+import { shape, wording } from "../diagram/svg.js";
 import { loadStyles, make, setText } from "../dom.js";
 import { KINDS, perSecond, roughly, samplesOf, stalenessWords } from "../traffic.js";
 import { axisOf } from "./charts.js";
@@ -151,8 +151,8 @@ const latencyChart = (kind) => ({
     p50_us === null
       ? [["", "none answered"]]
       : [
-          ["p50", `50% ≤ ${roughly(p50_us)}`],
-          ["p99", `99% ≤ ${roughly(p99_us)}`],
+          ["p50", wording.of(`50% ≤ ${roughly(p50_us)}`)],
+          ["p99", wording.of(`99% ≤ ${roughly(p99_us)}`)],
         ],
   draw(plot) {
     const powers = plot.samples.flatMap((sample) =>

@@ -36,6 +36,7 @@ function simplified(text) {
     .replace(/^side \d · ([^·]+)$/, "$1")
     .replace(/^(\w) cached until .*/, "remembers $1’s address")
     .replace(/^(\w+=\S+) \+\d+$/, "$1, …")
+    .replace(/^(\d+%) ≤ .*/, "$1 are faster") // The text has the numbers for the whole run.
     .replace(/^(still believes|still trusts|lookup found) .*/, "");
 }
 
