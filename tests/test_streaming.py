@@ -157,7 +157,7 @@ def test_patronis_file_is_only_written_if_it_runs():
     ("script", "says"),
     [
         ("write x 1 as off; wait 0.4ms", "before the write is even on its own disk"),
-        ("cut A B; write x 1; wait 3s", "B doesn't answer"),
+        ("cut A B; write x 1; wait 3s", "B can't answer"),
         ("kill B; wait 1s; write x 1; wait 1s; write x 2; wait 1s", "has locked x"),
         ("kill B; write x 1; wait 1s; read x; wait 1s; cancel operation 1; wait 0.4ms", "with a warning"),
         ("cut A store; wait 20s", "A's agent demotes it"),
