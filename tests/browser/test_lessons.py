@@ -602,6 +602,7 @@ def test_on_a_phone_two_dead_neighbours_keep_their_words_apart(phone: Learner) -
     phone.step.locator(".run-it").first.tap()
     words = [phone.visitor.node(letter).locator(".role") for letter in "AB"]
     expect(words[1]).to_have_text("dead")
+    expect(words[1]).to_be_visible()  # The cluster's tab opens only once the server has answered the press.
     first, second = (each.bounding_box() or pytest.fail("not shown") for each in words)
     assert first["x"] + first["width"] <= second["x"]
 
