@@ -47,7 +47,7 @@ def captions(script: str, settings: str = "nodes: 3", until_s: float = 8) -> lis
 def test_a_writes_way_names_the_rule_behind_its_ok(settings: str, says: str) -> None:
     """A write is followed from the client's request to the answer, with the reason for the OK."""
     told = captions("write x 1", settings)
-    assert told[:2] == ["Client 1 asks A to write x=1.", "A adds x=1 to its log and saves it."]
+    assert told[:2] == ["Client 1 asks A to write x=1.", "A saves x=1 in its log."]
     assert says in told
     assert told[-1].startswith("Client 1 gets its OK ")
     assert ("A sends x=1 to B and C." in told) == ("async" not in settings)
@@ -143,7 +143,7 @@ def test_the_votes_of_a_contested_election_can_be_counted() -> None:
 def test_a_lost_write_is_told_when_its_loss_is_certain() -> None:
     """The write got its OK; the new leader doesn't have it; the old leader drops it when it's back."""
     told = captions("cut A B, cut A C, write x 1, wait 1s, kill A, wait 8s, restart A, heal", until_s=15)
-    assert any(text.endswith(" doesn't have x=1, which already got an OK.") for text in told)
+    assert any(text.startswith("x=1 got an OK, but isn't in ") for text in told)
     assert "A drops x=1: the new leader doesn't have it." in told
 
 
@@ -275,3 +275,13 @@ def test_a_vote_says_who_gives_way() -> None:
     told = captions("cut A -> B", "jitter: 0", 8)
     assert "A steps down. A and C vote for B." in told
     assert "B wins as soon as it has counted 2 of 3 votes, a majority." in told
+
+
+def test_a_hand_over_and_a_second_attempt_are_told() -> None:
+    assert captions("switchover C", "failover: manual", 3)[0] == "A hands its job over to C."
+    assert "C tries again in term 3. The old votes no longer count." in captions("kill A, kill B", until_s=14)
+
+
+def test_a_write_that_has_arrived_but_is_not_applied_is_told_apart() -> None:
+    told = captions("set apply 3s on B, write x 1, wait 1s, read x from B")
+    assert "B hasn't applied the newest write yet, so the read finds nothing." in told

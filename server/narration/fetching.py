@@ -59,7 +59,7 @@ def _members(before: AssignmentChanged, event: AssignmentChanged) -> Telling | N
     if joined := [node for node in event.in_sync if node not in before.in_sync]:
         return good(f"{listed(joined)} has caught up, so the ISR grows to {listed(event.in_sync)}.")
     if left := [node for node in before.in_sync if node not in event.in_sync]:
-        why = "fell too far behind" if event.reason == "lagging" else "counts as down (fenced)"
+        why = "fell too far behind" if event.reason == "lagging" else "counts as down"
         alone = " alone" if len(event.in_sync) == 1 else ""
         return info(f"{listed(left)} {why}, so the ISR shrinks to {listed(event.in_sync)}{alone}.")
     if dropped := [node for node in before.eligible if node not in event.eligible]:

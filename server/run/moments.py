@@ -30,7 +30,7 @@ from server.guarantees import Finding
 from server.language.facts import replicas_of
 from server.narration.binlog import trouble
 from server.narration.standbys import ANSWERS
-from server.narration.words import listed, spoken
+from server.narration.words import listed, opening, spoken
 from server.run.hops import Hop, chained, end_us, make_hop, remaining
 
 HOLD_US = 220_000
@@ -99,12 +99,14 @@ class Moments:
         """The names in a caption that grows while more nodes do the same."""
         self._trials: dict[tuple[str, int], int] = {}
         """When each node first asked if it could win a term."""
+        self._campaigns: dict[tuple[str, int], int] = {}
+        """The first term in which each node has asked for a shard's votes, since a leader last started."""
         self._deposed = ("", -1)
         """The last leader that gave way to a newer one, and when."""
         self._stepped: events.LeaderStepped | None = None
         """The last time that a leader or a candidate became a follower."""
-        self._dropping: tuple[str, int, int] | None = None
-        """The node, shard and index of a truncation whose caption covers the next one too."""
+        self._dropping: dict[tuple[str, int], int] = {}
+        """For each node and shard, the index of a truncation whose caption covers the next one too."""
         self._woken = ("", -1)
         """The last node that woke up, and when."""
         self._waiting = ""
@@ -202,12 +204,12 @@ class Moments:
         return self._state["nodes"][target]["state"] == "up" and not (link and link["cut"])
 
     def _lacking(self, operation: Mapping[str, Any]) -> list[str]:
-        """Return the running followers that don't have a write yet."""
+        """Return the running nodes that don't have a write yet."""
         return [
             name
             for name, replica in replicas_of(self._state, operation["shard"]).items()
             if self._state["nodes"][name]["state"] == "up"
-            and replica["role"] != "leader"
+            and name != operation["node"]
             and not any(
                 entry["index"] == operation["index"] and entry["term"] == operation["term"]
                 for entry in replica["log"]
@@ -246,7 +248,7 @@ class Moments:
         operation = self._followed(event.entry.operation)
         if operation is not None:
             self._phase = SAVING
-            text = f"{event.node} adds {_noun(operation)} to its log and saves it."
+            text = f"{event.node} saves {_noun(operation)} in its log."
             self._show(event, text, [event.node], self._flushed_us(event, event.node))
 
     def _on_entry_received(self, event: events.EntryReceived) -> None:
@@ -335,12 +337,15 @@ class Moments:
                 self._on_vote_requested(event, message)
             case RequestVoteReply() as message:
                 self._on_vote_sent(event, message)
+            case message if message.kind == "hand-over":
+                text = f"{event.source} hands its job over to {event.target}."
+                self._show(event, text, [event.source], event.arrives_at_us, is_about_cluster=True)
             case _:
                 pass
 
     def _asking(self, node: str, operation: Mapping[str, Any]) -> str:
         if operation["attempts"] == 1:
-            return f"asks {node} to {_request(operation)}"
+            return f"asks {node} {_request(operation)}"
         usual = ("asks {} again", "asks {} instead")
         same, other = _ASKS_AGAIN.get(self._state["settings"]["discovery"], usual)
         return (same if node == self._asked else other).format(node)
@@ -461,6 +466,15 @@ class Moments:
         if message.outcome == "busy":
             return f"{node}'s queue is full, so it refuses."
         if operation["kind"] == "read":
+            replica = self._replica(node)
+            unapplied = [each for each in replica["log"] if each["index"] > replica["applied_index"]]
+            if (
+                operation["stale"]
+                and replica["role"] != "leader"
+                and any(each["key"] == key for each in unapplied)
+            ):
+                found = "nothing" if message.value is None else f"{key}={message.value}"
+                return f"{node} hasn't applied the newest write yet, so the read finds {found}."
             if message.value is None:
                 return f"{node} has no value for {key}."
             late = " It hasn't seen the newest write." if operation["stale"] else ""
@@ -469,7 +483,8 @@ class Moments:
             return f"{key} has another value, so {node} changes nothing."
         others = [holder for holder in self._holders if holder != node]
         followers = [name for name in self._voters if name != node]
-        match self._policy(node, operation)[0]:
+        policy, level = self._policy(node, operation)
+        match policy:
             case "async":
                 return f"{node} says OK without waiting for {_some(followers, 'the others')}."
             case "quorum":
@@ -480,6 +495,8 @@ class Moments:
                 return f"{node} has stopped waiting for followers, so it says OK."
             case _:
                 enough = _some(others, "Enough followers")
+                if level == "applied":
+                    return f"{enough} {_verb('have', others)} applied {noun}, so {node} says OK."
                 return f"{enough} also {_verb('have', others)} {noun}, so {node} says OK."
 
     # --- crashes, elections and losses --------------------------------------------------------------
@@ -558,6 +575,7 @@ class Moments:
         ):
             return  # Without a majority, it asks again every second or two.
         asking = self._candidates(term)
+        first_term = term if message.is_trial else self._campaigns.setdefault((source, event.shard), term)
         text = f"{source} times out, votes for itself and asks the others."
         if message.is_trial:
             text = f"{source} hears no leader. It asks if it could win an election."
@@ -565,6 +583,8 @@ class Moments:
             text = f"{source} has been told to take over, and asks for votes."
         elif len(asking) > 1:
             text = f"{_some(asking, f'{len(asking)} candidates')} ask for votes at the same time."
+        elif first_term < term:
+            text = f"{source} tries again in term {term}. The old votes no longer count."
         until_us = self._arrival_us(event, lambda each: each["kind"] == "vote-request")
         self._show(event, text, [source], until_us, tone="vote", is_about_cluster=True)
 
@@ -578,8 +598,10 @@ class Moments:
         if message.granted:
             votes = self._gather(("votes", event.shard, candidate, message.term), voter)
             text = f"{_some(votes, f'{len(votes)} nodes')} {_verb('vote', votes)} for {candidate}."
+            if len(votes) == 1 and len(self._candidates(message.term)) > 1:
+                text = f"{voter} says yes to {candidate}, so it has to say no to anyone else."
             if (stepped := self._stepped) and stepped.node in votes and stepped.at_us == event.at_us:
-                gives_up = f"{stepped.node} {'steps down' if stepped.was == 'leader' else 'drops out'}"
+                gives_up = f"{stepped.node} {'steps down' if stepped.was == 'leader' else 'stops competing'}"
                 text = f"{gives_up}. {text}" if len(votes) > 1 else f"{gives_up} and votes for {candidate}."
         elif self._topic[:1] == ("votes",) and self.hop is not None and self.hop["from_us"] == event.at_us:
             return  # A vote that's given at the same time matters more.
@@ -612,6 +634,7 @@ class Moments:
             self._show(event, text, [event.node], until_us, tone="vote", is_about_cluster=True)
 
     def _on_leader_started(self, event: events.LeaderStarted) -> None:
+        self._campaigns.clear()
         count, voters = len(event.votes), len(self._voters)
         texts = {
             "elected": f"{event.node} has {count} of {voters} votes, a majority. It's the new leader.",
@@ -659,12 +682,11 @@ class Moments:
 
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
         names = [entry.label for entry in event.entries if entry.key is not None]
-        is_told = self._dropping == (event.node, event.shard, event.from_index + len(event.entries))
-        if is_told:
-            self._dropping = None
-        elif event.reason in ("conflict", "rewind") and names:
+        is_told = self._dropping.pop((event.node, event.shard), None) == event.from_index + len(event.entries)
+        if event.reason in ("conflict", "rewind") and names and not is_told:
             doomed = self._conflicting(event)
-            self._dropping = (event.node, event.shard, event.from_index) if doomed else None
+            if doomed:
+                self._dropping[event.node, event.shard] = event.from_index
             names = [*doomed, *names]
             text = f"{event.node} drops {_writes(names)}: the new leader doesn't have {_them(names)}."
             if self._deposed == (event.node, event.at_us):
@@ -699,8 +721,8 @@ class Moments:
         self._shard = lost[0]["shard"]
         leader = self._state["leaders"][self._shard]
         names = [_noun(each) for each in lost]
-        lacks = "No running node has" if leader is None else f"{leader} doesn't have"
-        text = f"{lacks} {_writes(names)}, which already got an OK."
+        where = "on any running node" if leader is None else f"in {leader}'s log"
+        text = opening(f"{_writes(names)} got an OK, but {_verb('are', names)}n't {where}.")
         self._tell_loss(event, text, [] if leader is None else [leader])
 
     def _tell_loss(self, event: Event, text: str, place: list[str]) -> None:
@@ -728,9 +750,11 @@ def _noun(operation: Mapping[str, Any]) -> str:
 
 
 def _request(operation: Mapping[str, Any]) -> str:
-    """Return what a client asks for: `write x=1`, `read x`."""
+    """Return what a client asks for: `to write x=1`, `for the value of x`."""
     kind, noun = operation["kind"], _noun(operation)
-    return {"write": f"write {noun}", "cas": f"change {noun}"}.get(kind, f"{kind} {operation['key']}")
+    key = operation["key"]
+    asked = {"write": f"to write {noun}", "cas": f"to change {noun}", "read": f"for the value of {key}"}
+    return asked.get(kind, f"to {kind} {key}")
 
 
 def _ending(who: str, operation: Mapping[str, Any]) -> str:
@@ -744,7 +768,7 @@ def _ending(who: str, operation: Mapping[str, Any]) -> str:
             return f"{who} reads that {key} has no value."
         return f"{who} reads {key}={value}{', an old value' if operation['stale'] else ''}."
     if outcome == "unknown":
-        return f"{who} gives up, and can't tell whether {noun} happened."
+        return f"{who} gives up, and doesn't know if the write went through."
     if outcome == "failed":
         return f"{who} learns that {noun} didn't happen."
     return f"{who} gets its OK after {spoken(operation['returned_us'] - operation['called_us'])}."
@@ -767,7 +791,7 @@ def _verb(verb: str, subjects: Sequence[str]) -> str:
     """Return a verb that fits one or several subjects."""
     if len(subjects) != 1:
         return verb
-    return {"have": "has", "do": "does", "crash": "crashes"}.get(verb, f"{verb}s")
+    return {"are": "is", "have": "has", "do": "does", "crash": "crashes"}.get(verb, f"{verb}s")
 
 
 _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {

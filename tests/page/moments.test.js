@@ -138,7 +138,7 @@ for (const isPlaying of [true, false])
 const SENTENCES = [
   "A votes for B.",
   "B hears no leader, so it asks for votes in term 2.",
-  "No running node has x=1, x=2 and x=3, which already got an OK.",
+  "x=1, x=2 and x=3 got an OK, but aren't on any running node.",
 ];
 const ROOMS = [
   [1140, 592, false],
