@@ -7,9 +7,9 @@ from server.cluster.protocols.votes.leader import RaftLeader
 from server.cluster.shards.routing import Routing, ring_position
 from server.run.document import GaugesState, LeaseState, RingKeyState, RingPointState
 
-RING_POINTS_MAX = 12
+RING_POINTS_MAX = 100
 RING_KEYS_MAX = 200
-"""A ring with more points can't be labelled, and more keys would hide each other."""
+"""More points or keys would hide each other."""
 _OUTAGE = (events.NodeKilled, events.ElectionStarted, events.LeaderStarted, events.OperationEnded)
 """The events that begin and end the parts of an outage, in order."""
 

@@ -21,6 +21,8 @@ import { steer, ticks, viewButtons } from "./view.js";
 /** @typedef {{ title: string, unit: string, name?: string, says: (value: number) => string, read(series: Series, from: number, to: number, columns: number, colours: Colours): Reading, at(series: Series, us: number): string, sum(series: Series, us: number): string }} Chart */
 
 const REFRESH_MS = 90;
+/** A lesson's axes start out large, so that they rarely change and its curves can be compared. */
+const LESSON_AXES = { spanUs: 66_000_000, writes: 100 };
 const LABEL_SIZE = 10.5;
 const LEFT = 44;
 const RIGHT = 14;
@@ -307,6 +309,7 @@ export class ChartsTab {
     const { page, feed, view } = this;
     // A plain lesson has no tools for moving the window, and its curves are about the whole run.
     view.isGrowing = document.body.hasAttribute("data-plain");
+    view.growsFromUs = LESSON_AXES.spanUs;
     view.follow(timeUs, page.store.viewUs === null, page.store.earliestUs, page.store.nowUs);
     this.follow.setAttribute("aria-pressed", String(view.isFollowing));
     // The state lists too few of a flow's operations for the charts that count them.
@@ -342,7 +345,7 @@ export class ChartsTab {
     const readUs = this.#readUs ?? shownUs;
     const to = Math.min(view.toUs, Math.max(page.store.nowUs, shownUs));
     const reading = chart.read(feed.series, view.fromUs, to, Math.min(300, Math.ceil(width / 3)), colours);
-    const scale = axisOf(reading.most);
+    const scale = axisOf(Math.max(reading.most, chart.name === "behind" ? LESSON_AXES.writes : 0));
     const plot = { left: LEFT, right: width - RIGHT, top: TOP, bottom: height - BOTTOM };
     const x = (/** @type {number} */ us) => plot.left + view.at(us) * (plot.right - plot.left);
     const y = (/** @type {number} */ v) => plot.bottom - (v / scale.top) * (plot.bottom - plot.top);

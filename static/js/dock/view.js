@@ -26,6 +26,8 @@ export class TimeView {
   isFollowing = true;
   /** Whether it follows by growing, so that the whole run stays in view. */
   isGrowing = false;
+  /** The length from which it grows. */
+  growsFromUs = GROWING_FROM_US;
   /** @type {() => void} called when the user has moved it */
   moved = () => {};
   #shownUs = 0;
@@ -56,7 +58,7 @@ export class TimeView {
     if (this.isGrowing) {
       const lengthUs = 1.03 * (this.#latestUs - earliestUs);
       // Doubling keeps the curves in place most of the time.
-      this.spanUs = GROWING_FROM_US * 2 ** Math.max(0, Math.ceil(Math.log2(lengthUs / GROWING_FROM_US)));
+      this.spanUs = this.growsFromUs * 2 ** Math.max(0, Math.ceil(Math.log2(lengthUs / this.growsFromUs)));
       this.fromUs = this.#leastFrom;
       return;
     }

@@ -4,7 +4,9 @@ import { Keyed, set, shape, write } from "../diagram/svg.js";
 import { counted } from "../shards/words.js";
 
 const RADIUS = 88;
-const COLOURS = ["--follower", "--leader", "--ok", "--candidate"];
+const COLOURS = ["--follower", "--leader", "--ok", "--candidate", "--bad", "--ink-2"];
+/** With more points, the labels move to the sides. */
+const LABELLED_MAX = 4;
 /** Keys stand in several circles, so that neighbours don't hide each other. */
 const KEY_RADII = [77, 70, 63];
 
@@ -13,6 +15,19 @@ const pointAt = (position, radius) => ({
   x: radius * Math.sin(2 * Math.PI * position),
   y: -radius * Math.cos(2 * Math.PI * position),
 });
+
+/** Return the places of a point on the ring, and of its label. @param {number} position */
+function onRing(position) {
+  const { x, y } = pointAt(position, RADIUS + 28);
+  // Labels are wider than they're high, so they need more distance at the sides.
+  return { at: pointAt(position, RADIUS), label: { x: 1.2 * x, y } };
+}
+
+/** Return the same for a shard that's listed beside the ring. @param {number} shard */
+function inLegend(shard) {
+  const at = { x: shard % 2 === 0 ? -172 : 112, y: -60 + 36 * Math.floor(shard / 2) };
+  return { at, label: { x: at.x + 40, y: at.y } };
+}
 
 /** @param {number} shard */
 const colourOf = (shard) => `var(${COLOURS[shard % COLOURS.length]})`;
@@ -41,16 +56,15 @@ export function hashRing(diagram) {
       const d = `M${from.x},${from.y}A${RADIUS},${RADIUS} 0 ${Number(isLong)} 1 ${to.x},${to.y}`;
       set(figure.root, { d, stroke: colourOf(ring[place].shard) });
     });
-    points.update(ring.keys(), String, ({ root, point, name, count }, place) => {
-      const { position, shard } = ring[place];
+    const positions = new Map(ring.map(({ shard, position }) => [shard, position]));
+    points.update(positions.keys(), String, ({ root, point, name, count }, shard) => {
       set(root, { "data-shard": shard });
-      const [at, label] = [pointAt(position, RADIUS), pointAt(position, RADIUS + 28)];
+      const { at, label } = ring.length > LABELLED_MAX ? inLegend(shard) : onRing(positions.get(shard) ?? 0);
       set(point, { cx: at.x, cy: at.y, fill: colourOf(shard) });
       write(name, `Shard ${shard}`);
       write(count, held(shard));
-      // Labels are wider than they're high, so they need more distance at the sides.
-      set(name, { x: 1.2 * label.x, y: label.y - 2 });
-      set(count, { x: 1.2 * label.x, y: label.y + 11 });
+      set(name, { x: label.x, y: label.y - 2 });
+      set(count, { x: label.x, y: label.y + 11 });
     });
     keys.update(stored.keys(), String, (figure, place) => {
       const [, { position, shard }] = stored[place];
@@ -60,7 +74,7 @@ export function hashRing(diagram) {
     const movedCount = stored.filter(([, key]) => key.has_moved).length;
     write(total, counted(stored.length, "key"));
     write(moved, movedCount > 0 ? `${movedCount} moved` : "");
-    const order = ring.map(({ shard }) => `shard ${shard} with ${held(shard)}`);
+    const order = [...positions.keys()].map((shard) => `shard ${shard} with ${held(shard)}`);
     set(root, { "aria-label": `The ring, clockwise: ${order.join(", ")}` });
   };
 }
