@@ -67,7 +67,9 @@ export function place(state, layout, { text, place: about }) {
   // The strip above the lanes, or else the one beside the clients.
   const end = Math.round(Math.min(...ceilings(state, layout)) - TAIL - 2);
   const ends = [end, Math.min(end, Math.round(layout.busY - ROOM_ABOVE))];
-  // If there's no other way, a caption may cover a line on which nothing travels.
+  // A caption may cover a line on which nothing travels, if that's the only way to stand by its subject.
+  /** @type {Bubble | undefined} */
+  let distant;
   for (const taken of [obstacles(state, layout, true), obstacles(state, layout, false)])
     for (const bottom of ends)
       for (const { size, count } of layout.isCompact ? SIZES_COMPACT : SIZES) {
@@ -78,9 +80,11 @@ export function place(state, layout, { text, place: about }) {
         const left = nearest(gaps(inTheWay, layout.width), wide, at.x);
         if (top < 2 || left === undefined) continue;
         const box = { left, right: left + wide, top, bottom };
-        return { ...box, lines, size, tail: at.isOne ? tailTo(at.x, box) : "" };
+        const bubble = { ...box, lines, size, tail: at.isOne ? tailTo(at.x, box) : "" };
+        if (!at.isOne || bubble.tail !== "") return bubble;
+        distant ??= bubble;
       }
-  return placeBelow(layout, text, at.x);
+  return distant ?? placeBelow(layout, text, at.x);
 }
 
 /** Find a place below the logs, for when several candidates fill the strip. @param {Layout} layout @param {string} text @param {number} x @returns {Bubble | null} */

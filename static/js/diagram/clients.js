@@ -51,7 +51,9 @@ export function linkOf(state, layout, client) {
     return null;
   const isPending = operation?.outcome === "pending";
   const hasRead = operation?.kind === "read" && operation.outcome === "ok" && !operation.background;
-  const node = isPending || hasRead ? operation.target : knows;
+  // After a timeout, a line to the client's next guess would put the blame on the wrong link.
+  const hasGivenUp = operation?.outcome === "unknown" && !operation.background && Boolean(state.groups);
+  const node = isPending || hasRead || hasGivenUp ? operation.target : knows;
   if (node === null || node === undefined || !layout.nodes[node]) return null;
   const { isCut, tag } = troubleBetween(state, client, node);
   const isMistaken = knows === node && state.leaders[0] !== node;

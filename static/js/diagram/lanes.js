@@ -6,7 +6,7 @@
  */
 import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../store.js";
 import { hubAt, hubWidth, landingY, laneY, measuresOf, portOf, sideOf } from "./layout.js";
-import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { fit, Keyed, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
@@ -236,7 +236,7 @@ function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state)
   show(figure.sign, mark !== null && SIGNS[mark] !== "");
   set(figure.sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${layout.box / 22})` });
   const font = `600 11px ${SANS}`;
-  write(figure.tag, lane > 1 ? "" : fit(trouble.tag, layout.column - 8, font)); // An outer lane has no space for it.
+  write(figure.tag, lane > 1 ? "" : fit(wording.of(trouble.tag), layout.column - 8, font)); // An outer lane has no space for it.
   set(figure.tag, { x, y: tagY(layout, lane) + 4 });
 }
 
@@ -392,6 +392,8 @@ export function tallyOf(state, speaker) {
   const count = Object.keys(marks).filter(
     (node) => marks[node] === "counted" && replicaOf(state, node).voter,
   ).length;
+  // A full count from before a partition would look as if everyone still answered.
+  if (entry !== undefined && count === voters && state.groups) return null;
   const operation = entry?.operation ?? null;
   const isMet =
     operation === null

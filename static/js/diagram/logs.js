@@ -8,7 +8,20 @@
  */
 import { apart, lastIndex, replicaOf, skinOf, worded } from "../store.js";
 import { CELL_HEIGHT, CELL_PITCH, POSITION_PITCH } from "./layout.js";
-import { clamp, fit, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import {
+  clamp,
+  fit,
+  fitLabel,
+  Keyed,
+  MONO,
+  SANS,
+  set,
+  shape,
+  show,
+  textWidth,
+  wording,
+  write,
+} from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Record<"root" | "box" | "label" | "applied" | "tick" | "told", SVGElement>} CellFigure */
@@ -181,7 +194,7 @@ function drawLog(figure, node, state, layout, common) {
   });
   const slack = Math.max(0, layout.column - 8 - width) / 2; // Text lines may be wider than the cells.
   const name = `${skinOf(state)?.logName(state, node) ?? "log"} of ${node}`;
-  const { title, lag } = headOf(name, node, apartWords(state, node), layout.column - 8);
+  const { title, lag } = headOf(name, node, wording.of(apartWords(state, node)), layout.column - 8);
   const lagWidth = lag === "" ? 0 : textWidth(lag, `600 11px ${SANS}`) + 8;
   const long = `${name}, ${lastIndex(replica)} long`;
   write(

@@ -267,7 +267,8 @@ function wordsOf({ kind, label, source, success, count, routine }) {
     case "heartbeat":
       return "";
     case "append": // One that only repeats an earlier message says nothing new.
-      if (count === 0 || label === "–") return "";
+      if (count === 0) return "";
+      if (label === "–") return `${source} leads`;
       return label.replace(/^– \+(\d+)/, (_, more) => `${Number(more) + 1} entries`);
     case "reply":
       return success === false ? `${source} ${label}` : count > 0 ? `${source} ✓` : "";
@@ -294,7 +295,10 @@ function drawToken(token, message, path, layout, order) {
   token.drawn = null;
   token.font = font;
   token.words = words === "" || order === 0 || path === null ? words : `${order} ${words} ${heading(path)}`;
-  const isSlow = message.kind === "append" && message.arrives_us - message.sent_us >= ADDRESSED_FROM_US;
+  const isSlow =
+    message.kind === "append" &&
+    message.label !== "–" &&
+    message.arrives_us - message.sent_us >= ADDRESSED_FROM_US;
   token.address = isSlow && order === 0 && !isDropped ? ` to ${message.target}` : "";
   token.wordsWidth = textWidth(token.words + token.address, font);
   token.height = size + (layout.isCompact ? 6 : 9);
@@ -407,7 +411,7 @@ function queue(tokens) {
   }
 }
 
-/** Turn each message that would cover a label or an earlier message into a dot. Dots that move pass behind words. @param {Token[]} tokens @param {Words[]} tags @param {boolean} isStill */
+/** Turn each message that would cover a label or an earlier message into a dot. Dots pass behind words. @param {Token[]} tokens @param {Words[]} tags @param {boolean} isStill */
 function separate(tokens, tags, isStill) {
   const worded = [...tags];
   /** @param {Point} at @param {number} width @param {number} height */
@@ -423,8 +427,7 @@ function separate(tokens, tags, isStill) {
     if (!token.isDot) worded.push(token);
   }
   if (isStill) return;
-  for (const token of tokens)
-    if (token.isDot && token.message?.dropped_us === null && covers(token.at, 0, 0)) token.count = 0;
+  for (const token of tokens) if (token.isDot && covers(token.at, 0, 0)) token.count = 0;
 }
 
 /** @param {Token} token */
@@ -448,6 +451,8 @@ function place(token) {
   token.drawn = words;
   write(text, words);
   const [width, height] = isDot ? [DOT_SIZE, DOT_SIZE] : [token.width, token.height];
+  // Beside the words, so that you can still read what was lost.
+  set(token.cross, { transform: isDot ? "" : `translate(${(width / 2).toFixed(1)},0)` });
   set(pill, {
     class: isDot ? "dot" : "pill",
     x: (-width / 2).toFixed(1),

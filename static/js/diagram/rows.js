@@ -4,7 +4,7 @@
  * line above them says what the clients were told.
  */
 import { lastIndex, operationWords, replicaOf, skinOf } from "../store.js";
-import { ANSWERS_HEIGHT } from "./layout.js";
+import { ANSWERS_HEIGHT, COLUMNS } from "./layout.js";
 import { hasTicks, isReadable, makeTick, termColour } from "./logs.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
@@ -412,8 +412,9 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
   const { width, height } = gridOf(layout);
   const isNamed = entry?.kind === "noop" && width >= NAMED_FROM;
-  // In the place of a lost write, a new leader's empty entry would hide the hole.
-  const isEmpty = entry === null || (isInLoss && entry.kind === "noop");
+  // Among many entries, a new leader's empty one would hide the hole that a lost write has left.
+  const isInTheWay = !isNamed || gone !== null || layout.columns === COLUMNS;
+  const isEmpty = entry === null || (isInLoss && entry.kind === "noop" && isInTheWay);
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
     : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}`;

@@ -141,7 +141,7 @@ export class Panel {
   #isStill({ action, step }) {
     const place = action === "again" ? 0 : Math.max(0, this.#place) + (action === "next" ? 1 : 0);
     const named = this.steps.find((each) => each.dataset.step === step);
-    return (named ?? this.steps[place]).hasAttribute("data-still");
+    return (named ?? this.steps[place]).matches("[data-still], :has(.poster)");
   }
 
   /** @param {string} step */

@@ -22,8 +22,8 @@ export function mark(code) {
   return code;
 }
 
-/** Keep each number on the same line as its unit. @param {string} text */
-export const unbroken = (text) => text.replace(/(\d\**) (?=m?s\b)/g, "$1\u00a0");
+/** Keep each number on the same line as its unit or its shard. @param {string} text */
+export const unbroken = (text) => text.replace(/(\d\**(?= m?s\b)|\b[Ss]hard(?= \d)) /g, "$1\u00a0");
 
 /** Do for a page's own text what `words` does. @param {HTMLElement} root */
 export function markAll(root) {
@@ -36,7 +36,7 @@ export function markAll(root) {
 /** Turn plain text into nodes, with `backticks` set as code and *stars* as emphasis. @param {string} text @returns {(Node | string)[]} */
 export function words(text) {
   return text
-    .replace(/\b(0\**) `lost`/, "$1 lost") // That's good news, so it mustn't be red.
+    .replace(/\b(0[*`]*) `lost`/, "$1 lost") // That's good news, so it mustn't be red.
     .split("`")
     .flatMap((part, place) => (place % 2 === 0 ? emphasised(part) : mark(make("code", {}, part))));
 }
