@@ -80,3 +80,12 @@ def test_the_entries_that_fill_a_gap_are_news() -> None:
     for _ in stretches(play, act, 1):
         news |= {each["label"] for each in play.state["messages"].values() if each["count"] > 0}
     assert "x=4 +2" in news
+
+
+def test_two_nodes_that_drop_writes_get_one_caption_each() -> None:
+    lesson = ours().library.lessons["old-leader-returns"]
+    step = lesson.step("yours")
+    assert step is not None
+    act, place = next(film for film in films(step) if film[0].name == "promote")
+    played = stretches(Player(ours().library, lesson).open(step, lesson.seeds[0], place), act, 1)
+    assert sorted(text[0] for text in dict(played) if " drops " in text) == ["A", "C"]

@@ -47,10 +47,10 @@ texts:
 
       Die Lösung: Nur ein Knoten nimmt Schreibvorgänge an, der `Leader`. Die anderen sind `Follower`. Sie kopieren seine Schreibvorgänge in derselben Reihenfolge.
 
-  # Watch it in slow motion
+  # Watch the fix in slow motion
   run.change.text:
-    base: "27a7effafd"
-    text: "In Zeitlupe ansehen"
+    base: "a86971fd1b"
+    text: "Die Lösung in Zeitlupe ansehen"
 
   # The write went to node A first, and A copied it to B and C. Each row shows one node's log, and all three say gate 4.
   step.meet.explain.1:
