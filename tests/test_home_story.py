@@ -38,11 +38,18 @@ class Reader:
         self._turns, turn = os.pipe()
         options = {"stdin": state, "stdout": turn, "cwd": ROOT}
         script = ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON", "tests/page/turns.js"]
-        self._thread = Thread(target=node, args=(script,), kwargs=options)
+
+        def run() -> None:
+            try:
+                node(script, **options)
+            finally:  # If the module fails to load, `turn` must fail too, rather than wait forever.
+                os.close(state)
+                os.close(turn)
+
+        self._thread = Thread(target=run)
         self._thread.start()
         self._input = os.fdopen(self._states, "w", encoding="utf-8")
         self._output = os.fdopen(self._turns, encoding="utf-8")
-        self._ends = (state, turn)
 
     def turn(self, state: dict[str, Any]) -> Turn:
         """Return what the page says about a state."""
@@ -55,8 +62,6 @@ class Reader:
         self._input.close()
         self._thread.join()
         self._output.close()
-        for end in self._ends:
-            os.close(end)
 
 
 @pytest.fixture(scope="module")
@@ -128,11 +133,15 @@ STORY = [
         True,
     ),
     (
-        "No. There’s a new leader, and A has to match it. So how do you make an OK safe?",
-        "Rewind, and make OK wait",
+        "No. B is the leader now, so A drops x=2 to match it. So how do you make an OK safe?",
+        "Same crash, but OK waits",
         True,
     ),
-    ("Wait for a copy. x=2 is gone again, but this time you got no OK, so you know to retry.", None, False),
+    (
+        "Make it wait for a copy. B doesn’t have x=2, but this time you got no OK. So you know to retry.",
+        None,
+        False,
+    ),
 ]
 """Each turn: its words, its button, and whether a write with an OK is lost by then."""
 

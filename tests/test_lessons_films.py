@@ -44,6 +44,15 @@ def films(step: Step) -> Iterator[tuple[Act, str | None]]:
             yield Act("sentence", option.id, option.script), f"item:{option.id}"
 
 
+def first_film(lesson_id: str, step_id: str) -> tuple[LessonPlay, Act]:
+    """Open a step, and return it with its first film."""
+    lesson = ours().library.lessons[lesson_id]
+    step = lesson.step(step_id)
+    assert step is not None
+    act, place = next(films(step))
+    return Player(ours().library, lesson).open(step, lesson.seeds[0], place), act
+
+
 def sentence(stretch: tuple[str, float]) -> str:
     """Return a caption without the list of those who confirm, which grows while it's being read."""
     before, verb, after = stretch[0].replace(" confirms ", " confirm ").partition(" confirm ")
@@ -71,11 +80,7 @@ def test_every_caption_can_be_read(lesson: Lesson) -> None:
 
 def test_the_entries_that_fill_a_gap_are_news() -> None:
     """A later entry that's on its way will be refused, so it mustn't hide the message that fills the gap."""
-    lesson = ours().library.lessons["lost-after-ok"]
-    step = lesson.step("bet")
-    assert step is not None
-    act, place = next(films(step))
-    play = Player(ours().library, lesson).open(step, lesson.seeds[0], place)
+    play, act = first_film("lost-after-ok", "bet")
     news = set()
     for _ in stretches(play, act, 1):
         news |= {each["label"] for each in play.state["messages"].values() if each["count"] > 0}
@@ -89,3 +94,17 @@ def test_two_nodes_that_drop_writes_get_one_caption_each() -> None:
     act, place = next(film for film in films(step) if film[0].name == "promote")
     played = stretches(Player(ours().library, lesson).open(step, lesson.seeds[0], place), act, 1)
     assert sorted(text[0] for text in dict(played) if " drops " in text) == ["A", "C"]
+
+
+def test_a_refusal_is_told_together_with_the_votes() -> None:
+    told = dict(stretches(*first_film("who-wins", "five"), 1))
+    assert "D and E vote for C. B says no, because C's log is behind." in told
+
+
+def test_a_write_that_cannot_cross_a_partition_is_only_news_once() -> None:
+    play, act = first_film("split-brain", "promote")
+    news = set()
+    for _ in stretches(play, act, 1):
+        copies = (each for each in play.state["messages"].values() if each["label"] == "seat=Jo")
+        news |= {each["id"] for each in copies if each["target"] == "B" and each["count"] > 0}
+    assert len(news) == 1

@@ -305,7 +305,7 @@ def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
     assert found["write"] == "x=new"
     assert [policy["replication"] for policy in found["policies"]] == ["async", "semi-sync", "quorum", "sync"]
     for policy in found["policies"]:
-        assert " says OK " in policy["says"]
+        assert " to say OK" in policy["says"]
         names = [stop["name"] for stop in policy["stops"]]
         assert [stop["is_ok"] for stop in policy["stops"]].count(True) == 1
         assert len(names) > 4

@@ -40,7 +40,7 @@ def captions(script: str, settings: str = "nodes: 3", until_s: float = 8) -> lis
     ("settings", "says"),
     [
         ("replication: async", "A says OK without waiting for B and C."),
-        ("replication: quorum", "A majority has x=1, so A says OK."),
+        ("replication: quorum", "A says OK, because a majority has x=1."),
         ("replication: sync", "Every follower has x=1, so A says OK."),
     ],
 )
@@ -54,7 +54,7 @@ def test_a_writes_way_names_the_rule_behind_its_ok(settings: str, says: str) -> 
 
 
 def test_followers_that_get_a_write_together_are_named_together() -> None:
-    assert "B and C have x=1 now, and save it." in captions("write x 1", "replication: sync, jitter: 0")
+    assert "B and C receive x=1 and save it." in captions("write x 1", "replication: sync, jitter: 0")
 
 
 def test_nodes_that_die_together_are_named_together() -> None:
@@ -76,7 +76,7 @@ def test_a_vote_that_comes_after_the_election_is_not_told() -> None:
 def test_a_last_heartbeat_makes_the_wait_longer() -> None:
     told = hops("wait 2100ms, kill A", "jitter: 0, election-timeout-min: 3s, election-timeout-max: 3100ms")
     _, wait, asking, *_ = told
-    assert wait["text"] == "B and C wait for A's next heartbeat."
+    assert wait["text"] == "No more heartbeats come from A, so the timers run down."
     assert wait["until_us"] == asking["from_us"]
 
 
@@ -285,3 +285,17 @@ def test_a_hand_over_and_a_second_attempt_are_told() -> None:
 def test_a_write_that_has_arrived_but_is_not_applied_is_told_apart() -> None:
     told = captions("set apply 3s on B, write x 1, wait 1s, read x from B")
     assert "B hasn't applied the newest write yet, so the read finds nothing." in told
+
+
+def test_an_ok_is_not_compared_with_a_node_that_is_cut_off() -> None:
+    assert captions("cut A C, write x 1", "replication: quorum", 2)[-1].startswith(
+        "Client 1 gets its OK after "
+    )
+    assert "Client 1 gets its OK before B and C have x=1." in captions(
+        "cut A followers, write x 1", until_s=2
+    )
+
+
+def test_the_message_that_ends_a_split_brain_is_followed() -> None:
+    told = captions("partition A | B C, promote B, wait 2100ms, heal", "failover: manual")
+    assert told.count("Now a message from B can get through to A.") == 1

@@ -105,7 +105,7 @@ def test_a_dead_follower_keeps_only_sync_from_saying_ok() -> None:
     assert marks_of(found, "async")["quorum"] == "A hears from B"
     assert [marks_of(found, policy)["sync"] for policy in POLICIES] == [None] * 4
     sync = found["policies"][POLICIES.index("sync")]
-    assert sync["says"] == "Under sync, there's no OK: it has to wait for C (dead)."
+    assert sync["says"] == "With sync, there's no OK: it has to wait for C (dead)."
     assert sync["stops"][-1]["name"] == "Client gives up"
 
 
@@ -153,7 +153,7 @@ def test_a_lost_write_is_followed_to_its_loss() -> None:
     names = [stop["name"] for stop in stops_of(found, "async")]
     assert names.index("A's disk") < names.index("A dies") < names.index("Lost")
     assert "promoted by the operator at 9.50 s, never received it" in stops_of(found, "async")[-1]["text"]
-    assert found["policies"][0]["says"].endswith("says OK 357 ms after the client asked. Later, x=1 is lost.")
+    assert found["policies"][0]["says"].endswith("takes 357 ms to say OK. Later, x=1 is lost.")
     assert not any(stop["is_ok"] for stop in stops_of(found, "sync"))
 
 
@@ -163,7 +163,7 @@ def test_a_crash_before_the_ok_is_on_the_track() -> None:
     names = [stop["name"] for stop in stops_of(found, "quorum")]
     assert names.index("A dies") < names.index("Client gives up") < names.index("B leads")
     assert names[-1] == "Followers apply it"
-    assert found["policies"][2]["says"] == "Under quorum, there's no OK: A died before it could send one."
+    assert found["policies"][2]["says"] == "With quorum, there's no OK: A died before it could send one."
 
 
 def test_a_write_under_way_has_stops_ahead() -> None:
@@ -187,10 +187,8 @@ def test_a_change_of_policy_happens_only_in_the_run_itself() -> None:
         (4, "set replication async"),
     )
     says = {policy["replication"]: policy["says"] for policy in found["policies"]}
-    assert says["sync"] == "Under sync, then async, A says OK 2 s after the client asked."
-    assert (
-        says["quorum"] == "Under quorum, there's no OK: it has to wait for 1 more of B (dead) and C (dead)."
-    )
+    assert says["sync"] == "With sync, then async, A takes 2 s to say OK."
+    assert says["quorum"] == "With quorum, there's no OK: it has to wait for 1 more of B (dead) and C (dead)."
 
 
 def test_a_write_from_a_lessons_earlier_steps_has_a_track() -> None:
@@ -262,5 +260,5 @@ def test_a_busy_run_is_followed_only_so_far(monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr("server.run.track.EVENTS_AFTER_MAX", 3)
     found = tracked((1, "write x 1"))
     assert found["policies"][0]["says"] == (
-        "Under async, there's no OK: too much else happened to follow it any further."
+        "With async, there's no OK: too much else happened to follow it any further."
     )

@@ -11,6 +11,7 @@ script:
   - wait 1s
   - write order 1
   - wait until last_write.ok
+  - wait 1s
   - partition A B client 1 | C D E client 2
   - wait until leader == C
   - wait 1s

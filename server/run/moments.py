@@ -107,12 +107,16 @@ class Moments:
         """The last time that a leader or a candidate became a follower."""
         self._dropping: dict[tuple[str, int], int] = {}
         """For each node and shard, the index of a truncation whose caption covers the next one too."""
+        self._is_healed = False
+        """True from a repair of the network until an old leader is about to hear from the new one."""
         self._woken = ("", -1)
         """The last node that woke up, and when."""
         self._waiting = ""
         """The last caption about followers that wait for a silent leader."""
         self._refusal = ""
         """Why a node last refused its vote."""
+        self._objectors: dict[tuple[Any, ...], list[str]] = {}
+        """The nodes that found a candidate's log behind, in the last election that had any."""
         self._too_few_for: int | None = None
         """The operation that was refused because too few replicas are in sync."""
 
@@ -204,8 +208,10 @@ class Moments:
         return self._state["nodes"][target]["state"] == "up" and not (link and link["cut"])
 
     def _lacking(self, operation: Mapping[str, Any]) -> list[str]:
-        """Return the running nodes that don't have a write yet."""
-        return [
+        """Return the running nodes that don't have a write yet.
+
+        Those that are cut off only matter if no follower has it."""
+        lacking = [
             name
             for name, replica in replicas_of(self._state, operation["shard"]).items()
             if self._state["nodes"][name]["state"] == "up"
@@ -215,6 +221,9 @@ class Moments:
                 for entry in replica["log"]
             )
         ]
+        reached = [name for name in self._voters if self._reaches(operation["node"], name)]
+        has_copy = set(reached) - {operation["node"], *lacking}
+        return [name for name in lacking if name in reached or not has_copy]
 
     def _followed(self, number: int | None) -> Mapping[str, Any] | None:
         """Return the operation with this number if it's the one being told."""
@@ -257,8 +266,8 @@ class Moments:
         if operation is not None and (self._phase == COPYING or self._topic == topic):
             self._phase = CONFIRMING
             nodes = self._gather(topic, event.node)
-            have = f"{_some(nodes, f'{len(nodes)} followers')} {_verb('have', nodes)}"
-            text = f"{have} {_noun(operation)} now, and {_verb('save', nodes)} it."
+            receive = f"{_some(nodes, f'{len(nodes)} followers')} {_verb('receive', nodes)}"
+            text = f"{receive} {_noun(operation)} and {_verb('save', nodes)} it."
             self._show(event, text, nodes, self._flushed_us(event, event.node))
 
     def _on_write_acknowledged(self, event: events.WriteAcknowledged) -> None:
@@ -270,12 +279,12 @@ class Moments:
             self._too_few_for = event.operation if event.reason == "too few in sync" else None
 
     def _on_read_deferred(self, event: events.ReadDeferred) -> None:
-        if self._followed(event.operation) is None:
+        if (operation := self._followed(event.operation)) is None:
             return
-        node = event.node
+        node, reader = event.node, f"client {operation['client']}"
         because = {
             "proof": f"{node} first checks with a majority that it still leads.",
-            "session": f"{node} is missing a write that this reader knows about, so it waits.",
+            "session": f"{node} is missing a write that {reader} knows about, so the read waits.",
             "leader": f"{node} checks with the leader before it answers.",
             "staleness": f"{node} isn't sure its data is fresh enough, so it waits.",
             "commit": f"{node} waits until what it would show is committed.",
@@ -317,6 +326,8 @@ class Moments:
                 if message.entries:
                     self._carried[event.message_id] = message.entries
                     self._on_copy_sent(event, message)
+                if self._is_healed:
+                    self._tell_reunion(event, message)
             case AppendEntriesReply() as message:
                 if self._operation is not None and message.success:
                     self._on_confirmation_sent(event, message)
@@ -377,7 +388,8 @@ class Moments:
         if self._topic == topic and event.source in self._gathered:
             return  # Every answer to a heartbeat says it again.
         sources = self._gather(topic, event.source)
-        text = f"{_some(sources, 'The followers')} {_verb('confirm', sources)} {_noun(operation)}."
+        what = f"applying {_noun(operation)}" if level == "applied" else _noun(operation)
+        text = f"{_some(sources, 'The followers')} {_verb('confirm', sources)} {what}."
         until_us = self._arrival_us(
             event, lambda each: each["kind"] == "reply" and each["count"] > 0 and each["source"] in sources
         )
@@ -409,6 +421,8 @@ class Moments:
         fewest = min(self._missed.values(), key=len)
         targets = [target for target, missed in self._missed.items() if missed == fewest]
         text = f"{_writes(fewest)} {_verb('do', fewest)}n't reach {_some(targets, 'any follower')}."
+        if worse := [target for target in self._missed if target not in targets]:
+            text += f" {_some(worse, 'The others')} {_verb('miss', worse)} even more."
         place, until_us = [event.source, *targets], event.at_us + self._scaled(LOSS_US)
         self._show(event, text, place, until_us, tone="bad", is_about_cluster=True)
         self._missed_hop = self.hop
@@ -488,7 +502,7 @@ class Moments:
             case "async":
                 return f"{node} says OK without waiting for {_some(followers, 'the others')}."
             case "quorum":
-                return f"A majority has {noun}, so {node} says OK."
+                return f"{node} says OK, because a majority has {noun}."
             case "sync":
                 return f"Every follower has {noun}, so {node} says OK."
             case _ if (self._replica(node)["semi_sync"] or {}).get("needed") == 0:
@@ -525,9 +539,7 @@ class Moments:
             name for name in self._voters if self._state["nodes"][name]["state"] == "up" and name != node
         ]
         if (ring_us := self._first_timeout_us(others)) is not None:
-            self._waiting = (
-                f"{_some(others, 'The others')} {_verb('wait', others)} for {node}'s next heartbeat."
-            )
+            self._waiting = f"No more heartbeats come from {node}, so the timers run down."
             self._then(self._waiting, others, ring_us, is_quiet=True)
         elif (key := self._state.get("leader_key")) and key["holder"] == node:
             self._then(f"{node}'s leader key has to expire first.", [node], key["until_us"], is_quiet=True)
@@ -549,9 +561,20 @@ class Moments:
             self.hop = chained([*hops, longer])
 
     def _on_network_changed(self, event: events.NetworkPartitioned | events.NetworkHealed) -> None:
-        is_healed = isinstance(event, events.NetworkHealed)
-        text = "The network is repaired." if is_healed else "The network splits. No message gets across."
+        self._is_healed = isinstance(event, events.NetworkHealed)
+        text = (
+            "The network is repaired." if self._is_healed else "The network splits. No message gets across."
+        )
         self._show(event, text, self._state["nodes"], event.at_us + self._scaled(HOLD_US))
+
+    def _tell_reunion(self, event: events.MessageSent, message: AppendEntries) -> None:
+        """Follow the first message that will tell an old leader about the new one."""
+        old = replicas_of(self._state, event.shard).get(event.target)
+        is_replaced = old is not None and old["role"] == "leader" and old["term"] < message.term
+        if is_replaced and self._reaches(event.source, event.target):
+            self._is_healed = False
+            text = f"Now a message from {event.source} can get through to {event.target}."
+            self._show(event, text, [event.source, event.target], event.arrives_at_us)
 
     def _on_node_resumed(self, event: events.NodeResumed) -> None:
         self._woken = (event.node, event.at_us)
@@ -576,7 +599,7 @@ class Moments:
             return  # Without a majority, it asks again every second or two.
         asking = self._candidates(term)
         first_term = term if message.is_trial else self._campaigns.setdefault((source, event.shard), term)
-        text = f"{source} times out, votes for itself and asks the others."
+        text = f"{source}'s timer runs out. It votes for itself and asks the others."
         if message.is_trial:
             text = f"{source} hears no leader. It asks if it could win an election."
         elif message.is_transfer:
@@ -595,20 +618,18 @@ class Moments:
         voter, candidate = event.source, event.target
         if message.is_trial or self._state["leaders"][event.shard] == candidate:
             return
-        if message.granted:
-            votes = self._gather(("votes", event.shard, candidate, message.term), voter)
-            text = f"{_some(votes, f'{len(votes)} nodes')} {_verb('vote', votes)} for {candidate}."
-            if len(votes) == 1 and len(self._candidates(message.term)) > 1:
-                text = f"{voter} says yes to {candidate}, so it has to say no to anyone else."
-            if (stepped := self._stepped) and stepped.node in votes and stepped.at_us == event.at_us:
-                gives_up = f"{stepped.node} {'steps down' if stepped.was == 'leader' else 'stops competing'}"
-                text = f"{gives_up}. {text}" if len(votes) > 1 else f"{gives_up} and votes for {candidate}."
+        ballot = ("votes", event.shard, candidate, message.term)
+        is_behind = not message.granted and self._refusal == "log is behind"
+        if message.granted or is_behind:
+            self._gather(ballot, *([voter] if message.granted else []))
+            if is_behind:
+                self._objectors = {ballot: [*self._objectors.get(ballot, []), voter]}
+            text = self._ballots(event, message.term, sorted(self._objectors.get(ballot, [])))
         elif self._topic[:1] == ("votes",) and self.hop is not None and self.hop["from_us"] == event.at_us:
             return  # A vote that's given at the same time matters more.
         else:
             because = {
                 "already voted": "it has voted in this term already",
-                "log is behind": f"{candidate}'s log is behind",
                 "older term": f"{candidate}'s term is over",
             }
             why = because.get(self._refusal)
@@ -616,7 +637,27 @@ class Moments:
         until_us = self._arrival_us(
             event, lambda each: each["kind"] == "vote" and each["target"] == candidate
         )
-        self._show(event, text, [voter, candidate], until_us, tone="vote", is_about_cluster=True)
+        place = (
+            [*self._gathered, *self._objectors.get(ballot, [])] if message.granted or is_behind else [voter]
+        )
+        self._show(event, text, [*place, candidate], until_us, tone="vote", is_about_cluster=True)
+
+    def _ballots(self, event: events.MessageSent, term: int, objectors: list[str]) -> str:
+        """Say who has voted for a candidate so far, and who has found its log behind."""
+        candidate, votes = event.target, self._gathered
+        yes = f"{_some(votes, f'{len(votes)} nodes')} {_verb('vote', votes)} for {candidate}."
+        if objectors:
+            who = _some(objectors, f"{len(objectors)} nodes")
+            no = f"{who} {_verb('say', objectors)} no, because {candidate}'s log is behind."
+            return f"{yes} {no}" if votes else no
+        if (stepped := self._stepped) and stepped.node in votes and stepped.at_us == event.at_us:
+            if stepped.was != "leader":
+                return f"It's a new term, so {stepped.node} can vote again. {yes}"
+            steps_down = f"{stepped.node} steps down"
+            return f"{steps_down}. {yes}" if len(votes) > 1 else f"{steps_down} and votes for {candidate}."
+        if len(votes) == 1 and len(self._candidates(term)) > 1:
+            return f"{votes[0]} says yes to {candidate}, so it has to say no to anyone else."
+        return yes
 
     def _on_vote_counted(self, event: events.VoteCounted) -> None:
         voters, count = len(self._voters), len(event.votes)
@@ -765,10 +806,10 @@ def _ending(who: str, operation: Mapping[str, Any]) -> str:
         if outcome != "ok":
             return f"{who} gets no answer."
         if value is None:
-            return f"{who} reads that {key} has no value."
+            return f"{who} gets an empty result."
         return f"{who} reads {key}={value}{', an old value' if operation['stale'] else ''}."
     if outcome == "unknown":
-        return f"{who} gives up, and doesn't know if the write went through."
+        return f"{who} gives up. The write may or may not have happened."
     if outcome == "failed":
         return f"{who} learns that {noun} didn't happen."
     return f"{who} gets its OK after {spoken(operation['returned_us'] - operation['called_us'])}."
@@ -791,7 +832,9 @@ def _verb(verb: str, subjects: Sequence[str]) -> str:
     """Return a verb that fits one or several subjects."""
     if len(subjects) != 1:
         return verb
-    return {"are": "is", "have": "has", "do": "does", "crash": "crashes"}.get(verb, f"{verb}s")
+    return {"are": "is", "have": "has", "do": "does", "crash": "crashes", "miss": "misses"}.get(
+        verb, f"{verb}s"
+    )
 
 
 _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {

@@ -104,6 +104,8 @@ class Picture:
         """When each follower that's asking for votes ahead of an election last began to (pre-vote)."""
         self._patches: list[Patch] = []
         self._dropped: deque[tuple[int, str]] = deque()
+        self._lost: dict[Way, tuple[int, int]] = {}
+        """Term and index of the last entry that was lost on each way."""
         self._carrying: defaultdict[Way, dict[int, tuple[int, int]]] = defaultdict(dict)
         """For each message with entries on its way: its last entry's term and index."""
         self._confirming: defaultdict[Way, dict[int, Confirmation]] = defaultdict(dict)
@@ -425,13 +427,18 @@ class Picture:
         return self._confirming[way].pop(message_id, None)
 
     def _news(self, event: events.MessageSent, message: AppendEntries) -> int:
-        """Return how many of a message's entries its target neither has nor is about to get."""
+        """Return how many of a message's entries its target neither has nor is about to get.
+
+        Entries that were lost on the way only count again once they can get through."""
         if event.target not in self.state["nodes"]:
             return 0
         replica = self.state["nodes"][event.target]["replicas"][event.shard]
         first_index = replica["log"][0]["index"] if replica["log"] else 1
         way = (event.source, event.target, event.shard)
         coming = max(self._carrying[way].values(), default=(0, 0))
+        link = self.state["links"].get(f"{event.source}>{event.target}")
+        if self.state["nodes"][event.target]["state"] == "dead" or (link and link["cut"]):
+            coming = max(coming, self._lost.get(way, (0, 0)))
 
         def lacks(term: int, index: int) -> bool:
             position = index - first_index
@@ -470,6 +477,8 @@ class Picture:
             self._set(["nodes", leader, "replicas", shard, "progress", follower, field], index)
 
     def _on_dropped(self, event: events.MessageDropped) -> None:
+        if (way := self._ways.get(event.message_id)) and (last := self._carrying[way].get(event.message_id)):
+            self._lost[way] = last
         self._end_way(event.message_id)
         name = str(event.message_id)
         if self._leave_queue(event.message_id) or name not in self.state["messages"]:

@@ -241,12 +241,12 @@ class _Trial:
 
     def _summary(self, policy: str) -> str:
         life = self.life
-        under = f"Under {policy}{f', then {self.policy}' if self.policy != policy else ''}"
+        rule = f"With {policy}{f', then {self.policy}' if self.policy != policy else ''}"
         if life.confirmed_us is None:
-            return f"{under}, there's no OK: {self.why_not}."
+            return f"{rule}, there's no OK: {self.why_not}."
         after = spoken(life.confirmed_us - life.called_us)
         later = f" Later, {life.noun} is lost." if self.operation in self.run.judges.lost else ""
-        return f"{under}, {life.confirmed_by} says OK {after} after the client asked.{later}"
+        return f"{rule}, {life.confirmed_by} takes {after} to say OK.{later}"
 
 
 def _rest(run: Run) -> Iterator[None]:

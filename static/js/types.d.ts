@@ -141,8 +141,8 @@ type Target =
 
 /** A place on the diagram that a text can point at. */
 type Spot =
-  /** A node, or the entry at `index` of its log. */
-  | { node: string; index?: number }
+  /** A node, or the entries of its log from `index` to `last`. */
+  | { node: string; index?: number; last?: number }
   | { client: string }
   /** A row in the overview of all shards. */
   | { shard: number }

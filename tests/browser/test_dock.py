@@ -326,7 +326,7 @@ def test_charts_tell_their_values(lost: Visitor) -> None:
     lag = page.get_by_role("slider", name="Replication lag")
     lag.focus()
     page.keyboard.press("Home")
-    move_on(lag, "B 1")
+    move_on(lag, "B: 1")
 
 
 def move_on(slider: Locator, words: str) -> None:

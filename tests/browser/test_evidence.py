@@ -36,7 +36,7 @@ def chip(visitor: Visitor, title: str) -> Locator:
 
 def cell(visitor: Visitor, node: str, label: str) -> Locator:
     """Return an entry in a node's log on the diagram."""
-    title = visitor.page.locator(".title", has_text=f"log of {node}")
+    title = visitor.page.locator(".title", has_text=f"{node}’s log")
     return visitor.page.locator(".log", has=title).locator(".cell", has_text=re.compile(f"^{label}$"))
 
 

@@ -65,10 +65,13 @@ def test_five_presses_tell_the_story(home: Visitor) -> None:
     )
     expect(lost).to_have_text("x=2")
     press(home, "Bring A back")
-    says(home, "No. There’s a new leader, and A has to match it.", "So how do you make an OK safe?")
+    says(home, "No. B is the leader now, so A drops x=2 to match it.", "So how do you make an OK safe?")
     expect(home.cell("A", "x=2")).to_have_count(0)
-    press(home, "Rewind, and make OK wait")
-    says(home, "Wait for a copy. x=2 is gone again, but this time you got no OK, so you know to retry.")
+    press(home, "Same crash, but OK waits")
+    says(
+        home,
+        "Make it wait for a copy. B doesn’t have x=2, but this time you got no OK. So you know to retry.",
+    )
     expect(lost).to_have_count(0)
     expect(page.locator("#found li")).to_have_text(
         [

@@ -84,6 +84,32 @@ def test_a_wrong_answer_is_shown_before_it_is_explained(page: Page) -> None:
     expect(page.get_by_role("button", name="Show me again")).to_be_visible()
 
 
+def test_a_replay_holds_its_last_caption(page: Page) -> None:
+    """This replay ends with the event that its caption is about. The pause is the page's only long timer."""
+    run_first_option(page, "split-brain?step=promote")
+    page.evaluate("""() => {
+      const later = window.setTimeout;
+      window.setTimeout = (act, ms) => (document.body.matches("[data-film]") && window.held.push(ms), later(act, ms));
+      window.held = [];
+    }""")
+    page.get_by_role("button", name="Show me why").click()
+    expect(page.locator(".outcome:visible .says")).to_be_visible(timeout=LONG_MS)
+    assert any(2_000 < ms < 3_000 for ms in page.evaluate("window.held"))
+
+
+def test_a_track_fits_a_phone(page: Page) -> None:
+    """The rules for the lesson's own diagram leave the one in the dialog alone."""
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.goto("/lessons/what-ok-promises?step=four")
+    page.locator("[data-item=quorum] button").click()
+    expect(page.locator("body[data-film]")).to_be_attached()
+    hurry(page)
+    page.locator("[data-script=track] button").click(timeout=LONG_MS)
+    dialog = page.get_by_role("dialog")
+    expect(dialog.locator(".track-text")).not_to_be_empty(timeout=LONG_MS)
+    assert bottom_of(dialog.locator(".diagram")) <= top_of(dialog.locator(".track-text")) + 1
+
+
 def test_a_gauge_belongs_to_its_step(page: Page) -> None:
     """The bar names the parts of the outage that was played, and goes with its step."""
     page.goto("/lessons/outage?step=shorten")
@@ -153,7 +179,7 @@ def test_an_explanation_does_not_wait_for_a_skipped_step(page: Page) -> None:
 def test_a_split_vote_is_labelled_on_a_phone(page: Page) -> None:
     page.set_viewport_size({"width": 390, "height": 844})
     run_first_option(page, "elections?step=tie")
-    expect(page.locator(".hub .sum:visible")).to_have_text(["2 votes", "1 vote"])
+    expect(page.locator(".hub .sum:visible")).to_have_text(["2 for C", "1 for B"])
     expect(page.locator(".node .term:visible")).to_have_text(["term 2"] * 3)
 
 
@@ -172,7 +198,7 @@ def test_settings_to_try_keep_their_results(page: Page) -> None:
     following = page.locator("#go-on")
     for name, found, says in (
         ("A alone", "3 lost", "✗ Not quite. Three orders are lost again."),
-        ("A and one follower", "0 lost", "✓ Right. B has every order that got its OK."),
+        ("A and one follower", "0 lost", "✓ Right. B has every order that got its OK,"),
     ):
         expect(following).to_be_hidden()
         page.get_by_role("button", name=name).click()
@@ -266,7 +292,7 @@ def test_a_question_about_nodes_keeps_the_votes_in_view(
     """A step without rows of logs shows nodes and votes, even if there's no room for the whole picture."""
     page = make_context(viewport={"width": width, "height": height}).new_page()
     page.goto(f"/lessons/{step}")
-    votes = page.locator("#diagram .hub", has_text=re.compile("2 of 4|2 votes"))
+    votes = page.locator("#diagram .hub", has_text=re.compile("2 of 4|2 for C"))
     expect(votes).to_be_in_viewport(ratio=WHOLE)
     for letter in page.locator("#diagram .node .letter").all():
         expect(letter).to_be_in_viewport(ratio=WHOLE)

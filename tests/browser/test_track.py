@@ -39,7 +39,7 @@ def test_the_arrow_keys_lead_through_a_write(visitor: Visitor, axe: str) -> None
     quorum = dialog.get_by_role("button", name="Quorum: OK", exact=True)
     quorum.click()
     expect(quorum).to_have_attribute("aria-pressed", "true")
-    expect(dialog.get_by_role("status").first).to_contain_text("Under quorum, A says OK")
+    expect(dialog.get_by_role("status").first).to_contain_text("With quorum, A takes")
     expect(says).to_contain_text(re.compile("A answers OK to x=7: A(,| and)"))
     expect(hub).to_have_text(re.compile("[23] of 3"))
     for width, height in ((1440, 900), (390, 844)):

@@ -66,7 +66,7 @@ test("a lost write is marked where it still is, and shown as dropped where it wa
     ],
   );
   assert.deepEqual(lossesOf(columnsOf(before, COLUMNS)), [[2, 2]]);
-  assert.equal(lossWords(before, columnsOf(before, COLUMNS)), "crossed out: got an OK, but missing on B");
+  assert.equal(lossWords(before, columnsOf(before, COLUMNS)), "x=3 got an OK, but B doesn’t have it");
 
   const after = cluster({ A: replica(newer, [kept[2]]), B: replica(newer) }, operations);
   const { entry, gone, isLost } = columnsOf(after, COLUMNS)[2].cells.A;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { layOut } from "../../static/js/diagram/layout.js";
+import { hubAt, layOut } from "../../static/js/diagram/layout.js";
 import { boxOf } from "../../static/js/diagram/spots.js";
 
 const node = (lane) => ({ replicas: [{ lane }] });
@@ -27,6 +27,15 @@ test("an entry's box comes from the log that draws it", () => {
   assert.equal(find({ node: "B", index: 3 }), null);
 });
 
+test("several entries of a log share one box", () => {
+  const logs = { boxOf: ({ index }) => ({ ...ENTRY, x: 10 * index }) };
+  assert.deepEqual(boxOf({ node: "B", index: 2, last: 4 }, STATE, LAYOUT, logs), {
+    ...ENTRY,
+    x: 20,
+    width: 23,
+  });
+});
+
 test("a lane reaches from the first node to the last, on the speaker's side of the row", () => {
   for (const [lane, side] of [
     ["A", -1],
@@ -35,7 +44,9 @@ test("a lane reaches from the first node to the last, on the speaker's side of t
     const box = find({ lane });
     assert.ok(box.x < LAYOUT.nodes.A.x && box.x + box.width > LAYOUT.nodes.C.x);
     assert.ok((centre(box).y - LAYOUT.y) * side > LAYOUT.radius);
-    assert.deepEqual(centre(find({ lane, to: "B" })), { x: LAYOUT.nodes.B.x, y: centre(box).y });
+    const [place, hub] = [centre(find({ lane, to: "B" })), hubAt(LAYOUT, lane, side < 0 ? 0 : 1)];
+    assert.equal(place.x, LAYOUT.nodes.B.x);
+    for (const { y } of [place, hub]) assert.ok(box.y < y && y < box.y + box.height);
   }
 });
 

@@ -173,10 +173,11 @@ function belief(state, id) {
     : `, still believes ${knows} leads`;
 }
 
-/** Describe briefly why an OK is still pending: `C (dead)`, `1 of B, C`. Empty if nothing holds it up. @param {ClusterState} state @param {Operation} operation */
+/** Describe briefly why an OK is still pending: `C (dead)`, `B or C`, `2 of B, C, D`. Empty if nothing holds it up. @param {ClusterState} state @param {Operation} operation */
 function awaitedWords(state, operation) {
   const { more, names } = awaited(state, operation);
   if (more > names.length) return worded(`${more} more followers than there are`, state);
+  if (more === 1 && names.length === 2) return names.join(" or ");
   return `${more < names.length ? `${more} of ` : ""}${names.join(", ")}`;
 }
 

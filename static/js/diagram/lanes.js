@@ -53,7 +53,8 @@ export class Lanes {
       speakers,
       ({ node }) => node,
       ({ root, line }, speaker) => {
-        set(root, { class: `speaker ${speaker.role}${speaker.node === state.leaders[0] ? "" : " former"}` });
+        const former = speaker.node === state.leaders[0] ? "" : " former";
+        set(root, { class: `speaker ${speaker.role}${former}${overtaken(state, speaker.node)}` });
         set(line, { d: linePath(layout, speaker) });
       },
     );
@@ -202,7 +203,7 @@ function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state)
   const isBlocked = trouble.isCut && (isFetched || state.links[`${speaker.node}>${node}`]?.cut === true);
   const isElection = role !== "leader" && !isSilenced;
   set(figure.root, {
-    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark} ${speaker.tally?.kind}`}`,
+    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark} ${speaker.tally?.kind}`}${overtaken(state, speaker.node)}`,
     "aria-label": name,
     // The speaker's own box isn't a link. It belongs to the node, which has its own place in the tab order.
     "data-kind": isOwn ? "node" : "link",
@@ -263,13 +264,15 @@ function drawHub(figure, { node, lane, role, tally }, layout, state) {
   const isSmall = height < 30;
   const { kind, count, voters, needed, what, isMet } = tally;
   set(figure.root, {
-    class: `hub ${role}${isMet ? " met" : ""}`,
+    class: `hub ${role}${isMet ? " met" : ""}${overtaken(state, node)}`,
     transform: `translate(${x},${y})`,
     "data-operation": tally.operation ?? "",
   });
   set(figure.box, { x: -width / 2, y: -height / 2, width, height });
   // Without a second line, the sum itself has to say what it counts.
-  const votes = isSmall && kind === "votes" ? [`${count} vote${count === 1 ? "" : "s"}`] : [];
+  const isRace = role === "candidate" && rivalsOf(state, node).length > 0;
+  const counted = isRace ? `${count} for ${node}` : `${count} vote${count === 1 ? "" : "s"}`;
+  const votes = isSmall && kind === "votes" ? [counted] : [];
   const fits = (/** @type {string} */ words) =>
     textWidth(words, `700 ${isSmall ? 13 : 14}px ${SANS}`) <= width - 6;
   write(figure.sum, [...votes, `${count} of ${voters}`].find(fits) ?? `${count}/${voters}`);
@@ -277,7 +280,11 @@ function drawHub(figure, { node, lane, role, tally }, layout, state) {
   show(figure.small, !isSmall);
   const font = `500 11px ${SANS}`;
   const held = textWidth(`have ${what}`, font) <= width - 6 ? `have ${what}` : "have it";
-  const due = hasMixedElections(state) ? `in term ${replicaOf(state, node).term}` : `needs ${needed}`;
+  const due = hasMixedElections(state)
+    ? `in term ${replicaOf(state, node).term}`
+    : isRace
+      ? `votes for ${node}`
+      : `${needed} to win`;
   write(figure.small, kind === "copies" ? held : isMet ? "elected" : due);
   set(figure.small, { y: 14 });
 }
@@ -323,7 +330,12 @@ export class ByRoads {
         });
         set(figure.line, { d });
         set(figure.hit, { d });
-        write(figure.tag, taken.has(b) ? "" : fit(tag, room, `600 11px ${SANS}`));
+        // The label stands between two neighbours, so a longer link has to name its ends.
+        const isLong = to - from > 1.5 * layout.column && !tag.includes("→");
+        write(
+          figure.tag,
+          taken.has(b) ? "" : fit(isLong ? `${a}–${b} ${tag}` : tag, room, `600 11px ${SANS}`),
+        );
         taken.add(b);
         set(figure.tag, { x: to - layout.column / 2, y: y + 12 });
       },
@@ -370,6 +382,19 @@ export function speakersOf(state) {
   const dead = nodes.filter((node) => isSilent(state, node));
   const [newest] = dead.sort((a, b) => replicaOf(state, b).term - replicaOf(state, a).term);
   return newest === undefined ? [] : [{ node: newest, lane: 0 }];
+}
+
+/** Return the other nodes that ask for votes. @param {ClusterState} state @param {string} node */
+const rivalsOf = (state, node) =>
+  speakersOf(state)
+    .filter((each) => each.node !== node)
+    .map((each) => replicaOf(state, each.node))
+    .filter(({ role }) => role === "candidate");
+
+/** Return the class for a candidate with a rival in a later term, or nothing. @param {ClusterState} state @param {string} node */
+function overtaken(state, node) {
+  const { role, term } = replicaOf(state, node);
+  return role === "candidate" && rivalsOf(state, node).some((rival) => rival.term > term) ? " overtaken" : "";
 }
 
 /** Return whether a node died as a leader. @param {ClusterState} state @param {string} node */

@@ -212,9 +212,13 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
   const strip = stripOf(size);
   const approach = size.approach + crowd + strip + Math.min(80, slack * 0.8);
   const top = edge + othersRow + Math.min(40, slack * 0.1);
+  // What's left then keeps the heads of a lower lane's arrows apart.
+  const left =
+    slack - (above.drop - size.above.drop - tray) - Math.min(80, slack * 0.8) - Math.min(40, slack * 0.1);
+  const lower = { ...size.below, drop: size.below.drop + Math.floor(clamp(0, left, 14)) };
   const y = Math.round(top + size.client + approach + laneHeight(size, above) + radius);
   // The logs move down while somebody speaks from below the row.
-  const below = lanes > 1 ? laneHeight(size, size.below) : gapBelow(radius, column) + shares;
+  const below = lanes > 1 ? laneHeight(size, lower) : gapBelow(radius, column) + shares;
   const columnEnd = y + radius + below + LOG_GAP + (lanes > 3 ? outerStep(size.box, size.below) : 0);
   const logY = Math.round(columnEnd + (hasRows ? namesHeight : 0));
 
@@ -233,7 +237,7 @@ export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
     lanes,
     box: size.box,
     above,
-    below: size.below,
+    below: lower,
     tray,
     sharesY: lanes > 1 ? null : y + radius + gapBelow(radius, column) + 6,
     busY: top + size.client + 18,

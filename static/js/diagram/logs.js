@@ -131,7 +131,7 @@ function makeLog(layer) {
     lag: line("lag"),
     note: line("note"),
     store: line("stored"),
-    trayTitle: line("title"),
+    trayTitle: line("title tray-title"),
     terms: new Keyed(() => {
       const text = line("run");
       return { root: text, text };
@@ -193,10 +193,10 @@ function drawLog(figure, node, state, layout, common) {
     "data-log": node,
   });
   const slack = Math.max(0, layout.column - 8 - width) / 2; // Text lines may be wider than the cells.
-  const name = `${skinOf(state)?.logName(state, node) ?? "log"} of ${node}`;
+  const name = `${node}’s ${skinOf(state)?.logName(state, node) ?? "log"}`;
   const { title, lag } = headOf(name, node, wording.of(apartWords(state, node)), layout.column - 8);
   const lagWidth = lag === "" ? 0 : textWidth(lag, `600 11px ${SANS}`) + 8;
-  const long = `${name}, ${lastIndex(replica)} long`;
+  const long = `${name}, ${lastIndex(replica)} entries`;
   write(
     figure.title,
     view.first > 1 && textWidth(long, `11px ${SANS}`) <= width + slack - lagWidth ? long : title,
@@ -377,7 +377,7 @@ function drawTray(figure, replica, state, layout, y, room) {
   const isLostEntry = (/** @type {DiscardedEntry} */ entry) =>
     entry.operation !== null && state.operations[entry.operation]?.lost === true;
   show(figure.trayTitle, count > 0);
-  write(figure.trayTitle, layout.isNarrow ? `gone ${count}` : count > 1 ? `discarded ${count}` : "discarded");
+  write(figure.trayTitle, `${count > 1 ? `${count} ` : ""}${layout.isNarrow ? "gone" : "discarded"}`);
   set(figure.trayTitle, { y: y + 14 });
   let x = Math.ceil(textWidth(figure.trayTitle.textContent ?? "", `11px ${SANS}`)) + 7;
   // Show as many as fit, newest first.

@@ -83,7 +83,7 @@ export class Messages {
       .map((client) => tagAt(layout, client, linkOf(state, layout, client)?.tag ?? ""))
       .flatMap((at) => (at.width > 0 ? { at, width: at.width - 12, height: 0, size: 1 } : []));
     const single = Object.values(state.messages).filter(
-      (message) => !isInFlow(state, message) && !isRepaired(state, message),
+      (message) => !isInFlow(state, message) && !isRepaired(state, message) && !isMoot(state, message),
     );
     const messages = withoutClutter(single, this.isRealTime);
     const { activeElement } = document;
@@ -168,6 +168,13 @@ const isUnawaited = ({ settings, clients, operations }, { kind, success }) =>
 /** Return whether a message was lost to a cut that's gone now. A dead sender's last words stay. @param {ClusterState} state @param {MessageState} message */
 const isRepaired = ({ links, nodes }, { reason, source, target }) =>
   reason === "cut" && !links[`${source}>${target}`]?.cut && nodes[source]?.state !== "dead";
+
+/** Return whether a lost message about an election adds nothing: its target is dead, or the race is over. @param {ClusterState} state @param {MessageState} message */
+function isMoot(state, { kind, label, reason, source, dropped_us }) {
+  if (dropped_us === null) return false;
+  if (reason === "dead") return kind === "vote-request" || (kind === "append" && label === "–");
+  return kind === "vote-request" && source in state.nodes && replicaOf(state, source).role === "leader";
+}
 
 /**
  * Leave out lost messages that say nothing new: heartbeats to a dead node, and all but the newest on a path.
@@ -277,7 +284,7 @@ function wordsOf({ kind, label, source, success, count, routine }) {
     case "vote-request":
       return `vote ${source}?`;
     case "vote":
-      return `${source} ${success ? "✓" : "✗"}`;
+      return `${source}: ${success ? "yes" : "no"}`;
     default:
       return label;
   }
@@ -421,7 +428,9 @@ function separate(tokens, tags, isStill) {
         Math.abs(other.at.x - x) < (other.width * other.size + width) / 2 &&
         Math.abs(other.at.y - y) < (other.height * other.size + height) / 2,
     );
-  for (const token of tokens) {
+  // A client's message is soon gone, while a slow copy can be read before and after.
+  const rank = (/** @type {Token} */ { message }) => Number(message?.operation === null);
+  for (const token of tokens.toSorted((a, b) => rank(a) - rank(b))) {
     if (token.isDot || token.count === 0) continue;
     token.isDot = covers(token.at, token.width * token.size, token.height * token.size);
     if (!token.isDot) worded.push(token);
@@ -452,7 +461,7 @@ function place(token) {
   write(text, words);
   const [width, height] = isDot ? [DOT_SIZE, DOT_SIZE] : [token.width, token.height];
   // Beside the words, so that you can still read what was lost.
-  set(token.cross, { transform: isDot ? "" : `translate(${(width / 2).toFixed(1)},0)` });
+  set(token.cross, { transform: isDot ? "" : `translate(${(width / 2 + 3).toFixed(1)},0)` });
   set(pill, {
     class: isDot ? "dot" : "pill",
     x: (-width / 2).toFixed(1),

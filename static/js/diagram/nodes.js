@@ -142,12 +142,11 @@ function termLine(state, node, layout) {
   }
   if (replica.role !== "candidate") return statusOf(state, node);
   const { needed, voters } = majority(state);
-  const count = `${replica.votes.length} of ${voters}`;
-  if (hasMixedElections(state)) return `term ${replica.term}: ${count}`;
+  if (hasMixedElections(state)) return statusOf(state, node);
   // The hub has the count, and a small circle has no room for both.
-  if (layout.hasLabelsInside && layout.radius < 48 && layout.above.hub > 0) return `needs ${needed}`;
+  if (layout.hasLabelsInside && layout.radius < 48 && layout.above.hub > 0) return `${needed} to win`;
   const isShort = layout.hasLabelsInside || layout.column < 150;
-  return `${isShort ? "" : `term ${replica.term}: `}${count}, needs ${needed}`;
+  return `${isShort ? "" : `term ${replica.term}: `}${replica.votes.length} of ${voters} votes`;
 }
 
 /** Return a node's accessible name. @param {ClusterState} state @param {string} node @param {string} label */

@@ -4,7 +4,7 @@
  * line above them says what the clients were told.
  */
 import { lastIndex, operationWords, replicaOf, skinOf } from "../store.js";
-import { ANSWERS_HEIGHT, COLUMNS } from "./layout.js";
+import { ANSWERS_HEIGHT } from "./layout.js";
 import { hasTicks, isReadable, makeTick, termColour } from "./logs.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 
@@ -132,12 +132,12 @@ export function lossesOf(columns) {
   return runs;
 }
 
-/** Say what happened to the lost writes: `got an OK, but missing on B`. @param {ClusterState} state @param {Column[]} columns */
+/** Say what happened to the lost writes: `x=6 got an OK, but B doesn’t have it`. @param {ClusterState} state @param {Column[]} columns */
 export function lossWords({ leaders: [leader] }, columns) {
-  const isTold = columns.every(({ writes }) => writes.every((each) => !each.isLost || each.isTold));
-  // A write that has taken a lost one's place is inside the frame too, so say which ones are meant.
-  const isShared = columns.some((column) => hasLoss(column) && column.writes.some(({ isLost }) => !isLost));
-  return `${isShared ? "crossed out: " : ""}${isTold ? "got an OK" : "OK sent"}, ${leader === null ? "then lost" : `but missing on ${leader}`}`;
+  const lost = columns.flatMap(({ writes }) => writes.filter(({ isLost }) => isLost));
+  const [what, them] = lost.length === 1 ? [lost[0].label, "it"] : [`${lost.length} writes`, "them"];
+  const told = lost.every(({ isTold }) => isTold) ? `${what} got an OK` : `OK was sent for ${what}`;
+  return `${told}, but ${leader === null ? "no live node has" : `${leader} doesn’t have`} ${them}`;
 }
 
 // --- where they stand --------------------------------------------------------------------------------
@@ -412,9 +412,8 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
   const { width, height } = gridOf(layout);
   const isNamed = entry?.kind === "noop" && width >= NAMED_FROM;
-  // Among many entries, a new leader's empty one would hide the hole that a lost write has left.
-  const isInTheWay = !isNamed || gone !== null || layout.columns === COLUMNS;
-  const isEmpty = entry === null || (isInLoss && entry.kind === "noop" && isInTheWay);
+  // In the place of a lost write, a new leader's empty entry would hide the hole.
+  const isEmpty = entry === null || (isInLoss && entry.kind === "noop");
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
     : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}`;

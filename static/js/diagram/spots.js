@@ -1,7 +1,7 @@
 // @ts-check
 /** Places on the diagram that a text can point at, and the ring around the one it speaks of. */
 import { replicaOf } from "../store.js";
-import { laneY, portOf } from "./layout.js";
+import { hubAt, laneY, measuresOf, portOf, sideOf } from "./layout.js";
 import { set, shape, show } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
@@ -22,7 +22,10 @@ export function boxOf(spot, state, layout, logs) {
   if ("shard" in spot) return null;
   if ("lost" in spot) return logs.boxOf(spot);
   if (layout.nodes[spot.node] === undefined) return null;
-  if (spot.index !== undefined) return logs.boxOf(spot);
+  if (spot.index !== undefined) {
+    const [first, last] = [spot.index, spot.last].map((index) => logs.boxOf({ node: spot.node, index }));
+    return first && last?.y === first.y ? { ...first, width: last.x + last.width - first.x } : first;
+  }
   if (layout.tray > 0 && layout.sharesY !== null) {
     // A machine at work is about what it spends its time on.
     const width = Math.min(104, layout.column - 12);
@@ -42,11 +45,17 @@ function laneBox({ lane: speaker, to }, state, layout) {
   );
   if (lane === null || xs.length === 0) return null;
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
+  const { hub } = measuresOf(layout, lane);
+  // The count belongs inside the ring, which would otherwise run through it.
+  const outward =
+    to === undefined && hub > 0
+      ? Math.abs(hubAt(layout, speaker, lane).y - laneY(layout, lane)) + (hub - layout.box) / 2
+      : 0;
   return around({
     x: (left + right) / 2 + portOf(layout, lane),
-    y: laneY(layout, lane),
+    y: laneY(layout, lane) + (sideOf(lane) * outward) / 2,
     width: right - left + layout.box,
-    height: layout.box,
+    height: layout.box + outward,
   });
 }
 

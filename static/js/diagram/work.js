@@ -88,7 +88,10 @@ function drawShares(figure, writes, reads, { sharesY, column }) {
   for (const [line, kind] of /** @type {const} */ (["reads", "writes"]).entries()) {
     show(figure[kind], sharesY !== null && writes + reads > 0);
     const percent = kind === "reads" ? reads : writes;
-    write(figure[kind], column < 70 ? `${percent} ${kind[0]}` : `${percent}% ${kind}`);
+    write(
+      figure[kind],
+      column < 70 ? `${percent} ${kind[0]}` : `${percent}% ${column < 130 ? "" : "on "}${kind}`,
+    );
     set(figure[kind], { y: (sharesY ?? 0) + 12 + 16 * line, "font-size": column < 100 ? 11 : 14 });
   }
 }
@@ -135,7 +138,7 @@ function drawLid({ lid, box, reason, rate }, refusal, trayHalf, layout) {
   show(rate, beside > NUMBER_WIDTH);
   write(
     rate,
-    beside > 2.2 * NUMBER_WIDTH ? `${perSecond(refusal.rate)} refused` : `−${perSecond(refusal.rate)}`,
+    beside > 2.2 * NUMBER_WIDTH ? `${perSecond(refusal.rate)} refused` : `✗ ${perSecond(refusal.rate)}`,
   );
   set(rate, { x: half + 5 });
 }

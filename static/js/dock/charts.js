@@ -85,7 +85,7 @@ function lagChart(title, unit, of, none, name = "lag") {
     at: (series, us) =>
       [...of(series).keys()]
         .sort()
-        .map((node) => `${node} ${series.lagAt(node, us, of(series)) ?? "–"}`)
+        .map((node) => `${node}: ${series.lagAt(node, us, of(series)) ?? "–"}`)
         .join(", "),
     sum(series, us) {
       const worst = [...of(series)]
@@ -242,7 +242,7 @@ export class ChartsTab {
       "figcaption",
       {},
       make("b", {}, worded(chart.title)),
-      make("small", {}, worded(chart.unit)),
+      make("small", {}, `(${worded(chart.unit)})`),
       legend,
       value,
     );

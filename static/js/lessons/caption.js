@@ -68,7 +68,8 @@ export function drawMeasured(element, item) {
   element.dataset.says = says;
   element.dataset.held = String(item?.held ?? "");
   if (item === null) return element.replaceChildren();
-  told(element, item.says);
+  // A setting's results stand in a narrow column, where a line should only break between two of them.
+  told(element, item.why === null ? item.says : item.says.replace(/(?<!,) /g, "\u00a0"));
   // What came of a setting to try is neither right nor wrong.
   if (item.held && item.why !== null) return;
   element.prepend(make("span", { className: "mark" }, item.held ? "✓ " : "✗ This run went differently. "));

@@ -36,7 +36,9 @@ function simplified(text) {
     .replace(/^side \d · ([^·]+)$/, "$1")
     .replace(/^(\w) cached until .*/, "remembers $1’s address")
     .replace(/^(\w+=\S+) \+\d+$/, "$1, …")
-    .replace(/^(\d+%) ≤ .*/, "$1 are faster") // The text has the numbers for the whole run.
+    .replace(/^50% ≤ .*/, "typical") // The text has the numbers for the whole run.
+    .replace(/^99% ≤ .*/, "slowest 1%")
+    .replace(/ … \w is dead$/, " … no answer yet") // The client can't know why.
     .replace(/^(\w) → \w ([\d.]+ m?s)$/, "$2 from $1")
     .replace(/^OK (\S+)$/, "it’s $1")
     .replace(/^[12] not received, /, "") // They're only just being sent.

@@ -4,10 +4,11 @@
  * part of the run that refutes an answer.
  */
 import { byId } from "../dom.js";
-import { shape } from "../diagram/svg.js";
+import { clamp, shape } from "../diagram/svg.js";
+import { hopAt } from "../store.js";
 
-/** How long the end of a replay stays on screen. */
-const END_MS = 1200;
+/** How long the end of a replay stays on screen, at least and at most. */
+const END_MS = { least: 1200, most: 3600 };
 /** From the edge of the stage to the line, and from the line to what it points at. */
 const MARGIN = -14;
 const REACH = 24;
@@ -84,7 +85,13 @@ export class Proof {
       this.#ring();
       replay.over();
     };
-    setTimeout(end, viewUs === null ? 0 : END_MS);
+    setTimeout(end, viewUs === null ? 0 : this.#unreadMs(viewUs));
+  }
+
+  /** Return how long to hold the last picture. Its caption is the point of the replay. @param {number} timeUs */
+  #unreadMs(timeUs) {
+    const hop = hopAt(this.page.store.state?.moment, timeUs);
+    return clamp(END_MS.least, hop ? (hop.until_us - timeUs) / 1000 / hop.rate : 0, END_MS.most);
   }
 
   #draw() {
@@ -142,8 +149,9 @@ export class Proof {
     const tip = isLevel ? `H${end.x}` : `H${end.x - BEND}q${BEND},0,${BEND},${-BEND}V${end.y}`;
     const down = below > y ? 1 : -1;
     const start = Math.round(from.right);
+    const bend = Math.min(BEND, Math.abs(below - y) / 2);
     return [
-      `M${start},${y}H${x - BEND}q${BEND},0,${BEND},${down * BEND}V${below - down * BEND}q0,${down * BEND},${BEND},${down * BEND}${tip}`,
+      `M${start},${y}H${x - bend}q${bend},0,${bend},${down * bend}V${below - down * bend}q0,${down * bend},${bend},${down * bend}${tip}`,
       `${start},${y}`,
       `${end.x},${end.y}`,
     ].join(" ");
@@ -156,6 +164,9 @@ function spotOf(place) {
   if (kind === "chart") return { chart: true };
   if (kind === "lost") return { lost: true };
   if (kind === "shard") return { shard: Number(name) };
-  if (kind === "log") return { node: name, index: Number(index) };
+  if (kind === "log") {
+    const [first, last = first] = index.split("-").map(Number);
+    return { node: name, index: first, last };
+  }
   return kind === "client" ? { client: name } : kind === "lane" ? { lane: name } : { node: name };
 }

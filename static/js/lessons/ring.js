@@ -1,6 +1,6 @@
 // @ts-check
 /** Draws the ring of consistent hashing: each shard's points, the arcs that they own, and the keys. */
-import { Keyed, set, shape, write } from "../diagram/svg.js";
+import { clamp, Keyed, set, shape, write } from "../diagram/svg.js";
 import { counted } from "../shards/words.js";
 
 const RADIUS = 88;
@@ -39,6 +39,7 @@ export function hashRing(diagram) {
   const [arcs, dots, marks] = [0, 1, 2].map(() => shape("g", {}, root));
   const [total, moved] = [-2, 16].map((y) => shape("text", { y }, root));
   const owned = new Keyed(() => ({ root: shape("path", { class: "arc" }, arcs) }));
+  const stops = new Keyed(() => ({ root: shape("circle", {}, marks) }));
   const keys = new Keyed(() => ({ root: shape("circle", { class: "key", r: 3 }, dots) }));
   const points = new Keyed(() => {
     const root = shape("g", {}, marks);
@@ -55,6 +56,15 @@ export function hashRing(diagram) {
       const isLong = (end - start + 1) % 1 > 0.5;
       const d = `M${from.x},${from.y}A${RADIUS},${RADIUS} 0 ${Number(isLong)} 1 ${to.x},${to.y}`;
       set(figure.root, { d, stroke: colourOf(ring[place].shard) });
+    });
+    stops.update(ring.length > LABELLED_MAX ? ring.keys() : [], String, (figure, place) => {
+      const { x, y } = pointAt(ring[place].position, RADIUS);
+      set(figure.root, {
+        cx: x,
+        cy: y,
+        r: clamp(4.5, 60 / ring.length, 8),
+        fill: colourOf(ring[place].shard),
+      });
     });
     const positions = new Map(ring.map(({ shard, position }) => [shard, position]));
     points.update(positions.keys(), String, ({ root, point, name, count }, shard) => {

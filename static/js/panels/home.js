@@ -81,7 +81,10 @@ function withoutLeader(state, down) {
   const candidate = nodes.find((node) => !down.includes(node) && replicaOf(state, node).role === "candidate");
   if (candidate !== undefined)
     return { says: `${candidate} stops hearing from the leader, so it asks for votes.` };
-  return { says: down.length > 0 ? `${trouble(state, down[0])}.` : "Nobody leads right now." };
+  if (down.length === 0) return { says: "Nobody leads right now." };
+  const write = latest(state, "write");
+  const isUnanswered = write !== undefined && write.index !== null && write.acknowledged_us === null;
+  return { says: `${trouble(state, down[0])}.${isUnanswered ? " You have no OK yet." : ""}` };
 }
 
 /** Return the turn while the latest write is being copied, or has been. @param {ClusterState} state @param {string} leader @param {Operation} write @returns {Turn} */
@@ -135,7 +138,7 @@ function unpromised(state, leader, write) {
   return {
     says: isThere
       ? `${what} made it, although you never got an OK for it.`
-      : `Wait for a copy. ${what} is gone again, but this time you got no OK, so you know to retry.`,
+      : `Make it wait for a copy. ${leader} doesn’t have ${what}, but this time you got no OK. So you know to retry.`,
     found: ["How do you make an OK safe?", "Let it wait for a copy."],
     isLast: true,
   };
@@ -149,10 +152,10 @@ function lost(state, leader, write) {
   const old = authorOf(write) ?? "";
   if (holder === undefined)
     return {
-      says: `No. There’s a new leader, and ${old} has to match it.`,
+      says: `No. ${leader} is the leader now, so ${old} drops ${what} to match it.`,
       asks: "So how do you make an OK safe?",
       next: {
-        label: "Rewind, and make OK wait",
+        label: "Same crash, but OK waits",
         at_us: write.called_us - 1,
         commands: ["set replication quorum", command(what)],
         // At the same moment as before.
@@ -200,16 +203,14 @@ const tooLate = (write) => ({
   instead: offered(`${KEY}=${Number(write.value) + 1 || 2}`).next,
 });
 
-/** Cut a node's links for a moment, so that nothing on its way from or to it arrives. @param {ClusterState} state @param {string} node */
-const emptyLinks = ({ nodes }, node) => [
-  ...Object.keys(nodes)
+/** Cut a node's links, so that nothing on its way from or to it arrives. @param {ClusterState} state @param {string} node */
+const cuts = ({ nodes }, node) =>
+  Object.keys(nodes)
     .filter((other) => other !== node)
-    .map((other) => `cut ${node} ${other}`),
-  "heal",
-];
+    .map((other) => `cut ${node} ${other}`);
 
 /** @param {ClusterState} state @param {string} leader */
-const powerCut = (state, leader) => [`kill ${leader}`, ...emptyLinks(state, leader)];
+const powerCut = (state, leader) => [...cuts(state, leader), `kill ${leader}`, "heal"];
 
 /** @param {ClusterState} state @param {string} node @returns {Press} */
 const bringBack = (state, node) => ({
@@ -217,7 +218,7 @@ const bringBack = (state, node) => ({
   commands:
     state.nodes[node].state === "paused"
       ? [`resume ${node}`]
-      : [...emptyLinks(state, node), `restart ${node}`],
+      : [...cuts(state, node), "heal", `restart ${node}`],
 });
 
 // --- facts ---------------------------------------------------------------------------------------
@@ -277,6 +278,10 @@ export class Panel {
   constructor(page) {
     this.page = page;
     wording.of = toVisitor;
+    const narrow = matchMedia("(max-width: 900px)");
+    const arrange = () => void page.diagram.showLogs(narrow.matches ? "rows" : "columns", 3);
+    narrow.addEventListener("change", arrange);
+    arrange();
     byId("next").addEventListener("click", () => {
       const { next, isLast } = this.#turn;
       if (isLast) location.assign(byId("next").dataset.lesson ?? address("lessons"));
@@ -359,6 +364,7 @@ export class Panel {
     const isWatched = next === undefined && !isLast;
     const box = byId("turn");
     box.toggleAttribute("data-watched", isWatched);
+    box.toggleAttribute("data-sending", this.#isActing); // A press's commands would each flash a caption.
     box.toggleAttribute("data-last", isLast === true);
     document.body.toggleAttribute("data-begun", !isFirst);
     setText(byId("asked"), isWatched ? this.#asked : "");
@@ -392,6 +398,7 @@ const marked = (text) =>
 export function toVisitor(text) {
   return withoutDetails(text)
     .replace(/^Client 1(?:( \w+)s\b)?/, "You$1")
+    .replace(/^\d+ (behind|extra).*/, "")
     .replace("get its", "get your")
     .replace("client 1", "you");
 }

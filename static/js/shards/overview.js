@@ -58,7 +58,10 @@ export class Overview {
     set(this.root, { width: width * zoom, height: height * zoom, viewBox: `0 0 ${width} ${height}` });
     this.root.classList.toggle("narrow", grid.isNarrow);
     for (const name of ["--least", "--needs"]) this.host.style.setProperty(name, `${grid.least}px`);
-    set(this.headline, { y: grid.centre - grid.radius - 18 });
+    set(this.headline, {
+      class: state.resharding ? "headline" : "headline idle",
+      y: grid.centre - grid.radius - 18,
+    });
     write(this.headline, fit(headline(state), width - 28, `14px ${SANS}`));
     this.machines.update(Object.keys(state.nodes), String, (figure, node) =>
       drawMachine(figure, node, state, grid),

@@ -128,7 +128,7 @@ function drawActor(figure, actor, state, layout) {
   const whole = marked ? `${says}: ${marked.join(" ") || "none"}` : says;
   const size = { x: -width / 2, y: -height / 2, width, height };
   set(figure.root, {
-    class: `actor${isNeeded ? " needed" : ""}`,
+    class: `actor ${actor}${isNeeded ? " needed" : ""}`,
     transform: `translate(${x},${Math.round(y)})`,
   });
   set(figure.box, size);

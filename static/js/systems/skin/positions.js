@@ -1,6 +1,6 @@
 // @ts-check
 /** A system's own marks on the logs: a bar for each position, the high watermark, and errant transactions. */
-import { CELL_PITCH, POSITION_PITCH } from "../../diagram/layout.js";
+import { ANSWERS_HEIGHT, CELL_PITCH, POSITION_PITCH } from "../../diagram/layout.js";
 import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../../diagram/svg.js";
 import { lastIndex, replicaOf, skinOf } from "../../store.js";
 
@@ -37,6 +37,11 @@ export class Positions {
         (bar, position) => drawBar(bar, position, positions.indexOf(position), slots),
       );
       drawWatermark(figure.watermark, skin?.fetches ? slots : [], replica.commit_index);
+      const edge = slots.find(({ index }) => index === replica.commit_index);
+      const isNamed = skin?.fetches && layout.rowPitch > 0 && node === state.leaders[0];
+      write(figure.name, isNamed && edge ? "↑ high watermark" : "");
+      const bottom = layout.logY + ANSWERS_HEIGHT + Object.keys(state.nodes).length * layout.rowPitch;
+      if (edge) set(figure.name, { x: edge.x + edge.width - 4, y: bottom + 12 });
       figure.offsets.update(
         skin?.fetches && layout.rowPitch === 0 ? slots : [],
         ({ index }) => String(index),
@@ -62,6 +67,7 @@ function makeMarks(layer) {
     errantBox: shape("rect", { rx: 5, y: -10, height: 20 }, errant),
     errantWords: shape("text", { y: 4 }, errant),
     watermark: shape("path", { class: "watermark" }, root),
+    name: shape("text", { class: "watermark-name" }, root),
     offsets: new Keyed(() => ({ root: shape("text", { class: "offset" }, root) })),
     bars: new Keyed(() => makeBar(root)),
   };
