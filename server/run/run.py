@@ -42,15 +42,16 @@ from server.narration.words import joined
 from server.run.branches import TimedCommand
 from server.run.document import ConfigurationState
 from server.run.feed import Feed
-from server.run.fetching import FetchMoments, FetchPicture
+from server.run.fetching import FetchPicture
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
 from server.run.hops import Hop
 from server.run.meter import Meter
 from server.run.moments import Moments
+from server.run.moments.fetching import FetchMoments
+from server.run.moments.streaming import StreamingMoments
 from server.run.pacing import Pacer, slowest
 from server.run.scenario import Scenario, ScriptPlayer
 from server.run.state import Patch, Picture
-from server.run.streaming import StreamingMoments
 from server.systems import TEXTBOOK, System, settings_of, system_of
 
 LEDGER_LINES = 100

@@ -10,7 +10,9 @@ from server.cluster.events import Event
 from server.cluster.messages import AppendEntriesReply, CancelRequest, ClientReply
 from server.guarantees import Finding
 from server.narration.agents import DEMOTIONS, key_sentence
-from server.run.moments import ANSWERING, CRASH_US, Moments
+from server.run.moments import Moments
+from server.run.moments.operations import ANSWERING
+from server.run.moments.teller import CRASH_US
 
 
 class StreamingMoments(Moments):

@@ -1,0 +1,389 @@
+"""Key moments: captions for the few events that decide, and how slowly time passes during each.
+
+A *hop* runs from one link of a causal chain to the next: from a client's request to its arrival, from there
+until the entry is on disk, and so on. The end of a flight or a flush is known when it begins, so a hop's pace
+is known at once, live as well as in the past. If something else comes first, such as a crash, it begins a hop
+of its own.
+
+Only what a person or a script did is told, never background traffic. One chain is told at a time: a crash, an
+election or a loss comes first, then the newest operation.
+
+`Teller` shows captions, `OperationMoments` follows one operation, and `Moments` adds the cluster's events.
+`streaming.py` and `fetching.py` adapt that to PostgreSQL and Kafka.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from server.cluster import events
+from server.cluster.events import Event
+from server.cluster.messages import (
+    AppendEntries,
+    RequestVote,
+    RequestVoteReply,
+)
+from server.guarantees import Finding
+from server.language.facts import replicas_of
+from server.narration.binlog import trouble
+from server.narration.words import opening
+from server.run.hops import chained, end_us, make_hop, remaining
+from server.run.moments.operations import OperationMoments
+from server.run.moments.teller import CRASH_US, HOLD_US, LOSS_US
+from server.run.moments.words import noun_of, some, them, verb_for, writes_of
+
+
+class Moments(OperationMoments):
+    """Adds crashes, elections and losses. It must see every event after `Picture` has."""
+
+    def __init__(self, state: Mapping[str, Any], is_real_time: bool = False) -> None:
+        super().__init__(state, is_real_time)
+        self._trials: dict[tuple[str, int], int] = {}
+        """When each node first asked if it could win a term."""
+        self._campaigns: dict[tuple[str, int], int] = {}
+        """The first term in which each node has asked for a shard's votes, since a leader last started."""
+        self._deposed = ("", -1)
+        """The last leader that gave way to a newer one, and when."""
+        self._stepped: events.LeaderStepped | None = None
+        """The last time that a leader or a candidate became a follower."""
+        self._dropping: dict[tuple[str, int], int] = {}
+        """For each node and shard, the index of a truncation whose caption covers the next one too."""
+        self._is_healed = False
+        """True from a repair of the network until an old leader is about to hear from the new one."""
+        self._woken = ("", -1)
+        """The last node that woke up, and when."""
+        self._waiting = ""
+        """The last caption about followers that wait for a silent leader."""
+        self._refusal = ""
+        """Why a node last refused its vote."""
+        self._objectors: dict[tuple[Any, ...], list[str]] = {}
+        """The nodes that found a candidate's log behind, in the last election that had any."""
+
+    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> None:
+        """Take in an event and what the judges found."""
+        follow = _FOLLOWERS.get(type(event))
+        if follow is not None:
+            self._shard = getattr(event, "shard", None)
+            if not self._shard or self._shard < len(self._state["shards"]):
+                follow(self, event)
+        if findings:
+            self._on_findings(event, findings)
+
+    def _candidates(self, term: int) -> list[str]:
+        in_term = [name for name in self._voters if self._replica(name)["term"] == term]
+        return [name for name in in_term if self._replica(name)["role"] == "candidate"]
+
+    def _on_message_sent(self, event: events.MessageSent) -> None:
+        super()._on_message_sent(event)
+        match event.message:
+            case AppendEntries() as message:
+                if self._is_healed:
+                    self._tell_reunion(event, message)
+            case RequestVote() as message:
+                self._on_vote_requested(event, message)
+            case RequestVoteReply() as message:
+                self._on_vote_sent(event, message)
+            case message if message.kind == "hand-over":
+                text = f"{event.source} hands its job over to {event.target}."
+                self._show(event, text, [event.source], event.arrives_at_us, is_about_cluster=True)
+            case _:
+                pass
+
+    # --- crashes, elections and losses --------------------------------------------------------------
+
+    def _on_node_killed(self, event: events.NodeKilled) -> None:
+        settings = self._state["settings"]
+        is_process = settings.get("streaming") or settings.get("transaction-ids", "none") != "none"
+        dead = self._gather(("killed", event.at_us), event.node)
+        die = (
+            verb_for("crash", dead)
+            if is_process or "real" in self._state
+            else f"{verb_for('lose', dead)} power"
+        )
+        self._tell_silence(event, event.node, f"{some(dead, f'{len(dead)} nodes')} {die}.")
+
+    def _on_node_paused(self, event: events.NodePaused) -> None:
+        self._tell_silence(event, event.node, f"{event.node} freezes. To the others, it looks dead.")
+
+    def _tell_silence(self, event: Event, node: str, text: str) -> None:
+        """Say that a node has fallen silent and, if it led, how long the others wait."""
+        missed = self._missed_hop if self._missed_us == event.at_us else None
+        self._show(
+            event, text, [node], event.at_us + self._scaled(CRASH_US), tone="bad", is_about_cluster=True
+        )
+        if missed is not None:
+            self._then(missed["text"], missed["place"], end_us(missed) + self._scaled(CRASH_US), tone="bad")
+        if self._state["shards"] or (self._replica(node) or {}).get("role") != "leader":
+            return  # With several shards, each waits by itself.
+        others = [
+            name for name in self._voters if self._state["nodes"][name]["state"] == "up" and name != node
+        ]
+        if (ring_us := self._first_timeout_us(others)) is not None:
+            self._waiting = f"No more heartbeats come from {node}, so the timers run down."
+            self._then(self._waiting, others, ring_us, is_quiet=True)
+        elif (key := self._state.get("leader_key")) and key["holder"] == node:
+            self._then(f"{node}'s leader key has to expire first.", [node], key["until_us"], is_quiet=True)
+
+    def _first_timeout_us(self, nodes: list[str]) -> int | None:
+        alarms = [self._replica(name)["election_at_us"] for name in nodes if name in self._voters]
+        return min((at_us for at_us in alarms if at_us is not None), default=None)
+
+    def _on_timer_set(self, event: events.ElectionTimerSet) -> None:
+        """Prolong the wait for a silent leader if its last heartbeat was still on the way."""
+        hops = remaining(self.hop, event.at_us)
+        if not hops or (wait := hops.pop())["text"] != self._waiting:
+            return
+        if (ring_us := self._first_timeout_us(wait["place"]) or 0) > wait["until_us"]:
+            times = max(wait["from_us"], event.at_us), ring_us
+            longer = make_hop(
+                event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", True
+            )
+            self.hop = chained([*hops, longer])
+
+    def _on_network_changed(self, event: events.NetworkPartitioned | events.NetworkHealed) -> None:
+        self._is_healed = isinstance(event, events.NetworkHealed)
+        text = (
+            "The network is repaired." if self._is_healed else "The network splits. No message gets across."
+        )
+        self._show(event, text, self._state["nodes"], event.at_us + self._scaled(HOLD_US))
+
+    def _tell_reunion(self, event: events.MessageSent, message: AppendEntries) -> None:
+        """Follow the first message that will tell an old leader about the new one."""
+        old = replicas_of(self._state, event.shard).get(event.target)
+        is_replaced = old is not None and old["role"] == "leader" and old["term"] < message.term
+        if is_replaced and self._reaches(event.source, event.target):
+            self._is_healed = False
+            text = f"Now a message from {event.source} can get through to {event.target}."
+            self._show(event, text, [event.source, event.target], event.arrives_at_us)
+
+    def _on_node_resumed(self, event: events.NodeResumed) -> None:
+        self._woken = (event.node, event.at_us)
+        if self.hop is not None:
+            is_own = self.hop["place"] == [event.node] and self.hop["then"] is not None
+            if is_own or self.hop["text"] == self._waiting:
+                self.hop = None  # The others have stopped waiting for it.
+        text = f"{event.node} wakes up and reads the messages it missed."
+        self._show(event, text, [event.node], event.at_us + self._scaled(HOLD_US))
+
+    def _on_node_restarted(self, event: events.NodeRestarted) -> None:
+        text = f"{event.node} is back, with what was on its disk."
+        self._show(event, text, [event.node], event.at_us + self._scaled(CRASH_US), is_about_cluster=True)
+
+    def _on_vote_requested(self, event: events.MessageSent, message: RequestVote) -> None:
+        source, term = event.source, message.term
+        if (
+            self._is_real_time
+            and message.is_trial
+            and self._trials.setdefault((source, term), event.at_us) < event.at_us
+        ):
+            return  # Without a majority, it asks again every second or two.
+        asking = self._candidates(term)
+        first_term = term if message.is_trial else self._campaigns.setdefault((source, event.shard), term)
+        text = f"{source}'s timer runs out. It votes for itself and asks the others."
+        if message.is_trial:
+            text = f"{source} hears no leader. It asks if it could win an election."
+        elif message.is_transfer:
+            text = f"{source} has been told to take over, and asks for votes."
+        elif len(asking) > 1:
+            text = f"{some(asking, f'{len(asking)} candidates')} ask for votes at the same time."
+        elif first_term < term:
+            text = f"{source} tries again in term {term}. The old votes no longer count."
+        until_us = self._arrival_us(event, lambda each: each["kind"] == "vote-request")
+        self._show(event, text, [source], until_us, tone="vote", is_about_cluster=True)
+
+    def _on_vote_refused(self, event: events.VoteRefused) -> None:
+        self._refusal = event.reason
+
+    def _on_vote_sent(self, event: events.MessageSent, message: RequestVoteReply) -> None:
+        voter, candidate = event.source, event.target
+        if message.is_trial or self._state["leaders"][event.shard] == candidate:
+            return
+        ballot = ("votes", event.shard, candidate, message.term)
+        is_behind = not message.granted and self._refusal == "log is behind"
+        if message.granted or is_behind:
+            self._gather(ballot, *([voter] if message.granted else []))
+            if is_behind:
+                self._objectors = {ballot: [*self._objectors.get(ballot, []), voter]}
+            text = self._ballots(event, message.term, sorted(self._objectors.get(ballot, [])))
+        elif self._topic[:1] == ("votes",) and self.hop is not None and self.hop["from_us"] == event.at_us:
+            return  # A vote that's given at the same time matters more.
+        else:
+            because = {
+                "already voted": "it has voted in this term already",
+                "older term": f"{candidate}'s term is over",
+            }
+            why = because.get(self._refusal)
+            text = f"{voter} doesn't vote for {candidate}{f': {why}' if why else ''}."
+        until_us = self._arrival_us(
+            event, lambda each: each["kind"] == "vote" and each["target"] == candidate
+        )
+        place = (
+            [*self._gathered, *self._objectors.get(ballot, [])] if message.granted or is_behind else [voter]
+        )
+        self._show(event, text, [*place, candidate], until_us, tone="vote", is_about_cluster=True)
+
+    def _ballots(self, event: events.MessageSent, term: int, objectors: list[str]) -> str:
+        """Say who has voted for a candidate so far, and who has found its log behind."""
+        candidate, votes = event.target, self._gathered
+        yes = f"{some(votes, f'{len(votes)} nodes')} {verb_for('vote', votes)} for {candidate}."
+        if objectors:
+            who = some(objectors, f"{len(objectors)} nodes")
+            no = f"{who} {verb_for('say', objectors)} no, because {candidate}'s log is behind."
+            return f"{yes} {no}" if votes else no
+        if (stepped := self._stepped) and stepped.node in votes and stepped.at_us == event.at_us:
+            if stepped.was != "leader":
+                return f"It's a new term, so {stepped.node} can vote again. {yes}"
+            steps_down = f"{stepped.node} steps down"
+            return f"{steps_down}. {yes}" if len(votes) > 1 else f"{steps_down} and votes for {candidate}."
+        if len(votes) == 1 and len(self._candidates(term)) > 1:
+            return f"{votes[0]} says yes to {candidate}, so it has to say no to anyone else."
+        return yes
+
+    def _on_vote_counted(self, event: events.VoteCounted) -> None:
+        voters, count = len(self._voters), len(event.votes)
+        needed = voters // 2 + 1
+        if count < needed:
+            text = f"{event.node} has {count} of {voters} votes. It needs {needed}."
+            rivals = set(self._candidates(self._replica(event.node)["term"])) - {event.node}
+            if len(rivals) == 1:
+                [rival] = rivals
+                theirs = len(self._replica(rival)["votes"])
+                text = f"{event.node} has {count} votes and {rival} has {theirs}. A winner needs {needed}."
+            until_us = self._arrival_us(
+                event, lambda each: each["kind"] == "vote" and each["target"] == event.node
+            )
+            self._show(event, text, [event.node], until_us, tone="vote", is_about_cluster=True)
+
+    def _on_leader_started(self, event: events.LeaderStarted) -> None:
+        self._campaigns.clear()
+        count, voters = len(event.votes), len(self._voters)
+        texts = {
+            "elected": f"{event.node} has {count} of {voters} votes, a majority. It's the new leader.",
+            "promoted": f"{event.node} is promoted. It's the leader now.",
+            "took key": f"{event.node} gets the leader key, so its agent promotes it.",
+            "handed over": f"{event.node} takes over as leader.",
+            "resumed": f"As far as {event.node} knows, it's still the leader.",
+        }
+        if self._topic[:3] == ("votes", event.shard, event.node) and len(self._gathered) >= count:
+            # More nodes have voted than the count shows.
+            texts["elected"] = (
+                f"{event.node} wins as soon as it has counted {count} of {voters} votes, a majority."
+            )
+        if event.how in texts:
+            text, until_us = texts[event.how], event.at_us + self._scaled(HOLD_US)
+            is_replaced = event.how == "resumed" and self._state["leaders"][event.shard] != event.node
+            tone = "bad" if is_replaced else "good"
+            self._show(event, text, [event.node], until_us, tone=tone, is_about_cluster=True)
+
+    def _on_promotion_deferred(self, event: events.PromotionDeferred) -> None:
+        text = f"{event.node} waits until the old leader's lease is over. Then it leads."
+        self._show(event, text, [event.node], event.until_us, is_quiet=True, is_about_cluster=True)
+
+    def _on_leader_stepped(self, event: events.LeaderStepped) -> None:
+        because = {
+            "lease expired": "its lease has run out",
+            "no majority": "no majority answers it",
+            "removed": "it leaves the cluster",
+        }
+        self._stepped = event
+        if event.was == "leader" and self._state["leaders"][event.shard] not in (None, event.node):
+            because["higher term"] = "it has heard about the new leader"
+            self._deposed = (event.node, event.at_us)
+        if event.reason in because:
+            text = f"{event.node} stops leading: {because[event.reason]}."
+            if self._woken == self._deposed == (event.node, event.at_us):
+                text = f"{event.node} wakes up, hears about the new leader and steps down."
+            until_us = event.at_us + self._scaled(CRASH_US)
+            self._show(event, text, [event.node], until_us, is_about_cluster=True)
+
+    def _on_trouble(self, event: Any) -> None:
+        if self._state["settings"].get("transaction-ids", "none") != "none" and (text := trouble(event)):
+            until_us = event.at_us + self._scaled(LOSS_US)
+            self._show(event, text, [event.node], until_us, tone="bad", is_about_cluster=True)
+
+    def _on_log_truncated(self, event: events.LogTruncated) -> None:
+        names = [entry.label for entry in event.entries if entry.key is not None]
+        is_told = self._dropping.pop((event.node, event.shard), None) == event.from_index + len(event.entries)
+        if event.reason in ("conflict", "rewind") and names and not is_told:
+            doomed = self._conflicting(event)
+            if doomed:
+                self._dropping[event.node, event.shard] = event.from_index
+            names = [*doomed, *names]
+            text = f"{event.node} drops {writes_of(names)}: the new leader doesn't have {them(names)}."
+            if self._deposed == (event.node, event.at_us):
+                self.hop = None  # The picture shows both at once, so one caption has to tell both.
+                text = f"{event.node} hears from the new leader, steps down and drops {writes_of(names)}."
+            self._tell_loss(event, text, [event.node])
+        self._on_trouble(event)
+
+    def _conflicting(self, event: events.LogTruncated) -> list[str]:
+        """Return the writes that a follower will drop next, when the leader's own entries arrive."""
+        leader = self._state["leaders"][event.shard]
+        terms = {each["index"]: each["term"] for each in self._replica(leader)["log"]} if leader else {}
+        return [
+            each["label"]
+            for each in self._replica(event.node)["log"]
+            if each["operation"] is not None and terms.get(each["index"], 0) > each["term"]
+        ]
+
+    def _on_findings(self, event: Event, findings: Sequence[Finding]) -> None:
+        """Tell which acknowledged writes are lost."""
+        numbers = [
+            number
+            for finding in findings
+            if finding.promise == "durable" and not finding.held
+            for number in finding.operations
+        ]
+        lost = [
+            self._state["operations"][str(each)] for each in numbers if str(each) in self._state["operations"]
+        ]
+        if not lost:
+            return
+        self._shard = lost[0]["shard"]
+        leader = self._state["leaders"][self._shard]
+        names = [noun_of(each) for each in lost]
+        where = "on any running node" if leader is None else f"in {leader}'s log"
+        text = opening(f"{writes_of(names)} got an OK, but {verb_for('are', names)}n't {where}.")
+        self._tell_loss(event, text, [] if leader is None else [leader])
+
+    def _tell_loss(self, event: Event, text: str, place: list[str]) -> None:
+        """Tell of a loss, after its cause if that happened at the same moment."""
+        if self.hop is not None and self.hop["from_us"] == event.at_us and self._is_about_cluster:
+            self._then(text, place, end_us(self.hop) + self._scaled(LOSS_US), tone="bad")
+        else:
+            self._show(
+                event, text, place, event.at_us + self._scaled(LOSS_US), tone="bad", is_about_cluster=True
+            )
+
+
+_FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
+    events.CommandAccepted: Moments._on_command,
+    events.OperationStarted: Moments._on_operation_started,
+    events.OperationEnded: Moments._on_operation_ended,
+    events.EntryAppended: Moments._on_entry_appended,
+    events.EntryReceived: Moments._on_entry_received,
+    events.ErrantWritten: Moments._on_trouble,
+    events.ReplicationStopped: Moments._on_trouble,
+    events.StandbyDiverged: Moments._on_trouble,
+    events.RelayLogAwaited: Moments._on_trouble,
+    events.WriteAcknowledged: Moments._on_write_acknowledged,
+    events.RequestRefused: Moments._on_request_refused,
+    events.ReadDeferred: Moments._on_read_deferred,
+    events.MessageSent: Moments._on_message_sent,
+    events.MessageDelivered: Moments._on_message_delivered,
+    events.MessageDropped: Moments._on_message_dropped,
+    events.NetworkPartitioned: Moments._on_network_changed,
+    events.NetworkHealed: Moments._on_network_changed,
+    events.NodeResumed: Moments._on_node_resumed,
+    events.NodeKilled: Moments._on_node_killed,
+    events.NodePaused: Moments._on_node_paused,
+    events.NodeRestarted: Moments._on_node_restarted,
+    events.ElectionTimerSet: Moments._on_timer_set,
+    events.VoteRefused: Moments._on_vote_refused,
+    events.VoteCounted: Moments._on_vote_counted,
+    events.LeaderStarted: Moments._on_leader_started,
+    events.PromotionDeferred: Moments._on_promotion_deferred,
+    events.LeaderStepped: Moments._on_leader_stepped,
+    events.LogTruncated: Moments._on_log_truncated,
+}

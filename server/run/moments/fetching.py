@@ -1,0 +1,95 @@
+"""The key moments of a cluster whose followers fetch."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+from typing import Any
+
+from server.cluster import events
+from server.cluster.events import Event
+from server.cluster.messages import ClientReply
+from server.cluster.protocols.fetch.messages import CONTROLLER, Fetch, Records
+from server.guarantees import Finding
+from server.narration.fetching import ERRORS, decision
+from server.narration.words import entry_text, listed
+from server.run.moments import Moments
+from server.run.moments.operations import CONFIRMING, COPYING, SAVING
+from server.run.moments.teller import CRASH_US
+
+
+class FetchMoments(Moments):
+    """Tells a write as a fetch's answer and the next fetch, and a failover as the controller's decision."""
+
+    @cached_property
+    def _assignments(self) -> dict[int, events.AssignmentChanged]:
+        return {}
+
+    def observe(self, event: Event, findings: Sequence[Finding] = ()) -> None:
+        """Take in an event and what the judges found."""
+        before = self.hop
+        self._shard = getattr(event, "shard", None)
+        match event:
+            case events.MessageSent(message=Records() as records):
+                self._on_records_sent(event, records)
+            case events.MessageSent(message=Fetch() as fetch):
+                self._on_fetch_sent(event, fetch)
+            case events.AssignmentChanged():
+                self._on_assignment(event)
+            case events.NodeKilled():
+                self._tell_silence(event, event.node, f"{event.node} crashes.")
+                self._on_findings(event, findings)
+            case events.EntryAppended() if self._followed(event.entry.operation):
+                self._phase = SAVING  # Nobody waits for a disk, so that isn't a hop.
+            case events.EntryReceived():
+                if self._followed(event.entry.operation) and self._phase == COPYING:
+                    self._phase = CONFIRMING
+            case events.OperationEnded() if (self._followed(event.operation) or {}).get(
+                "replication"
+            ) == "nobody":
+                super().observe(event, findings)
+                self.hop = before  # The request is still on its way.
+            case _:
+                super().observe(event, findings)
+
+    def _on_records_sent(self, event: events.MessageSent, records: Records) -> None:
+        operation = self._followed(self._operation)
+        is_cut = self._state["links"].get(f"{event.source}>{event.target}", {}).get("cut")
+        if is_cut or self._state["nodes"][event.target]["state"] != "up":
+            return
+        entry = next((each for each in records.entries if each.operation == self._operation), None)
+        if operation and entry and operation["waits_for"] and self._phase in (SAVING, COPYING):
+            targets = self._gather(("copies", self._operation, event.source), event.target)
+            self._phase = COPYING
+            fetch = "fetches" if len(targets) == 1 else "fetch"
+            text = f"{listed(targets)} {fetch} {entry_text(entry)} from {event.source}."
+            self._show(event, text, [event.source, *targets], event.arrives_at_us)
+
+    def _on_fetch_sent(self, event: events.MessageSent, fetch: Fetch) -> None:
+        operation = self._followed(self._operation)
+        if operation is None or self._phase != CONFIRMING or event.shard != operation["shard"]:
+            return
+        if fetch.last_index - fetch.new_count < operation["index"] <= fetch.last_index:
+            sources = self._gather(("confirmations", self._operation), event.source)
+            text = f"The next fetch tells {event.target} that the record has reached {listed(sources)}."
+            self._show(event, text, [*sources, event.target], event.arrives_at_us)
+
+    def _on_assignment(self, event: events.AssignmentChanged) -> None:
+        telling = decision(self._assignments.get(event.shard), event)
+        self._assignments[event.shard] = event
+        if telling is not None:
+            place, until_us = [event.leader or CONTROLLER], event.at_us + self._scaled(CRASH_US)
+            self._show(event, telling.plain, place, until_us, tone=telling.tone, is_about_cluster=True)
+
+    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
+        if message.outcome in ERRORS:
+            return f"{node} answers {ERRORS[message.outcome]}."
+        if message.outcome == "ok" and operation["kind"] == "read":
+            key = operation["key"]
+            found = f"nothing for {key}" if message.value is None else f"{key}={message.value}"
+            return f"{node} finds {found} below its high watermark."
+        if message.outcome == "ok" and operation["replication"] == "sync":
+            if len(self._holders) == 1:
+                return f"{node} is the only replica in sync, so it says OK."
+            return f"Every replica in the ISR has the record, so {node} says OK."
+        return super()._answer(node, message, operation)

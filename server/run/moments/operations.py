@@ -1,0 +1,370 @@
+"""The captions that follow one read or write, from the request to its answer."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from server.cluster import commands, events
+from server.cluster.acknowledge import policy_and_level
+from server.cluster.messages import (
+    AppendEntries,
+    AppendEntriesReply,
+    ClientReply,
+    ClientRequest,
+    LogEntry,
+)
+from server.language.facts import replicas_of
+from server.narration.standbys import ANSWERS
+from server.run.hops import Hop
+from server.run.moments.teller import HOLD_US, LOSS_US, Teller
+from server.run.moments.words import ending, noun_of, request_of, some, verb_for, writes_of
+
+BURST_US = 300_000
+"""Operations of the same kind that start closer together than this pass at normal speed."""
+SERIES_US = 10_000
+"""So does one that starts as soon as the last one has ended: a script repeats what has just been told."""
+ATTEMPTS_TOLD = 2
+"""Real clients retry many times a second, so only their first attempts get a caption."""
+
+_OPERATIONS = (commands.Write, commands.Read, commands.CompareAndSet, commands.Delete)
+ASKING, SAVING, COPYING, CONFIRMING, ANSWERING = range(1, 6)
+"""The phases of an operation. Once a later one has begun, events of an earlier one aren't told."""
+
+
+_ASKS_AGAIN = {
+    "names": ("asks {} again, because that address is cached", "looks the leader up again, and finds {}"),
+    "proxy": ("asks {} again, through its proxy", "asks {}, through its proxy"),
+}
+"""Another attempt at the same node and at a different one, for each `discovery` that has only one address."""
+
+
+class OperationMoments(Teller):
+    """Tells of the newest operation that a person or a script started."""
+
+    def __init__(self, state: Mapping[str, Any], is_real_time: bool = False) -> None:
+        super().__init__(state, is_real_time)
+        self._command = -1
+        """The event of the last command."""
+        self._starts_operation = False
+        self._acts: dict[int, None] = {}
+        """The operations that weren't started by background traffic."""
+        self._started: tuple[str, int] = ("", -BURST_US)
+        """Kind and start of the last of them."""
+        self._ended_us = -SERIES_US
+        """When one of them last ended."""
+        self._operation: int | None = None
+        """The operation being told."""
+        self._phase = 0
+        self._asked, self._asked_us = "", 0
+        """The node that its client last sent it to, and when."""
+        self._holders: tuple[str, ...] = ()
+        """The nodes that had the write when it was acknowledged."""
+        self._carried: dict[int, tuple[LogEntry, ...]] = {}
+        """The entries of each message in flight."""
+        self._missed_us = -1
+        self._missed: dict[str, list[str]] = {}
+        """The writes that each follower missed because of the cuts at one moment."""
+        self._missed_hop: Hop | None = None
+        self._too_few_for: int | None = None
+        """The operation that was refused because too few replicas are in sync."""
+
+    def _keeps_retrying(self, operation: Mapping[str, Any]) -> bool:
+        return self._is_real_time and operation["attempts"] > ATTEMPTS_TOLD
+
+    def _lacking(self, operation: Mapping[str, Any]) -> list[str]:
+        """Return the running nodes that don't have a write yet.
+
+        Those that are cut off only matter if no follower has it."""
+        lacking = [
+            name
+            for name, replica in replicas_of(self._state, operation["shard"]).items()
+            if self._state["nodes"][name]["state"] == "up"
+            and name != operation["node"]
+            and not any(
+                entry["index"] == operation["index"] and entry["term"] == operation["term"]
+                for entry in replica["log"]
+            )
+        ]
+        reached = [name for name in self._voters if self._reaches(operation["node"], name)]
+        has_copy = set(reached) - {operation["node"], *lacking}
+        return [name for name in lacking if name in reached or not has_copy]
+
+    def _followed(self, number: int | None) -> Mapping[str, Any] | None:
+        """Return the operation with this number if it's the one being told."""
+        if number is None or number != self._operation:
+            return None
+        found: Mapping[str, Any] | None = self._state["operations"].get(str(number))
+        return found
+
+    # --- operations ---------------------------------------------------------------------------------
+
+    def _on_command(self, event: events.CommandAccepted) -> None:
+        self._command = event.sequence
+        self._starts_operation = isinstance(event.command, _OPERATIONS)
+
+    def _on_operation_started(self, event: events.OperationStarted) -> None:
+        if event.cause != self._command or not self._starts_operation:
+            return
+        self._acts[event.operation] = None
+        (kind, at_us), self._started = self._started, (event.operation_kind, event.at_us)
+        is_burst = event.at_us - at_us < self._scaled(BURST_US)
+        if kind == event.operation_kind and (
+            is_burst or event.at_us - self._ended_us < self._scaled(SERIES_US)
+        ):
+            self._operation = None
+            if is_burst and not self._is_about_cluster:
+                self.hop = None
+            return
+        self._operation, self._phase = event.operation, ASKING
+
+    def _on_entry_appended(self, event: events.EntryAppended) -> None:
+        operation = self._followed(event.entry.operation)
+        if operation is not None:
+            self._phase = SAVING
+            text = f"{event.node} saves {noun_of(operation)} in its log."
+            self._show(event, text, [event.node], self._flushed_us(event, event.node))
+
+    def _on_entry_received(self, event: events.EntryReceived) -> None:
+        operation = self._followed(event.entry.operation)
+        topic = ("received", self._operation, event.at_us)
+        if operation is not None and (self._phase == COPYING or self._topic == topic):
+            self._phase = CONFIRMING
+            nodes = self._gather(topic, event.node)
+            receive = f"{some(nodes, f'{len(nodes)} followers')} {verb_for('receive', nodes)}"
+            text = f"{receive} {noun_of(operation)} and {verb_for('save', nodes)} it."
+            self._show(event, text, nodes, self._flushed_us(event, event.node))
+
+    def _on_write_acknowledged(self, event: events.WriteAcknowledged) -> None:
+        if event.operation == self._operation:
+            self._holders = event.held_by
+
+    def _on_request_refused(self, event: events.RequestRefused) -> None:
+        if self._followed(event.operation):
+            self._too_few_for = event.operation if event.reason == "too few in sync" else None
+
+    def _on_read_deferred(self, event: events.ReadDeferred) -> None:
+        if (operation := self._followed(event.operation)) is None:
+            return
+        node, reader = event.node, f"client {operation['client']}"
+        because = {
+            "proof": f"{node} first checks with a majority that it still leads.",
+            "session": f"{node} is missing a write that {reader} knows about, so the read waits.",
+            "leader": f"{node} checks with the leader before it answers.",
+            "staleness": f"{node} isn't sure its data is fresh enough, so it waits.",
+            "commit": f"{node} waits until what it would show is committed.",
+        }
+        text = because.get(event.reason, f"{node} first applies what's in its log.")
+        until_us = self._arrival_us(event, lambda message: node in (message["source"], message["target"]))
+        self._show(event, text, [node], until_us)
+
+    def _on_operation_ended(self, event: events.OperationEnded) -> None:
+        operation = self._followed(event.operation)
+        if event.operation in self._acts:
+            del self._acts[event.operation]
+            self._ended_us = event.at_us
+        if operation is None:
+            return
+        self._operation, self._shard = None, operation["shard"]
+        if operation["returned_us"] == operation["called_us"]:
+            self.hop = None  # It only prepared the scene.
+            return
+        who = f"Client {event.client}"
+        is_ok = event.outcome == "ok"
+        text, tone = ending(who, operation), "good" if is_ok else "bad"
+        late = self._lacking(operation) if is_ok and operation["index"] is not None else []
+        if late:
+            # The caption is still read when they get it, so it must stay true.
+            have = verb_for("have", late)
+            text = f"{who} gets its OK before {some(late, 'some nodes')} {have} {noun_of(operation)}."
+        elif operation["stale"]:
+            tone = "bad"
+        elif event.outcome == "failed" and self._too_few_for == event.operation:
+            text = f"{text.removesuffix('.')}: too few replicas are in sync."
+        self._show(event, text, [event.client], event.at_us + self._scaled(HOLD_US), tone=tone)
+
+    # --- messages -----------------------------------------------------------------------------------
+
+    def _on_message_sent(self, event: events.MessageSent) -> None:
+        match event.message:
+            case AppendEntries() as message:
+                if message.entries:
+                    self._carried[event.message_id] = message.entries
+                    self._on_copy_sent(event, message)
+            case AppendEntriesReply() as message:
+                if self._operation is not None and message.success:
+                    self._on_confirmation_sent(event, message)
+            case ClientRequest(operation=number):
+                operation = self._followed(number)
+                if operation is not None and not self._keeps_retrying(operation):
+                    text = f"Client {event.source} {self._asking(event.target, operation)}."
+                    self._phase, self._asked, self._asked_us = ASKING, event.target, event.at_us
+                    self._show(event, text, [event.source, event.target], event.arrives_at_us)
+            case ClientReply() as message:
+                operation = self._followed(message.operation)
+                if operation is not None and (message.outcome == "ok" or not self._keeps_retrying(operation)):
+                    self._phase = ANSWERING
+                    text = self._answer(event.source, message, operation)
+                    tone = "good" if message.outcome == "ok" and not operation["stale"] else "info"
+                    self._show(event, text, [event.target, event.source], event.arrives_at_us, tone=tone)
+            case _:
+                pass
+
+    def _asking(self, node: str, operation: Mapping[str, Any]) -> str:
+        if operation["attempts"] == 1:
+            return f"asks {node} {request_of(operation)}"
+        usual = ("asks {} again", "asks {} instead")
+        same, other = _ASKS_AGAIN.get(self._state["settings"]["discovery"], usual)
+        return (same if node == self._asked else other).format(node)
+
+    def _on_copy_sent(self, event: events.MessageSent, message: AppendEntries) -> None:
+        operation = self._followed(self._operation)
+        if operation is None or self._phase not in (SAVING, COPYING) or operation["waits_for"] is None:
+            return  # If the OK needs no copy, it's told first.
+        is_later = self._phase == COPYING and self.hop is not None and self.hop["from_us"] < event.at_us
+        if is_later and not self._reaches(event.source, event.target):
+            return
+        if any(entry.operation == self._operation for entry in message.entries):
+            targets = self._gather(("copies", self._operation, event.source), event.target)
+            self._phase = COPYING
+            text = f"{event.source} sends {noun_of(operation)} to {some(targets, 'every follower')}."
+            until_us = self._arrival_us(event, lambda each: each["count"] > 0 and each["target"] in targets)
+            self._show(event, text, [event.source, *targets], until_us)
+
+    def _on_confirmation_sent(self, event: events.MessageSent, message: AppendEntriesReply) -> None:
+        operation = self._followed(self._operation)
+        if operation is None or operation["index"] is None or self._phase != CONFIRMING:
+            return
+        if event.shard != operation["shard"]:
+            return
+        _, level = self._policy(event.target, operation)
+        if getattr(message, f"{level}_index") < operation["index"]:
+            return
+        topic = ("confirmations", self._operation)
+        if self._topic == topic and event.source in self._gathered:
+            return  # Every answer to a heartbeat says it again.
+        sources = self._gather(topic, event.source)
+        what = f"applying {noun_of(operation)}" if level == "applied" else noun_of(operation)
+        text = f"{some(sources, 'The followers')} {verb_for('confirm', sources)} {what}."
+        until_us = self._arrival_us(
+            event, lambda each: each["kind"] == "reply" and each["count"] > 0 and each["source"] in sources
+        )
+        self._show(event, text, [*sources, event.target], until_us)
+
+    def _on_message_delivered(self, event: events.MessageDelivered) -> None:
+        self._carried.pop(event.message_id, None)
+        self._tell_stuck(event)
+
+    def _on_message_dropped(self, event: events.MessageDropped) -> None:
+        entries = self._carried.pop(event.message_id, ())
+        if event.reason == "dead" or (event.reason == "cut" and entries):
+            self._tell_stuck(event)
+        operations = self._state["operations"]
+        mine = [
+            each.label
+            for each in entries
+            if operations.get(str(each.operation), {}).get("background") is False
+        ]
+        if mine and event.reason == "cut" and event.cause == self._command:
+            self._tell_missed(event, mine)
+
+    def _tell_missed(self, event: events.MessageDropped, names: list[str]) -> None:
+        """Say which writes a cut has kept from the followers; of several cuts, show the one that cost least:
+        what it cost is missing everywhere."""
+        if self._missed_us != event.at_us:
+            self._missed_us, self._missed = event.at_us, {}
+        self._missed.setdefault(event.target, []).extend(names)
+        fewest = min(self._missed.values(), key=len)
+        targets = [target for target, missed in self._missed.items() if missed == fewest]
+        text = f"{writes_of(fewest)} {verb_for('do', fewest)}n't reach {some(targets, 'any follower')}."
+        if worse := [target for target in self._missed if target not in targets]:
+            text += f" {some(worse, 'The others')} {verb_for('miss', worse)} even more."
+        place, until_us = [event.source, *targets], event.at_us + self._scaled(LOSS_US)
+        self._show(event, text, place, until_us, tone="bad", is_about_cluster=True)
+        self._missed_hop = self.hop
+
+    def _tell_stuck(self, event: events.MessageDelivered | events.MessageDropped) -> None:
+        """Say so when the operation being told can't end until the client gives up."""
+        operation = self._followed(self._operation)
+        if operation is None or self._phase == ANSWERING:
+            return
+        message = self._state["messages"].get(str(event.message_id))
+        awaited, node = operation["waits_for"], operation["target"]
+        policy = self._policy(node, operation)[0]
+        if awaited is None and self._phase == SAVING and policy in ("quorum", "sync"):
+            # The state only says what the newest leader waits for, and this one has been replaced.
+            voters = self._voters
+            more = len(voters) // 2 if policy == "quorum" else len(voters) - 1
+            awaited = {"nodes": [name for name in voters if name != node], "more": more}
+        if message is not None and message["operation"] == operation["id"]:
+            text = f"{event.target} is dead, so nobody answers client {operation['client']}."
+            place = [event.target]
+        elif awaited is not None:
+            place = [name for name in awaited["nodes"] if not self._reaches(node, name)]
+            if len(awaited["nodes"]) - len(place) >= awaited["more"]:
+                return
+            silent = f"{some(place, 'The others')} can't answer"
+            text = f"{silent}, so the OK has to wait."
+            replicas = replicas_of(self._state, operation["shard"])
+            if any(each["role"] == "leader" and name in place for name, each in replicas.items()):
+                place = [node]  # Or the caption would point at the other leader's count.
+        else:
+            return
+        self._phase, self._shard = ANSWERING, operation["shard"]
+        until_us = self._asked_us + self._state["settings"]["operation-timeout"]
+        self._show(event, text, place, until_us, tone="bad", is_quiet=True)
+
+    def _policy(self, leader: str, operation: Mapping[str, Any]) -> tuple[str, str]:
+        own = self._state["nodes"].get(leader, {}).get("settings", {})
+        return policy_and_level({**self._state["settings"], **own}, operation["replication"])
+
+    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
+        """Say what a node answers, and which rule allows it to."""
+        noun, key = noun_of(operation), operation["key"]
+        if message.outcome == "refused":
+            if message.leader is None:
+                return f"{node} isn't the leader and doesn't know who is."
+            if self._state["settings"]["discovery"] in _ASKS_AGAIN:
+                return f"{node} isn't the leader, so it refuses."
+            return f"{node} isn't the leader. It tells client {operation['client']} to ask {message.leader}."
+        if message.outcome in ANSWERS:
+            return ANSWERS[message.outcome].format(node=node, noun=noun)
+        if message.outcome == "moved":
+            return f"{key} belongs to another shard now, so {node} refuses."
+        if message.outcome == "too few":
+            return f"Too few followers are in sync, so {node} refuses."
+        if message.outcome == "busy":
+            return f"{node}'s queue is full, so it refuses."
+        if operation["kind"] == "read":
+            replica = self._replica(node)
+            unapplied = [each for each in replica["log"] if each["index"] > replica["applied_index"]]
+            if (
+                operation["stale"]
+                and replica["role"] != "leader"
+                and any(each["key"] == key for each in unapplied)
+            ):
+                found = "nothing" if message.value is None else f"{key}={message.value}"
+                return f"{node} hasn't applied the newest write yet, so the read finds {found}."
+            if message.value is None:
+                return f"{node} has no value for {key}."
+            late = " It hasn't seen the newest write." if operation["stale"] else ""
+            return f"{node} finds {key}={message.value} in its own copy.{late}"
+        if message.outcome == "failed":
+            return f"{key} has another value, so {node} changes nothing."
+        others = [holder for holder in self._holders if holder != node]
+        followers = [name for name in self._voters if name != node]
+        policy, level = self._policy(node, operation)
+        match policy:
+            case "async":
+                return f"{node} says OK without waiting for {some(followers, 'the others')}."
+            case "quorum":
+                return f"{node} says OK, because a majority has {noun}."
+            case "sync":
+                return f"Every follower has {noun}, so {node} says OK."
+            case _ if (self._replica(node)["semi_sync"] or {}).get("needed") == 0:
+                return f"{node} has stopped waiting for followers, so it says OK."
+            case _:
+                enough = some(others, "Enough followers")
+                if level == "applied":
+                    return f"{enough} {verb_for('have', others)} applied {noun}, so {node} says OK."
+                return f"{enough} also {verb_for('have', others)} {noun}, so {node} says OK."

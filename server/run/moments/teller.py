@@ -1,0 +1,104 @@
+"""What every caption needs: showing a hop, and asking the visible state."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from server.cluster.events import Event
+from server.language.facts import replicas_of
+from server.run.hops import Hop, chained, end_us, make_hop, remaining
+
+HOLD_US = 220_000
+"""How long the last hop of a chain lasts, in virtual time."""
+LOSS_US = 480_000
+CRASH_US = 350_000
+REAL_TIME_SCALE = 1000
+"""In a run in real time, messages and all of these durations are this many times shorter."""
+
+
+class Teller:
+    """Keeps the caption to show next."""
+
+    def __init__(self, state: Mapping[str, Any], is_real_time: bool = False) -> None:
+        self._state = state
+        self._is_real_time = is_real_time
+        self.hop: Hop | None = None
+        """The newest hop, with those that follow it under `then`. It may already be over."""
+        self._shard: int | None = None
+        """The shard of the event being followed; None if it's about a whole machine."""
+        self._is_about_cluster = False
+        """True if the hop is about the cluster rather than an operation."""
+        self._topic: tuple[Any, ...] = ()
+        self._gathered: list[str] = []
+        """The names in a caption that grows while more nodes do the same."""
+
+    # --- showing a hop ------------------------------------------------------------------------------
+
+    def _scaled(self, duration_us: int) -> int:
+        """Return one of this module's durations on the run's time scale."""
+        return duration_us // REAL_TIME_SCALE if self._is_real_time else duration_us
+
+    def _show(
+        self,
+        event: Event,
+        text: str,
+        place: Iterable[str],
+        until_us: int,
+        *,
+        tone: str = "info",
+        is_quiet: bool = False,
+        is_about_cluster: bool = False,
+    ) -> None:
+        """Begin a hop now. If `is_quiet`, nothing happens until it ends, so time may pass quickly."""
+        is_busy = self._is_about_cluster and self.hop is not None and end_us(self.hop) > event.at_us
+        if is_busy and not is_about_cluster:
+            return
+        self._is_about_cluster = is_about_cluster and not is_quiet
+        self.hop = make_hop(event.sequence, self._shard, text, place, event.at_us, until_us, tone, is_quiet)
+
+    def _then(
+        self, text: str, place: Iterable[str], until_us: int, *, tone: str = "info", is_quiet: bool = False
+    ) -> None:
+        """Add a hop that begins when the newest one ends."""
+        hops = remaining(self.hop, -1)
+        sequence, from_us = hops[-1]["sequence"], hops[-1]["until_us"]
+        if until_us > from_us:
+            hop = make_hop(sequence, self._shard, text, place, from_us, until_us, tone, is_quiet)
+            self.hop = chained([*hops, hop])
+
+    def _gather(self, topic: tuple[Any, ...], *names: str) -> list[str]:
+        """Add names to those already told about the same topic, and return them all."""
+        if topic != self._topic:
+            self._topic, self._gathered = topic, []
+        self._gathered = sorted({*self._gathered, *names})
+        return self._gathered
+
+    # --- what the state says ------------------------------------------------------------------------
+
+    def _replica(self, node: str) -> Mapping[str, Any]:
+        replica: Mapping[str, Any] = self._state["nodes"][node]["replicas"][self._shard or 0]
+        return replica
+
+    def _flushed_us(self, event: Event, node: str) -> int:
+        """Return when a flush that starts now is done."""
+        own = self._state["nodes"][node]["settings"]
+        return event.at_us + int(own.get("flush", self._state["settings"]["flush"]))
+
+    def _arrival_us(self, event: Event, is_awaited: Callable[[Mapping[str, Any]], bool]) -> int:
+        """Return when the first of certain messages in flight arrives, or a short while from now."""
+        arrivals = [
+            each["arrives_us"]
+            for each in self._state["messages"].values()
+            if each["dropped_us"] is None and each["shard"] == self._shard and is_awaited(each)
+        ]
+        return min(arrivals, default=event.at_us + self._scaled(HOLD_US))
+
+    @property
+    def _voters(self) -> list[str]:
+        return [name for name, each in replicas_of(self._state, self._shard or 0).items() if each["voter"]]
+
+    def _reaches(self, source: str, target: str) -> bool:
+        """Return whether a node is running, and gets what `source` sends it."""
+        link = self._state["links"].get(f"{source}>{target}")
+        return self._state["nodes"][target]["state"] == "up" and not (link and link["cut"])

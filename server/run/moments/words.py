@@ -1,0 +1,69 @@
+"""The phrases that captions are made of."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from server.narration.words import listed, spoken
+
+NAMES_MAX = 3
+"""A list longer than this is summed up."""
+
+
+def noun_of(operation: Mapping[str, Any]) -> str:
+    """Return a write's name for a sentence: `x=1`, `x:1→2`, `the delete of x`."""
+    match operation["kind"]:
+        case "write":
+            return f"{operation['key']}={operation['value']}"
+        case "cas":
+            return f"{operation['key']}:{operation['expected'] or '∅'}→{operation['value']}"
+        case kind:
+            return f"the {kind} of {operation['key']}"
+
+
+def request_of(operation: Mapping[str, Any]) -> str:
+    """Return what a client asks for: `to write x=1`, `for the value of x`."""
+    kind, noun = operation["kind"], noun_of(operation)
+    key = operation["key"]
+    asked = {"write": f"to write {noun}", "cas": f"to change {noun}", "read": f"for the value of {key}"}
+    return asked.get(kind, f"to {kind} {key}")
+
+
+def ending(who: str, operation: Mapping[str, Any]) -> str:
+    """Say how an operation ended for its client."""
+    noun, key, value = noun_of(operation), operation["key"], operation["result"]
+    outcome = operation["outcome"]
+    if operation["kind"] == "read":
+        if outcome != "ok":
+            return f"{who} gets no answer."
+        if value is None:
+            return f"{who} gets an empty result."
+        return f"{who} reads {key}={value}{', an old value' if operation['stale'] else ''}."
+    if outcome == "unknown":
+        return f"{who} gives up. The write may or may not have happened."
+    if outcome == "failed":
+        return f"{who} learns that {noun} didn't happen."
+    return f"{who} gets its OK after {spoken(operation['returned_us'] - operation['called_us'])}."
+
+
+def some(names: Sequence[str], sum_up: str) -> str:
+    """Return a list of names, or something shorter if there are many."""
+    return listed(names) if 0 < len(names) <= NAMES_MAX else sum_up
+
+
+def writes_of(names: Sequence[str]) -> str:
+    return some(names, f"{len(names)} writes")
+
+
+def them(names: Sequence[str]) -> str:
+    return "it" if len(names) == 1 else "them"
+
+
+def verb_for(verb: str, subjects: Sequence[str]) -> str:
+    """Return a verb that fits one or several subjects."""
+    if len(subjects) != 1:
+        return verb
+    return {"are": "is", "have": "has", "do": "does", "crash": "crashes", "miss": "misses"}.get(
+        verb, f"{verb}s"
+    )
