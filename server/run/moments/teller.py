@@ -1,4 +1,4 @@
-"""What every caption needs: showing a hop, and asking the visible state."""
+"""The base of all captions: it shows a hop, and reads the visible state."""
 
 from __future__ import annotations
 

@@ -53,10 +53,12 @@ def some(names: Sequence[str], sum_up: str) -> str:
 
 
 def writes_of(names: Sequence[str]) -> str:
+    """Return the names of a few writes, or how many there are."""
     return some(names, f"{len(names)} writes")
 
 
 def them(names: Sequence[str]) -> str:
+    """Return the pronoun for one or several writes."""
     return "it" if len(names) == 1 else "them"
 
 
@@ -64,6 +66,5 @@ def verb_for(verb: str, subjects: Sequence[str]) -> str:
     """Return a verb that fits one or several subjects."""
     if len(subjects) != 1:
         return verb
-    return {"are": "is", "have": "has", "do": "does", "crash": "crashes", "miss": "misses"}.get(
-        verb, f"{verb}s"
-    )
+    irregular = {"are": "is", "have": "has", "do": "does", "crash": "crashes", "miss": "misses"}
+    return irregular.get(verb, f"{verb}s")
