@@ -134,11 +134,11 @@ STORY = [
     ),
     (
         "No. B is the leader now, so A drops x=2 to match it. So how do you make an OK safe?",
-        "Same crash, but OK waits",
+        "Replay, but wait for a copy",
         True,
     ),
     (
-        "Make it wait for a copy. B doesn’t have x=2, but this time you got no OK. So you know to retry.",
+        "This time, you got no OK. x=2 still didn’t reach B, but you know that you have to retry.",
         None,
         False,
     ),

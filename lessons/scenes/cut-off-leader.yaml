@@ -5,6 +5,6 @@ about: >-
 seed: 3
 settings: { replication: async, failover: manual, jitter: 0, operation-timeout: 2s }
 script:
-  - wait 1s
+  - wait 700ms
   - partition A client 1 | B C client 2
   - wait 1500ms

@@ -20,7 +20,7 @@ script:
   - write x 1 by 1
   - wait until store(B).x == 1 and store(C).x == 1
   - set latency 1200ms
-  - set client-latency 800ms
+  - set client-latency 500ms
   - set flush 50ms
   - set apply 20ms
   - expect log(A) == log(B) and log(B) == log(C)

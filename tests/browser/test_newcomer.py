@@ -67,10 +67,10 @@ def test_five_presses_tell_the_story(home: Visitor) -> None:
     press(home, "Bring A back")
     says(home, "No. B is the leader now, so A drops x=2 to match it.", "So how do you make an OK safe?")
     expect(home.cell("A", "x=2")).to_have_count(0)
-    press(home, "Same crash, but OK waits")
+    press(home, "Replay, but wait for a copy")
     says(
         home,
-        "Make it wait for a copy. B doesn’t have x=2, but this time you got no OK. So you know to retry.",
+        "This time, you got no OK. x=2 still didn’t reach B, but you know that you have to retry.",
     )
     expect(lost).to_have_count(0)
     expect(page.locator("#found li")).to_have_text(

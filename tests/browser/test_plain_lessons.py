@@ -209,6 +209,16 @@ def test_settings_to_try_keep_their_results(page: Page) -> None:
     expect(following).to_be_visible()
 
 
+def test_no_loss_is_not_marked_as_a_loss(page: Page) -> None:
+    page.goto("/lessons/failover?step=right")
+    for option, marks in (("c", 1), ("b", 0)):
+        page.locator(f"[data-item={option}] button").click()
+        measured = page.locator(f"[data-item={option}] .measured")
+        hurry(page)
+        expect(measured).to_contain_text("lost", timeout=LONG_MS)
+        expect(measured.locator("[data-means=lost]")).to_have_count(marks)
+
+
 def test_only_what_the_lesson_needs_is_there(page: Page) -> None:
     """A plain lesson has no controls or guarantees until the learner explores freely."""
     page.goto("/lessons/lost-after-ok?step=bet")

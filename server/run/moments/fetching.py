@@ -87,7 +87,7 @@ class FetchMoments(Moments):
         if message.outcome == "ok" and operation["kind"] == "read":
             key = operation["key"]
             found = f"nothing for {key}" if message.value is None else f"{key}={message.value}"
-            return f"{node} finds {found} below its high watermark."
+            return f"{node} only looks as far as its high watermark, and finds {found}."
         if message.outcome == "ok" and operation["replication"] == "sync":
             if len(self._holders) == 1:
                 return f"{node} is the only replica in sync, so it says OK."

@@ -41,7 +41,7 @@ def ending(who: str, operation: Mapping[str, Any]) -> str:
             return f"{who} gets an empty result."
         return f"{who} reads {key}={value}{', an old value' if operation['stale'] else ''}."
     if outcome == "unknown":
-        return f"{who} gives up. The write may or may not have happened."
+        return f"{who} gives up, with no way to tell if the write went through."
     if outcome == "failed":
         return f"{who} learns that {noun} didn't happen."
     return f"{who} gets its OK after {spoken(operation['returned_us'] - operation['called_us'])}."

@@ -266,7 +266,7 @@ export class Diagram {
       },
     );
     this.#drawFlows(state, layout);
-    this.messages.draw(state, layout, this.#isStill);
+    this.messages.draw(state, layout, this.#isStill, layout.isNarrow ? this.lanes.hubsShown : []);
     this.#pointer?.draw(state, layout, this.logs, this.#emphasised);
     this.host.dispatchEvent(new Event("drawn"));
   }
@@ -397,7 +397,12 @@ const makeRing = (layer) => () => {
 
 /** @param {ClusterState} state @param {string} node */
 function hasRing(state, node) {
-  return state.nodes[node].state === "up" && replicaOf(state, node).election_at_us !== null;
+  // A candidate's timer starts again at once. A full ring would deny that it has just run out.
+  const isAsking = (/** @type {MessageState} */ { kind, source, dropped_us }) =>
+    kind === "vote-request" && source === node && dropped_us === null;
+  const { election_at_us, role } = replicaOf(state, node);
+  if (role === "candidate" && Object.values(state.messages).some(isAsking)) return false;
+  return state.nodes[node].state === "up" && election_at_us !== null;
 }
 
 // --- regions of a partition ----------------------------------------------------------------------

@@ -27,6 +27,9 @@ const DIRECTION_WIDTH = 80;
 const EACH_WAY_WIDTH = 120;
 
 export class Lanes {
+  /** @type {(import("./messages.js").Words & { root: SVGElement })[]} */
+  #hubs = [];
+
   /** @param {Element} layer @param {Element} above a layer over the messages, which come out from behind the hubs */
   constructor(layer, above) {
     /** @type {Keyed<LaneFigure>} */
@@ -63,11 +66,22 @@ export class Lanes {
       ({ key }) => key,
       (figure, drop) => drawDrop(figure, drop, layout, state),
     );
+    this.#hubs = [];
     this.hubs.update(
       speakers.filter(({ tally, lane }) => tally !== null && measuresOf(layout, lane).hub > 0),
       ({ node }) => node,
-      (figure, speaker) => drawHub(figure, speaker, layout, state),
+      (figure, speaker) => {
+        drawHub(figure, speaker, layout, state);
+        const { node, lane } = speaker;
+        const [width, height] = [hubWidth(layout, lane), measuresOf(layout, lane).hub];
+        this.#hubs.push({ root: figure.root, at: hubAt(layout, node, lane), width, height, size: 1 });
+      },
     );
+  }
+
+  /** The hubs that the page's style sheet doesn't hide. */
+  get hubsShown() {
+    return this.#hubs.filter(({ root }) => getComputedStyle(root).display !== "none");
   }
 }
 
@@ -279,7 +293,7 @@ function drawHub(figure, { node, lane, role, tally }, layout, state) {
   set(figure.sum, { y: isSmall ? 5 : -1, "font-size": isSmall ? 13 : 15 });
   show(figure.small, !isSmall);
   const font = `500 11px ${SANS}`;
-  const held = textWidth(`have ${what}`, font) <= width - 6 ? `have ${what}` : "have it";
+  const held = textWidth(`have ${what}`, font) <= width - 6 ? `have ${what}` : "confirmed";
   const due = hasMixedElections(state)
     ? `in term ${replicaOf(state, node).term}`
     : isRace

@@ -379,8 +379,11 @@ export function lanePath(layout, lane, speaker, node, isAnswer) {
 // --- clients -------------------------------------------------------------------------------------
 
 /** How far left of a node's centre the clients' links pass its hub. @param {Layout} layout */
-const asideOf = ({ column, tray }) =>
-  tray > 0 ? Math.min(36, column * 0.36) : Math.min(56, column * 0.5 - 2);
+function asideOf({ column, tray, sidesY }) {
+  // On a partition's border, a link would look cut.
+  const margin = sidesY === undefined ? 2 : column * 0.16;
+  return tray > 0 ? Math.min(36, column * 0.36) : Math.min(56, column * 0.5 - margin);
+}
 
 /**
  * Return the path from a client to a node: down, across at a height of its own, and past the hub on its left.

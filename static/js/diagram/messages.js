@@ -68,20 +68,21 @@ export class Messages {
     this.onGone = onGone;
     this.isStill = false;
     this.isRealTime = false;
-    /** The labels on the clients' links. @type {Words[]} */
+    /** The labels that messages keep clear of. @type {Words[]} */
     this.tags = [];
     // In Chromium, an SVG element that listens for the focus becomes a tab stop itself.
     for (const kind of ["focusin", "focusout"])
       layer.closest("div")?.addEventListener(kind, () => this.tokens.used.forEach(place));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place */
-  draw(state, layout, isStill) {
+  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs those that would cover a message for much of its way */
+  draw(state, layout, isStill, hubs = []) {
     this.isStill = isStill;
     this.isRealTime = state.pace !== undefined;
     this.tags = Object.keys(layout.clients)
       .map((client) => tagAt(layout, client, linkOf(state, layout, client)?.tag ?? ""))
       .flatMap((at) => (at.width > 0 ? { at, width: at.width - 12, height: 0, size: 1 } : []));
+    this.tags.push(...hubs);
     const single = Object.values(state.messages).filter(
       (message) => !isInFlow(state, message) && !isRepaired(state, message) && !isMoot(state, message),
     );

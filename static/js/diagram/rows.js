@@ -4,9 +4,9 @@
  * line above them says what the clients were told.
  */
 import { lastIndex, operationWords, replicaOf, skinOf } from "../store.js";
-import { ANSWERS_HEIGHT } from "./layout.js";
+import { ANSWERS_HEIGHT, COLUMNS } from "./layout.js";
 import { hasTicks, isReadable, makeTick, termColour } from "./logs.js";
-import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./spots.js").Box} Box */
@@ -43,7 +43,7 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
 
 /** The widest that a column gets where there are few of them. */
 const PITCH_MAX = 130;
-/** From this width, a cell has room to explain the empty entry that begins a term. */
+/** From this width, a cell has room for a word such as “missing”. */
 const NAMED_FROM = 72;
 
 // --- what the logs hold ------------------------------------------------------------------------------
@@ -411,9 +411,13 @@ function makeCell(layer) {
 function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
   const { width, height } = gridOf(layout);
-  const isNamed = entry?.kind === "noop" && width >= NAMED_FROM;
-  // In the place of a lost write, a new leader's empty entry would hide the hole.
-  const isEmpty = entry === null || (isInLoss && entry.kind === "noop");
+  const leads = wording.of(cell.leads);
+  const leadsSize = width >= NAMED_FROM ? 12 : 11;
+  const isNamed =
+    entry?.kind === "noop" && leads !== "" && textWidth(leads, `${leadsSize}px ${SANS}`) <= width - 6;
+  // Among many entries, a new leader's empty one would hide the hole that a lost write has left.
+  const isInTheWay = !isNamed || layout.columns === COLUMNS || (gone !== null && height < 28);
+  const isEmpty = entry === null || (isInLoss && entry.kind === "noop" && isInTheWay);
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
     : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}`;
@@ -434,13 +438,13 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
     isEmpty
       ? fitted(gone ?? (isInLoss ? (width >= NAMED_FROM ? "missing" : "–") : ""))
       : isNamed
-        ? cell.leads
+        ? leads
         : fitted(entry.label),
   );
   set(figure.label, {
     x: width / 2,
     y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < PITCH_MAX - 20) ? 4 : 0),
-    "font-size": isNamed && !isEmpty ? 12 : size,
+    "font-size": isNamed && !isEmpty ? leadsSize : size,
   });
   show(figure.gone, isReplaced);
   write(figure.gone, isReplaced ? fitLabel(gone, width - (layout.isNarrow ? 10 : 34), `10px ${MONO}`) : "");

@@ -40,6 +40,7 @@ function simplified(text) {
     .replace(/^99% ≤ .*/, "slowest 1%")
     .replace(/ … \w is dead$/, " … no answer yet") // The client can't know why.
     .replace(/^(\w) → \w ([\d.]+ m?s)$/, "$2 from $1")
+    .replace(/^\d+ entries$/, "log update")
     .replace(/^OK (\S+)$/, "it’s $1")
     .replace(/^[12] not received, /, "") // They're only just being sent.
     .replace(/^(still believes|still trusts|lookup found) .*/, "");

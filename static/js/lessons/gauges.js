@@ -34,22 +34,21 @@ function leaseRings(diagram) {
   const figures = new Keyed(() => {
     const root = shape("g", {}, layer);
     const ring = shape("circle", { pathLength: 100, transform: "rotate(-90)" }, root);
-    return { root, ring, label: shape("text", {}, root), time: shape("text", {}, root) };
+    return { root, ring, label: shape("text", {}, root) };
   });
   return (state, { nodes, radius }, timeUs) =>
     figures.update(
       Object.entries(state.gauges?.leases ?? {}).filter(([node]) => node in nodes),
       ([node]) => node,
-      ({ root, ring, label, time }, [node, { from_us, until_us }]) => {
+      ({ root, ring, label }, [node, { from_us, until_us }]) => {
         const left = clamp(0, (until_us - timeUs) / Math.max(1, until_us - from_us), 1);
         set(root, { transform: `translate(${nodes[node].x},${nodes[node].y})`, class: left ? "" : "over" });
         set(ring, { r: radius + 8, "stroke-dasharray": `${(100 * left).toFixed(1)} 200` });
-        set(label, { x: 0.75 * radius + 12, y: -0.75 * radius - 22 });
-        setText(label, left ? "lease" : "expired");
         // What's left by the node's own clock, which may be slow.
         const clock = Number(state.nodes[node].settings.clock ?? 100) / 100;
-        set(time, { x: 0.75 * radius + 12, y: -0.75 * radius - 6 });
-        setText(time, left ? seconds((until_us - timeUs) * clock, 1) : "");
+        const time = seconds((until_us - timeUs) * clock, 1);
+        set(label, { y: 0.68 * radius, "font-size": clamp(11, 0.22 * radius, 14) });
+        setText(label, left ? `${radius > 55 ? "lease: " : ""}${time}` : "expired");
       },
     );
 }

@@ -36,7 +36,7 @@ export function markAll(root) {
 /** Turn plain text into nodes, with `backticks` set as code and *stars* as emphasis. @param {string} text @returns {(Node | string)[]} */
 export function words(text) {
   return text
-    .replace(/\b(0[*`]*) `lost`/, "$1 lost") // That's good news, so it mustn't be red.
+    .replace(/\b(0[*`]*\s)`lost`/, "$1lost") // That's good news, so it mustn't be red.
     .split("`")
     .flatMap((part, place) => (place % 2 === 0 ? emphasised(part) : mark(make("code", {}, part))));
 }

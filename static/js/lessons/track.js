@@ -4,7 +4,11 @@
 /** @param {HTMLElement} root @param {string} _lesson @param {Page} page */
 export function start(root, _lesson, page) {
   const step = /** @type {HTMLElement} */ (root.closest("[data-step]")).dataset.step ?? "";
-  const show = () => (root.hidden = page.store.lesson?.done.includes(step) !== true);
+  const show = () => {
+    const wasHidden = root.hidden;
+    root.hidden = page.store.lesson?.done.includes(step) !== true;
+    if (wasHidden) requestAnimationFrame(() => root.scrollIntoView({ block: "nearest" }));
+  };
   document.addEventListener("lesson:changed", show);
   show();
   root

@@ -138,7 +138,7 @@ function unpromised(state, leader, write) {
   return {
     says: isThere
       ? `${what} made it, although you never got an OK for it.`
-      : `Make it wait for a copy. ${leader} doesn’t have ${what}, but this time you got no OK. So you know to retry.`,
+      : `This time, you got no OK. ${what} still didn’t reach ${leader}, but you know that you have to retry.`,
     found: ["How do you make an OK safe?", "Let it wait for a copy."],
     isLast: true,
   };
@@ -155,7 +155,7 @@ function lost(state, leader, write) {
       says: `No. ${leader} is the leader now, so ${old} drops ${what} to match it.`,
       asks: "So how do you make an OK safe?",
       next: {
-        label: "Same crash, but OK waits",
+        label: "Replay, but wait for a copy",
         at_us: write.called_us - 1,
         commands: ["set replication quorum", command(what)],
         // At the same moment as before.
@@ -398,7 +398,7 @@ const marked = (text) =>
 export function toVisitor(text) {
   return withoutDetails(text)
     .replace(/^Client 1(?:( \w+)s\b)?/, "You$1")
-    .replace(/^\d+ (behind|extra).*/, "")
+    .replace(/^(\d+ (behind|extra).*|\w leads|new leader)$/, "")
     .replace("get its", "get your")
     .replace("client 1", "you");
 }

@@ -32,6 +32,8 @@ const ROW_SQUEEZED = 20;
 const ROW_MAX = 70;
 /** A column this wide has room for words below its machine. */
 const WORDS_FROM = 88;
+/** From this height, a row has room for a request above its replicas. */
+const PILL_ABOVE_FROM = 56;
 const PILL_FONT = `600 12px ${MONO}`;
 /** @type {Record<Operation["outcome"], string>} */
 const OUTCOMES = { pending: "…", ok: "OK", failed: "refused", unknown: "no answer" };
@@ -297,7 +299,7 @@ function drawBar(
 }
 
 /** Show the newest operation that somebody sent to a shard, beside its node if there's room. @param {RowFigure} figure @param {Operation | undefined} operation @param {string[]} holders @param {Grid} grid */
-function drawPill({ pill, box, request, replicas }, operation, holders, { x, dot, width, isNarrow }) {
+function drawPill({ pill, box, request, replicas }, operation, holders, { x, dot, row, width, isNarrow }) {
   const at = operation && x[operation.node ?? operation.target];
   show(pill, at !== undefined);
   if (operation === undefined || at === undefined) return;
@@ -316,11 +318,14 @@ function drawPill({ pill, box, request, replicas }, operation, holders, { x, dot
     .flatMap((each) => [each + reach, each - reach])
     .filter((place) => place - half > x[Object.keys(x)[0]] - 2 * dot && place + half < width);
   const free = places.filter((place) => taken.every((each) => Math.abs(each - place) > half + dot));
-  const centre = free[0] ?? places[0] ?? at;
-  for (const [node, { doubt }] of replicas.used) if (Math.abs(x[node] - centre) < half + 4) write(doubt, "");
+  // Between narrow columns, it would cover a replica or stand below the wrong machine.
+  const isAbove = isNarrow && row >= PILL_ABOVE_FROM;
+  const centre = isAbove ? Math.min(at, width - half - 6) : (free[0] ?? places[0] ?? at);
+  for (const [node, { doubt }] of replicas.used)
+    if (!isAbove && Math.abs(x[node] - centre) < half + 4) write(doubt, "");
   set(pill, {
     class: `pill ${lost ? "lost" : outcome}`,
-    transform: `translate(${centre},0)`,
+    transform: `translate(${centre},${isAbove ? -1.42 * dot - 8 : 0})`,
   });
   set(box, { x: -half, width: 2 * half });
   write(request, words);
