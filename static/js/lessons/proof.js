@@ -85,7 +85,7 @@ export class Proof {
       this.#ring();
       replay.over();
     };
-    setTimeout(end, viewUs === null ? 0 : this.#unreadMs(viewUs));
+    setTimeout(end, viewUs === null ? 0 : this.#unreadMs(replay.endUs));
   }
 
   /** Return how long to hold the last picture. Its caption is the point of the replay. @param {number} timeUs */

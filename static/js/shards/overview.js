@@ -47,10 +47,10 @@ export class Overview {
     this.host = host;
     this.root = shape("svg", { class: "overview" }, host);
     this.headline = shape("text", { class: "headline", x: 14 }, this.root);
+    this.ring = shape("rect", { class: "emphasis", rx: 10 }, this.root); // A request may reach across it.
     const [machines, rows] = [shape("g", {}, this.root), shape("g", {}, this.root)];
     this.machines = new Keyed(() => makeMachine(machines));
     this.rows = new Keyed(() => makeRow(rows));
-    this.ring = shape("rect", { class: "emphasis", rx: 10 }, this.root);
   }
 
   /** @param {ClusterState} state all shards @param {{ width: number, height: number }} size @param {Spot | null} spot */
