@@ -597,12 +597,14 @@ def test_home_and_header_lead_to_the_lessons(page: Page) -> None:
 
 def test_on_a_phone_two_dead_neighbours_keep_their_words_apart(phone: Learner) -> None:
     """On a phone, the labels of two dead nodes next to each other don't overlap."""
-    phone.open("/interview/survive-two?step=bet")
-    phone.answer(phone.step.locator("[data-question]").first)
-    phone.step.locator(".run-it").first.tap()
-    words = [phone.visitor.node(letter).locator(".role") for letter in "AB"]
-    expect(words[1]).to_have_text("dead")
-    expect(words[1]).to_be_visible()  # The cluster's tab opens only once the server has answered the press.
+    visitor = phone.visitor.open("/play?scenario=four-nodes")
+    expect(visitor.node("D")).to_be_attached()
+    visitor.hold()  # Once both survivors ask for votes, a second lane takes the labels' place.
+    visitor.say("kill A", "kill B")
+    words = [visitor.node(letter).locator(".role") for letter in "AB"]
+    for each in words:
+        expect(each).to_have_text("dead")
+    expect(visitor.button("Play")).to_be_attached()
     first, second = (each.bounding_box() or pytest.fail("not shown") for each in words)
     assert first["x"] + first["width"] <= second["x"]
 
