@@ -6,6 +6,7 @@ folder that the server was started from.
 
 from __future__ import annotations
 
+import sys
 from pathlib import Path
 
 _PACKAGE = Path(__file__).resolve().parent
@@ -30,3 +31,8 @@ def missing() -> str | None:
     except FileNotFoundError:
         return "static"
     return None if library.is_file() else str(library)
+
+
+def command() -> str:
+    """Return the command that started this program, for hints: `follow-the-leader` or `python -m server`."""
+    return "follow-the-leader" if Path(sys.argv[0]).stem == "follow-the-leader" else "python -m server"

@@ -28,6 +28,7 @@ CONTRACT = {
     "cluster.leadership",
     "cluster.messages",
     "cluster.acknowledge",
+    "cluster.quoting",
     "cluster.settings",
     "cluster.shards.routing",
 }  # fmt: skip
@@ -76,7 +77,6 @@ def part(path: Path) -> str:
     return path.relative_to(SERVER).parts[0].removesuffix(".py")
 
 
-@cache
 @cache
 def tree(path: Path) -> ast.Module:
     return ast.parse(path.read_text("utf-8"), str(path))
@@ -278,7 +278,8 @@ def test_the_top_level_is_as_agreed() -> None:
     """The top level has only the agreed entries, and no third-party packages are committed."""
     tops = {path.relative_to(ROOT).parts[0] for path in committed()}
     visible = {name for name in tops if not name.startswith(".")}
-    assert visible <= {"pyproject.toml", "README.md", "server", "static", "templates", "lessons", "tests"}
+    folders = {"server", "static", "templates", "lessons", "tests", "docs"}
+    assert visible <= {"pyproject.toml", "README.md", *folders}
     assert not [path for path in committed() if "vendor" in path.parts or "node_modules" in path.parts]
 
 
