@@ -20,6 +20,7 @@ from _thread import start_new_thread
 from pathlib import Path
 from time import sleep
 
+import server
 from server import paths
 from server.real.drivers import DRIVERS
 
@@ -70,6 +71,7 @@ def parser() -> argparse.ArgumentParser:
         prog="follow-the-leader",
         description="Watch leader-follower replication happen. The default subcommand is serve.",
     )
+    top.add_argument("--version", action="version", version=f"follow-the-leader {server.__version__}")
     choices = top.add_subparsers(dest="subcommand", required=True, metavar="SUBCOMMAND")
     serving = choices.add_parser("serve", help="start the web server")
     serving.add_argument("--host", default="127.0.0.1", help="address to listen on (default: %(default)s)")
