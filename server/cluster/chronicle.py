@@ -9,7 +9,8 @@ from typing import Any
 from server.cluster.commands import Command
 from server.cluster.events import CommandAccepted, Event, SettingChanged
 from server.cluster.leadership import DECISIVE, Leadership
-from server.cluster.settings import SETTINGS, Settings
+from server.cluster.settings import Settings
+from server.cluster.versions import opening_settings
 
 FINGERPRINT_EVENTS = 500
 """How many events a fingerprint takes in between two pauses."""
@@ -34,10 +35,9 @@ class Chronicle:
         """How many operations simulated clients have started."""
 
     def record_settings(self) -> None:
-        """Record every setting that the run's protocol has."""
-        for name, row in SETTINGS.items():
-            if row.applies_to(self.settings.protocol):
-                self.record(SettingChanged(name, self.settings.value(name), None))
+        """Record the settings that the run starts with."""
+        for name, value in opening_settings(self.settings).items():
+            self.record(SettingChanged(name, value, None))
 
     def record(self, event: Event) -> int:
         """Stamp an event, add it to the trace and return its sequence number."""

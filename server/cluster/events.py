@@ -16,6 +16,7 @@ from typing import Any, ClassVar
 from server.cluster.acknowledge import Condition, SenderRow
 from server.cluster.commands import Command
 from server.cluster.messages import Address, ClientId, LogEntry, Message, NodeId
+from server.cluster.versions import implied_settings
 
 
 @dataclass(slots=True)
@@ -55,13 +56,19 @@ class CommandAccepted(Event):
 
 @dataclass(slots=True)
 class SettingChanged(Event):
-    """A setting changed, for the cluster or for one node. At time 0, there's one for every setting."""
+    """A setting changed, for the cluster or for one node. A run's first events name its settings."""
 
     name = "setting.changed"
     setting: str
     value: str | int | bool
     """As stored in `Settings`: times in microseconds, switches as booleans."""
     node: NodeId | None
+
+    @property
+    def values(self) -> dict[str, str | int | bool]:
+        """The settings that the event sets. The protocol brings those that have no opening event."""
+        is_opening = self.setting == "protocol" and self.cause is None
+        return {self.setting: self.value, **(implied_settings(str(self.value)) if is_opening else {})}
 
 
 @dataclass(slots=True)

@@ -161,7 +161,7 @@ class Judges:
 
     def _on_setting_changed(self, event: events.SettingChanged) -> None:
         if event.node is None:
-            self.cluster.settings[event.setting] = event.value
+            self.cluster.settings.update(event.values)
             for own in self.cluster.own_settings.values():
                 own.pop(event.setting, None)
         else:

@@ -55,14 +55,17 @@ class Catalogue:
             raise CommandRefused("The real servers that you were watching have stopped.")
         scenario = self._scenario(start)
         seed = scenario.seed if start.seed is None else check_seed(start.seed)
-        scenario = replace(scenario, seed=seed, settings={**scenario.settings, **start.settings})
+        version = min(scenario.version, start.version)  # A stored room can be older than its scenario's file.
+        scenario = replace(
+            scenario, seed=seed, settings={**scenario.settings, **start.settings}, version=version
+        )
         run = Run(scenario=scenario, scenario_id=start.scenario)
         run.play_opening()
         return run
 
     def _scenario(self, start: Start) -> Scenario:
         if start.scenario is None:
-            return Scenario()
+            return Scenario(version=start.version)
         if start.scenario == OWN:
             if start.file is None:
                 raise CommandRefused("This run wasn't started from your own scenario file.")

@@ -142,7 +142,9 @@ class Lanes:
         self.lanes: list[Lane] = []
         for number, own in enumerate(start.lanes, 1):
             settings = {**start.settings, **own}
-            run = start_run(Start(start.seed, settings, start.scenario, file=start.file))
+            run = start_run(
+                Start(start.seed, settings, start.scenario, file=start.file, version=start.version)
+            )
             self.lanes.append(Lane(str(number), run))
         self._steps: list[StepFrame] = []
         self._event_count = 0

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 import yaml
 
 from server.cluster.commands import Command, CommandRefused
-from server.cluster.settings import LIMITS, SETTINGS
+from server.cluster.settings import LIMITS, SETTINGS, Settings
 from server.files.text import FILE_BYTES_MAX as FILE_BYTES_MAX
 from server.files.text import load_text as load_text
 from server.files.yaml_reader import DIGITS_MAX
@@ -35,7 +35,8 @@ from server.language import (
 )
 from server.run.state import Picture
 from server.run.tape import FORMAT, SUFFIX, Tape, read_line
-from server.systems import TEXTBOOK, settings_of, system_named, system_of
+from server.systems import TEXTBOOK, system_named, system_of
+from server.systems.versions import FIRST_VERSION, VERSION, read_version, settings_in
 
 if TYPE_CHECKING:
     from server.run.run import Run
@@ -81,6 +82,13 @@ class Scenario:
     script: tuple[ScriptLine, ...] = ()
     tape: Tape | None = None
     """The events of real servers, if the run plays those instead of simulating."""
+    version: int = FIRST_VERSION
+    """The version whose defaults apply to whatever `settings` leaves out."""
+
+    @property
+    def first_settings(self) -> Settings:
+        """All settings that the run starts with. Raises `CommandRefused` if they don't fit together."""
+        return settings_in(self.version, self.settings)
 
     @property
     def system(self) -> str:
@@ -103,7 +111,7 @@ def load_scenario(path: Path) -> Scenario:
 def begin_recording(fields: Mapping[str, Any]) -> tuple[Scenario, Tape]:
     """Return a scenario with these fields and its tape, which is still empty. Raises `CommandRefused`."""
     scenario = finish(building_scenario(fields, tuple(FORMAT)))
-    tape = Tape(system_of(scenario.settings), settings_of(scenario.settings))
+    tape = Tape(system_of(scenario.settings), scenario.first_settings)
     return replace(scenario, tape=tape), tape
 
 
@@ -187,7 +195,8 @@ def building_scenario(
     document: Mapping[Any, Any], others: tuple[str, ...] = ()
 ) -> Generator[None, None, Scenario]:
     """Make a scenario of a file's fields. The caller reads those in `others`. Raises `CommandRefused`."""
-    known = ("title", "about", "system", "seed", "settings", "script", *others)
+    version = read_version(document.get("version", FIRST_VERSION))  # First: a newer file may have new fields.
+    known = dict.fromkeys(("title", "about", "system", "seed", "settings", "script", "version", *others))
     for key in document:
         if key not in known:
             raise CommandRefused(f"there is no field {_shown(key)}. Fields: {', '.join(known)}.")
@@ -213,14 +222,15 @@ def building_scenario(
         title=read_text(document, "title", "Untitled"),
         about=read_text(document, "about", ""),
         seed=check_seed(document.get("seed", 1)),
-        settings=read_settings(document.get("settings", {}), system.name),
+        settings=read_settings(document.get("settings", {}), system.name, version),
         script=tuple(lines),
+        version=version,
     )
 
 
 def write_scenario(scenario: Scenario, comment: str = "") -> str:
     """Return a scenario as YAML, the inverse of `read_scenario`."""
-    document: dict[str, Any] = {"title": scenario.title}
+    document: dict[str, Any] = {"version": scenario.version, "title": scenario.title}
     if scenario.about:
         document["about"] = scenario.about
     document["system"] = scenario.system
@@ -257,7 +267,9 @@ def check_seed(seed: Any) -> int:
     return seed
 
 
-def read_settings(mapping: Any, system: str | None = TEXTBOOK.name) -> dict[str, str | int | bool]:
+def read_settings(
+    mapping: Any, system: str | None = TEXTBOOK.name, version: int = VERSION
+) -> dict[str, str | int | bool]:
     """Convert settings as written (`flush: 50ms`, `idempotent-retries: off`) to stored values.
 
     If the system isn't known yet, pass None: the values are then checked together when their run starts."""
@@ -270,7 +282,7 @@ def read_settings(mapping: Any, system: str | None = TEXTBOOK.name) -> dict[str,
         )
         values[spoken] = stored
     if system is not None or all(name in SETTINGS and not SETTINGS[name].protocols for name in values):
-        settings_of(values)
+        settings_in(version, values)
     return values
 
 

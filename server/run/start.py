@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
+from server.systems.versions import VERSION
+
 OWN = "own"
 """The value of `Start.scenario` for a scenario that the visitor supplied."""
 
@@ -32,3 +34,5 @@ class Start:
     """The text of a scenario the visitor supplied, in a file or a link. `scenario` is then `OWN`."""
     language: str | None = None
     """The language of the lesson; `None` for the original."""
+    version: int = VERSION
+    """The newest defaults there were when the run started."""
