@@ -17,6 +17,7 @@ from server.cluster.load import check_load
 from server.cluster.messages import ACTORS, MESSAGE_KINDS, Address
 from server.cluster.protocols.leader import Leader
 from server.cluster.protocols.primary.replica import PrimaryReplica
+from server.cluster.quoting import invisible_character
 from server.cluster.settings import LIMITS, NODE_LETTERS, SETTINGS, Settings, check_value
 from server.cluster.shards.routing import no_such_shard
 from server.cluster.shards.spreading import even_leaders
@@ -674,6 +675,8 @@ class Controller:
     def _check_text(text: str, what: str, characters_max: int) -> None:
         if not 1 <= len(text) <= characters_max:
             refuse(f"A {what} must have 1 to {characters_max} characters; this one has {len(text)}.")
+        if (code := invisible_character(text)) is not None:
+            refuse(f"A {what} can't hold an invisible control character, and this one has {code}.")
 
 
 def _spoken(address: Address) -> str:

@@ -11,11 +11,12 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from server.cluster.messages import ACTORS
+from server.language.typography import ARROW, IN_QUOTES, SPACE, plain
 from server.language.words import LanguageError, shown, suggestion
 from server.systems import TEXTBOOK, System
 
-_WORD = re.compile(r"\"[^\"]*\"(?!\S)|'[^']*'(?!\S)|->|\||(?:(?!->)[^\s|])+")
-_QUOTED_OR_COMMENT = re.compile(r"\"[^\"]*\"|'[^']*'|(?:(?<=\s)|^)#.*", re.DOTALL)
+_WORD = re.compile(rf"{ARROW}|[|;]|(?:{IN_QUOTES}|(?!{ARROW})[^{SPACE}|;])+")
+_QUOTED_OR_COMMENT = re.compile(rf"{IN_QUOTES}|(?P<comment>(?<![^{SPACE};])#.*)", re.DOTALL)
 
 
 class Word(NamedTuple):
@@ -27,7 +28,11 @@ class Word(NamedTuple):
 
 def without_comment(text: str) -> str:
     """Return the line without its `# comment`. A `#` inside a word or quotes doesn't start one."""
-    return _QUOTED_OR_COMMENT.sub(lambda match: "" if match[0][0] == "#" else match[0], text).rstrip()
+    return _QUOTED_OR_COMMENT.sub(lambda match: "" if match["comment"] else match[0], text).rstrip()
+
+
+def _word(text: str, at: int) -> Word:
+    return Word(text if re.search(IN_QUOTES, text) else plain(text), at)
 
 
 class Cursor:
@@ -43,7 +48,7 @@ class Cursor:
         """Node letters to offer in completion."""
         self.clients = clients
         self.system = system
-        self.words = [Word(match[0], match.start()) for match in _WORD.finditer(text)]
+        self.words = [_word(match[0], match.start()) for match in _WORD.finditer(text)]
         self.next = 0
         self.wanted: list[str] = []
         """Words that could come next where the text ends."""
@@ -74,6 +79,13 @@ class Cursor:
             return False
         self.next += 1
         return True
+
+    def split(self, sign: str) -> None:
+        """Make each `sign` in the next word a word of its own, unless it's in quotes: `x=1`, `A,B`."""
+        word = self.peek()
+        if word is not None:
+            parts = re.finditer(f"{sign}|(?:{IN_QUOTES}|[^{sign}])+", word.text)
+            self.words[self.next : self.next + 1] = [_word(part[0], word.at + part.start()) for part in parts]
 
     def literal(self, literal: str) -> None:
         """Skip this word. Raises `LanguageError` if the next word is a different one."""

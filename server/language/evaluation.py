@@ -15,8 +15,10 @@ from fractions import Fraction
 from typing import Any, NamedTuple
 
 from server.cluster.commands import CommandRefused
+from server.cluster.quoting import quoted
 from server.cluster.settings import LIMITS
 from server.language.facts import Facts
+from server.language.typography import text_of
 from server.language.vocabulary import FIELDS, LOG, NODE, NODES, NONE, NUMBER, STORE, TEXT, TIME, Kind
 from server.language.words import DIGITS_MAX, LanguageError, Token, read_time, shown, suggestion
 
@@ -372,7 +374,7 @@ def literal(token: Token) -> Part | None:
     value: str | int | Fraction | None
     kind, source = TEXT, token.text
     if token.sort == "text":
-        value = source = token.text[1:-1]
+        value = source = text_of(token.text)
     elif token.sort == "time":
         kind, value = TIME, read_time(token.text)
         if value is None or value > LIMITS.time_us_max:
@@ -402,4 +404,5 @@ def dotted(owner: Part, token: Token) -> Part:
 def stored(store: Part, key: str) -> Part:
     """Return the value of a key in a store."""
     owner = store.run
-    return Part(TEXT, lambda facts: facts.stored(owner(facts), key), store.at, f"{store.source}.{key}")
+    source = f"{store.source}.{quoted(key)}"
+    return Part(TEXT, lambda facts: facts.stored(owner(facts), key), store.at, source)

@@ -17,6 +17,7 @@ from server.cluster.settings import NODE_LETTERS, SETTINGS
 from server.language import evaluation
 from server.language.evaluation import COMPARISONS, Expression, Part, Run, Watch, constant
 from server.language.facts import Facts
+from server.language.typography import text_of
 from server.language.vocabulary import (
     CALLS,
     END,
@@ -58,6 +59,7 @@ _CONSTANTS: dict[str, tuple[Kind, Any]] = {
     "none": (NONE, None), "true": (TRUTH, True), "false": (TRUTH, False), "on": (TRUTH, True),
     "off": (TRUTH, False),
 }  # fmt: skip
+_QUOTE_HINT = ' If that\'s part of a key or value, use quotes: store(A)."my-key".'
 _LETTERS = tuple(NODE_LETTERS)
 _ROLES = tuple(name for name, row in FACTS.items() if row.kind is NODE and not row.takes)
 _LISTS = tuple(name for name, row in FACTS.items() if row.kind in (NODES, OPERATIONS))
@@ -202,7 +204,8 @@ class ExpressionReader(TokenReader):
             kind = evaluation.arithmetic_kind(total.kind, sign.text, part.kind)
             if kind is None:
                 both = f"{shown(total.source)} is {total.kind.says} and {shown(part.source)} {part.kind.says}"
-                raise LanguageError(f"{both}. You can't use {sign.text} on them.", part.source, part.at)
+                says = f"{both}. You can't use {sign.text} on them."
+                raise LanguageError(says + _QUOTE_HINT * (total.kind is TEXT), part.source, part.at)
             steps.append((sign.text, part.run))
             total = Part(kind, total.run, total.at, f"{total.source} {sign.text} {part.source}")
             sign = self._accept(*signs)
@@ -266,6 +269,9 @@ class ExpressionReader(TokenReader):
     def _after_dots(self, part: Part | Name) -> Part | Name:
         while self._accept("."):
             owner = self._settled(part)
+            if owner.kind is STORE:
+                part = self._stored_key(owner)
+                continue
             fits = (*FIELDS.get(owner.kind, ()), *(("where",) if owner.kind.item else ()))
             token = self._peek(*fits)
             if token.sort != "word":
@@ -274,8 +280,6 @@ class ExpressionReader(TokenReader):
             self._weight += self._times * _WEIGHTS.get(token.text, 1)
             if token.text == "where" and owner.kind.item is not None:
                 part = self._where(owner)
-            elif owner.kind is STORE:
-                part = evaluation.stored(owner, token.text)
             else:
                 part = evaluation.dotted(owner, token)
         return part
@@ -420,8 +424,17 @@ class ExpressionReader(TokenReader):
     def _stored_key(self, store: Part) -> Part:
         token = self._peek("x")
         if token.sort not in ("word", "text"):
-            raise self._unexpected("where a key is expected")
-        return evaluation.stored(store, self._take().text.strip("\"'"))
+            raise self._unexpected("where a key is expected", ('"my key"',) if token.sort != "end" else ())
+        key = text_of(self._take().text)
+        while token.sort == "word" and self._continues_key():
+            key += self._take().text + self._take().text
+        return evaluation.stored(store, key)
+
+    def _continues_key(self) -> bool:
+        """Return whether a colon joins what follows to the key just read, as in `user:1`."""
+        ahead = self._tokens[self._next : self._next + 2]
+        is_joined = ahead[0].text == ":" and not any(token.is_spaced for token in ahead)
+        return is_joined and ahead[1].sort in ("word", "number")
 
     def _count(self, token: Token) -> Part:
         self._peek(*_LISTS)

@@ -118,9 +118,10 @@ def _place(name: str) -> SlotFields:
 
 
 ROWS = (
-    Row("operations", commands.Write, "write <key> <value> [by <client>] [to <to:node>] [as <replication>]",
+    Row("operations", commands.Write,
+        "write <key:assigned> <value> [by <client>] [to <to:node>] [as <replication>]",
         "Write a value, to the leader the client knows or to the node you name. With as, only "
-        "this write follows another replication policy.",
+        'this write follows another replication policy. Text with spaces needs quotes: "hello world".',
         ("write x 1", "write x 1 by 2", "write x 1 to B", "write x 1 as async")),
     Row("operations", commands.Read, "read <key> [by <client>] [from <source>]",
         "Read a key, from the node you name or as the setting reads says.",

@@ -14,9 +14,12 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.cluster.messages import ACTORS, MESSAGE_KINDS
+from server.cluster.quoting import quoted
 from server.cluster.settings import LIMITS, NODE_LETTERS, SECOND, SETTINGS, Setting, check_value
 from server.language.cursor import Cursor, Word, wrong
 from server.language.expressions import ExpressionReader
+from server.language.texts import RESERVED as RESERVED
+from server.language.texts import read_assigned_key, read_expected, read_key, read_value
 from server.language.words import LanguageError, read_time, shown, spoken_time, suggestion
 from server.systems import PARAMETERS, SYSTEMS, TEXTBOOK, System, system_named
 
@@ -36,8 +39,6 @@ class Slot:
     """The fields it fills; empty if it's the single field that the grammar names."""
 
 
-RESERVED = ("by", "to", "from")
-"""Keywords that start an optional part, so they can't be used as keys or values."""
 _CLIENTS = tuple(str(number) for number in range(1, LIMITS.clients_max + 1))
 _LETTER_NOUN = f"a node's letter, A to {NODE_LETTERS[-1]}"
 _ONE = ("leader", "freshest", "stalest")
@@ -49,49 +50,17 @@ _PERCENT = re.compile(r"(\d{1,3})%?", re.ASCII)
 _RATE = re.compile(r"(\d{1,4}(?:\.\d{1,18})?)/s", re.ASCII | re.IGNORECASE)
 
 
+def only(read: Callable[[Cursor], Any]) -> Callable[[Cursor], Values]:
+    """Return a reader for a slot with a single field."""
+    return lambda cursor: (read(cursor),)
+
+
 def one(show: Callable[[Any], str]) -> Callable[[Values], str]:
     """Return a printer for a slot with a single field."""
     return lambda values: show(values[0])
 
 
-# --- keys, values, numbers -----------------------------------------------------------------------
-
-
-def _read_plain(cursor: Cursor, noun: str, example: tuple[str, ...], characters_max: int) -> Word:
-    word = cursor.take(noun, example)
-    text = word.text
-    if not _PLAIN.fullmatch(text):
-        says = f"{shown(text)} isn't {noun}. Use only letters, digits, '_', '.' and '-'."
-        raise LanguageError(says, text, word.at, example)
-    if len(text) > characters_max:
-        says = f"{shown(text)} is {len(text)} characters long. The limit is {characters_max}."
-        raise LanguageError(says, text, word.at, example)
-    if text.lower() in RESERVED:
-        says = f"Add {noun}, before {shown(text)}."
-        raise LanguageError(says, text, word.at, example)
-    return word
-
-
-def _read_key(cursor: Cursor) -> Values:
-    word = _read_plain(cursor, "a key, such as x", ("x", "y"), LIMITS.key_characters_max)
-    if not word.text[0].isalpha():
-        says = f"A key must start with a letter, unlike {shown(word.text)}."
-        raise LanguageError(says, *word, ("x", "y"))
-    return (word.text,)
-
-
-def _read_value(cursor: Cursor) -> Values:
-    word = _read_plain(cursor, "a value, such as 1", ("1", "2"), LIMITS.value_characters_max)
-    if word.text.lower() == "none":
-        says = f"You can't write {shown(word.text)}: it stands for no value. Use delete to remove the key."
-        raise LanguageError(says, *word, ("1", "2"))
-    return (word.text,)
-
-
-def _read_expected(cursor: Cursor) -> Values:
-    noun = "the expected value, or none"
-    word = _read_plain(cursor, noun, ("1", "none"), LIMITS.value_characters_max)
-    return (None if word.text.lower() == "none" else word.text,)
+# --- numbers ----------------------------------------------------------------------------------------
 
 
 def _read_serial(cursor: Cursor, noun: str) -> Values:
@@ -483,7 +452,7 @@ def _show_setting(values: Values) -> str:
 def _read_expression(cursor: Cursor) -> Values:
     """Read a condition, up to `within` or the end of the line."""
     first = cursor.next
-    while (word := cursor.peek()) is not None and word.text.lower() != "within":
+    while (word := cursor.peek()) is not None and word.text.lower() not in ("within", ";"):
         cursor.next += 1
     start = cursor.words[first].at if first < len(cursor.words) else len(cursor.text)
     reader = ExpressionReader(cursor.text, start, len(cursor.text) if word is None else word.at)
@@ -500,9 +469,10 @@ _WORD = one(str)
 _TIME = one(spoken_time)
 
 SLOTS: dict[str, Slot] = {
-    "key": Slot("<key>", _read_key, _WORD),
-    "value": Slot("<value>", _read_value, _WORD),
-    "expected": Slot("<expected>", _read_expected, one(lambda value: "none" if value is None else value)),
+    "key": Slot("<key>", only(read_key), one(quoted)),
+    "assigned": Slot("<key>", only(read_assigned_key), one(quoted)),
+    "value": Slot("<value>", only(read_value), one(quoted)),
+    "expected": Slot("<expected>", only(read_expected), one(lambda text: quoted(text) if text else "none")),
     "replication": Slot("<policy>", _read_replication, one(_print_replication)),
     "client": Slot("<client>", _read_client, _WORD),
     "shard": Slot("<shard>", _read_shard, _WORD),
@@ -524,8 +494,8 @@ SLOTS: dict[str, Slot] = {
     "time": Slot("<time>", _time_reader(LIMITS.time_us_max), _TIME),
     "latency": Slot("<time>", _time_reader(SETTINGS["latency"].maximum), _TIME),
     "rate": Slot("<rate>", _read_rate, one(spoken_rate)),
-    "share": Slot("<key> <percent>", lambda cursor: _read_key(cursor) + _read_percent(cursor),
-                  lambda values: f"{values[0]} {values[1]}%", ("hot_key", "hot_percent")),
+    "share": Slot("<key> <percent>", lambda cursor: (read_key(cursor), *_read_percent(cursor)),
+                  lambda values: f"{quoted(values[0])} {values[1]}%", ("hot_key", "hot_percent")),
     "route": Slot("<route>", lambda cursor: (_read_value_of(SETTINGS["reads"], cursor),), _WORD),
     "traffic": Slot("(reads | writes)", _read_traffic, one(lambda kind: f"{kind}s")),
     "setting": Slot("<setting> <value>", _read_setting, _show_setting, ("setting", "value")),

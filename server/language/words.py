@@ -9,7 +9,9 @@ from fractions import Fraction
 from typing import NamedTuple
 
 from server.cluster.commands import CommandRefused
+from server.cluster.quoting import in_quotes, invisible_character
 from server.cluster.settings import MILLISECOND, SECOND, SETTINGS
+from server.language.typography import ARROW, DASHES, IN_QUOTES, QUOTES, SIGNS, SPACE, plain, text_of
 
 TEXT_CHARACTERS_MAX = 500
 """The longest line or expression accepted."""
@@ -41,8 +43,16 @@ def check_length(text: str) -> None:
         raise LanguageError(says, None, TEXT_CHARACTERS_MAX)
 
 
+def check_visible(text: str, word: str, at: int) -> None:
+    """Raise `LanguageError` if a key or value holds a character that would garble the lines that show it."""
+    if (code := invisible_character(text)) is not None:
+        says = f"{shown(text)} has an invisible control character ({code}). Type it again without that."
+        raise LanguageError(says, word, at)
+
+
 def shown(word: str) -> str:
     """Return a word in quotes, shortened if it's very long."""
+    word = "".join("\ufffd" if invisible_character(letter) else letter for letter in word[:31])
     return f"'{word if len(word) <= 30 else word[:29] + '…'}'"
 
 
@@ -91,6 +101,8 @@ class Token(NamedTuple):
     """`time`, `number`, `word`, `text`, `sign`, or `end`."""
     text: str
     at: int
+    is_spaced: bool = False
+    """True if white space comes before it."""
 
 
 _HYPHENATED = sorted(
@@ -98,47 +110,46 @@ _HYPHENATED = sorted(
     key=len,
     reverse=True,
 )
+_LETTER = rf"(?:(?![{SPACE}{QUOTES}{DASHES}{''.join(SIGNS)}]|{ARROW})[^\x00-\x7f]|[A-Za-z_])"
+"""Beyond ASCII, whatever isn't a space or a sign counts as a letter, including marks and emoji."""
 _TOKEN = re.compile(
-    rf"""(?P<time>{_TIME.pattern}\b)
-    | (?P<number>\d+(?:\.\d+)?%?)
-    | (?P<word>(?:{"|".join(_HYPHENATED)})\b | [A-Za-z_]\w*)
-    | (?P<text>"[^"]*" | '[^']*')
-    | (?P<sign>==|!=|<=|>=|[-+*/<>().,:])""",
-    re.ASCII | re.VERBOSE,
+    "|".join(
+        (
+            rf"(?P<time>{_TIME.pattern}\b)",
+            r"(?P<number>[0-9]+(?:\.[0-9]+)?%?)",
+            f"(?P<text>{IN_QUOTES}|'[^']*')",
+            rf"(?P<word>(?i:{'|'.join(_HYPHENATED).replace('-', f'[-{DASHES}]')})\b"
+            rf"|{_LETTER}(?:{_LETTER}|[0-9])*)",
+            f"(?P<sign>==|!=|<=|>=|[-+*/<>().,:{DASHES}{''.join(SIGNS)}])",
+        )
+    )
 )
 _SIGN_HINTS = {
     "=": "Use == to compare.", "!": "Use not, or != to compare.", "&": "Use and.", "|": "Use or.",
-    "%": "Write a percentage as a plain number.", "[": "Use ( and ).", '"': "The closing quote is missing.",
-    "'": "The closing quote is missing.",
+    "%": "Write a percentage as a plain number.", "[": "Use ( and ).",
+    **dict.fromkeys(QUOTES, "The closing quote is missing."),
 }  # fmt: skip
 
 
 def tokenised(text: str, start: int, end: int) -> list[Token]:
-    """Split `text[start:end]` into tokens, with an `end` token last."""
+    """Split `text[start:end]` into tokens in their plain spelling, with an `end` token last."""
     tokens: list[Token] = []
-    at = start
+    at, is_spaced = start, False
     while at < end:
-        if text[at].isspace():
-            at += 1
+        if re.match(f"[{SPACE}]", text[at]):
+            at, is_spaced = at + 1, True
             continue
         match = _TOKEN.match(text, at, end)
         if match is None:
-            hint = _SIGN_HINTS.get(text[at], "")
-            raise LanguageError(f"{shown(text[at])} isn't allowed in an expression. {hint}".strip(),
-                                text[at], at)  # fmt: skip
+            hint = _SIGN_HINTS.get(text[at], "If it's part of a key or value, put that in quotes.")
+            raise LanguageError(f"{shown(text[at])} isn't allowed in an expression. {hint}", text[at], at)
         sort = match.lastgroup if match.lastgroup is not None else "time"
-        tokens.append(Token(sort, match[0], at))
-        at = match.end()
+        check_visible(match[0], match[0], at)
+        spelling = in_quotes(text_of(match[0])) if sort == "text" else text_of(plain(match[0]))
+        tokens.append(Token(sort, SIGNS.get(spelling, spelling), at, is_spaced))
+        at, is_spaced = match.end(), False
     tokens.append(Token("end", "", end))
     return tokens
-
-
-def evened(text: str) -> str:
-    """Return the text with runs of white space outside quotes collapsed to one space."""
-    parts = re.split(r"(\"[^\"]*\"|'[^']*')", text)
-    return "".join(
-        part if position % 2 else re.sub(r"\s+", " ", part) for position, part in enumerate(parts)
-    ).strip()
 
 
 class TokenReader:
@@ -146,12 +157,16 @@ class TokenReader:
 
     def __init__(self, text: str, start: int, end: int) -> None:
         check_length(text)
-        self.text = evened(text[start:end])
         self.wanted: list[str] = []
         """Words that could come next where the text ends, for completion."""
         self._tokens = tokenised(text, start, end)
         self._next = 0
         self._depth = 0
+
+    @property
+    def text(self) -> str:
+        """The expression in its canonical spelling, once it has been read."""
+        return "".join(" " * token.is_spaced + token.text for token in self._tokens).strip()
 
     def _peek(self, *fits: str) -> Token:
         """Return the next token; at the end of the text, record `fits` for completion."""
