@@ -43,6 +43,7 @@ def document(
     place = next((number for number, each in enumerate(shelf) if each.id == lesson.id), 0)
     shown = {
         **summary(lesson),
+        "formerly": library.formerly(lesson),
         "clients": list(lesson.clients),
         "plain": lesson.is_plain,
         "misconceptions": [_misconception(library, name) for name in lesson.misconceptions],
@@ -59,7 +60,10 @@ def document(
 
 def index(library: Library, kind: str, language: str | None = None) -> list[dict[str, Any]]:
     """Return the index entries of one kind, in order."""
-    return [summary(library.spoken(lesson, language)) for lesson in library.shelf(kind).values()]
+    return [
+        {**summary(library.spoken(lesson, language)), "formerly": library.formerly(lesson)}
+        for lesson in library.shelf(kind).values()
+    ]
 
 
 def languages(library: Library, lessons: Iterable[Lesson]) -> list[dict[str, str]]:
@@ -89,14 +93,16 @@ def _misconception(library: Library, name: str) -> dict[str, Any]:
     row = library.misconceptions.get(name)
     if row is None:
         return {"id": name, "belief": "", "tempting": "", "kind": None, "lesson": None, "step": None}
-    kinds = (kind for kind in ("lesson", "interview") if row.lesson in library.shelf(kind))
+    moved = library.successor(f"{row.lesson}/{row.step}")
+    lesson, step = moved or (row.lesson, row.step)
+    kinds = (kind for kind in ("lesson", "interview") if lesson in library.shelf(kind))
     return {
         "id": name,
         "belief": row.belief,
         "tempting": row.tempting,
         "kind": next(kinds, None),
-        "lesson": row.lesson,
-        "step": row.step,
+        "lesson": lesson,
+        "step": step,
     }
 
 

@@ -15,8 +15,9 @@ from typing import TypeVar
 from server.cluster.commands import CommandRefused
 from server.lessons.fields import load
 from server.lessons.loader import load_glossary, load_lesson, load_misconceptions, read_text
+from server.lessons.moved import MOVED, Successor, load_moved
 from server.lessons.opening import Scenes
-from server.lessons.records import Lesson, Misconception, Term
+from server.lessons.records import Lesson, Misconception, Step, Term
 from server.lessons.stories.corrections import Correction, load_corrections
 from server.lessons.stories.story import SystemsStory, load_story
 from server.lessons.translation import BASE, LOCALE, Overlay, lay, load_overlay
@@ -74,6 +75,8 @@ class Library:
         self.corrections: dict[str, tuple[Correction, ...]] = {}
         self.misconceptions: dict[str, Misconception] = {}
         self.glossary: dict[str, Term] = {}
+        self.moved: dict[str, Successor] = {}
+        """The rows of `moved.yaml`; `successor` follows them."""
         self.broken: list[Broken] = []
         self.overlays: dict[str, dict[str, Overlay]] = {}
         """Overlays by lesson, then by language."""
@@ -93,13 +96,58 @@ class Library:
         """Return a lesson, interview question or challenge, translated if possible.
 
         Raises `CommandRefused` if there's none with this id."""
-        everything = {**self.challenges, **self.interview, **self.lessons}
-        if name not in everything:
+        lesson = self._any(name)
+        if lesson is None:
             for fault in (each for kind in KINDS if (each := self.fault(kind, name)) is not None):
                 raise CommandRefused(fault.says)
             known = ", ".join([*self.lessons, *self.interview, *self.challenges]) or "none"
             raise CommandRefused(f"There's no lesson called {name}. Lessons: {known}.")
-        return self.spoken(everything[name], language)
+        return self.spoken(lesson, language)
+
+    def _any(self, name: str) -> Lesson | None:
+        return self.lessons.get(name) or self.interview.get(name) or self.challenges.get(name)
+
+    def locate(self, lesson: Lesson, name: str, language: str | None = None) -> tuple[Lesson, Step] | None:
+        """Return the lesson's step `name` or, if it has moved, its successor, which may be in another lesson.
+
+        Use this for any step id that comes from outside. Returns `None` if there never was such a step."""
+        step = lesson.step(name)
+        if step is not None:
+            return lesson, step
+        found = self.successor(f"{lesson.id}/{name}")
+        if found is None:
+            return None
+        lesson = self.find(found.lesson, language)
+        return lesson, next(each for each in lesson.steps if each.id == found.step)
+
+    def successor(self, former: str) -> Successor | None:
+        """Return the step that `lesson/step` or `lesson#quiz` leads to, even if it has moved several times.
+
+        Returns `None` if it hasn't moved, or leads nowhere."""
+        # A teacher's own copy of a lesson may still have it.
+        if former not in self.moved or self.has(former):
+            return None
+        seen = set()
+        while former in self.moved and former not in seen:
+            seen.add(former)
+            found = self.moved[former]
+            former = str(found)
+            if self.has(former):
+                return found
+        return None
+
+    def has(self, address: str) -> bool:
+        """Return whether `lesson/step` or `lesson#quiz` exists under this very name."""
+        name, sign, part = re.split("([/#])", address)
+        lesson = self._any(name)
+        return (
+            lesson is not None and (lesson.step if sign == "/" else lesson.question_named)(part) is not None
+        )
+
+    def formerly(self, lesson: Lesson) -> dict[str, str]:
+        """Return the former steps and quizzes that lead into this lesson, each with the id of its step."""
+        found = {former: self.successor(former) for former in self.moved}
+        return {former: now.step for former, now in found.items() if now and now.lesson == lesson.id}
 
     def fault(self, kind: str, name: str) -> Broken | None:
         """Return the broken file that should have provided `name`, or `None`."""
@@ -172,6 +220,8 @@ class Library:
         self.misconceptions = {name: row for table in tables.values() for name, row in table.items()}
         words = self._all("glossary.yaml", lambda path: (str(path), load_glossary(path)))
         self.glossary = {name: row for table in words.values() for name, row in table.items()}
+        moves = self._all(MOVED, lambda path: (str(path), load_moved(path)))
+        self.moved = {former: row for table in moves.values() for former, row in table.items()}
         return True
 
     def _read_stories(self) -> None:
@@ -201,7 +251,8 @@ class Library:
 
     def _patterns(self) -> list[str]:
         about_systems = [RECORDINGS, CASES, STORIES, CORRECTIONS, DISPROOFS]
-        return ["scenes/*.yaml", *about_systems, *KINDS.values(), "misconceptions.yaml", "glossary.yaml"]
+        tables = ["misconceptions.yaml", "glossary.yaml", MOVED]
+        return ["scenes/*.yaml", *about_systems, *KINDS.values(), *tables]
 
     def _all(self, pattern: str, read: Callable[[Path], tuple[str, T]]) -> dict[str, T]:
         found: dict[str, T] = {}

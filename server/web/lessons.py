@@ -6,7 +6,7 @@ These routes only serve what a browser fetches. Everything a learner does goes o
 from __future__ import annotations
 
 import logging
-from typing import Any
+from typing import Any, NoReturn
 
 import flask
 from werkzeug.exceptions import NotFound
@@ -101,6 +101,10 @@ def _add_kind(app: flask.Flask, library: Library, kind: str, visitors: Visitors)
         template = "interview_question.html" if kind == "interview" else "lesson.html"
         asked = flask.request.args.get("step", "")
         step = asked if lesson.step(asked) is not None else None
+        moved = library.successor(f"{lesson.id}/{asked}")
+        if moved is not None:
+            endpoint = f"{library.find(moved.lesson).kind}_page"
+            _redirect(flask.url_for(endpoint, name=moved.lesson, language=None), moved.step)
         shelf = list(library.shelf(kind))
         shown = documents.document(library, lesson, language=_language(library))
         return page(
@@ -136,6 +140,14 @@ def _language(library: Library) -> str | None:
     return asked if asked in library.languages() else None
 
 
+def _redirect(path: str, step: str | None) -> NoReturn:
+    """Send the browser to `path`, with this step and the rest of its query."""
+    parts = flask.request.query_string.decode("ascii", "replace").split("&")
+    kept = [part for part in parts if not part.startswith("step=")]
+    query = "&".join(kept if step is None else [f"step={step}", *kept])
+    flask.abort(flask.redirect(f"{path}?{query}" if query else path))
+
+
 def framed(library: Library, name: str, step: str | None) -> dict[str, Any] | None:
     """Return the template values for an embedded lesson, or None if there's no lesson called `name`.
 
@@ -149,13 +161,22 @@ def framed(library: Library, name: str, step: str | None) -> dict[str, Any] | No
             if fault is not None:
                 raise left_out(called.removesuffix("s"), fault) from None
         return None
-    if step is not None and lesson.step(step) is None:
-        raise NotFound(f"The lesson {lesson.id} has no step called {step[:60]}.")
+    alias = None
+    if step is not None:
+        found = library.locate(lesson, step)
+        if found is None:
+            raise NotFound(f"The lesson {lesson.id} has no step called {step[:60]}.")
+        if lesson.step(step) is None:
+            alias = {"lesson": name, "step": step, "successor": found[1].id}
+        lesson, step = found[0], found[1].id
     asked = flask.request.args.get("step", "")  # The learner's step when the frame was reloaded.
+    if lesson.step(asked) is None and library.successor(f"{name}/{asked}") is not None:
+        _redirect(flask.url_for("embed", name=name, step=asked), None)
     shelf = list(library.shelf(lesson.kind))
     return {
         "lesson": documents.document(library, lesson, language=_language(library)),
         "step": asked if lesson.step(asked) is not None else step,
+        "alias": alias,
         "place": shelf.index(lesson.id) + 1,
         "count": len(shelf),
     }

@@ -138,18 +138,20 @@ def is_whole(inside: FrameLocator) -> bool:
     return not hidden
 
 
-@pytest.mark.parametrize("wide", ["1240px", "100%"])
+@pytest.mark.parametrize(("wide", "source"), [("1240px", "sample/timeout"), ("100%", "controls/former")])
 def test_a_lesson_is_done_in_a_page_of_another_site(
-    chromium: Browser, server: Server, course_of: Callable[[str], str], wide: str
+    chromium: Browser, server: Server, course_of: Callable[[str], str], wide: str, source: str
 ) -> None:
-    """An embedded lesson works by keyboard and without cookies, fits its frame and reports progress."""
+    """An embedded lesson works by keyboard and without cookies, fits its frame and reports progress.
+
+    It reports a step that has moved by the name that the page asked for."""
     size = {"width": 1280 if wide != "100%" else 376, "height": 800}
     context = chromium.new_context(viewport=size)  # type: ignore[arg-type]
     course = context.new_page()
     faults: list[str] = []
     course.on("console", lambda line: faults.append(line.text) if line.type in ("error", "warning") else None)
     course.on("pageerror", lambda error: faults.append(str(error)))
-    inside = lesson_in(course, server.url, "sample/timeout", course_of, wide)
+    inside = lesson_in(course, server.url, source, course_of, wide)
     expect(inside.locator(".step:not([hidden])")).to_have_attribute("data-step", "timeout")
     expect(inside.locator(".top, .crumb").locator("visible=true")).to_have_count(0)
     expect(inside.get_by_role("link", name="Open in Follow the Leader")).to_have_attribute(
@@ -169,9 +171,9 @@ def test_a_lesson_is_done_in_a_page_of_another_site(
     step.locator(".experiment button").press("Enter")
     until(course, lambda: heard(course, "completed"))
     (told,) = heard(course, "completed")
-    assert (told["lesson"], told["step"]) == ("sample", "timeout")
-    assert told["done"] == ["timeout"]
-    assert "timeout" in told["steps"]
+    assert f"{told['lesson']}/{told['step']}" == source
+    assert told["done"] == [told["step"]]
+    assert told["step"] in told["steps"]
     until(course, lambda: is_whole(inside))
     heights = heard(course, "height")
     assert heights[-1]["height"] < 4000, "a frame that follows itself grows for ever"

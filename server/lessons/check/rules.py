@@ -11,6 +11,7 @@ from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Prose
 from server.lessons.blocks.tries import Tries
 from server.lessons.library import Library, folder_of, scenes_of
+from server.lessons.moved import MOVED
 from server.lessons.records import Lesson
 
 WORDS_MAX = 120
@@ -173,6 +174,13 @@ def check_course(library: Library) -> Iterator[BrokenRule]:
     yield from _needs(library)
     yield from _confronted(library)
     yield from _positions(library)
+    yield from _moves(library)
+
+
+def _moves(library: Library) -> Iterator[BrokenRule]:
+    for former, now in library.moved.items():
+        if not library.has(former) and library.successor(former) is None:
+            yield BrokenRule(MOVED, 1, 0, f"{former}: there is no step {now}.")
 
 
 def _needs(library: Library) -> Iterator[BrokenRule]:
@@ -199,7 +207,7 @@ def _confronted(library: Library) -> Iterator[BrokenRule]:
         lesson_of = library.lessons.get(row.lesson or "") or library.interview.get(row.lesson or "")
         if row.lesson is not None and lesson_of is None:
             yield BrokenRule("misconceptions.yaml", 1, 6, f"{name}: there is no lesson {row.lesson}.")
-        if lesson_of is not None and row.step is not None and lesson_of.step(row.step) is None:
+        if lesson_of is not None and row.step is not None and library.locate(lesson_of, row.step) is None:
             yield BrokenRule("misconceptions.yaml", 1, 6, f"{name}: {row.lesson} has no step {row.step}.")
         if name not in steps:
             yield BrokenRule("misconceptions.yaml", 1, 6, f"no prediction or nudge confronts {name}.")

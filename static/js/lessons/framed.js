@@ -15,14 +15,18 @@ export function tellParent(lesson) {
     link.setAttribute("rel", "noopener");
   }
   if (window.parent === window) return;
-  const steps = [...document.querySelectorAll(".step")].map(
-    (step) => /** @type {HTMLElement} */ (step).dataset.step ?? "",
+  // If the host asked for a step that has moved, it still listens for the names that it asked for.
+  /** @type {{ lesson: string, step: string, successor: string } | null} */
+  const alias = JSON.parse(document.body.dataset.alias ?? "null");
+  const named = (/** @type {string} */ step) => (step === alias?.successor ? alias.step : step);
+  const steps = [...document.querySelectorAll(".step")].map((step) =>
+    named(/** @type {HTMLElement} */ (step).dataset.step ?? ""),
   );
   let height = 0;
   /** @type {string[]} */
   let done = [];
   const say = (/** @type {object} */ what) =>
-    window.parent.postMessage({ from: "follow-the-leader", lesson, ...what }, "*");
+    window.parent.postMessage({ from: "follow-the-leader", lesson: alias?.lesson ?? lesson, ...what }, "*");
   const measure = () => {
     const now = neededHeight();
     if (now === height) return;
@@ -34,8 +38,9 @@ export function tellParent(lesson) {
     watcher.observe(part);
   document.addEventListener("lesson:changed", (event) => {
     const state = /** @type {CustomEvent<LessonState>} */ (event).detail;
-    const fresh = state.done.filter((step) => !done.includes(step));
-    done = state.done;
+    const before = done;
+    done = state.done.map(named);
+    const fresh = done.filter((step) => !before.includes(step));
     for (const step of fresh)
       say({ event: "completed", step, done: steps.filter((each) => done.includes(each)), steps });
   });

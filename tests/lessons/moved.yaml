@@ -1,0 +1,2 @@
+# For the tests of frames that ask for a former step.
+controls/former: sample/timeout
