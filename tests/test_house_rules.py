@@ -27,6 +27,7 @@ CONTRACT = {
     "cluster.events",
     "cluster.leadership",
     "cluster.messages",
+    "cluster.phrases",
     "cluster.acknowledge",
     "cluster.quoting",
     "cluster.settings",
