@@ -27,7 +27,7 @@ COPIES = {
     "socket.io-client/LICENSE": "socket.io.LICENSE.txt",
 }
 """Files the browser needs: their path in node_modules, and their name in static/vendor."""
-FOLDERS = ("static", "templates", "lessons")
+FOLDERS = ("static", "templates", "lessons", "tests/bench")
 """Folders copied into `server/` when the package is built; `server/paths.py` finds them there."""
 
 
@@ -77,7 +77,7 @@ def fetch_tools() -> None:
 
 
 class PartsHook(BuildHookInterface[Any]):
-    """Fetch the browser's files before a wheel is built, and add the folders that aren't Python."""
+    """Fetch the browser's files before a wheel is built, and add the folders outside `server/`."""
 
     PLUGIN_NAME = "custom"
 

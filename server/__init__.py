@@ -1,4 +1,74 @@
-"""Follow the Leader: watch leader-follower replication happen."""
+"""Follow the Leader: watch leader-follower replication happen.
+
+Modules and names that have moved since a release can still be imported from their old places. `moved.txt`
+lists them, and nothing in it is imported until a program asks for it.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Sequence
+from functools import cache, partial
+from importlib import import_module
+from importlib.machinery import ModuleSpec, PathFinder
+from importlib.util import spec_from_file_location
+from pathlib import Path
+from types import ModuleType
+
+from server import paths
 
 __version__ = "0.2.0"
 """The only place that names the version; the package's metadata is built from it."""
+
+
+@cache
+def moved() -> dict[str, dict[str, tuple[str, str]]]:
+    """Return `moved.txt`: by old module and old name, the new module and the new name."""
+    table: dict[str, dict[str, tuple[str, str]]] = {}
+    for line in Path(__file__).with_name("moved.txt").read_text("utf-8").splitlines():
+        if words := line.partition("#")[0].split():
+            old, new, *names = words
+            for name in names:
+                was, _, now = name.partition("=")
+                table.setdefault(f"server.{old}", {})[was] = f"server.{new}", now or was
+    return table
+
+
+def _find_name(module: str, name: str) -> object:
+    """Return what an old name stands for today. Raises `AttributeError`, as a module's `__getattr__` must."""
+    names = moved()[module]
+    if name in names:
+        return getattr(import_module(names[name][0]), names[name][1])
+    if name == "__all__":  # For `import *`.
+        rest = vars(import_module(names["*"][0] if "*" in names else module))
+        return [each for each in {**rest, **names} if each[0] not in "_*"]
+    if "*" in names and not name.startswith("__"):
+        return getattr(import_module(names["*"][0]), name)
+    raise AttributeError(f"module {module!r} has no attribute {name!r}")
+
+
+class _OldPaths:
+    """An import hook that adds the moved names to a module, or to an empty one if the module is gone."""
+
+    def find_spec(self, name: str, path: Sequence[str] | None, target: object = None) -> ModuleSpec | None:
+        if name == "server.bench":  # It's kept with the tests, and installed with the package.
+            return spec_from_file_location(name, paths.folder("tests/bench") / "__init__.py")
+        if not name.startswith("server.") or name not in moved():
+            return None
+        spec = PathFinder.find_spec(name, path)
+        if spec is None or spec.loader is None:  # Git may leave an empty folder behind.
+            return ModuleSpec(name, self, is_package=True)  # type: ignore[arg-type]
+        spec.loader.create_module = self.create_module  # type: ignore[method-assign]
+        return spec
+
+    def create_module(self, spec: ModuleSpec) -> ModuleType:
+        module = ModuleType(spec.name)
+        if spec.name in moved():
+            vars(module)["__getattr__"] = partial(_find_name, spec.name)
+        return module
+
+    def exec_module(self, module: ModuleType) -> None:
+        """Do nothing: a module that's gone has no code."""
+
+
+sys.meta_path.insert(0, _OldPaths())

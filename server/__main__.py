@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import argparse
 import gc
+import importlib
 import io
 import logging
 import os
@@ -22,6 +23,7 @@ from time import sleep
 
 import server
 from server import paths
+from server.files import console
 from server.real.drivers import DRIVERS
 
 MEMORY = ":memory:"
@@ -46,18 +48,23 @@ scan them all again and again. Collect the youngest generation often, the whole 
 def main(arguments: list[str] | None = None) -> int:
     """Run one subcommand and return its exit code."""
     gc.set_threshold(*COLLECTION_THRESHOLDS)
-    for stream in (sys.stdout, sys.stderr):
-        if isinstance(stream, io.TextIOWrapper):  # Don't fail on characters that the terminal can't show.
-            stream.reconfigure(errors="backslashreplace")
+    console.prepare()
     words = sys.argv[1:] if arguments is None else arguments
     flags = parser().parse_args(words or ["serve"])
-    if flags.subcommand == "serve" and flags.dev:
-        return serve_while_editing(flags)
-    if flags.subcommand == "serve":
-        return serve(flags.host, flags.port, flags.data, flags.lessons, allows_real=flags.real)
+    console.prepare(as_json=getattr(flags, "json", False), as_csv=getattr(flags, "csv", False))
     try:
+        if flags.subcommand == "serve" and flags.dev:
+            return serve_while_editing(flags)
+        if flags.subcommand == "serve":
+            return serve(flags.host, flags.port, flags.data, flags.lessons, allows_real=flags.real)
         status = delegate(flags)
         sys.stdout.flush()
+    except ModuleNotFoundError as problem:
+        library = str(problem.name).partition(".")[0]
+        if library == "server" or library in sys.stdlib_module_names:
+            raise  # That's a bug, and no installation can fix it.
+        print(paths.missing_library(library), file=sys.stderr)
+        return BAD_USE
     except BrokenPipeError:
         # The reader, such as `| head`, has quit. Discard the output that Python would still flush on exit.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
@@ -68,10 +75,10 @@ def main(arguments: list[str] | None = None) -> int:
 def parser() -> argparse.ArgumentParser:
     """Return the parser for every subcommand and flag."""
     top = argparse.ArgumentParser(
-        prog="follow-the-leader",
+        prog=paths.command(),
         description="Watch leader-follower replication happen. The default subcommand is serve.",
     )
-    top.add_argument("--version", action="version", version=f"follow-the-leader {server.__version__}")
+    top.add_argument("--version", action="version", version=f"{paths.NAME} {server.__version__}")
     choices = top.add_subparsers(dest="subcommand", required=True, metavar="SUBCOMMAND")
     serving = choices.add_parser("serve", help="start the web server")
     serving.add_argument("--host", default="127.0.0.1", help="address to listen on (default: %(default)s)")
@@ -105,6 +112,7 @@ def parser() -> argparse.ArgumentParser:
     exploring.add_argument("--seeds", default="200", metavar="N", help="how many runs (default: %(default)s)")
     exploring.add_argument("--from", dest="first", default="0", metavar="SEED", help="default: %(default)s")
     exploring.add_argument("--protocol", default="votes", help="votes (the default), primary or fetch")
+    exploring.add_argument("--system", choices=["textbook"], help="only the textbook system can be explored")
     exploring.add_argument("--policy", default="all", help="a value of the replication setting, or all")
     exploring.add_argument(
         "--off", action="append", default=[], metavar="SWITCH", help="a switch to turn off"
@@ -119,6 +127,8 @@ def parser() -> argparse.ArgumentParser:
     watching.add_argument("--json", action="store_true", help="print every event as a line of JSON")
     watching.add_argument("--record", metavar="FILE.jsonl", type=Path, help="save the run as a recording")
     add_lesson_actions(choices.add_parser("lessons", help="check, create or translate lessons"))
+    measuring = choices.add_parser("bench", help="measure speed on this machine, compared with baselines")
+    measuring.add_argument("parts", metavar="PART", nargs="*", help="what to measure (default: everything)")
     return top
 
 
@@ -164,7 +174,7 @@ def data_folder() -> Path:
         base = home / "Library" / "Application Support"
     else:
         base = Path(os.environ.get("XDG_DATA_HOME") or home / ".local" / "share")
-    return base / "follow-the-leader"
+    return base / paths.NAME
 
 
 def serve_while_editing(flags: argparse.Namespace) -> int:
@@ -172,7 +182,7 @@ def serve_while_editing(flags: argparse.Namespace) -> int:
 
     Rooms are saved and restored, so open pages continue where they were. Styles, scripts and lessons need no
     restart. If the new code can't start, its error is printed and the next change starts it again."""
-    command = [sys.executable, "-m", "server", "serve", "--host", flags.host, "--port", str(flags.port)]
+    command, environment = paths.child("server", "serve", "--host", flags.host, "--port", str(flags.port))
     for name in ("data", "lessons"):
         if (value := getattr(flags, name)) is not None:
             command += [f"--{name}", str(value)]
@@ -191,7 +201,7 @@ def serve_while_editing(flags: argparse.Namespace) -> int:
             found = seen
         if found != seen:
             stop(child)
-            child, seen = subprocess.Popen(command), found
+            child, seen = subprocess.Popen(command, env=environment), found
         sleep(WATCH_SECONDS)
     return stop(child)
 
@@ -216,7 +226,7 @@ def serve(
             file=sys.stderr,
         )
         return BAD_USE
-    warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
+    silence_eventlet()
     import eventlet
 
     eventlet.monkey_patch()
@@ -269,6 +279,15 @@ def serve(
     logging.shutdown()
     # Everything is saved. A normal exit could take a minute to free millions of events one by one.
     os._exit(0)
+
+
+def silence_eventlet() -> None:
+    """Hide two notices at start-up that nobody can act on."""
+    warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
+    if sys.version_info >= (3, 13) and logging.lastResort is not None:
+        # A finalizer in `threading` keeps a lock as a default argument, where eventlet can't replace it.
+        # That finalizer never yields, so it's harmless. A second lock would still be reported.
+        logging.lastResort.addFilter(lambda record: not record.getMessage().startswith("1 RLock(s) were not"))
 
 
 def heed_signals() -> list[int]:
@@ -389,6 +408,8 @@ def delegate(flags: argparse.Namespace) -> int:
 
         into = getattr(flags, "language", None)
         return checking.main(flags.action, flags.files, flags.lessons, language=into)
+    if flags.subcommand == "bench":
+        return int(importlib.import_module("server.bench").main(flags.parts))
     from server import language
 
     return language.main(flags.topic)

@@ -1,14 +1,21 @@
-"""Finds the folders of non-Python files: static, templates and lessons.
+"""Knows this installation: where its folders are, how it was started, and how to add an extra to it.
 
-In a checkout they're next to `server/`, in an installed package inside it. No other module may depend on the
-folder that the server was started from.
+In a checkout, static files, templates and lessons are next to `server/`. In an installed package they're
+inside it. No other module may depend on the folder that the server was started from.
 """
 
 from __future__ import annotations
 
+import json
+import os
+import shlex
+import shutil
 import sys
 from pathlib import Path
 
+NAME = "follow-the-leader"
+_STARTED_AS = "FOLLOW_THE_LEADER_STARTED_AS"
+"""The environment variable that tells a child process how its parent was started."""
 _PACKAGE = Path(__file__).resolve().parent
 _BROWSER_LIBRARY = "vendor/socket.io.esm.min.js"
 """A file in `static` that every page needs and that only the installation downloads."""
@@ -18,8 +25,7 @@ def folder(name: str) -> Path:
     """Return the folder `name`. Raises `FileNotFoundError` if the installation is incomplete."""
     for root in (_PACKAGE.parent, _PACKAGE):
         # Next to an installed package are other people's packages, so look there only in a checkout.
-        is_ours = root is _PACKAGE or (root / "pyproject.toml").is_file()
-        if is_ours and (root / name).is_dir():
+        if (root is _PACKAGE or _is_checkout()) and (root / name).is_dir():
             return root / name
     raise FileNotFoundError(f"The folder {name} is missing from this installation.")
 
@@ -33,6 +39,112 @@ def missing() -> str | None:
     return None if library.is_file() else str(library)
 
 
-def command() -> str:
-    """Return the command that started this program, for hints: `follow-the-leader` or `python -m server`."""
-    return "follow-the-leader" if Path(sys.argv[0]).stem == "follow-the-leader" else "python -m server"
+def command(*, is_public: bool = False) -> str:
+    """Return the command that started this program, for hints.
+
+    Pages and exported files are public: their hints name no folder of this machine and no repository."""
+    words = _started_as()
+    if is_public:
+        if words[0] in ("uvx", "pipx"):
+            words[-2] = "SOURCE"
+        elif Path(words[0]).parts[:-2] != (".venv",):  # The README's own folder is no secret.
+            words[0] = Path(words[0]).name
+    return _line(words)
+
+
+def install_line(extra: str = "") -> str:
+    """Return the shell command that adds an extra, or just the missing libraries, to this installation."""
+    wanted, source, prefix = f"[{extra}]" if extra else "", _source(), Path(sys.prefix)
+    name = NAME + wanted
+    requirement = f"{name} @ {source}" if source else name
+    if runner := _runner():
+        return _line([*runner, requirement, NAME, *sys.argv[1:]])
+    if (prefix / "uv-receipt.toml").is_file():
+        return _line(["uv", "tool", "install", "--force", requirement])
+    if (prefix / "pipx_metadata.json").is_file():
+        return _line(["pipx", "install", "--force", requirement])
+    python = _shortest(sys.executable)
+    editable = ["-e", f"{_PACKAGE.parent}{wanted}"] if _is_checkout() else []
+    if _metadata("INSTALLER").strip() == "uv":  # Its environments have no pip.
+        return _line(["uv", "pip", "install", "--python", python, *(editable or [requirement])])
+    # pip reads the extra from the installed package, so its source doesn't have to exist anymore.
+    return _line([python, "-m", "pip", "install", *(editable or [name])])
+
+
+def missing_library(library: str, extra: str = "") -> str:
+    """Return the message for a Python library that isn't installed."""
+    return f"Couldn't find the Python library {library}. To get it, run: {install_line(extra)}"
+
+
+def child(module: str, *arguments: str) -> tuple[list[str], dict[str, str]]:
+    """Return the command and the environment that run one of our modules in a new process.
+
+    The child imports this very package, even if the current folder has a `server.py` of its own."""
+    environment = {**os.environ, _STARTED_AS: json.dumps(_started_as())}
+    if _PACKAGE.parent.name not in ("site-packages", "dist-packages"):
+        folders = [str(_PACKAGE.parent), os.environ.get("PYTHONPATH")]
+        environment["PYTHONPATH"] = os.pathsep.join(filter(None, folders))
+    return [sys.executable, "-P", "-m", module, *arguments], environment
+
+
+def _is_checkout() -> bool:
+    return (_PACKAGE.parent / "pyproject.toml").is_file()
+
+
+def _started_as() -> list[str]:
+    """Return the words that came before the subcommand. Library callers get `python -m server`."""
+    if _STARTED_AS in os.environ:
+        return list(json.loads(os.environ[_STARTED_AS]))
+    program = Path(sys.argv[0])
+    if program.stem == NAME:
+        if runner := _runner():
+            return [*runner, _source() or NAME, NAME]
+        return [_shortest(sys.argv[0])]
+    if program.name == "__main__.py" and program.resolve().parent == _PACKAGE:
+        python, *options = sys.orig_argv[: len(sys.orig_argv) - len(sys.argv) + 1]
+        return [_shortest(python), *options]
+    return ["python", "-m", "server"]
+
+
+def _runner() -> list[str]:
+    """Return the start of the command if this environment is a temporary one of uvx or `pipx run`."""
+    prefix = Path(sys.prefix)
+    if _is_checkout():
+        return []
+    if prefix.parent.name.startswith(("archive-v", "environments-v")):  # Folders in uv's cache.
+        return ["uvx", "--from"]
+    if (prefix / "pipx_metadata.json").is_file() and prefix.parent.name != "venvs":
+        return ["pipx", "run", "--spec"]
+    return []
+
+
+def _source() -> str:
+    """Return the URL that this package was installed from (PEP 610), or "" if it wasn't recorded."""
+    record = json.loads(_metadata("direct_url.json") or "{}")
+    url = str(record.get("url", ""))
+    if origin := record.get("vcs_info"):
+        revision = origin.get("requested_revision")
+        return f"{origin['vcs']}+{url}" + (f"@{revision}" if revision else "")
+    return url
+
+
+def _metadata(file: str) -> str:
+    """Return a file that the installer wrote about this package, or "" if there's none."""
+    from importlib import metadata  # Importing it is slow, and few runs need it.
+
+    return next((each.read_text(file) or "" for each in metadata.distributions(name=NAME)), "")
+
+
+def _shortest(program: str) -> str:
+    """Return only a program's name if that's enough for the shell to find it."""
+    name = Path(program).name
+    found = shutil.which(name)
+    # Only the folders are compared: the Python of every virtual environment links to the same file.
+    return name if found and Path(found).parent == Path(program).parent else program
+
+
+def _line(words: list[str]) -> str:
+    """Join words for this platform's shell."""
+    if sys.platform == "win32":
+        return " ".join(f'"{word}"' if set(word) & set(" []&") else word for word in words)
+    return shlex.join(words)

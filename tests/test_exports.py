@@ -84,7 +84,7 @@ def test_the_trace_has_every_event_and_the_outcome() -> None:
     assert [each["sequence"] for each in document["events"]] == list(range(STORY.event_count))
     for told, event in zip(document["events"], STORY.simulation.trace, strict=True):
         assert (told["at_us"], told["cause"], told["name"]) == (event.at_us, event.cause, event.name)
-        assert list(told["facts"]) == list(event.facts())
+        assert [name for name in told["facts"] if name != "partition"] == list(event.facts())
     sent = next(
         each for each in document["events"] if each["facts"].get("message", {}).get("kind") == "append"
     )

@@ -21,6 +21,6 @@ time and the trace of `events`.
 
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import LIMITS, SETTINGS, Settings
-from server.cluster.simulation import Simulation
+from server.cluster.simulation import Simulation, Snapshot
 
-__all__ = ["LIMITS", "SETTINGS", "CommandRefused", "Settings", "Simulation"]
+__all__ = ["LIMITS", "SETTINGS", "CommandRefused", "Settings", "Simulation", "Snapshot"]

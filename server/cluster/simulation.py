@@ -7,7 +7,9 @@ the order of a set; only `step` and `run_until` advance time. Read `trace` to se
 
 from __future__ import annotations
 
+import pickle
 from collections.abc import Callable
+from dataclasses import dataclass
 from heapq import heappop, heappush
 from random import Random
 from typing import Protocol
@@ -19,6 +21,7 @@ from server.cluster.commands import Command
 from server.cluster.controller import Controller
 from server.cluster.events import (
     ActorAdded,
+    Event,
     NodeAdded,
     NodeRemoved,
     ReplicaAdded,
@@ -75,6 +78,14 @@ class Timer:
         if self.is_active and (self.node is None or self.node.incarnation == self.incarnation):
             self.is_active = False
             self.action()
+
+
+@dataclass(frozen=True, slots=True)
+class Snapshot:
+    """Everything a simulation needs to continue from one moment. Only the same release can restore it."""
+
+    state: bytes
+    trace: list[Event]
 
 
 class Simulation(Chronicle):
@@ -186,6 +197,18 @@ class Simulation(Chronicle):
         self.schedule(self.now_us + delay_us, timer)
         return timer
 
+    def snapshot(self) -> Snapshot:
+        """Return a copy of this moment. Past events never change, so it shares them with the run."""
+        return Snapshot(pickle.dumps(self, pickle.HIGHEST_PROTOCOL), list(self.trace))
+
+    @staticmethod
+    def restored(snapshot: Snapshot) -> Simulation:
+        """Return a run that continues exactly where a snapshot was taken. Never pass it untrusted bytes."""
+        simulation: Simulation = pickle.loads(snapshot.state)
+        simulation.trace = list(snapshot.trace)
+        simulation.first_sequence -= len(snapshot.trace)
+        return simulation
+
     # --- randomness ---------------------------------------------------------------------------------
 
     def stream(self, purpose: str) -> Random:
@@ -197,13 +220,13 @@ class Simulation(Chronicle):
 
     # --- the cluster as a whole ---------------------------------------------------------------------
 
-    def replicas(self, shard: int = 0) -> list[Replica]:
+    def replicas(self, shard: int = 0, *, partition: int = 0) -> list[Replica]:
         """Return every replica of one shard, dead machines included."""
-        return self.placements[shard].replicas()
+        return self.placements[shard or partition].replicas()
 
-    def leader(self, shard: int = 0) -> Node | None:
+    def leader(self, shard: int = 0, *, partition: int = 0) -> Node | None:
         """Return the node that leads a shard, or None; what `leader` means in a command."""
-        name = self.leadership.leader(shard)
+        name = self.leadership.leader(shard or partition)
         return None if name is None else self.nodes[name]
 
     def use_settings(self, settings: Settings) -> None:
@@ -233,6 +256,25 @@ class Simulation(Chronicle):
                 self.nodes[name].host(placement.shard)
                 self.record(ReplicaAdded(name, placement.shard, is_voter=True))
             placement.begin()
+
+    # --- names from before there were shards, like the argument `partition` above ---------------------
+
+    @property
+    def partition_count(self) -> int:
+        """The number of shards."""
+        return len(self.placements)
+
+    def partition_of(self, key: str) -> int:
+        """Return the shard that holds a key."""
+        return self.router.shard_of(key)
+
+    def next_term(self, term: int) -> int:
+        """Return the first shard's lowest free term above `term`."""
+        return self.placements[0].next_term(term)
+
+    def issue_term(self) -> int:
+        """Take a term above all others in the first shard."""
+        return self.placements[0].issue_term()
 
     # --- members: the operator asks, the leader puts it in the log ------------------------------------
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from time import perf_counter
 from typing import TextIO
 
+from server import paths
 from server.cluster import CommandRefused
 from server.cluster.protocols import PROTOCOLS
 from server.cluster.settings import NOT_IN_FETCH, SAFETY_SWITCHES
@@ -196,7 +197,7 @@ def _tell_breach(tally: Tally, promise: str, out: Path) -> str:
     lines = _counted(len(small.entries), "command")
     is_seen = promise == "runs_on" or is_reproduced(text)
     seen = "" if is_seen else " The file doesn't reproduce it: that's a bug in the explorer."
-    return told + f"    Shrunk to {lines}: python -m server run {path}{seen}"
+    return told + f"    Shrunk to {lines}: {paths.command()} run {path}{seen}"
 
 
 def _counted(count: int, noun: str) -> str:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import importlib
-import os
+import importlib.util
+import sys
 from typing import TYPE_CHECKING, Any
 
+from server import paths
 from server.real.problems import NotInstalled, ServerProblem
 
 if TYPE_CHECKING:
@@ -21,20 +23,25 @@ DRIVERS = {
 """The class that drives each system."""
 
 
-def driver(name: str) -> type[RealCluster]:
-    """Return a system's driver. Raises `ServerProblem`, or `NotInstalled` if it lacks a library."""
+def locate(name: str) -> str:
+    """Return where a system's driver is, without loading it. Raises `ServerProblem` if it can't run here."""
     name = "etcd" if name == "raft" else name  # That's what its preset is called.
     if name not in DRIVERS:
         raise ServerProblem(f"There's no driver for {name}. Choose one of {', '.join(DRIVERS)}.")
-    if os.name != "posix":
+    if sys.platform == "win32":
         raise NotInstalled("Real servers need Linux or macOS. On Windows, use WSL.")
-    module, _, attribute = DRIVERS[name].partition(":")
+    if importlib.util.find_spec("psutil") is None:  # Every driver needs it.
+        raise NotInstalled(paths.missing_library("psutil", "real"))
+    return DRIVERS[name]
+
+
+def driver(name: str) -> type[RealCluster]:
+    """Return a system's driver. Raises `ServerProblem`, or `NotInstalled` if it lacks a library."""
+    module, _, attribute = locate(name).partition(":")
     try:
         found: type[RealCluster] = getattr(importlib.import_module(module), attribute)
     except ModuleNotFoundError as problem:
-        raise NotInstalled(
-            f"Couldn't find the Python library {problem.name}. Run pip install -e '.[real]' in your clone."
-        ) from None
+        raise NotInstalled(paths.missing_library(str(problem.name), "real")) from None
     return found
 
 

@@ -139,6 +139,8 @@ class NodeState(TypedDict):
     state: Literal["up", "dead", "paused"]
     fenced: bool
     """True if nobody accepts its messages."""
+    voter: bool
+    """True if at least one of its replicas is a voter."""
     settings: dict[str, Setting]
     """Only the settings that differ from the cluster's."""
     queue: int
@@ -527,6 +529,8 @@ class ClusterState(TypedDict):
     leaders: list[str | None]
     """By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't
     noticed."""
+    led_terms: list[int]
+    """By shard: the newest term that has had a leader, or 0."""
     shards: list[ShardState]
     """The shards in use. Empty as long as the run has had only one."""
     resharding: ReshardingState | None

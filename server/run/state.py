@@ -90,6 +90,7 @@ class Picture:
             "command": None,
             "next_node": NODE_LETTERS[0],
             "leaders": [None],
+            "led_terms": [0],
             "shards": [],
             "resharding": None,
             "moment": None,
@@ -193,7 +194,8 @@ class Picture:
         if event.node is not None:
             self._set(["nodes", event.node, "settings", event.setting], event.value)
             return
-        self._set(["settings", event.setting], event.value)
+        for setting, value in event.values.items():
+            self._set(["settings", setting], value)
         if event.setting == "transaction-ids" and event.value != "none":
             self._gtids = Gtids(str(event.value))
         if event.setting in SAFETY_SWITCHES:
@@ -228,6 +230,7 @@ class Picture:
         node = {
             "state": "up", "settings": {}, "queue": 0, "busy_percent": 0, "refused": 0, "replicas": replicas,
             "write_percent": 0, "requests_waiting": 0, "strained": False, "fenced": False,
+            "voter": event.is_voter and bool(event.shards),
         }  # fmt: skip
         self._set(["nodes", event.node], node)
         later = NODE_LETTERS[NODE_LETTERS.index(event.node) + 1 :]
@@ -237,12 +240,14 @@ class Picture:
     def _on_replica_added(self, event: events.ReplicaAdded) -> None:
         self._make_room_for(event.shard + 1)
         self._set(["nodes", event.node, "replicas", event.shard], _empty_replica(event.is_voter))
+        self._note_voter(event.node)
 
     def _make_room_for(self, shard_count: int) -> None:
         """Extend every list that has a place for each shard."""
         for _ in range(len(self.state["leaders"]), shard_count):
             self._is_sharded = True
             self._append(["leaders"], None)
+            self._append(["led_terms"], 0)
             for name in self.state["nodes"]:
                 self._append(["nodes", name, "replicas"], None)
             for name in self.state["clients"]:
@@ -278,10 +283,17 @@ class Picture:
 
     def _on_node_admitted(self, event: events.NodeAdmitted) -> None:
         self._set_replica(event.node, event.shard, "voter", True)
+        self._note_voter(event.node)
 
     def _on_node_dismissed(self, event: events.NodeDismissed) -> None:
         self._set_replica(event.node, event.shard, "voter", False)
         self._set_replica(event.node, event.shard, "leaving", event.is_leaving)
+        self._note_voter(event.node)
+
+    def _note_voter(self, name: str) -> None:
+        node = self.state["nodes"][name]
+        if any(each["voter"] for each in node["replicas"] if each is not None) != node["voter"]:
+            self._set(["nodes", name, "voter"], not node["voter"])
 
     def _on_node_removed(self, event: events.NodeRemoved) -> None:
         self._delete(["nodes", event.node])
@@ -541,6 +553,8 @@ class Picture:
         self._set_replica(event.node, event.shard, "votes", list(event.votes))
 
     def _on_leader_started(self, event: events.LeaderStarted) -> None:
+        if event.term > self.state["led_terms"][event.shard]:
+            self._set(["led_terms", event.shard], event.term)
         self._set_replica(event.node, event.shard, "role", "leader")
         self._set_replica(event.node, event.shard, "leader", event.node)
         self._set_replica(event.node, event.shard, "votes", list(event.votes))

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
+from server import paths
 from server.cluster.commands import CommandRefused
 from server.run.run import Run
 from server.run.scenario import write_recording, write_scenario
@@ -38,16 +39,17 @@ def scenario_file(run: Run) -> Iterator[str]:
     title, about = run.scenario.title, run.scenario.about
     named = scenario_of(shared, title if title != "Untitled" else f"Run with seed {shared.seed}", about)
     purpose = "replay this run exactly" if run.feed is None else "give the simulator the same commands"
-    yield write_scenario(named, f"Follow the Leader. To {purpose}:\npython -m server run THIS_FILE")
+    command = paths.command(is_public=True)
+    yield write_scenario(named, f"Follow the Leader. To {purpose}:\n{command} run THIS_FILE")
 
 
 def case_file(run: Run) -> Iterator[str]:
     """Write a twin's run as a case for the comparison with real servers."""
     if not isinstance(run, Twin):
         raise CommandRefused("Only the twin of a real run can be saved as a case.")
-    system = run.scenario.system
+    system, command = run.scenario.system, paths.command(is_public=True)
     yield write_scenario(
-        run.case(), f"Put this into lessons/systems/{system}/ and run:\npython -m server fidelity {system}"
+        run.case(), f"Put this into lessons/systems/{system}/ and run:\n{command} fidelity {system}"
     )
 
 
@@ -75,6 +77,6 @@ def export(run: Run, name: str) -> tuple[str, Iterator[str]]:
     if kind.lists_events and run.event_count > EVENTS_MAX:
         raise CommandRefused(
             f"This run has {run.event_count:,} events, and {name} can hold only {EVENTS_MAX:,}. Download the "
-            "scenario file instead; you can replay it with python -m server run FILE --json."
+            f"scenario file instead; you can replay it with {paths.command(is_public=True)} run FILE --json."
         )
     return kind.mimetype, kind.write(run)

@@ -14,6 +14,7 @@ from dataclasses import fields, is_dataclass
 from typing import Any
 
 from server.cluster.commands import Command
+from server.cluster.events import Event
 from server.language import print_command
 from server.run.outcome import outcome_of
 from server.run.run import Run
@@ -48,7 +49,7 @@ def write_trace(run: Run) -> Iterator[str]:
                     "at_us": event.at_us,
                     "cause": event.cause,
                     "name": event.name,
-                    "facts": {name: _plain(value) for name, value in event.facts().items()},
+                    "facts": _facts(event),
                 },
                 ensure_ascii=False,
             )
@@ -56,6 +57,13 @@ def write_trace(run: Run) -> Iterator[str]:
         )
         yield ",\n".join(lines) + (",\n" if start + EVENTS_PER_PIECE < count else "\n")
     yield " ]}\n"
+
+
+def _facts(event: Event) -> dict[str, Any]:
+    facts = {name: _plain(value) for name, value in event.facts().items()}
+    if "shard" in facts:
+        facts["partition"] = facts["shard"]  # Programs may still read its old name.
+    return facts
 
 
 def _plain(value: Any) -> Any:

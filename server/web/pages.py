@@ -8,6 +8,7 @@ from typing import Any
 import flask
 from werkzeug.exceptions import BadHost, HTTPException, NotFound, TooManyRequests
 
+from server import paths
 from server.web import static_files
 from server.web.turns import RETRY_SECONDS, Busy
 from server.web.visitors import COOKIE, COOKIE_SECONDS, Visitors
@@ -35,7 +36,8 @@ def page(visitors: Visitors, template: str, **values: Any) -> flask.Response:
     is_known = visitors.key(cookie) is not None
     if not is_known and request.headers.get("Sec-Fetch-Site") == "cross-site":
         return _arrive_again()
-    response = flask.make_response(flask.render_template(template, **values))
+    command = paths.command(is_public=True)
+    response = flask.make_response(flask.render_template(template, command=command, **values))
     response.cache_control.private = True
     response.cache_control.no_cache = True
     response.set_cookie(

@@ -124,6 +124,8 @@ interface NodeState {
   state: "up" | "dead" | "paused";
   /** True if nobody accepts its messages. */
   fenced: boolean;
+  /** True if at least one of its replicas is a voter. */
+  voter: boolean;
   /** Only the settings that differ from the cluster's. */
   settings: Record<string, string | number | boolean>;
   /** Messages that have arrived and wait because the machine is busy. */
@@ -460,6 +462,8 @@ interface ClusterState {
   next_node: string | null;
   /** By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't noticed. */
   leaders: (string | null)[];
+  /** By shard: the newest term that has had a leader, or 0. */
+  led_terms: number[];
   /** The shards in use. Empty as long as the run has had only one. */
   shards: ShardState[];
   resharding: ReshardingState | null;

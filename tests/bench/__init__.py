@@ -1,4 +1,6 @@
-"""`python3 -m tests bench [PART…]`: measure speed on this machine, compared with a baseline.
+"""`python -m server bench [PART…]`: measure speed on this machine, compared with a baseline.
+
+This folder is installed with the package as `server.bench`, so it can't use anything else in `tests/`.
 
 Each measurement alternates with its baseline in the same run, so that a slow moment affects both. These
 aren't tests: a missed target shows up as ✗ in the table and in the exit status.
@@ -17,8 +19,8 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Sequence
 
-from tests.bench import browser, checking, core, crowd, real, sweeping
-from tests.bench.report import Row, format_table
+from . import browser, checking, core, crowd, real, sweeping
+from .report import Row, format_table
 
 PARTS: dict[str, Callable[[], list[Row]]] = {
     "core": core.core,

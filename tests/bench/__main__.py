@@ -6,7 +6,8 @@ import gc
 import sys
 
 from server.__main__ import COLLECTION_THRESHOLDS
-from tests.bench import main
+
+from . import main
 
 if __name__ == "__main__":
     gc.set_threshold(*COLLECTION_THRESHOLDS)  # As in the app; the peers get the same.

@@ -10,7 +10,6 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
@@ -20,10 +19,12 @@ from typing import TYPE_CHECKING
 from urllib.error import URLError
 from urllib.request import urlopen
 
+from server import paths
 from server.language import print_value
-from tests.bench.crowd import BUSY, BUSY_LOAD
-from tests.bench.measure import percentile
-from tests.bench.report import Row
+
+from .crowd import BUSY, BUSY_LOAD
+from .measure import percentile
+from .report import Row
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
@@ -133,7 +134,7 @@ def page() -> list[Row]:
     """Measure clicks, frames and seeks."""
 
     def measure(browser: Browser) -> list[Row]:
-        with served(*SERVE) as ours, served("tests.bench.echo") as bare:
+        with served(*SERVE) as ours, served("server.bench.echo") as bare:
             return [
                 _click_row(browser, ours, bare), *_frame_rows(browser, ours, bare), _seek_row(browser, ours),
             ]  # fmt: skip
@@ -146,7 +147,8 @@ def in_chromium(part: str, measure: Callable[[Browser], list[Row]]) -> list[Row]
     try:
         from playwright.sync_api import sync_playwright
     except ImportError:
-        return [Row(part, "not measured: Playwright is not installed (it comes with the test extra)")]
+        install = paths.install_line("bench")
+        return [Row(part, f"not measured: Playwright is not installed. To get it, run: {install}")]
     with sync_playwright() as playwright:
         path = chromium_path(playwright.chromium.executable_path)
         if path is None:
@@ -164,8 +166,9 @@ def chromium_path(own: str) -> str | None:
 @contextmanager
 def served(*module: str) -> Iterator[str]:
     """Run `python -m module` in its own process and yield its address."""
+    command, environment = paths.child(*module)
     process = subprocess.Popen(
-        [sys.executable, "-m", *module], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True
+        command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True
     )
     try:
         assert process.stdout is not None

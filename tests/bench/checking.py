@@ -6,8 +6,9 @@ from collections.abc import Callable
 from random import Random
 
 from server.guarantees import HistoryOperation, check_history
-from tests.bench.measure import seconds_of, take_turns
-from tests.bench.report import Row
+
+from .measure import seconds_of, take_turns
+from .report import Row
 
 OPERATIONS = 10_000
 KEYS = 10

@@ -7,20 +7,22 @@ import tracemalloc
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from server import paths
 from server.cluster import Settings, Simulation, commands
 from server.cluster.settings import SECOND
 from server.run.run import Run
-from tests.bench.measure import seconds_of, take_turns
-from tests.bench.report import Row
+
+from .measure import seconds_of, take_turns
+from .report import Row
 
 if TYPE_CHECKING:
-    from tests.bench.peer import Cluster
+    from .peer import Cluster
 
 SEED = 1
 RUN_US = 240 * SECOND
 WRITE_INTERVAL_US = SECOND // 20
 """Each of the two clients requests 20 writes a second, but can have only ten outstanding."""
-SIMPY_MISSING = "SimPy is not installed (it comes with the test extra)"
+SIMPY_MISSING = f"SimPy is not installed. To get it, run: {paths.install_line('bench')}"
 
 CORE = "core: 3 nodes, quorum, writes, trace on"
 EVENTS_PER_SECOND = 200_000
@@ -92,7 +94,7 @@ def core() -> list[Row]:
 def simpy_seconds() -> Callable[[], float] | None:
     """Return a function that times the SimPy version once, or `None` if SimPy is missing."""
     try:
-        from tests.bench.peer import Cluster
+        from .peer import Cluster
     except ImportError:
         return None
 
@@ -217,7 +219,7 @@ def memory() -> list[Row]:
     """Measure the memory that 10,000 events use: the trace, and the logs and stores behind it."""
     megabytes = _megabytes_of_trace()
     try:
-        from tests.bench.peer import Cluster
+        from .peer import Cluster
     except ImportError:
         peer_megabytes = None
     else:

@@ -15,8 +15,9 @@ from server.rooms.registry import TICK_SECONDS, Rooms, rest_seconds
 from server.rooms.room import RoomLimits
 from server.run.start import Start
 from server.web.store import Store
-from tests.bench.measure import percentile, take_turns
-from tests.bench.report import Row
+
+from .measure import percentile, take_turns
+from .report import Row
 
 ROOMS = 300
 LOAD = "load writes 1/s"

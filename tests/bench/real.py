@@ -5,13 +5,12 @@ from __future__ import annotations
 from statistics import median
 from typing import TYPE_CHECKING
 
-import psutil
-
 from server.real.drivers import open_cluster
 from server.real.problems import NotInstalled
-from tests.bench.browser import EXPECT_PAINT, SERVE, WATCH_FRAMES, in_chromium, served
-from tests.bench.measure import percentile
-from tests.bench.report import Row
+
+from .browser import EXPECT_PAINT, SERVE, WATCH_FRAMES, in_chromium, served
+from .measure import percentile
+from .report import Row
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
@@ -110,5 +109,7 @@ def _start_milliseconds(page: Page) -> float:
 
 def _processor_seconds() -> float:
     """Return the processor time of the Python processes that this one has started."""
+    import psutil  # It comes with an extra, and the other parts run without it.
+
     ours = [each for each in psutil.Process().children(recursive=True) if "python" in each.name().lower()]
     return sum(sum(each.cpu_times()[:2]) for each in ours)

@@ -5,8 +5,9 @@ from __future__ import annotations
 from server.explore.sweeps.command import play_all
 from server.explore.sweeps.sweep import read_sweep
 from server.run.run import Run
-from tests.bench.measure import seconds_of
-from tests.bench.report import Row
+
+from .measure import seconds_of
+from .report import Row
 
 SECONDS_MAX = 60
 FILE = """

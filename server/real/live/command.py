@@ -11,6 +11,7 @@ from pathlib import Path
 from queue import Empty, SimpleQueue
 
 from server.cluster.commands import CommandRefused
+from server.files import console
 from server.language import Expect, Wait, WaitUntil, parse
 from server.real.live.process import STOPPED, LiveCluster
 from server.run.run import Run
@@ -108,7 +109,7 @@ def main(name: str, record: Path | None, *, as_json: bool) -> int:
     terminal, has_worked = Terminal(cluster, lambda text: print(text, flush=True), as_json=as_json), True
     # Without a buffer, a thread that still waits for input can't get in the way when Python exits.
     with suppress(KeyboardInterrupt), open(sys.stdin.fileno(), "rb", 0, closefd=False) as typed:
-        has_worked = terminal.converse(line.decode(errors="replace") for line in typed)
+        has_worked = terminal.converse(map(console.decode, typed))
     cluster.stop()
     terminal.catch_up()
     try:

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import os
 import subprocess
-import sys
 import threading
 import time
 from collections.abc import Iterator
 from contextlib import suppress
-from pathlib import Path
 from queue import Queue
 
+from server import paths
 from server.cluster.commands import CommandRefused
 from server.language import print_command
+from server.real.drivers import locate
+from server.real.problems import ServerProblem
 from server.run.scenario import begin_recording
 from server.run.tape import ServersStopped, read_command, read_line
 
@@ -29,9 +30,14 @@ class LiveCluster:
 
     def __init__(self, name: str) -> None:
         """Start a driver's servers and wait until they replicate. Raises `CommandRefused`."""
+        try:
+            locate(name)
+        except ServerProblem as problem:
+            raise CommandRefused(str(problem)) from None
+        command, environment = paths.child("server.real.live.session", name)
         self.process = subprocess.Popen(
-            [sys.executable, "-m", "server.real.live.session", name],
-            cwd=Path(__file__).parents[3],
+            command,
+            env={**environment, "PYTHONIOENCODING": "utf-8"},
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             start_new_session=True,  # Ctrl-C reaches only us, and then its input ends.

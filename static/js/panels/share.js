@@ -11,6 +11,8 @@ import { seconds } from "../store.js";
 await loadStyles(new URL("../../css/share.css", import.meta.url));
 
 const FILE_BYTES_MAX = 200 * 1024;
+/** How the server was started, for hints. */
+const COMMAND = document.body.dataset.command || "follow-the-leader";
 const NO_ANSWER = "The server didn’t answer, so nothing was done.";
 
 /** @type {{ name: string, label: string, about: string }[]} files that the server writes */
@@ -23,7 +25,7 @@ const FILES = [
   {
     name: "scenario.yaml",
     label: "Scenario (YAML)",
-    about: "the run as a script: open it here, or with python -m server run",
+    about: `the run as a script: open it here, or with ${COMMAND} run`,
   },
   { name: "trace.json", label: "Trace (JSON)", about: "every event and the outcome" },
   { name: "shiviz.log", label: "ShiViz log", about: "every event with its vector clock" },
@@ -108,7 +110,7 @@ function linkSection(page) {
 /** Warn that a link to localhost works only on this computer, and explain how to share it. */
 function localhostWarning() {
   if (!/^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname)) return [];
-  const start = make("code", {}, "python -m server serve --host 0.0.0.0");
+  const start = make("code", {}, `${COMMAND} serve --host 0.0.0.0`);
   const port = location.port === "" ? "" : `:${location.port}`;
   const example = make("code", {}, `http://192.168.1.20${port}`);
   return [
