@@ -133,6 +133,7 @@ class Settings:
     idempotent_retries: bool = True
     pre_vote: bool = False
     quorum_check: bool = True
+    empty_entry: str = "always"
     clock_percent: int = 100
     outstanding: int = 10
     arrivals: str = "even"
@@ -519,6 +520,10 @@ _TABLE = (
     Setting("quorum-check", "quorum_check", "switch",
             "With automatic failover, a leader steps down when no majority has answered it for the longest "
             "election timeout (Raft thesis §6.2). Turn it off to see basic Raft, where it keeps leading."),
+    Setting("empty-entry", "empty_entry", "choice",
+            "When a new leader appends an empty entry: at the start of every term (always), or only if it "
+            "has entries of earlier terms to commit or members to change (when-needed).",
+            choices=("always", "when-needed"), is_fixed=True, protocols=("votes",)),
     Setting("outstanding", "outstanding", "number",
             "The most unfinished background operations a client has at once. With none, it never waits for "
             "answers before it asks again.",

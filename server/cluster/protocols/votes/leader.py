@@ -39,6 +39,14 @@ class RaftLeader(Leader):
         self._unproved: list[tuple[int, int, Callable[[int], None]]] = []
         """For each read of a follower: the round that proves its index, that index, and how to answer."""
 
+    def open_term(self, how: str) -> None:
+        """Append an empty entry, unless the run leaves it out when there's nothing inherited to commit."""
+        replica = self.replica
+        if self.machine.settings.empty_entry == "always" or replica.commit_index < replica.log.last_index:
+            super().open_term(how)
+        elif replica.term > 1:
+            self.own_index += 1  # The first write takes its place.
+
     # --- leadership, proved by rounds ---------------------------------------------------------------
 
     def begin_proof(self) -> int:
@@ -169,6 +177,10 @@ class RaftLeader(Leader):
         knows older members could elect a leader without anybody who knows the new ones (Raft thesis §4.1 and
         its correction, "bug in single-server membership changes", 2015)."""
         replica = self.replica
+        if replica.log.last_index < self.own_index and self._wants_change():
+            self._append(LogEntry(self.own_index, replica.term, "noop", None, None, None, None))
+            replica.flush()
+            self._advance()
         needed_index = max(replica.members_index, self.own_index)
         holders = [self.progress[peer].flushed_index for peer in replica.voting_peers]
         holders += [replica.log.flushed_index] if replica.is_voter else []
@@ -190,6 +202,12 @@ class RaftLeader(Leader):
             self.is_changing = wanted is not None and bool(members.learners)
         else:
             self._use_members(*change)
+
+    def _wants_change(self) -> bool:
+        """Return whether the nodes that the operator wants aren't all there is, or can't all vote yet."""
+        placement, voters = self.replica.placement, self.replica.members.voters
+        wanted = placement.wanted_nodes(self.machine.name)
+        return wanted is not None and not set(wanted) == set(voters) == set(placement.nodes)
 
     def _use_members(self, label: str, members: Members) -> None:
         replica = self.replica
