@@ -17,45 +17,10 @@ from weakref import finalize
 from server.rooms.storage import StoredRoom, StoreUnusable
 from server.run.branches import Branch, TimedCommand
 from server.run.start import Start
+from server.web.migrations import migrate
 
-_SCHEMA_VERSION = 2
 _SPACE_BYTES = 256 * 1024
 """With less free space than this, the disk counts as full."""
-
-_SCHEMA = """
-CREATE TABLE secret (value BLOB NOT NULL);
-CREATE TABLE room (
-    key TEXT PRIMARY KEY,
-    start TEXT NOT NULL,
-    speed REAL NOT NULL,
-    playing INTEGER NOT NULL,
-    seen_at REAL NOT NULL,
-    branch INTEGER NOT NULL
-) WITHOUT ROWID;
-CREATE TABLE branch (
-    room TEXT NOT NULL REFERENCES room (key) ON DELETE CASCADE,
-    number INTEGER NOT NULL,
-    name TEXT NOT NULL,
-    parent INTEGER,
-    at_us INTEGER NOT NULL,
-    events INTEGER NOT NULL,
-    now_us INTEGER NOT NULL,
-    PRIMARY KEY (room, number)
-) WITHOUT ROWID;
-CREATE TABLE command (
-    room TEXT NOT NULL REFERENCES room (key) ON DELETE CASCADE,
-    branch INTEGER NOT NULL,
-    position INTEGER NOT NULL,
-    at_us INTEGER NOT NULL,
-    text TEXT NOT NULL,
-    PRIMARY KEY (room, branch, position)
-) WITHOUT ROWID;
-"""
-
-_PROGRESS = """
-CREATE TABLE IF NOT EXISTS progress (code TEXT PRIMARY KEY, kept_at REAL NOT NULL, document TEXT NOT NULL)
-"""
-"""Created separately, because a file from an older version may lack this table."""
 
 
 class Store:
@@ -89,22 +54,11 @@ class Store:
     def _prepare(self) -> None:
         execute = self._database.execute
         execute("PRAGMA busy_timeout = 2000")
+        migrate(self._database)
         execute("PRAGMA journal_mode = WAL")
         # A power failure may lose the last few writes. A server crash loses nothing.
         execute("PRAGMA synchronous = NORMAL")
         execute("PRAGMA foreign_keys = ON")
-        (version,) = execute("PRAGMA user_version").fetchone()
-        if 0 < version < _SCHEMA_VERSION:
-            # Rooms last only a day, so ones from an older version are dropped instead of migrated.
-            for table in ("command", "room"):
-                execute(f"DROP TABLE IF EXISTS {table}")
-            schema = _SCHEMA.replace("CREATE TABLE secret (value BLOB NOT NULL);", "")
-            self._database.executescript(f"BEGIN; {schema} PRAGMA user_version = {_SCHEMA_VERSION}; COMMIT;")
-        elif version == 0:
-            self._database.executescript(f"BEGIN; {_SCHEMA} PRAGMA user_version = {_SCHEMA_VERSION}; COMMIT;")
-        elif version != _SCHEMA_VERSION:
-            raise sqlite3.DatabaseError("the file was written by another version of this program")
-        execute(_PROGRESS)
 
     def secret(self) -> bytes:
         """Return the key that signs room cookies. It's created once and stored with the rooms."""
