@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import copy
 import pickle
-from dataclasses import replace
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -20,14 +19,14 @@ from server.lessons.session import Act
 from server.rooms import checkpoints
 from server.rooms.catalogue import ours
 from server.rooms.checkpoints import RunCopy
-from server.rooms.registry import TOO_LONG
+from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest
 from server.rooms.room import Room
 from server.run.comparison import Lanes
 from server.run.run import Run
 from server.run.start import Start
 from server.web.store import Store
-from tests.conftest import House
+from tests.conftest import FakeTimer, House
 from tests.test_branches import at_once, branch, enter, fold, play, real_house
 
 BUSY = ("load writes 20/s", "load reads 20/s")
@@ -167,24 +166,31 @@ def test_no_run_ends_because_it_was_busy() -> None:
     house.command("write x 1")
 
 
-def test_a_run_too_long_to_replay_begins_again_and_says_so(tmp_path: Path) -> None:
-    """After a server restart, a run that's too long to replay starts from the beginning, with a notice."""
-    house = real_house(Store(tmp_path))
+def test_a_long_run_comes_back_whole_after_a_restart(tmp_path: Path) -> None:
+    """The visitor watches a long run being restored, and a second restart in the middle loses nothing."""
+    limits = {"events_kept": 300, "replayed_events_max": 500}
+    house = real_house(Store(tmp_path), **limits)
     house.open()
-    house.command("write x 1")
-    house.pass_time(10)
-    house.rooms.save()
+    for line in (*BUSY, "kill B"):
+        house.command(line)
+        house.pass_time(2)
+    house.take(house.rooms.playback("tab", PlaybackRequest(action="pause")))
+    before = play(house)
+    assert before.event_count > 1_000
+    for ticks in (2, 100):
+        house.rooms.save()
+        house.rooms.store.close()
+        rooms = Rooms(ours(), Store(tmp_path), house.clock, house.rooms.limits, timer=FakeTimer())
+        house = House(rooms, house.clock)
+        house.open()
+        first = house.last()
+        assert first["notice"].startswith("Restoring your run: ")
+        house.pass_time(ticks * 0.05)
+    last = [each.payload for each in house.sent["tab"] if each.event == "keyframe"][-1]
+    assert ("notice" in last, last["playing"], last["run"] > first["run"]) == (False, False, True)
+    assert (last["state"], play(house).commands) == (before.state, before.commands)
+    house.command("write x 2")
     house.rooms.store.close()
-    second = real_house(Store(tmp_path), replayed_events_max=50)
-    second.open()
-    assert (second.last()["notice"], second.last()["now_us"]) == (TOO_LONG, 0)
-    assert play(second).commands == []
-    second.command("write x 2")
-    second.rooms.save()
-    second.rooms.store.close()
-    third = real_house(Store(tmp_path))
-    third.open()
-    assert [each.text for each in play(third).commands] == ["write x 2"]
 
 
 # --- going back ------------------------------------------------------------------------------------
@@ -316,7 +322,7 @@ def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
 
 @pytest.mark.slow
 def test_a_long_run_outlives_its_unloaded_room() -> None:
-    """A run that's too long to replay is still there when its visitor returns to an unloaded room."""
+    """A run that's slow to replay is still there when its visitor returns to an unloaded room."""
     house = long_house(replayed_events_max=2_000, idle_unload_seconds=60.0)
     state, now_us = copy.deepcopy(play(house).state), play(house).now_us
     house.rooms.close("tab")
@@ -331,12 +337,13 @@ def test_a_long_run_outlives_its_unloaded_room() -> None:
 
 
 @pytest.mark.slow
-def test_a_branch_too_long_to_return_to_is_refused() -> None:
-    """After a server restart, a branch can be too long to replay. The one that's shown stays."""
-    house = long_house()
+def test_a_long_branch_can_be_entered_without_checkpoints() -> None:
+    """After a server restart, there are no checkpoints, and a long branch is replayed from its start."""
+    house = long_house(20, replayed_events_max=2_000)
+    before = play(house)
     branch(house, 1_000_000)
     room_of(house).checkpoints.taken.clear()
-    house.rooms.limits = replace(house.rooms.limits, replayed_events_max=2_000)
-    with pytest.raises(CommandRefused, match="The branch main is too long to return to"):
-        enter(house, 1)
-    assert play(house).now_us == 1_000_000
+    enter(house, 1)
+    house.tick()
+    assert (play(house).now_us, play(house).state) == (before.now_us, before.state)
+    assert before.event_count > 2_000

@@ -186,9 +186,9 @@ REFUSED = {
     "v=1&look=": "look: '' isn't a time",
     "v=1&look=-1": "look: '-1' isn't a time",
     "v=1&look=99999999": "look: '99999999' is too long. A run can last a day at most",
-    "v=1&do=1000:write+x+<script>alert(1)</script>&end=1000": "do: ",
+    "v=1&do=1000:write+x+1&end=1000&digest=<script>": "digest: '<script>' isn't a digest",
     "v=1&do=1000:write+x+%00&end=1000": "do: ",
-    "v=1&do=1000:write+x+%ff&end=1000": "do: ",
+    "v=1&do=1000:write+x+%ff&end=1000": "some of its letters are damaged",
     "v=1&seed=7&" + "x" * 5_000: "it has 5,011 characters, and the limit is 4,000",
 }
 

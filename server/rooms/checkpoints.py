@@ -167,7 +167,7 @@ class Checkpoints:
 
 @dataclass(frozen=True, slots=True)
 class Asleep:
-    """The run of an unloaded room that's too long to be replayed."""
+    """The run of an unloaded room that would be slow to replay."""
 
     start: Start
     run: RunCopy

@@ -94,7 +94,8 @@ class Desk:
             case requests.EnterRequest():
                 deliveries = yield from rooms.enter(connection, request)
             case requests.OpenRequest():
-                deliveries = rooms.begin(connection, *exchange.open_link(request.link))
+                check = exchange.check_link(request.link, rooms.limits.replayed_events_max)
+                deliveries = rooms.begin(connection, *exchange.open_link(request.link), check)
             case _:
                 answer |= self._look_up(connection, request)
         return Done(answer, deliveries)

@@ -21,11 +21,11 @@ from server.rooms.checkpoints import Asleep, Checkpoint, RunCopy, still_to_give
 from server.rooms.keeping import GAVE_PLACE, Keeper, least_missed
 from server.rooms.rate_limit import Bucket
 from server.rooms.requests import BranchRequest, EnterRequest, PlaybackRequest, RestartRequest
-from server.rooms.room import Delivery, Replay, Room, RoomLimits, StillLoading, Tab
+from server.rooms.room import Check, Delivery, Replay, Room, RoomLimits, StillLoading, Tab
 from server.rooms.slices import Result, Slice, Slices
 from server.rooms.storage import Storage, StoredRoom
 from server.run.branches import Branches, TimedCommand
-from server.run.comparison import AnyRun
+from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import StepFrame
 from server.run.replay import play_again
 from server.run.start import OWN, Start
@@ -38,10 +38,9 @@ LESSONS_KEPT_MAX = 30
 SWEEP_SECONDS = 60.0
 """How often to look for unused rooms."""
 UNTOUCHED = "Paused, because nobody has used this page for a while. Press Play to continue."
-TOO_LONG = "Your last run was too long to restore after a server restart, so it starts from the beginning."
 SUPERSEDED = "Another run has started in the meantime. Try again."
 ASLEEP_MAX = 100
-"""How many runs that are too long to replay stay in memory without their rooms."""
+"""How many runs that are slow to replay stay in memory without their rooms."""
 TICK_SECONDS = 0.05
 """The time from the start of one tick to the start of the next, unless the server is too busy."""
 REST_SECONDS = 0.005
@@ -89,7 +88,7 @@ class Rooms:
         self._rooms: dict[str, Room] = {}
         self._watching: dict[str, Room] = {}
         self._asleep: dict[str, Asleep] = {}
-        """The runs of unloaded rooms that are too long to replay, by the room's key."""
+        """The runs of unloaded rooms that are slow to replay, by the room's key."""
         self._closed: list[Delivery] = []
         """Messages for tabs whose rooms were unloaded to make space."""
         self._swept_at = float("-inf")
@@ -132,8 +131,10 @@ class Rooms:
         if len(self._rooms) >= self.limits.rooms_max:
             self._make_space(wall)
         stored, problem = self.keeper.load(key)
-        room = self._new_room(key, wall, first_start) if stored is None else self._bring_back(stored, wall)
-        room.notice = problem or room.notice
+        if stored is None:
+            room = self._new_room(key, wall, first_start, problem)
+        else:
+            room = self._bring_back(stored, wall)
         self._rooms[key] = room
         return room
 
@@ -149,11 +150,13 @@ class Rooms:
             self._closed.append(Delivery(connection, "room.closed", {"says": GAVE_PLACE}))
         self._unload(room)
 
-    def _new_room(self, key: str, wall: float, first_start: Start | None = None) -> Room:
+    def _new_room(self, key: str, wall: float, first_start: Start | None, problem: str | None) -> Room:
+        """Return a new room. `problem` says why it stands in for a stored one, if it does."""
         start = first_start or self.first_start
         room = Room(key, start, self.catalogue.start_run(start), self.limits, wall=wall, seen_at=wall)
-        room.number = self._take_number()
-        self.keeper.keep(room, lambda: self.store.begin(room.stored()))
+        room.number, room.notice, room.is_stand_in = self._take_number(), problem, problem is not None
+        if problem is None:
+            self.keeper.keep(room, lambda: self.store.begin(room.stored()))
         return room
 
     def _bring_back(self, stored: StoredRoom, wall: float) -> Room:
@@ -161,28 +164,18 @@ class Rooms:
         try:
             run = self.catalogue.start_run(stored.start)
         except CommandRefused as problem:  # Its scenario no longer exists, for example.
-            room = self._new_room(stored.key, wall)
-            room.notice = str(problem)
-            return room
+            return self._new_room(stored.key, wall, None, str(problem))
         room = Room(stored.key, stored.start, run, self.limits, wall=wall, seen_at=wall, speed=stored.speed)
         room.number = self._take_number()
         branches = Branches(stored.branches, stored.branch)
-        present = branches.present
-        asleep = self._asleep.pop(stored.key, None)
-        if present.events > self.limits.replayed_events_max and asleep is None:
-            room.notice = TOO_LONG
-            self.keeper.keep(room, lambda: self.store.begin(room.stored()))
-            return room
         for number, commands in stored.commands.items():
             branches.own[number] = list(commands)
-        if asleep is not None:
+        if (asleep := self._asleep.pop(stored.key, None)) is not None:
             room.start, room.checkpoints = asleep.start, asleep.checkpoints
             room.take_run(asleep.run.restore(), branches, room.number)
             return room
         room.branches = branches
-        steps = play_again(run, room.commands(), present.now_us, present.events or None)
-        room.replay = Replay(steps, stored.playing)
-        room.playing = False
+        room.replay_branch(room.commands(), playing=stored.playing)
         return room
 
     # --- requests ---
@@ -212,6 +205,10 @@ class Rooms:
             return self._urgent(room)
 
     def _keep_command(self, room: Room, accepted: TimedCommand) -> None:
+        if room.is_stand_in:
+            room.is_stand_in = False
+            self.keeper.keep(room, lambda: self.store.begin(room.stored()))
+            return
         number = room.branches.shown
         position = len(room.branches.own[number])
         self.keeper.keep(room, lambda: self.store.add(room.key, number, position, accepted))
@@ -250,10 +247,14 @@ class Rooms:
                 return self.begin(connection, start, request.look_us)
             return self._urgent(self._begin(old, start))
 
-    def begin(self, connection: str, start: Start, look_us: int | None = None) -> list[Delivery]:
+    def begin(
+        self, connection: str, start: Start, look_us: int | None = None, check: Check | None = None
+    ) -> list[Delivery]:
         """Start a run from `start`. If `look_us` is given, pause at that moment. Raises `CommandRefused`."""
         with self._lock:
             room = self._begin(self.room_for(connection), start)
+            room.check = check
+            self._check_safely(room, self._longer_slice())  # This is enough for a short run.
             if look_us is not None:
                 room.replay, room.playing = Replay(play_again(room.run, (), look_us), playing=False), False
                 room.branches.present.now_us = look_us  # If the room is restored, it returns to this moment.
@@ -378,15 +379,16 @@ class Rooms:
         run = yield from self._played(room, checkpoint, commands, request.at_us)
         with self._lock:
             self._check_unchanged(room, number)
+            text = None if request.text is None else canonical_line(request.text)
             if request.text is not None:
                 run.command(request.text)
             room.stored()  # Records how far the current branch has come.
             self._note(room)
-            room.branches.add(request.text, request.at_us)
+            room.branches.add(text, request.at_us)
             room.take_run(run, room.branches, self._take_number())
             self._note(room)
-            if request.text is not None:
-                accepted = TimedCommand(request.at_us, request.text)
+            if text is not None:
+                accepted = TimedCommand(request.at_us, text)
                 room.branches.own[room.branches.shown].append(accepted)
                 room.commands_count += 1
                 self._keep_command(room, accepted)
@@ -405,13 +407,17 @@ class Rooms:
             checkpoint = room.checkpoints.find(
                 room.branches, branch.number, branch.now_us, branch.events or None
             )
-            if branch.events - (checkpoint.events if checkpoint else 0) > self.limits.replayed_events_max:
-                raise CommandRefused(f"The branch {branch.name} is too long to return to.")
-        run = yield from self._played(room, checkpoint, commands, branch.now_us, branch.events)
+            is_far = branch.events - (checkpoint.events if checkpoint else 0) > self.limits.events_kept
+        if is_far:  # The request would time out, so the room does the replay.
+            run = yield from self._resumed(room, checkpoint)
+        else:
+            run = yield from self._played(room, checkpoint, commands, branch.now_us, branch.events)
         with self._lock:
             self._check_unchanged(room, number)
             room.branches.shown = branch.number
             room.take_run(run, room.branches, self._take_number())
+            if is_far:
+                room.replay_branch(still_to_give(commands, checkpoint), playing=False)
             self._note(room)
             return self._urgent(room)
 
@@ -551,6 +557,8 @@ class Rooms:
             if room.replay is not None and not room.tabs:
                 return  # It continues when a tab is open again.
             room.owe(self._clock())
+            if room.check is not None and room.tabs:
+                self._check_safely(room, self.slices.begin(min(seconds, self.limits.slice_seconds)))
         while True:
             with self._lock:
                 time_slice = self.slices.begin(min(seconds, self.limits.slice_seconds))
@@ -572,14 +580,26 @@ class Rooms:
 
     def _work_safely(self, room: Room, time_slice: Slice | None = None) -> None:
         """Let a room work. An error in its run stops only that run."""
-        was_coming = room.replay is not None
+        replay = room.replay
         try:
             room.work(time_slice or self.slices.begin())
-            if was_coming and room.replay is None:
+            if replay is not None and room.replay is None:
                 self._note(room)
+                if replay.is_shown:  # Pages fetch the past of each new run, and now there is one.
+                    room.number = self._take_number()
+                    for tab in room.tabs.values():
+                        tab.start_anew()
         except Exception:
             log.exception("A run failed and was stopped.")
             room.end("Something went wrong on the server, so this run was stopped. Start a new run.")
+
+    def _check_safely(self, room: Room, time_slice: Slice) -> None:
+        """Let a room check its link. If that fails, the run goes on unchecked."""
+        try:
+            room.work_on_check(time_slice)
+        except Exception:
+            log.exception("A link couldn't be checked.")
+            room.check = None
 
     def _keep_checkpoint(self, room: Room) -> None:
         """Take a checkpoint if one is due. If that fails, the run goes on without it."""
@@ -616,7 +636,11 @@ class Rooms:
         room.pause()
         self._note(room)
         del self._rooms[room.key]
-        if room.replay is None and room.run.event_count > self.limits.replayed_events_max:
+        if (
+            room.replay is None
+            and not room.is_stand_in
+            and room.run.event_count > self.limits.replayed_events_max
+        ):
             self._asleep[room.key] = Asleep(room.start, RunCopy(room.run), room.checkpoints, room.seen_at)
             for key in list(self._asleep)[:-ASLEEP_MAX]:
                 del self._asleep[key]
@@ -654,20 +678,8 @@ class Rooms:
 
     def _note(self, room: Room) -> None:
         room.noted_at = self._clock()
-        if room.replay is None:  # A room that's still being restored is already stored.
-            self.keeper.keep(room, lambda: self._store_position(room))
-
-    def _store_position(self, room: Room) -> None:
-        """Store how far a room has come.
-
-        A lesson's run that's too long to replay will begin its step again, with the learner's answers."""
-        stored = room.stored()
-        if room.start.lesson is None or room.run.event_count <= self.limits.replayed_events_max:
-            self.store.note(stored)
-            return
-        start = self._plan_lesson(room, LessonRequest(action="restore")).start or room.start
-        stored.start = replace(start, kept=_kept(room, start))
-        self.store.begin(stored)
+        if room.replay is None and not room.is_stand_in:  # Otherwise, the store already has the right place.
+            self.keeper.keep(room, lambda: self.store.note(room.stored()))
 
     def _note_now_and_then(self, room: Room) -> None:
         if room.playing and abs(self._clock() - room.noted_at) >= self.limits.note_seconds:

@@ -8,7 +8,7 @@ frames. It has no clock or socket of its own: it's told the wall time, and retur
 from __future__ import annotations
 
 from collections import Counter, deque
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -19,9 +19,10 @@ from server.rooms.rate_limit import Bucket, Pace
 from server.rooms.slices import Slice
 from server.rooms.storage import StoredRoom
 from server.run.branches import Branches, TimedCommand
-from server.run.comparison import AnyRun
+from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import BranchFrame, Frame, Keyframe, Narrated, StepFrame
 from server.run.hops import Hop, hop_at, pace
+from server.run.replay import play_again
 from server.run.start import Start
 
 MICROSECONDS = 1_000_000
@@ -56,7 +57,7 @@ class RoomLimits:
     events_kept: int = 100_000
     """The newest events of a run, which it keeps. It lets older ones go, so it can run for hours."""
     replayed_events_max: int = 500_000
-    """The furthest that a run is replayed, to a linked moment or after a server restart."""
+    """The furthest that a link's run is played at once. A stored room is replayed however long it is."""
     commands_max: int = 10_000
     """Accepted commands in one run."""
     requests_per_second: float = 50.0
@@ -148,6 +149,14 @@ class Replay:
 
     steps: Iterator[None]
     playing: bool
+    events: int = 0
+    """How many events the run had when it was left; 0 if it has never been that far."""
+    is_shown: bool = False
+    """True if it takes so long that the visitor watches it."""
+
+
+Check = Generator[None, None, str | None]
+"""Work that pauses regularly, and ends with a notice for the visitor or with None."""
 
 
 @dataclass(slots=True)
@@ -174,6 +183,8 @@ class Room:
     """True if this run can't continue. The notice says why."""
     tabs: dict[str, Tab] = field(default_factory=dict)
     replay: Replay | None = None
+    check: Check | None = None
+    """Finds out whether the link that started this run still shows the run that was shared."""
     number: int = 0
     """The run's number, unique on this server."""
     asked: int = 0
@@ -188,6 +199,9 @@ class Room:
     """True if all of the room's commands are in the store."""
     can_be_stored: bool = True
     """False if the room couldn't be restored from the store."""
+    is_stand_in: bool = False
+    """True if this run is shown in place of a stored one that couldn't be started. The stored one is kept
+    until the visitor gives a command or starts another run."""
     prepared: tuple[Start, AnyRun] | None = None
     """The run that's about to replace this one."""
     commands_count: int = 0
@@ -261,6 +275,16 @@ class Room:
                 self._advance_to_telling(time_slice, self.limits.skipped_us_max)
                 self.target_us = float(self.run.now_us)
             self._note_progress()
+
+    def work_on_check(self, time_slice: Slice) -> None:
+        """Continue the check of the run's link, if there is one, until it's done or the slice is over."""
+        try:
+            while self.check is not None:
+                next(self.check)
+                if time_slice.is_over():
+                    return
+        except StopIteration as end:
+            self.check, self.run.notice = None, end.value or self.run.notice
 
     def _may_skip(self) -> bool:
         """Return whether the run is idle but likely to resume. Skipping an idle cluster would never end."""
@@ -337,9 +361,9 @@ class Room:
         self.notice = says
 
     def _replay_some(self, replay: Replay, time_slice: Slice) -> None:
-        """Continue the replay, up to the limit of events."""
+        """Continue the replay, up to the limit of events if the run has never been that far."""
         try:
-            while self.run.event_count < self.limits.replayed_events_max:
+            while replay.events or self.run.event_count < self.limits.replayed_events_max:
                 next(replay.steps)
                 if time_slice.is_over():
                     self.run.keep_newest(self.limits.events_kept)
@@ -365,6 +389,15 @@ class Room:
         self.replay = None
         self._note_progress()
 
+    def replay_branch(self, commands: Sequence[TimedCommand], *, playing: bool) -> None:
+        """Begin to play the run up to where its branch was left, with the commands that it hasn't had yet."""
+        present = self.branches.present
+        steps = play_again(self.run, commands, present.now_us, present.events or None)
+        is_long = present.events - self.run.event_count > self.limits.events_kept
+        # A lesson's page would follow the replay through the learner's earlier steps.
+        is_shown = is_long and self.start.lesson is None
+        self.replay, self.playing = Replay(steps, playing, present.events, is_shown), False
+
     # --- requests ---
 
     def check_ready(self) -> None:
@@ -388,7 +421,7 @@ class Room:
         if self._pace is not moment:
             self.target_us = float(self.run.now_us)  # The rest of this tick could skip a whole hop.
         self.commands_count += 1
-        accepted = TimedCommand(at_us, text)
+        accepted = TimedCommand(at_us, canonical_line(text))
         self.branches.own[self.branches.shown].append(accepted)
         return accepted
 
@@ -459,7 +492,8 @@ class Room:
         shown = (self.playing, self.speed, self._says(), self.run.script_done)
         lesson, shown_lesson = self.run.lesson, self.shown_lesson
         is_due = bool(steps) or is_urgent or is_quiet or shown != self.shown or lesson is not shown_lesson
-        if self.replay is not None or not (is_due or any(tab.needs_keyframe for tab in self.tabs.values())):
+        is_hidden = self.replay is not None and not self.replay.is_shown
+        if is_hidden or not (is_due or any(tab.needs_keyframe for tab in self.tabs.values())):
             return []
         self.flushed_at, self.shown, self.shown_lesson = wall, shown, lesson
         deliveries = []
@@ -488,6 +522,9 @@ class Room:
 
     def _says(self) -> str | None:
         """Return the current message for the visitor, if any."""
+        if self.replay is not None and self.replay.is_shown:
+            percent = min(99, 100 * self.run.event_count // self.replay.events)
+            return f"Restoring your run: {percent}%. It's a long one, and none of it is lost."
         is_unsaved = not self.is_stored and self.can_be_stored
         return self.notice or (UNSAVED if is_unsaved else self.run.notice)
 

@@ -2,7 +2,7 @@
 
 A run is a pure function of its start and its commands, so only these are stored, each command with the
 virtual time at which it was accepted. The room's position is saved every few seconds. After a crash, the run
-may resume slightly earlier, but it never loses a command. Only a run that's too long to replay starts anew.
+may resume slightly earlier, but it never loses a command.
 """
 
 from __future__ import annotations

@@ -11,6 +11,7 @@ from server.run.run import Run
 from server.run.scenario import Scenario, read_scenario, reading_scenario, write_scenario
 from server.run.start import OWN, Start
 from server.sharing import exports, links
+from server.sharing.digest import comes_to
 
 CALLED = "This file"
 """The name of a visitor's file in error messages."""
@@ -18,6 +19,10 @@ OWN_MAX = 32
 """Visitors' scenarios in the cache."""
 _own: dict[str, Scenario] = {}
 """A cache of visitors' scenarios by their text, least recently used first."""
+DIFFERS = (
+    "This run ends differently from the one that was shared. Either the link was edited, or the simulator "
+    "has been corrected since the link was made."
+)
 
 
 def open_link(link: str) -> tuple[Start, int | None]:
@@ -25,6 +30,15 @@ def open_link(link: str) -> tuple[Start, int | None]:
     shared = links.read_link(link)
     scenario = links.scenario_of(shared, "A shared run")
     return Start(scenario=OWN, file=write_scenario(scenario)), shared.look_us
+
+
+def check_link(link: str, events_max: int) -> Generator[None, None, str | None]:
+    """Play a link's run to its end, pausing regularly. Return a notice if it isn't the shared run."""
+    shared = links.read_link(link)
+    if shared.digest is None:
+        return None
+    is_same = yield from comes_to(links.scenario_of(shared, ""), shared.end_us, shared.digest, events_max)
+    return DIFFERS if is_same is False else None
 
 
 def open_file(text: str) -> Generator[None, None, Start]:

@@ -3,25 +3,28 @@
 A run is a pure function of its start and its commands, so a link contains only those. It's a query string,
 such as `/play?v=1&seed=7&set=nodes:5,replication:quorum&do=1000:write+x+1;2500:kill+A&end=4000`:
 
-    v=1       The version of this format. Required.
+    v=1       The version of the defaults, as `server/cluster/versions.py` describes it. Required.
     system    The system that the cluster imitates. Default: `textbook`.
     seed      A whole number. Default: 1.
     set       Comma-separated settings that differ from the defaults, as name:value. The values are the same
               as in `set <name> <value>`.
     do        Semicolon-separated commands in order of time, each as time:command. A time is in milliseconds
               with up to three decimals, or has a unit: 1500, 1500.25, 1.5s. In a command, `+` stands for a
-              space, `~` for `->` and `!` for `|`: `cut+A~B`, `partition+A+B!C`.
+              space, `~` for `->` and `!` for `|`: `cut+A~B`, `partition+A+B!C`. Between double quotes,
+              only `+` stands for something else.
     end       The time that the run had reached. Required with `do`, and never before the last command, so
               that a truncated link is detected.
     look      The time at which the run is paused when it's opened, at most `end`. The reader can step through
               the events before it, or play on from there. Default: the run plays from the start.
+    digest    How the run had turned out at `end`, as `digest.py` works it out. If it now turns out
+              differently, the page says so. Optional.
 
 A time can be followed by `@` and a number: `1000@42:kill+leader` gives the command right after event 42,
 between two events of the same instant. Only a script that waits for a condition gives such a command. A
 person's command always comes after everything that was due at its time.
 
-Tracking fields that some sites add to links (`utm_…`, `fbclid` and `gclid`) are ignored. Any other field or
-version is refused.
+Tracking fields that some sites add to links (`utm_…`, `fbclid` and `gclid`) are ignored. Any other field, or
+a newer version, is refused.
 """
 
 from __future__ import annotations
@@ -29,26 +32,31 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from itertools import pairwise
 from urllib.parse import parse_qsl, quote_plus
 
 from server.cluster.commands import Command, CommandRefused
+from server.cluster.quoting import QUOTED
 from server.cluster.settings import LIMITS, SAFETY_SWITCHES, SETTINGS
 from server.language import Wait, parse, print_command, print_value, read_time
 from server.run.branches import TimedCommand
 from server.run.feed import Feed
 from server.run.run import Run
 from server.run.scenario import LINES_MAX, Scenario, ScriptLine, check_seed, read_settings
+from server.sharing.digest import DIGITS, digest_of
 from server.systems import TEXTBOOK, system_named, system_of
+from server.systems.versions import FIRST_VERSION, VERSION, settings_in
 
-VERSION = 1
 LINK_CHARACTERS_MAX = 4_000
 """The longest link that's written or read. Browsers, chats and mail programs truncate longer ones."""
 
 SETTINGS_NAMED = 4
 """Settings that a description lists by name."""
 
-_FIELDS = ("v", "system", "seed", "set", "do", "end", "look")
+_FIELDS = ("v", "system", "seed", "set", "do", "end", "look", "digest")
 _IGNORED = re.compile(r"utm_\w+|fbclid|gclid")
+_QUOTED = re.compile(f"({QUOTED})")
+_SEMICOLON = re.compile(f"{QUOTED}|(;)")
 _TIME = re.compile(r"(\d{1,8})(?:\.(\d{1,3}))?", re.ASCII)
 
 
@@ -64,6 +72,10 @@ class SharedRun:
     end_us: int = 0
     look_us: int | None = None
     """The moment at which it's paused when opened, or None to play it from the start."""
+    version: int = VERSION
+    """The version whose defaults apply to whatever `settings` leaves out."""
+    digest: str | None = None
+    """The digest of the run's outcome at `end_us`, if it's known."""
 
 
 def shared_run(run: Run, look_us: int | None = None) -> SharedRun:
@@ -75,20 +87,22 @@ def shared_run(run: Run, look_us: int | None = None) -> SharedRun:
     return SharedRun(
         run.scenario.system,
         run.scenario.seed,
-        _without_defaults(run.scenario.settings),
+        _without_defaults(run.scenario.settings, run.scenario.version),
         tuple(run.commands) if run.feed is None else _given(run.feed),
         run.now_us,
         look_us,
+        run.scenario.version,
+        digest_of(run) if run.commands else None,
     )
 
 
-def _without_defaults(values: Mapping[str, str | int | bool]) -> dict[str, str | int | bool]:
+def _without_defaults(values: Mapping[str, str | int | bool], version: int) -> dict[str, str | int | bool]:
     """Return a run's first values without `system`, and without general settings that have no effect."""
-    system = system_of(values)
     given = {name: value for name, value in values.items() if name != "system"}
     if any(name not in SETTINGS for name in given):
         return given  # A default may be there to override part of a parameter.
-    return {name: value for name, value in given.items() if value != system.defaults.value(name)}
+    defaults = settings_in(version, {"system": system_of(values).name})
+    return {name: value for name, value in given.items() if value != defaults.value(name)}
 
 
 def _given(feed: Feed) -> tuple[TimedCommand, ...]:
@@ -102,7 +116,7 @@ def _given(feed: Feed) -> tuple[TimedCommand, ...]:
 
 def write_link(shared: SharedRun) -> str:
     """Return a link's query string. Raises `CommandRefused` if it would be too long."""
-    fields = [f"v={VERSION}"]
+    fields = [f"v={shared.version}"]
     if shared.system != TEXTBOOK.name:
         fields.append(f"system={shared.system}")
     if shared.seed != 1:
@@ -113,6 +127,8 @@ def write_link(shared: SharedRun) -> str:
     if shared.commands:
         fields.append(f"do={';'.join(_spelled(command) for command in shared.commands)}")
         fields.append(f"end={_milliseconds(shared.end_us)}")
+        if shared.digest is not None:
+            fields.append(f"digest={shared.digest}")
     if shared.look_us is not None:
         fields.append(f"look={_milliseconds(shared.look_us)}")
     link = "&".join(fields)
@@ -126,8 +142,16 @@ def write_link(shared: SharedRun) -> str:
 
 def _spelled(command: TimedCommand) -> str:
     place = "" if command.after is None else f"@{command.after}"
-    words = command.text.replace(" -> ", "~").replace(" | ", "!").replace("%", "")
+    words = _outside_quotes(command.text, {" -> ": "~", " | ": "!", "%": ""})
     return f"{_milliseconds(command.at_us)}{place}:{quote_plus(words, safe='!,/')}"
+
+
+def _outside_quotes(text: str, replacements: Mapping[str, str]) -> str:
+    """Make some replacements in a command, except in the keys and values that it has in quotes."""
+    parts = _QUOTED.split(text)
+    for old, new in replacements.items():
+        parts[::2] = [part.replace(old, new) for part in parts[::2]]
+    return "".join(parts)
 
 
 def _milliseconds(time_us: int) -> str:
@@ -145,7 +169,7 @@ def read_link(query: str) -> SharedRun:
             f"{LINK_CHARACTERS_MAX:,}. Use a scenario file instead."
         )
     values = _fields(query)
-    _check_version(values)
+    version = _version(values)
     try:
         system = system_named(values.get("system", TEXTBOOK.name)).name
     except CommandRefused as problem:
@@ -156,8 +180,9 @@ def read_link(query: str) -> SharedRun:
         raise _refusal("its end is missing. Was the link cut off? Copy it again.")
     commands = _commands(values["do"]) if "do" in values else ()
     end_us = _end(values, commands)
+    seed, settings = _seed(values), _settings(values, system, version)
     return SharedRun(
-        system, _seed(values), _settings(values, system), commands, end_us, _look(values, end_us)
+        system, seed, settings, commands, end_us, _look(values, end_us), version, _digest(values)
     )
 
 
@@ -175,7 +200,11 @@ def _shown(text: str) -> str:
 
 def _fields(query: str) -> dict[str, str]:
     values: dict[str, str] = {}
-    for name, value in parse_qsl(query, keep_blank_values=True):
+    try:
+        pairs = parse_qsl(query, keep_blank_values=True, errors="strict")
+    except UnicodeDecodeError:
+        raise _refusal("some of its letters are damaged. Copy it again.") from None
+    for name, value in pairs:
         if _IGNORED.fullmatch(name):
             continue
         if name in values:
@@ -184,8 +213,8 @@ def _fields(query: str) -> dict[str, str]:
     return values
 
 
-def _check_version(values: Mapping[str, str]) -> None:
-    """Check the version before anything else, because other versions may have other fields."""
+def _version(values: Mapping[str, str]) -> int:
+    """Return the version. It's checked before anything else, because other versions may have other fields."""
     version = values.get("v")
     if version is None:
         raise _refusal(f"its version is missing. It should contain v={VERSION}.")
@@ -193,7 +222,7 @@ def _check_version(values: Mapping[str, str]) -> None:
         raise _fault(
             "v", f"{_shown(version)} isn't a version. Versions are whole numbers, such as {VERSION}."
         )
-    if int(version) != VERSION:
+    if not FIRST_VERSION <= int(version) <= VERSION:
         age = "a newer" if int(version) > VERSION else "an older"
         raise _refusal(
             f"it was made for {age} version of this page (v={int(version)}). This page reads v={VERSION}."
@@ -201,6 +230,15 @@ def _check_version(values: Mapping[str, str]) -> None:
     for name in values:
         if name not in _FIELDS:
             raise _refusal(f"there's no field {_shown(name)}. Fields: {', '.join(_FIELDS)}.")
+    return int(version)
+
+
+def _digest(values: Mapping[str, str]) -> str | None:
+    """Return the digest. One that was cut short is ignored, because the rest of the link is whole."""
+    text = values.get("digest", "").lower()
+    if not re.fullmatch(f"[0-9a-f]{{0,{DIGITS}}}", text):
+        raise _fault("digest", f"{_shown(text)} isn't a digest. Copy the link again, or remove this field.")
+    return text if len(text) == DIGITS and "end" in values else None
 
 
 def _seed(values: Mapping[str, str]) -> int:
@@ -213,7 +251,7 @@ def _seed(values: Mapping[str, str]) -> int:
         raise _refusal(str(problem)) from None
 
 
-def _settings(values: Mapping[str, str], system: str) -> dict[str, str | int | bool]:
+def _settings(values: Mapping[str, str], system: str, version: int) -> dict[str, str | int | bool]:
     if "set" not in values:
         return {}
     spoken: dict[str, str] = {}
@@ -225,10 +263,10 @@ def _settings(values: Mapping[str, str], system: str) -> dict[str, str | int | b
             raise _fault("set", f"{_shown(name)} appears twice.")
         spoken[name] = value
     try:
-        stored = read_settings(spoken, system)
+        stored = read_settings(spoken, system, version)
     except CommandRefused as problem:
         raise _fault("set", str(problem)) from None
-    return _without_defaults(stored)
+    return _without_defaults(stored, version)
 
 
 def _time(field_name: str, text: str) -> int:
@@ -243,7 +281,8 @@ def _time(field_name: str, text: str) -> int:
 
 def _commands(text: str) -> tuple[TimedCommand, ...]:
     commands: list[TimedCommand] = []
-    for item in text.split(";"):
+    ends = [match.start() for match in _SEMICOLON.finditer(text) if match[1]]
+    for item in (text[before + 1 : end] for before, end in pairwise([-1, *ends, len(text)])):
         moment, colon, words = item.partition(":")
         if not colon:
             raise _fault("do", f"{_shown(item)} has no time. Write it before the command: 1000:kill+A.")
@@ -254,7 +293,7 @@ def _commands(text: str) -> tuple[TimedCommand, ...]:
         if commands and at_us < commands[-1].at_us:
             raise _fault("do", f"{_shown(item)} comes after a later command. Put commands in order of time.")
         try:
-            action = parse(words.replace("~", " -> ").replace("!", " | "))
+            action = parse(_outside_quotes(words, {"~": " -> ", "!": " | "}))
         except CommandRefused as problem:
             raise _fault("do", f"{_shown(words)}: {problem}") from None
         if not isinstance(action, Command):
@@ -302,8 +341,8 @@ def scenario_of(shared: SharedRun, title: str, about: str = "") -> Scenario:
     if shared.commands or shared.end_us:
         wait = Wait(max(0, shared.end_us - (shared.commands[-1].at_us if shared.commands else 0)))
         lines.append(ScriptLine(print_command(wait), wait, len(lines) + 1))
-    settings = read_settings({}, shared.system) | dict(shared.settings)
-    return Scenario(title, about, shared.seed, settings, tuple(lines))
+    settings = read_settings({}, shared.system, shared.version) | dict(shared.settings)
+    return Scenario(title, about, shared.seed, settings, tuple(lines), version=shared.version)
 
 
 def describe(shared: SharedRun) -> str:
