@@ -23,7 +23,7 @@ from server.rooms.room import StillLoading
 from server.rooms.storage import Storage
 from server.run.start import Start
 from server.run.track import TrackFrame
-from server.web import experiments, lessons, pages, progress, real, sharing, static_files, systems
+from server.web import experiments, lessons, pages, progress, real, reviews, sharing, static_files, systems
 from server.web.gate import Gate
 from server.web.sockets import Sockets, make_socketio
 from server.web.turns import RETRY_SECONDS, Busy, Turns, written
@@ -77,6 +77,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     experiments.add_routes(app, catalogue.library, visitors)
     systems.add_routes(app, catalogue.library, visitors)
     progress.add_routes(app, rooms, visitors)
+    reviews.add_routes(app, catalogue.library)
     sharing.add_routes(app, rooms, catalogue, sockets)
     real.add_page(app, visitors)
     static_files.add_routes(app)

@@ -80,7 +80,7 @@ class ChallengeRow(Checked):
 
 
 class ProgressFile(Checked):
-    """The progress document that `static/js/lessons/progress.js` writes."""
+    """The progress document that `static/js/lessons/progress-format.js` describes."""
 
     version: Literal[1]
     steps: Annotated[dict[Annotated[str, _key(_STEP)], StepRow], Field(max_length=ROWS_MAX)]
@@ -101,7 +101,13 @@ def read_document(body: bytes) -> ProgressFile:
     try:
         return ProgressFile.model_validate_json(body)
     except ValidationError as problem:
-        first = problem.errors(include_url=False, include_input=False)[0]
+        errors = problem.errors(include_url=False)
+        versions = [each["input"] for each in errors if each["loc"] == ("version",)]
+        if any(isinstance(version, int) and version > 1 for version in versions):
+            raise CommandRefused(
+                "This progress is from a newer version of Follow the Leader. Save it to a file instead."
+            ) from None
+        first = errors[0]
         place = ".".join(str(part)[:40] for part in first["loc"])
         where = f"{place}: " if place else ""
         raise CommandRefused(f"This isn't a valid progress file: {where}{first['msg']}.") from None

@@ -388,7 +388,7 @@ def test_progress_can_be_taken_along(learner: Learner, tmp_path: Path, make_cont
     says = other.locator("#import-says")
     for text, told in {
         "no JSON": "it isn’t JSON",
-        '{"version": 7}': "its version isn’t supported",
+        '{"version": 7}': "is from a newer version",
         '{"version": 1, "steps": {"<b>": {}}}': "<b> doesn’t belong in its steps",
         "[]": "it isn’t a list of steps",
     }.items():

@@ -43,8 +43,13 @@ export class Challenge {
     const best = bestOf(load(), this.id, this.rev);
     setText(byId("count-commands"), String(score ?? commands));
     setText(byId("count-par"), par === null ? "none" : String(par));
-    setText(byId("count-best"), best === null ? "–" : String(best));
-    const says = goal?.reached && score !== null && par !== null ? reachedWords(score, par, best) : "";
+    setText(byId("count-best"), best === null ? "–" : String(best.commands));
+    setText(
+      byId("count-best")?.previousElementSibling ?? null,
+      best?.isEarlier ? "Best before update" : "Your best",
+    );
+    const says =
+      goal?.reached && score !== null && par !== null ? reachedWords(score, par, best?.commands ?? null) : "";
     const line = byId("reached");
     if (line) line.hidden = says === "";
     setText(line, says);

@@ -2,7 +2,8 @@
 /** Transfers progress between devices: the server keeps it for some days under a code, which is typed in on the other device. */
 import { request } from "../connection.js";
 import { make } from "../dom.js";
-import { imported, isEmpty, load } from "./progress.js";
+import { imported } from "./progress-file.js";
+import { NEWER_VERSION, fromNewerVersion, isEmpty, load } from "./progress.js";
 
 const NO_ANSWER = "The server didn’t answer. Nothing was changed.";
 const BYTES_MAX = 128 * 1024;
@@ -21,6 +22,7 @@ export function offerCode(whenAdded) {
   take.addEventListener("click", async () => {
     const progress = load();
     const text = JSON.stringify(progress);
+    if (fromNewerVersion()) return given.replaceChildren(line(NEWER_VERSION));
     if (isEmpty(progress)) return given.replaceChildren(line("You have no progress to transfer yet."));
     if (new Blob([text]).size > BYTES_MAX)
       return given.replaceChildren(line("This progress is too large for a code. Save it to a file instead."));

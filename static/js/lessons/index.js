@@ -4,7 +4,9 @@ import { make, saveFile } from "../dom.js";
 import "./theme.js";
 import { offerCode } from "./code.js";
 import { inTongue } from "./questions.js";
-import { bestOf, doneOf, due, exported, imported, load, returning } from "./progress.js";
+import { decoded, exported, imported } from "./progress-file.js";
+import { NEWER_VERSION, bestOf, fromNewerVersion, load, summaryOf } from "./progress.js";
+import { offerReview } from "./review.js";
 
 const kind = document.body.dataset.page ?? "lessons";
 const find = (/** @type {string} */ id) => document.getElementById(id);
@@ -16,32 +18,25 @@ function showProgress() {
   /** @type {{ at: number, entry: HTMLElement, step: string } | null} */
   let latest = null;
   for (const entry of entries) {
-    const { entry: id = "", rev = "1", steps: names = "" } = entry.dataset;
+    const { entry: id = "", rev = "1", steps: names = "", formerly = "{}" } = entry.dataset;
     const steps = names.split(" ");
-    const { now, ever } = doneOf(progress, id, steps, Number(rev));
-    entry.dataset.state = now === steps.length ? "done" : now > 0 ? "begun" : "";
+    const { done, at, isUpdated } = summaryOf(progress, { id, rev, steps, formerly: JSON.parse(formerly) });
+    const open = steps.find((step) => !done.includes(step));
+    entry.dataset.state = open === undefined ? "done" : done.length > 0 ? "begun" : "";
     const says = entry.querySelector(".entry-progress");
     const drill = kind === "interview" ? progress.drills[id] : undefined;
-    const score = drill ? `scored ${drill.score} of ${drill.of}` : "";
-    const done =
-      now === steps.length
-        ? "✓ done"
-        : now > 0
-          ? `${now} of ${steps.length} done`
-          : ever > 0
-            ? "updated since you did it"
-            : "";
-    if (entry.dataset.par !== undefined) showBest(entry, bestOf(progress, id, rev), now > 0);
-    else if (says) says.textContent = [done, score].filter(Boolean).join(" · ");
+    const facts = [
+      open === undefined ? "✓ done" : done.length > 0 && `${done.length} of ${steps.length} done`,
+      isUpdated && "updated since then",
+      drill && `scored ${drill.score} of ${drill.of}`,
+    ];
+    if (entry.dataset.par !== undefined) showBest(entry, bestOf(progress, id, rev), done.length > 0);
+    else if (says) says.textContent = facts.filter(Boolean).join(" · ");
     const stop = entry.querySelector(".stop");
     if (stop && entry.dataset.state === "done") stop.textContent = "✓";
     entry
       .querySelectorAll(".meter i")
-      .forEach((bar, place) =>
-        bar.classList.toggle("done", progress.steps[`${id}/${steps[place]}@${rev}`]?.done === true),
-      );
-    const at = Math.max(0, ...steps.map((step) => progress.steps[`${id}/${step}@${rev}`]?.at ?? 0));
-    const open = steps.find((step) => !progress.steps[`${id}/${step}@${rev}`]?.done);
+      .forEach((bar, place) => bar.classList.toggle("done", done.includes(steps[place])));
     if (at > (latest?.at ?? 0) && open !== undefined) latest = { at, entry, step: open };
   }
   invite(
@@ -50,7 +45,7 @@ function showProgress() {
   );
 }
 
-/** Show a challenge's best score, or that its solution was only viewed. @param {HTMLElement} entry @param {number | null} best @param {boolean} isDone */
+/** Show a challenge's best score, or that its solution was only viewed. @param {HTMLElement} entry @param {ReturnType<typeof bestOf>} best @param {boolean} isDone */
 function showBest(entry, best, isDone) {
   const isImpossible = entry.dataset.par === "";
   const says = entry.querySelector(".entry-progress");
@@ -58,7 +53,7 @@ function showBest(entry, best, isDone) {
   if (says)
     says.textContent =
       best !== null
-        ? `✓ your best ${best}`
+        ? `✓ your best ${best.commands}${best.isEarlier ? " · updated since then" : ""}`
         : isDone
           ? isImpossible
             ? "✓ you know why"
@@ -100,7 +95,7 @@ find("import")?.addEventListener("change", async (event) => {
   says.textContent =
     file.size > 1_000_000
       ? "This file is too large to be valid progress. Nothing was changed."
-      : imported(await file.text());
+      : imported(decoded(await file.arrayBuffer()));
   field.value = "";
   showAll();
 });
@@ -109,31 +104,6 @@ offerCode(showAll);
 
 // --- practice ---------------------------------------------------------------------------------------
 
-/** Show the review box if questions are due now or later. */
-function offerReview() {
-  const box = find("review");
-  if (!box) return;
-  const keys = due(load(), Date.now());
-  const next = returning(load(), Date.now());
-  box.hidden = keys.length === 0 && next === null;
-  const start = find("review-start");
-  if (start) start.hidden = keys.length === 0;
-  const says = find("review-says");
-  if (!says) return;
-  const waiting =
-    next === null
-      ? ""
-      : `${next.count} ${next.count === 1 ? "question is" : "questions are"} due for review ${["later today", "tomorrow"][next.inDays] ?? `in ${next.inDays} days`}.`;
-  says.textContent =
-    keys.length > 0
-      ? `${keys.length} ${keys.length === 1 ? "question is" : "questions are"} due for review.`
-      : waiting;
-}
-
-find("review-start")?.addEventListener(
-  "click",
-  () => void import("./review.js").then((module) => module.review(offerReview)),
-);
 find("drill-start")?.addEventListener(
   "click",
   () =>
@@ -147,7 +117,11 @@ find("drill-start")?.addEventListener(
 
 function showAll() {
   showProgress();
-  offerReview();
+  void offerReview();
 }
 
 showAll();
+if (fromNewerVersion())
+  document
+    .querySelector(".reading-head")
+    ?.append(make("p", { className: "said", role: "status" }, NEWER_VERSION));

@@ -9,7 +9,7 @@ import { Panel as Controls } from "../panels/controls.js";
 import { Caption, drawMeasured } from "./caption.js";
 import { followFilms, nameClients } from "./film.js";
 import { markAll, offerPointing, words } from "./marks.js";
-import { learn, keyOf, stepRecord, update } from "./progress.js";
+import { NEWER_VERSION, fromNewerVersion, learn, keyOf, stepRecord, update } from "./progress.js";
 import { Question, told, tongue, verdictOf } from "./questions.js";
 
 const button = (/** @type {string} */ id) => /** @type {HTMLButtonElement} */ (document.getElementById(id));
@@ -239,6 +239,7 @@ export class Panel {
   /** @param {LessonState | null} lesson */
   #arrive(lesson) {
     this.#isAsked = true;
+    if (fromNewerVersion()) this.page.say(NEWER_VERSION);
     const step = this.root.dataset.step || undefined;
     const isSpoken = (lesson?.language ?? undefined) === this.language;
     const isThere = lesson !== null && isSpoken && (step === undefined || step === lesson.step);

@@ -1,64 +1,68 @@
 // @ts-check
-/** Reviews quiz questions that are due, one after another. The correct answers were saved when they were first given. */
-import { request } from "../connection.js";
-import { make, makeButton } from "../dom.js";
-import { due, load, review as judge, update } from "./progress.js";
-import { words } from "./marks.js";
+/** The review box: says which quiz questions are due, and asks them one after another, in today's wording. */
+import { address, request } from "../connection.js";
+import { byId, make, makeButton } from "../dom.js";
+import { due, forget, load, returning, review, update } from "./progress.js";
 import { told } from "./questions.js";
+import { dueWords, goneWords, sortDue, waitingWords } from "./review-words.js";
 
-/** @typedef {{ kind: string, id: string, ask: string, options: { id: string, text: string }[], tongue?: { language: string, english: string[] } }} Quiz */
+/** @typedef {import("./review-words.js").Quiz} Quiz */
+/** @typedef {import("./review-words.js").Quizzes} Quizzes */
 
-/** @param {() => void} over */
-export async function review(over) {
-  const start = /** @type {HTMLElement} */ (document.getElementById("review-start"));
-  const host = /** @type {HTMLElement} */ (document.getElementById("review-item"));
-  const key = due(load(), Date.now())[0];
-  start.hidden = key !== undefined;
-  if (key === undefined) {
-    host.replaceChildren();
-    return over();
-  }
-  const quiz = await fetchQuiz(key);
-  if (quiz === null) {
-    update((progress) => delete progress.quizzes[key]); // The lesson no longer asks this question.
-    return review(over);
-  }
-  ask(host, key, quiz, () => void review(over));
+/** Show the review box if questions are due now or later. @param {boolean} [isAsking] whether to ask the first one right away */
+export async function offerReview(isAsking = false) {
+  const box = document.getElementById("review");
+  if (!box) return;
+  const quizzes = due(load(), Date.now()).length > 0 ? await fetchQuizzes() : null;
+  const { ready, waiting, gone } = sortDue(due(load(), Date.now()), quizzes);
+  const says = [dueWords(ready.length, returning(load(), Date.now())), waitingWords(waiting.length, quizzes)];
+  byId("review-says").textContent = says.filter(Boolean).join(" ");
+  box.hidden = !says.some(Boolean) && gone.length === 0;
+  const start = byId("review-start");
+  start.hidden = isAsking || ready.length === 0;
+  start.onclick = () => void offerReview(true);
+  byId("review-item").replaceChildren();
+  byId("review-gone").replaceChildren();
+  if (quizzes === null) return;
+  if (isAsking && ready.length > 0) ask(ready[0], quizzes.quizzes[ready[0]]);
+  else if (gone.length > 0) showGone(gone, quizzes);
 }
 
-/** @param {string} key @returns {Promise<Quiz | null>} */
-async function fetchQuiz(key) {
-  const [, lesson, step, rev, id] = /^(.+)\/(.+)@(\d+)#(.+)$/.exec(key) ?? [];
-  for (const folder of ["lessons", "interview", "challenges"]) {
-    const response = await request(`${folder}.json`);
-    if (!response.ok) continue;
-    const index = await response.json();
-    const rows = /** @type {{ id: string, rev: number }[]} */ (
-      index.lessons ?? index.questions ?? index.challenges ?? []
-    );
-    if (!rows.some((row) => row.id === lesson && String(row.rev) === rev)) continue;
-    const language = new URLSearchParams(location.search).get("language");
-    const {
-      steps,
-      language: spoken,
-      english,
-    } = await (
-      await request(
-        `${folder}/${lesson}.json${language === null ? "" : `?language=${encodeURIComponent(language)}`}`,
-      )
-    ).json();
-    const blocks =
-      /** @type {{ id: string, blocks: Quiz[] }[]} */ (steps).find((each) => each.id === step)?.blocks ?? [];
-    const quiz = blocks.find((block) => block.kind === "quiz" && block.id === id);
-    return quiz === undefined ? null : { ...quiz, tongue: { language: spoken ?? "", english } };
+/** @returns {Promise<Quizzes | null>} null if the server doesn't answer */
+async function fetchQuizzes() {
+  const language = new URLSearchParams(location.search).get("language");
+  try {
+    const response = await request(`quizzes.json${language ? `?${new URLSearchParams({ language })}` : ""}`);
+    return response.ok ? await response.json() : null;
+  } catch {
+    return null;
   }
-  return null;
 }
 
-/** @param {HTMLElement} host @param {string} key @param {Quiz} quiz @param {() => void} next */
-function ask(host, key, quiz, next) {
-  const record = load().quizzes[key];
-  const title = told(make("p", { className: "ask", id: "review-ask", tabIndex: -1 }), quiz.ask, quiz.tongue);
+/** List the due questions that no longer exist, by the steps that teach the same now. @param {string[]} gone @param {Quizzes} quizzes */
+function showGone(gone, { successors }) {
+  const steps = new Map(
+    gone
+      .flatMap((name) => (name in successors ? [successors[name]] : []))
+      .map(({ path, title }) => [path, title]),
+  );
+  const links = [...steps].map(([path, title]) => make("li", {}, make("a", { href: address(path) }, title)));
+  const remove = () => {
+    update((progress) => gone.forEach((name) => forget(progress, name)));
+    void offerReview();
+  };
+  byId("review-gone").replaceChildren(
+    make("p", { className: "hint" }, goneWords(gone.length, links.length)),
+    ...(links.length > 0 ? [make("ul", { className: "plain" }, ...links)] : []),
+    makeButton(`Remove ${gone.length === 1 ? "it" : "them"} from my reviews`, remove, {
+      className: "button",
+    }),
+  );
+}
+
+/** @param {string} name @param {Quiz} quiz */
+function ask(name, quiz) {
+  const title = told(make("p", { className: "ask", id: "review-ask", tabIndex: -1 }), quiz.ask, quiz);
   const options = make("div", {
     className: "options",
     role: "radiogroup",
@@ -73,7 +77,7 @@ function ask(host, key, quiz, next) {
         "label",
         {},
         radio,
-        told(make("span", { className: "text" }), option.text, quiz.tongue),
+        told(make("span", { className: "text" }), option.text, quiz),
         make("span", { className: "mark" }),
       ),
     );
@@ -84,14 +88,17 @@ function ask(host, key, quiz, next) {
   const judgeAnswer = () => {
     const chosen = /** @type {HTMLInputElement | null} */ (options.querySelector("input:checked"))?.value;
     if (chosen === undefined) return;
-    const isRight = chosen === record.correct;
-    update((progress) => judge(progress.quizzes[key], isRight, Date.now()));
-    mark(options, chosen, record.correct);
-    says.replaceChildren(isRight ? "Right. " : "Not quite. ", ...words(record.whys[chosen] ?? ""));
-    check.replaceWith(makeButton("Next", next, { className }));
+    const isRight = chosen === quiz.correct;
+    update((progress) => review(progress, name, isRight, Date.now()));
+    mark(options, chosen, quiz.correct);
+    const why = quiz.options.find(({ id }) => id === chosen)?.why ?? "";
+    says.replaceChildren(isRight ? "Right. " : "Not quite. ", told(make("span"), why, quiz));
+    check.replaceWith(makeButton("Next", () => void offerReview(true), { className }));
   };
   const check = makeButton("Check", judgeAnswer, { className });
-  host.replaceChildren(make("div", { className: "card question quiz" }, title, options, says, check));
+  byId("review-item").replaceChildren(
+    make("div", { className: "card question quiz" }, title, options, says, check),
+  );
   title.focus({ preventScroll: true });
 }
 

@@ -1,0 +1,75 @@
+// @ts-check
+/** Takes progress out of this browser, and adds progress that comes from a file or a transfer code. */
+import { counted } from "../shards/words.js";
+import { checked, isNewer } from "./progress-format.js";
+import { fromNewerVersion, load, update } from "./progress.js";
+
+/** @typedef {import("./progress-format.js").Progress} Progress */
+
+const FILE_CHARACTERS_MAX = 1_000_000;
+
+/** Return the text of a progress file. */
+export const exported = () => JSON.stringify(fromNewerVersion() ?? load(), null, 2);
+
+/** Return a file's text. Windows may have saved it again as UTF-16, with a byte order mark. @param {ArrayBuffer} bytes */
+export function decoded(bytes) {
+  const mark = new Uint8Array(bytes).slice(0, 2).join();
+  return new TextDecoder({ "255,254": "utf-16le", "254,255": "utf-16be" }[mark] ?? "utf-8").decode(bytes);
+}
+
+/**
+ * Merge a file's progress into this browser's. The better result wins.
+ * @param {string} text
+ * @param {string} what the source, for messages
+ * @returns {string} a sentence about what was added, or why nothing was
+ */
+export function imported(text, what = "This file") {
+  if (text.length > FILE_CHARACTERS_MAX)
+    return `${what} is too large to be valid progress. Nothing was changed.`;
+  /** @type {Progress} */
+  let incoming;
+  try {
+    const found = JSON.parse(text);
+    if (isNewer(found))
+      return `${what} is from a newer version of Follow the Leader. Load it on a server that has that version. Nothing was changed.`;
+    incoming = checked(found);
+  } catch (problem) {
+    const says =
+      problem instanceof SyntaxError
+        ? "it isn’t JSON"
+        : problem instanceof Error
+          ? problem.message
+          : "it can’t be read";
+    return `${what} doesn’t contain valid progress: ${says}. Nothing was changed.`;
+  }
+  if (!update((progress) => merge(progress, incoming)))
+    return "This browser can’t save progress right now. Nothing was changed.";
+  const done = Object.keys(incoming.steps).filter((key) => incoming.steps[key].done);
+  const steps = new Set(done.map((key) => key.split("@")[0])).size;
+  const scores = Object.keys(incoming.challenges).length;
+  return `Added: ${counted(steps, "step")} done, ${counted(Object.keys(incoming.quizzes).length, "quiz item")}${scores === 0 ? "" : `, ${counted(scores, "challenge")}`}.`;
+}
+
+/** @param {Progress} progress @param {Progress} incoming */
+function merge(progress, incoming) {
+  for (const [key, record] of Object.entries(incoming.steps)) {
+    const own = progress.steps[key];
+    progress.steps[key] =
+      own === undefined
+        ? record
+        : {
+            ...(own.at >= record.at ? own : record),
+            done: own.done || record.done,
+            seen: Math.max(own.seen, record.seen),
+          };
+  }
+  keepBetter(progress.quizzes, incoming.quizzes, (record, own) => record.stage > own.stage);
+  keepBetter(progress.drills, incoming.drills, (record, own) => record.at > own.at);
+  keepBetter(progress.challenges, incoming.challenges, (record, own) => record.best < own.best);
+}
+
+/** @template T @param {Record<string, T>} known @param {Record<string, T>} incoming @param {(record: T, own: T) => boolean} isBetter */
+function keepBetter(known, incoming, isBetter) {
+  for (const [key, record] of Object.entries(incoming))
+    if (known[key] === undefined || isBetter(record, known[key])) known[key] = record;
+}

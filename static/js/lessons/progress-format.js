@@ -1,0 +1,114 @@
+// @ts-check
+/** The format of a learner's progress: the same in the browser's storage, in a file and under a transfer code. */
+
+/** Days until a quiz question comes back, after each correct answer. */
+export const RETURNS_AFTER_DAYS = [1, 3, 8, 20];
+export const TABLES = /** @type {const} */ (["steps", "quizzes", "drills", "challenges"]);
+const ROWS_MAX = 5000;
+/** Keys of steps are `lesson/step@rev`; keys of quiz questions are `lesson/step@rev#question`. */
+const STEP_KEY = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}@\d{1,6}$/;
+const QUIZ_KEY = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}@\d{1,6}#[a-z0-9-]{1,60}$/;
+const DRILL_KEY = /^[a-z0-9-]{1,60}$/;
+/** Keys of challenges are `challenge@rev`. */
+const CHALLENGE_KEY = /^[a-z0-9-]{1,60}@\d{1,6}$/;
+const COMMANDS_MAX = 10_000;
+
+/**
+ * @typedef {object} StepRecord
+ * @property {boolean} done
+ * @property {number} tries wrong answers given
+ * @property {number} hints
+ * @property {string | null} prediction the first answer to the step's first prediction
+ * @property {number} seen how often the step was opened
+ * @property {number} at time of the last change, in milliseconds
+ */
+/**
+ * @typedef {object} QuizRecord
+ * @property {number} stage correct answers in a row; after the last stage, it counts as learned
+ * @property {number | null} due time of the next review; null once it is learned
+ * @property {string} correct the right option when it was learned; a review asks the server for today's
+ * @property {Record<string, string>} whys
+ */
+/** @typedef {{ score: number, of: number, at: number, times: number }} DrillRecord */
+/** @typedef {{ best: number, at: number }} ChallengeRecord the fewest commands, and the time of that attempt */
+/** @typedef {{ version: 1, steps: Record<string, StepRecord>, quizzes: Record<string, QuizRecord>, drills: Record<string, DrillRecord>, challenges: Record<string, ChallengeRecord> }} Progress */
+
+/** @returns {Progress} */
+export const nothing = () => ({ version: 1, steps: {}, quizzes: {}, drills: {}, challenges: {} });
+
+/** Return whether a newer version of the app wrote this progress. @param {any} found */
+export const isNewer = (found) => typeof found?.version === "number" && found.version > 1;
+
+/** Return whether this has the outline of progress, whatever its rows are like. @param {unknown} found */
+export const isProgress = (found) =>
+  isRecord(found) && found.version === 1 && TABLES.every((name) => isRecord(found[name] ?? {}));
+
+/** Return the progress if all of it is valid; otherwise, throw an Error with the reason. @param {any} found */
+export function checked(found) {
+  if (found === null) return nothing();
+  if (!isRecord(found)) throw new Error("it isn’t a list of steps");
+  if (found.version !== 1) throw new Error("its version isn’t supported");
+  return validRows(found, (reason) => {
+    throw new Error(reason);
+  });
+}
+
+/** Return the rows that are valid. @param {Record<string, any>} found @param {(reason: string) => void} [complain] hears about the others @returns {Progress} */
+export function validRows(found, complain = () => {}) {
+  /** @template T @param {string} name @param {RegExp} keys @param {(row: Record<string, any>) => T | string} read returns a reason if the row isn't valid */
+  function table(name, keys, read) {
+    /** @type {Record<string, T>} */
+    const valid = {};
+    if (!isRecord(found[name] ?? {})) complain(`its ${name} aren’t a table`);
+    const rows = Object.entries(found[name] ?? {});
+    if (rows.length > ROWS_MAX) complain(`it has more than ${ROWS_MAX} ${name}`);
+    for (const [key, row] of rows) {
+      const record =
+        keys.test(key) && isRecord(row) ? read(row) : `${key.slice(0, 40)} doesn’t belong in its ${name}`;
+      if (typeof record === "string") complain(record);
+      else valid[key] = record;
+    }
+    return valid;
+  }
+  return {
+    version: 1,
+    steps: table("steps", STEP_KEY, (row) => ({
+      done: row.done === true,
+      tries: count(row.tries),
+      hints: count(row.hints),
+      prediction: typeof row.prediction === "string" ? row.prediction.slice(0, 200) : null,
+      seen: count(row.seen),
+      at: count(row.at),
+    })),
+    quizzes: table("quizzes", QUIZ_KEY, (row) => ({
+      stage: Math.min(count(row.stage), RETURNS_AFTER_DAYS.length),
+      due: row.due === null ? null : count(row.due),
+      correct: String(row.correct).slice(0, 60),
+      whys: isRecord(row.whys)
+        ? Object.fromEntries(
+            Object.entries(row.whys)
+              .slice(0, 20)
+              .map(([id, why]) => [id.slice(0, 60), String(why).slice(0, 500)]),
+          )
+        : {},
+    })),
+    drills: table("drills", DRILL_KEY, (row) => ({
+      score: count(row.score),
+      of: count(row.of),
+      at: count(row.at),
+      times: count(row.times),
+    })),
+    // No challenge is solved without a command.
+    challenges: table("challenges", CHALLENGE_KEY, (row) =>
+      Number.isInteger(row.best) && row.best >= 1 && row.best <= COMMANDS_MAX
+        ? { best: Number(row.best), at: count(row.at) }
+        : "a challenge’s best score isn’t a number of commands",
+    ),
+  };
+}
+
+/** @param {unknown} value @returns {value is Record<string, any>} */
+const isRecord = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
+
+/** @param {unknown} value */
+const count = (value) => (typeof value === "number" && Number.isFinite(value) && value >= 0 ? value : 0);

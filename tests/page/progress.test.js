@@ -1,0 +1,134 @@
+/** A learner's progress across rewordings and versions. `tests/test_page_modules.py` runs this. */
+import assert from "node:assert/strict";
+import test, { beforeEach } from "node:test";
+
+import { decoded, exported, imported } from "../../static/js/lessons/progress-file.js";
+import * as progress from "../../static/js/lessons/progress.js";
+import { dueWords, goneWords, sortDue, waitingWords } from "../../static/js/lessons/review-words.js";
+
+const { DAY_MS, load, update } = progress;
+const storage = new Map();
+Object.defineProperty(globalThis, "localStorage", {
+  value: { getItem: (key) => storage.get(key) ?? null, setItem: (key, text) => storage.set(key, text) },
+});
+beforeEach(() => storage.clear());
+
+const save = (parts) => storage.set("progress", JSON.stringify({ version: 1, ...parts }));
+const saved = () => JSON.parse(storage.get("progress"));
+const done = (at = 1) => ({ done: true, tries: 0, hints: 0, prediction: null, seen: 1, at });
+const quiz = (due, stage = 0) => ({ stage, due, correct: "a", whys: {} });
+const finish = (key) => update((all) => (progress.stepRecord(all, key).done = true));
+const LAG = { id: "lag", rev: "3", steps: ["moved", "bet", "flat", "keep"], formerly: {} };
+
+test("steps count under any rev, each once", () => {
+  const steps = { "lag/bet@1": done(), "lag/bet@2": done(7), "lag/flat@2": done(), "other/keep@3": done(9) };
+  save({ steps: { ...steps, "lag/moved@2": { ...done(), done: false }, "lag/gone@2": done() } });
+  assert.deepEqual(progress.summaryOf(load(), LAG), { done: ["bet", "flat"], at: 7, isUpdated: true });
+  finish("lag/keep@3");
+  assert.deepEqual(progress.summaryOf(load(), LAG), {
+    done: ["bet", "flat", "keep"],
+    at: 7,
+    isUpdated: false,
+  });
+});
+
+test("a former step counts for its successor, also from another lesson", () => {
+  save({ steps: { "lag/drain@2": done(4), "failover/outage@1": done(9) } });
+  const formerly = { "lag/drain": "bet", "failover/outage": "keep" };
+  const { done: steps, at } = progress.summaryOf(load(), { ...LAG, formerly });
+  assert.deepEqual([steps, at], [["bet", "keep"], 4]);
+});
+
+test("a best score from another rev is shown as that, until the challenge is solved again", () => {
+  save({
+    challenges: { "two@1": { best: 1, at: 1 }, "two@2": { best: 2, at: 2 }, "twos@3": { best: 9, at: 9 } },
+  });
+  assert.deepEqual(progress.bestOf(load(), "two", 3), { commands: 2, isEarlier: true });
+  for (const commands of [4, 5]) update((all) => progress.score(all, "two", 3, commands, 10));
+  assert.deepEqual(progress.bestOf(load(), "two", 3), { commands: 4, isEarlier: false });
+  assert.equal(saved().challenges["two@1"].best, 1);
+});
+
+test("saving keeps every row and field that this version can't read", () => {
+  const odd = {
+    steps: { "unknown/step@9": done(), "No Key": 7, "lag/bet@3": { ...done(), done: false, mood: "good" } },
+    challenges: { "two@1": { best: 0, at: 1 } },
+    badges: ["first"],
+  };
+  save(odd);
+  assert.deepEqual(Object.keys(load().steps), ["unknown/step@9", "lag/bet@3"]);
+  finish("lag/bet@3");
+  odd.steps["lag/bet@3"].done = true;
+  assert.deepEqual(saved(), { version: 1, quizzes: {}, drills: {}, ...odd });
+});
+
+test("progress from a newer version is left untouched, and can still be saved to a file", () => {
+  const text = '{"version":2,"steps":[["lag","bet"]]}';
+  storage.set("progress", text);
+  assert.equal(finish("lag/bet@3"), false);
+  assert.match(imported('{"version":1}'), /Nothing was changed/);
+  assert.deepEqual([...storage], [["progress", text]]);
+  assert.deepEqual(JSON.parse(exported()), JSON.parse(text));
+});
+
+test("a file from a newer version says so", () => {
+  assert.match(imported('{"version":2}'), /^This file is from a newer version .* Nothing was changed\.$/);
+  assert.equal(storage.size, 0);
+});
+
+test("damaged progress is set aside before anything replaces it", () => {
+  for (const text of ['{"version":1,"steps":{"lag/b', '{"version":1,"steps":[]}', "[]"]) {
+    storage.set("progress", text);
+    finish("lag/bet@3");
+    assert.equal(storage.get("progress-damaged"), text);
+    assert.equal(load().steps["lag/bet@3"].done, true);
+  }
+});
+
+test("a file is read in any encoding that Windows saves, and counts a step once", () => {
+  const steps = { "lag/bet@1": done(), "lag/bet@2": done() };
+  const text = `\ufeff${JSON.stringify({ version: 1, steps, quizzes: { "lag/bet@1#why": quiz(1) } })}`;
+  for (const bytes of [
+    Buffer.from(text),
+    Buffer.from(text, "utf16le"),
+    Buffer.from(text, "utf16le").swap16(),
+  ])
+    assert.equal(imported(decoded(new Uint8Array(bytes).buffer)), "Added: 1 step done, 1 quiz item.");
+  assert.deepEqual(load().steps, steps);
+});
+
+test("a quiz question has one schedule, whichever steps and revs it was saved under", () => {
+  save({
+    quizzes: { "log/end@1#away": quiz(5, 1), "log/recall@2#away": quiz(DAY_MS), "log/end@1#two": quiz(2) },
+  });
+  update((all) => progress.learn(all, "log/recall@3#away", "a", {}, 10));
+  assert.equal(Object.keys(load().quizzes).length, 3);
+  assert.deepEqual(progress.due(load(), 10), ["log#two", "log#away"]);
+  assert.equal(progress.returning(load(), 10), null);
+  update((all) => progress.review(all, "log#away", true, 10));
+  assert.deepEqual(progress.due(load(), 8 * DAY_MS), ["log#two"]);
+  assert.equal(progress.returning(load(), 10).count, 1);
+  update((all) => progress.forget(all, "log#away"));
+  assert.deepEqual(Object.keys(saved().quizzes), ["log/end@1#two"]);
+});
+
+test("only questions that can be asked are counted as due; the others are explained", () => {
+  const names = ["log#away", "log#two", "mine#one", "unknown#one"];
+  const found = { quizzes: { "log#away": {} }, successors: {}, unreadable: ["mine"] };
+  assert.deepEqual(sortDue(names, found), {
+    ready: ["log#away"],
+    waiting: ["mine#one"],
+    gone: ["log#two", "unknown#one"],
+  });
+  assert.deepEqual(sortDue(names, null), { ready: [], waiting: names, gone: [] });
+  assert.equal(dueWords(1, null), "1 question is due for review.");
+  assert.equal(
+    waitingWords(1, found),
+    "1 question will have to wait, because its lesson can’t be shown right now.",
+  );
+  assert.match(waitingWords(4, null), /^4 questions are due for review, but the server isn’t responding\./);
+  assert.equal(
+    goneWords(2, 0),
+    "2 questions that you answered are no longer in the lessons, so we can’t ask them again.",
+  );
+});
