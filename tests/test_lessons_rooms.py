@@ -279,14 +279,14 @@ def test_a_lesson_that_was_left_outlives_the_server(small: Library, two: Path) -
     assert shown(second)["questions"]["bet"]["answer"] == "both"
 
 
-def test_a_lesson_whose_file_changed_meanwhile_begins_anew(house: House, small: Library, two: Path) -> None:
-    """A lesson starts over if its revision changed while the learner was away."""
+def test_a_lesson_whose_file_changed_meanwhile_goes_on(house: House, small: Library, two: Path) -> None:
+    """Answers and results are kept if the lesson's file changed while the learner was away."""
     bet(house)
     say(house, "open", lesson="other")
     two.write_text(two.read_text(encoding="utf-8").replace("rev: 1", "rev: 2"), encoding="utf-8")
     small.refresh()
     say(house, "open", lesson="small")
-    assert shown(house)["questions"]["bet"]["answer"] is None
+    assert shown(house)["questions"]["bet"]["result"]["right"] is False
 
 
 def test_a_lesson_can_be_begun_again(house: House) -> None:
@@ -516,6 +516,23 @@ def test_a_file_that_breaks_is_named_on_the_index(app: flask.Flask, small: Libra
     assert browser.get("/lessons/small").status_code == 503
     path.write_text(SMALL)
     assert browser.get("/lessons/small").status_code == 200
+
+
+def test_reviews_get_todays_quizzes(app: flask.Flask, small: Library) -> None:
+    """A quiz comes with its answer, a removed one with its successor, and a broken lesson is named."""
+    browser = app.test_client()
+    (small.folders[0] / "moved.yaml").write_text("small#earlier: small/bet\n")
+    found: Any = browser.get("/quizzes.json").get_json()
+    assert {name: quiz["correct"] for name, quiz in found["quizzes"].items()} == {"small#later": "after"}
+    assert found["quizzes"]["small#later"]["options"][1]["why"] == "You saw it."
+    step = {"title": "A small lesson · Bet", "path": "lessons/small?step=bet"}
+    assert (found["successors"], found["unreadable"]) == ({"small#earlier": step}, [])
+    (small.folders[0] / "01-small.md").write_text("nothing")
+    assert browser.get("/quizzes.json").get_json() == {
+        "quizzes": {},
+        "successors": {},
+        "unreadable": ["small"],
+    }
 
 
 Ask = Callable[..., Any]

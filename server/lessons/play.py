@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from copy import deepcopy
 from typing import Any
 
 from server.cluster import Simulation
@@ -15,12 +16,13 @@ from server.cluster.commands import CommandRefused, SetSetting
 from server.cluster.events import Event
 from server.language import Wait, WaitUntil, parse, print_command
 from server.lessons.blocks.focus import Focus
+from server.lessons.carry_over import carried_over, digests_of
 from server.lessons.fields import Commands
 from server.lessons.gauges import read_gauges
 from server.lessons.library import Library
 from server.lessons.opening import Opening, open_place, show_lines
 from server.lessons.records import Lesson, Step
-from server.lessons.session import Act, LearnerRecord, Session
+from server.lessons.session import Act, Session
 from server.lessons.subtitles import Subtitles
 from server.run.frames import ScriptFrame
 from server.run.hops import Hop
@@ -52,6 +54,7 @@ class LessonPlay(Run):
         self.lesson_start = start
         self.library = library
         self.opening: Opening = open_place(library.scenes, lesson, step, start.place, start.seed)
+        self._digests = digests_of(library.scenes, lesson)
         blocks = (block for each in lesson.steps for block in each.blocks)
         self._has_gauges = any(isinstance(block, Focus) and block.gauge != "none" for block in blocks)
         super().__init__(scenario=self.opening.scenario, scenario_id=self.opening.scene)
@@ -97,9 +100,17 @@ class LessonPlay(Run):
 
     @property
     def memory(self) -> dict[str, Any]:
-        """The learner's progress with the revision of the lesson's file; empty if there isn't any."""
-        memory = self.session.memory.as_json()
-        return {**memory, "revision": self.session.lesson.revision} if any(memory.values()) else {}
+        """The learner's record, with what `carried_over` needs to know; empty if there isn't any."""
+        memory = deepcopy(self.session.memory.as_json())
+        if not any(memory.values()):
+            return {}
+        return {**memory, "revision": self.session.lesson.revision, "digests": self._digests}
+
+    def bookmark(self) -> dict[str, Any]:
+        """Return the learner's record and step. They still make sense if the lesson is edited."""
+        lesson, step = self.session.lesson, self.session.step
+        position = [each.id for each in lesson.steps].index(step.id)
+        return {**self.memory, "revision": lesson.revision, "step": step.id, "position": position}
 
     @property
     def script_frame(self) -> ScriptFrame | None:
@@ -133,6 +144,14 @@ class LessonPlay(Run):
         super().advance(until_us)
         self.session.observe_task(self.facts())
 
+    def finish_instant(self) -> Iterator[None]:
+        """Play what's still due now of the current act, yielding after each step.
+
+        A replay stops at the last event, but an act ends a little later: its checks cause no events."""
+        while self.session.act is not None and self.next_at_us() == self.now_us:
+            self.step()
+            yield
+
     # --- steps ---
 
     def enter(self, step: Step) -> None:
@@ -151,7 +170,8 @@ class LessonPlay(Run):
         if self.notice is not None:
             raise CommandRefused(f"The scene {self.opening.scene} can't be opened. {self.notice}")
         start = self.lesson_start
-        self.session = Session(lesson, step, LearnerRecord(start.memory), self.opening.is_home)
+        record = carried_over(self.library, lesson, start.memory)
+        self.session = Session(lesson, step, record, self.opening.is_home)
         self.session.place = start.place
         self._is_ready = True
         self.attach(self.session)

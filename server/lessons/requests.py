@@ -126,7 +126,7 @@ def _needed(value: str | None, name: str) -> str:
 
 
 def _fresh(run: LessonPlay, step: Step, place: str | None = None, line: str | None = None) -> Plan:
-    lesson, memory = run.session.lesson, run.session.memory.as_json()
+    lesson, memory = run.session.lesson, run.memory
     speed = step.setup.speed if step.setup is not None else None
     return Plan(start_of(lesson, step, memory, place), line, speed)
 
@@ -135,33 +135,28 @@ def _open(
     library: Library, request: LessonRequest, run: LessonPlay | None, kept: Mapping[str, dict[str, Any]]
 ) -> Plan:
     lesson = library.find(_needed(request.lesson, "lesson"), request.language)
-    present = run.session if run is not None and run.session.lesson.id == lesson.id else None
-    if request.step is None:
-        step = lesson.step(present.step.id) if present is not None else None
-        step = step or lesson.steps[0]
-    else:
-        found = lesson.step(request.step)
+    step = None
+    if request.step is not None:
+        found = library.locate(lesson, request.step, request.language)
         if found is None:
             known = ", ".join(step.id for step in lesson.steps)
             raise CommandRefused(f"The lesson {lesson.id} has no step {request.step}. Steps: {known}.")
-        step = found
-    if run is not None and present is not None:
-        is_same = present.lesson.revision == lesson.revision
-        if is_same and present.step.id == step.id:
-            return Plan()
-        if is_same and run.can_go_on(step) and present.act is None and run.has_happened():
-            return Plan(line=f"{LESSON_LINE}step {step.id}", speed=_speed(step))
-    if present is None:
+        lesson, step = found
+    if run is None or run.session.lesson.id != lesson.id:
+        step = step or lesson.steps[0]
         # Don't carry a speed over from another lesson: half a second may matter here.
         speed = (lesson.base(step).setup or Setup()).speed or 1.0
-        return Plan(start_of(lesson, step, _remembered(lesson, kept)), speed=speed)
-    return Plan(start_of(lesson, step, present.memory.as_json()), speed=_first_speed(lesson, step, run))
-
-
-def _remembered(lesson: Lesson, kept: Mapping[str, dict[str, Any]]) -> dict[str, Any]:
-    """Return the learner's earlier progress in this lesson, or nothing if its file has changed since."""
-    memory = kept.get(lesson.id, {})
-    return memory if memory.get("revision") == lesson.revision else {}
+        return Plan(start_of(lesson, step, kept.get(lesson.id, {})), speed=speed)
+    present = run.session
+    if step is None:
+        found = library.locate(lesson, present.step.id, request.language)
+        step = found[1] if found is not None and found[0].id == lesson.id else lesson.steps[0]
+    is_same = present.lesson.revision == lesson.revision
+    if is_same and present.step.id == step.id:
+        return Plan()
+    if is_same and run.can_go_on(step) and present.act is None and run.has_happened():
+        return Plan(line=f"{LESSON_LINE}step {step.id}", speed=_speed(step))
+    return Plan(start_of(lesson, step, run.memory), speed=_first_speed(lesson, step, run))
 
 
 def _speed(step: Step) -> float | None:
@@ -186,7 +181,7 @@ def _next(run: LessonPlay) -> Plan:
     if run.can_go_on(step) and run.session.act is None and run.has_happened():
         return Plan(line=f"{LESSON_LINE}step {step.id}", speed=_speed(step))
     lesson = run.session.lesson
-    return Plan(start_of(lesson, step, run.session.memory.as_json()), speed=_first_speed(lesson, step, run))
+    return Plan(start_of(lesson, step, run.memory), speed=_first_speed(lesson, step, run))
 
 
 def _answer(run: LessonPlay, question: str, answer: Any) -> str:

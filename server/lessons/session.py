@@ -127,6 +127,15 @@ class Session:
         self.observe(facts)
         self._changed()
 
+    def recall(self, earlier: LearnerRecord) -> None:
+        """Add whatever an earlier record has and this one lacks."""
+        own, merged = self.memory.as_json(), {}
+        for name, part in earlier.as_json().items():
+            is_table = isinstance(part, dict)
+            merged[name] = {**part, **own[name]} if is_table else list(dict.fromkeys(own[name] + part))
+        self.memory = LearnerRecord(merged)
+        self._changed()
+
     def explore(self) -> None:
         """Let the learner explore freely in this run: every command is allowed and nothing is judged."""
         self.is_home, self.place, self.task = False, "explore", None

@@ -1,0 +1,121 @@
+"""Works out which parts of a learner's record still apply after a lesson was edited.
+
+An answer applies as long as its question and options exist. A measured value applies as long as the same
+thing is measured in the same run, so a record carries a digest of what each value was measured with.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from server.cluster.commands import CommandRefused
+from server.language.vocabulary import NUMBER, TIME
+from server.lessons.blocks.questions import Question
+from server.lessons.fields import Commands
+from server.lessons.library import Library
+from server.lessons.opening import Opening, Scenes, open_place, open_step
+from server.lessons.records import Lesson
+from server.lessons.session import LearnerRecord, checked_answer
+
+
+def digests_of(scenes: Scenes, lesson: Lesson) -> dict[str, str]:
+    """Return a digest of how each `question:<id>` and `item:<id>` is measured. Wording doesn't affect it."""
+    stages: dict[str, object] = {}
+    found: dict[str, object] = {}
+    for step in lesson.steps:
+        opening = open_step(scenes, lesson, step)
+        played: list[object] = [_scene(opening)]
+        for each in (*opening.prelude, step):
+            if each.setup is not None:
+                played.append([each.setup.settings, _lines(each.setup.script)])
+            played += [_lines(run.script) for run in each.experiments if run.setup is None]
+        stages[f"do:{step.id}"] = played
+        for run in step.experiments:
+            stage = f"run:{run.id}"
+            own = run.setup and [_scene(open_place(scenes, lesson, step, stage)), _lines(run.script)]
+            stages[stage] = own or played
+        for item in step.sentences:
+            place = f"item:{item.id}"
+            scene = _scene(open_place(scenes, lesson, step, place))
+            found[place] = [scene, _lines(item.script), item.expect, item.values]
+    for question in lesson.questions():
+        if (measure := question.measure) is not None:
+            order = {option.id: option.when for option in question.options if option.when}
+            runs = [stages.get(stage) for stage in _stages(question)]
+            found[f"question:{question.id}"] = [measure.form, measure.text, measure.at, order, runs]
+    return {
+        name: hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()[:8]
+        for name, parts in found.items()
+    }
+
+
+def carried_over(library: Library, lesson: Lesson, stored: Mapping[str, Any]) -> LearnerRecord:
+    """Return what still applies of a stored record. An experiment that lost its result can be run again."""
+    old, new = LearnerRecord(stored), LearnerRecord()
+    unchanged = _unchanged(library.scenes, lesson, stored)
+    unmeasured = set()
+    for question in lesson.questions():
+        if question.id in old.answers and _is_valid(question, old.answers[question.id]):
+            new.answers[question.id] = old.answers[question.id]
+        values = old.measured.get(question.id, {}) if f"question:{question.id}" in unchanged else {}
+        for stage in _stages(question):
+            if stage in values and _fits(question, values[stage]):
+                new.measured.setdefault(question.id, {})[stage] = values[stage]
+            else:
+                unmeasured.add(stage)
+    new.runs = [name for name in old.runs if lesson.experiment(name) and f"run:{name}" not in unmeasured]
+    new.items = {name: held for name, held in old.items.items() if f"item:{name}" in unchanged}
+    new.values = {name: values for name, values in old.values.items() if name in new.items}
+    tasks = {step.id: step.task for step in lesson.steps if step.task is not None}
+    new.hints = {
+        name: min(count, len(tasks[name].hints)) for name, count in old.hints.items() if name in tasks
+    }
+    new.shown = [name for name in old.shown if name in tasks]
+    successors = library.formerly(lesson) if set(old.reached) - set(tasks) else {}
+    reached = (successors.get(f"{lesson.id}/{name}", name) for name in old.reached)
+    new.reached = [name for name in dict.fromkeys(reached) if name in tasks]
+    return new
+
+
+def _unchanged(scenes: Scenes, lesson: Lesson, stored: Mapping[str, Any]) -> set[str]:
+    """Return the questions and items that are still measured the way they were for this record."""
+    if "values" not in stored:  # Only c73e251 left this out, and its simulator played runs differently.
+        return set()
+    now = digests_of(scenes, lesson)
+    then = stored.get("digests", now)  # 2c5d221 stored none.
+    return {name for name, digest in now.items() if then.get(name) == digest}
+
+
+def _stages(question: Question) -> list[str]:
+    measure = question.measure
+    return [] if measure is None else [stage for stage in (measure.stage, measure.versus) if stage]
+
+
+def _is_valid(question: Question, answer: Any) -> bool:
+    try:
+        checked_answer(question, answer)
+    except CommandRefused:
+        return False
+    return True
+
+
+def _fits(question: Question, value: Any) -> bool:
+    """Return whether a question can be judged by a value, which may come from a record without digests."""
+    if value is None or question.measure is None:
+        return True
+    if question.choice == "order":
+        return _is_valid(question, value)
+    return isinstance(value, int | float) or (
+        isinstance(value, str) and question.measure.kind not in (NUMBER, TIME)
+    )
+
+
+def _scene(opening: Opening) -> list[object]:
+    return [opening.scenario.seed, opening.scenario.settings, _lines(opening.scenario.script)]
+
+
+def _lines(script: Commands) -> list[tuple[int | None, str]]:
+    return [(line.at_us, line.text) for line in script]
