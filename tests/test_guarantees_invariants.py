@@ -192,7 +192,8 @@ def test_two_entries_committed_at_one_place() -> None:
     stage.commit("A", 1)
     stage.commit("B", 1)
     assert says(stage, "state_machine_agreement") == [
-        "B treated entry 1 of term 7 as committed, but an empty entry of term 1 was committed there."
+        "B treated its entry 1 of term 7 as committed, but a different entry was committed in that place: "
+        "an empty entry of term 1."
     ]
 
 

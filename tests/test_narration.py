@@ -91,8 +91,8 @@ def test_read_is_answered_from_one_nodes_own_store() -> None:
     story = Story().play("write x 1", 3, "read x from C", 1, "read nothing from B", 1)
     assert "C looks up x in its own store and finds 1." in story.sentences
     assert "Client 1 reads x = 1 from C after 620 ms." in story.sentences
-    assert "B looks up nothing in its own store and finds nothing." in story.sentences
-    assert any("hears from B that nothing has no value" in text for text in story.sentences)
+    assert 'B looks up "nothing" in its own store and finds nothing.' in story.sentences
+    assert any('hears from B that "nothing" has no value' in text for text in story.sentences)
     assert story.of("read.answered")[0].precise == "C has applied its log up to 1; the value is from entry 1."
 
 

@@ -11,6 +11,8 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import ClassVar, NamedTuple, final
 
+from server.cluster.phrases import counted, entry_label, spelled
+
 NodeId = str
 """A node's permanent letter, `A` to `I`. Roles move; letters never do."""
 ClientId = str
@@ -91,12 +93,8 @@ class LogEntry(NamedTuple):
     @property
     def label(self) -> str:
         """A few characters that fit a log cell: `x=1`, `x:1→2`, `x✕`, `+D`, `–`."""
-        if self.kind in ("write", "import"):
-            return f"{self.key}={self.value}"
-        if self.kind == "cas":
-            return f"{self.key}:{self.expected if self.expected is not None else '∅'}→{self.value}"
-        if self.kind in ("delete", "evict"):
-            return f"{self.key}✕"
+        if self.key is not None:
+            return entry_label(self.kind, self.key, self.value, self.expected)
         return self.value or "–"
 
 
@@ -288,7 +286,7 @@ class ImportKeys(NamedTuple):
     @property
     def label(self) -> str:
         """How many keys it brings."""
-        return "1 key" if len(self.values) == 1 else f"{len(self.values)} keys"
+        return counted(len(self.values), "key")
 
 
 @final
@@ -322,12 +320,8 @@ class ClientRequest(NamedTuple):
     def label(self) -> str:
         """The request in a few characters."""
         if self.operation_kind == "read":
-            return f"read {self.key}"
-        if self.operation_kind == "write":
-            return f"{self.key}={self.value}"
-        if self.operation_kind == "cas":
-            return f"{self.key}:{self.expected if self.expected is not None else '∅'}→{self.value}"
-        return f"{self.key}✕"
+            return f"read {spelled(self.key)}"
+        return entry_label(self.operation_kind, self.key, self.value, self.expected)
 
 
 @final
@@ -380,7 +374,7 @@ class ClientReply(NamedTuple):
     def label(self) -> str:
         """The answer on the pill."""
         if self.outcome == "ok":
-            return "OK" if self.value is None else f"OK {self.value}"
+            return "OK" if self.value is None else f"OK {spelled(self.value)}"
         if self.outcome == "warning":
             return "OK, warning"
         if self.outcome in ("read only", "follower", "cancelled", "no connection", "down", "disconnected"):

@@ -9,7 +9,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.guarantees.findings import Verdict, counted, seconds
+from server.cluster.phrases import counted
+from server.guarantees.findings import Verdict, seconds
 from server.guarantees.ledger import Life
 from server.guarantees.observed import ObservedCluster
 

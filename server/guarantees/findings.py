@@ -6,6 +6,10 @@ from dataclasses import dataclass
 from functools import cache
 from typing import NamedTuple
 
+from server.cluster.phrases import assignment, counted, mention
+
+__all__ = ["Finding", "Promise", "Verdict", "counted", "seconds", "value_text"]
+
 
 class Finding(NamedTuple):
     """Something that a judge noticed at one event. It's a record, never an exception."""
@@ -86,11 +90,6 @@ def seconds(time_us: int) -> str:
     return f"{hundredths // 100}.{hundredths % 100:02d} s"
 
 
-def counted(count: int, noun: str) -> str:
-    """Return `1 write` or `3 writes`."""
-    return f"{count:,} {noun}" + ("" if count == 1 else "s")
-
-
 def value_text(key: str, value: str | None) -> str:
     """Return `x=1`, or `no x` if the key has no value."""
-    return f"no {key}" if value is None else f"{key}={value}"
+    return f"no {mention(key)}" if value is None else assignment(key, value)

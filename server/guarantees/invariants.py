@@ -16,7 +16,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from server.cluster.messages import LogEntry, NodeId
-from server.guarantees.findings import Finding, Promise, counted
+from server.cluster.phrases import counted
+from server.guarantees.findings import Finding, Promise
 from server.guarantees.observed import ObservedCluster, ObservedReplica, ObservedShard, Record
 
 
@@ -202,8 +203,8 @@ class Invariants:
     def _disagreement(self, node: NodeId, index: int, term: int, known: Record) -> Finding:
         label = "an empty entry" if known.entry.kind == "noop" else known.entry.label
         says = (
-            f"{node} treated entry {index} of term {term} as committed, but {label} of term "
-            f"{known.term} was committed there."
+            f"{node} treated its entry {index} of term {term} as committed, but a different entry was "
+            f"committed in that place: {label} of term {known.term}."
         )
         return self.state_machine_agreement.break_with(says, *_operations(known.entry))
 

@@ -22,6 +22,7 @@ from typing import Any
 
 from server.cluster.events import OperationStarted
 from server.cluster.messages import Address, ClientId, NodeId
+from server.cluster.phrases import counted, entry_label, mention
 from server.guarantees.findings import Finding, Verdict, seconds
 from server.guarantees.observed import (
     ObservedCluster,
@@ -120,16 +121,14 @@ class Life:
     @property
     def label(self) -> str:
         """Its name in sentences: `x=3`, `x:1→2`, `delete x`, `read x`."""
-        if self.kind == "write":
-            return f"{self.key}={self.value}"
-        if self.kind == "cas":
-            return f"{self.key}:{self.expected if self.expected is not None else '∅'}→{self.value}"
-        return f"{self.kind} {self.key}"
+        if self.kind in ("write", "cas"):
+            return entry_label(self.kind, self.key, self.value, self.expected)
+        return f"{self.kind} {mention(self.key)}"
 
     @property
     def noun(self) -> str:
         """Its name as a noun: `x=3`, `x:1→2`, `the delete of x`, `the read of x`."""
-        return self.label if self.kind in ("write", "cas") else f"the {self.kind} of {self.key}"
+        return self.label if self.kind in ("write", "cas") else f"the {self.kind} of {mention(self.key)}"
 
 
 @dataclass(slots=True)
@@ -374,7 +373,7 @@ class Ledger:
         """Return `3 acknowledged, none lost`, or how many were lost and why the first one was."""
         if not self.lost_count:
             return Verdict("Durable", True, f"{self.acknowledged:,} acknowledged, none lost")
-        brief = f"{self.lost_count:,} of {self.acknowledged:,} acknowledged writes lost"
+        brief = f"{self.lost_count:,} of {counted(self.acknowledged, 'acknowledged write')} lost"
         return Verdict("Durable", False, f"{brief}. {next(iter(self.lost.values()), '')}".rstrip(), brief)
 
     def line(self, operation: int) -> dict[str, Any] | None:

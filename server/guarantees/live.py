@@ -18,6 +18,7 @@ from functools import partial
 from itertools import takewhile
 
 from server.cluster.events import EntryApplied, EntryRevealed
+from server.cluster.phrases import counted, mention
 from server.guarantees.findings import Finding, Verdict
 from server.guarantees.ledger import Ledger, Life
 from server.guarantees.linearizability import HistoryOperation, KeyVerdict, check_key
@@ -262,7 +263,7 @@ class LiveLinearizability:
             first = next(iter(self.violated.values()))
             return Verdict(_TITLE, False, first.says, _brief(first))
         if self.open:
-            names = ", ".join(self.open)
+            names = ", ".join(map(mention, self.open))
             return Verdict(_TITLE, None, f"Not decided yet for {names}: too much to search at once.")
         return Verdict(_TITLE, True, "One order of all operations explains every answer.")
 
@@ -276,9 +277,9 @@ def _brief(verdict: KeyVerdict) -> str:
     """Return a few words such as `x read as 2`: the answer that no order explains."""
     reads = [each for each in verdict.counterexample if each.kind == "read" and each.outcome == "ok"]
     if not reads:
-        return f"{len(verdict.counterexample)} conflicting operations"
+        return counted(len(verdict.counterexample), "conflicting operation")
     last = max(reads, key=lambda each: each.called)
-    return f"{verdict.key} read as {'nothing' if last.value is None else last.value}"
+    return f"{mention(verdict.key)} read as {'nothing' if last.value is None else mention(last.value)}"
 
 
 def _ended_before(life: Life, sequence: int) -> bool:

@@ -20,7 +20,8 @@ from dataclasses import dataclass, field
 
 from server.cluster.events import ReadAnswered
 from server.cluster.messages import NodeId
-from server.guarantees.findings import Finding, Promise, counted, seconds, value_text
+from server.cluster.phrases import counted, mention
+from server.guarantees.findings import Finding, Promise, seconds, value_text
 from server.guarantees.ledger import Ledger, Life, Shown
 from server.guarantees.observed import ObservedCluster, ObservedReplica, ObservedShard, Record
 
@@ -64,10 +65,9 @@ class ReadJudgement:
         if self.stale:
             behind = ""
             if self.leader and self.entries_behind:
-                entries = "entry" if self.entries_behind == 1 else "entries"
-                behind = f"; it was {self.entries_behind:,} log {entries} behind {self.leader}"
+                behind = f"; it was {counted(self.entries_behind, 'log entry')} behind {self.leader}"
             return (
-                f"{answer} and missed {counted(self.entries, 'acknowledged write')} to {self.key}: "
+                f"{answer} and missed {counted(self.entries, 'acknowledged write')} to {mention(self.key)}: "
                 f"{self.missed_label} had been acknowledged {seconds(self.staleness_us)} earlier{behind}."
             )
         if self.is_dirty:

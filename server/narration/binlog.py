@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from server.cluster import events
 from server.cluster.events import Event
+from server.cluster.phrases import counted, mention
 from server.narration import replication
 from server.narration.memory import Memory
 from server.narration.replication import Teller
 from server.narration.waiting import awaited
-from server.narration.words import Telling, bad, counted, entry_text, good, info, labels, listed, spoken
+from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, spoken
 
 _STOPS = {
     "duplicate key": "{node} can't insert {key}: it already has that row. It stops applying with error 1062.",
@@ -32,7 +33,8 @@ def trouble(event: Event) -> str:
         case events.ErrantWritten(node=node):
             return f"{node} isn't read-only, so it commits {entry_text(event.entry)}: an errant transaction."
         case events.ReplicationStopped():
-            return _STOPS[event.reason].format(node=event.node, key=event.entry and event.entry.key)
+            key = event.entry.key if event.entry else None
+            return _STOPS[event.reason].format(node=event.node, key=mention(key or ""))
         case events.StandbyDiverged(node=node):
             return f"{event.primary} doesn't have {node}'s last write, so {node} stops with error 1236."
         case events.RelayLogAwaited(node=node):

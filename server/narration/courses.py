@@ -13,7 +13,8 @@ from typing import Any
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import LogEntry, NodeId, entries_of
-from server.narration.words import counted, listed
+from server.cluster.phrases import counted
+from server.narration.words import listed
 
 _WAITED_FOR = {
     "async": "Under async, it only waits for its own disk, not for followers.",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from server.cluster import commands, events
 from server.cluster.events import AssignmentChanged, Event
+from server.cluster.phrases import assignment, mention
 from server.narration import operations, surroundings
 from server.narration.memory import Memory
 from server.narration.waiting import out_of_reach
@@ -164,16 +165,15 @@ def _deduplicated(memory: Memory, event: events.RequestDeduplicated) -> Telling:
 def _read(memory: Memory, event: events.ReadAnswered) -> Telling | None:
     if event.operation in memory.quiet:
         return None
-    found = f"nothing for {event.key}" if event.value is None else f"{event.key}={event.value}"
+    found = f"nothing for {mention(event.key)}" if event.value is None else assignment(event.key, event.value)
     return info(f"{event.node} finds {found} below its high watermark, {event.applied_index}.")
 
 
 def _deferred(memory: Memory, event: events.ReadDeferred) -> Telling | None:
     if event.operation in memory.quiet:
         return None
-    return info(
-        f"The read of {event.key} waits until {event.node}'s high watermark reaches {event.awaited_index}."
-    )
+    key = mention(event.key)
+    return info(f"The read of {key} waits until {event.node}'s high watermark reaches {event.awaited_index}.")
 
 
 def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:

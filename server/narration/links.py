@@ -11,19 +11,10 @@ from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
-from server.cluster.messages import InstallSnapshot, Signal
+from server.cluster.messages import InstallSnapshot, LogEntry, Signal
+from server.cluster.phrases import TYPED_FACTS, capital, counted, mention
 from server.narration.agents import DEMOTIONS, key_sentence
-from server.narration.words import (
-    Telling,
-    capital,
-    counted,
-    entry_text,
-    info,
-    listed,
-    named,
-    spoken,
-    value_of,
-)
+from server.narration.words import Telling, entry_text, info, listed, named, spoken, value_of
 
 _Sentence = Callable[[Any], str]
 
@@ -51,8 +42,9 @@ _CARRIED: dict[str, _Sentence] = {
     "keys": lambda message: f"{message.label} from shard {message.source_shard}",
     "hand-over": lambda message: "the order to take over",
     "cancel": lambda message: f"a request to cancel operation {message.operation}",
-    "ok": lambda message: "an OK" if message.value is None else f"an OK with {message.value}",
+    "ok": lambda message: "an OK" if message.value is None else f"an OK with {mention(message.value)}",
     "refused": lambda message: "a refusal",
+    "read": lambda message: f"the request read {mention(message.key)}",
 }
 _WHY_LOST = {
     "loss": "the network lost it", "cut": "the link is cut", "dead": "the receiver is dead",
@@ -192,7 +184,8 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     events.StoreRebuilt: lambda event: f"{event.node} rebuilds its store from its log.",
     events.SnapshotInstalled: lambda event: f"{event.node} takes over {event.leader}'s snapshot.",
     events.OperationStarted: lambda event: (
-        f"Client {event.client} starts operation {event.operation}: {event.operation_kind} {event.key}."
+        f"Client {event.client} starts operation {event.operation}: "
+        f"{event.operation_kind} {mention(event.key)}."
     ),
     events.SessionBroken: lambda event: (
         f"Client {event.client} learns that entry {event.index} of term {event.term} is gone."
@@ -219,15 +212,30 @@ _SENTENCES: dict[type[Event], _Sentence] = {
         f"{event.node} answers OK for entry {event.index}, which is on {listed(event.held_by)}."
     ),
     events.ReadDeferred: lambda event: (
-        f"{event.node} delays the read of {event.key}: {_WHY_DELAYED[event.reason]}."
+        f"{event.node} delays the read of {mention(event.key)}: {_WHY_DELAYED[event.reason]}."
     ),
-    events.ReadAnswered: lambda event: f"{event.node} answers the read of {event.key} from its own store.",
+    events.ReadAnswered: lambda event: (
+        f"{event.node} answers the read of {mention(event.key)} from its own store."
+    ),
     events.OperationEnded: lambda event: f"Operation {event.operation} ends: {event.outcome}.",
 }
 
 
+def _fact(name: str, value: object) -> str:
+    """Return one of an event's facts, with its keys and values spelled as in any sentence."""
+    if isinstance(value, str):
+        return mention(value) if name in TYPED_FACTS else value
+    if isinstance(value, LogEntry):
+        return f"{value.label} at index {value.index} of term {value.term}"
+    if isinstance(value, tuple) and name in TYPED_FACTS:
+        return f"({', '.join(_fact(name, each) for each in value)})"
+    return str(value)
+
+
 def describe(event: Event) -> Telling:
     """Return a sentence for any event; the precise form adds all its facts."""
-    facts = ", ".join(f"{name} {value}" for name, value in event.facts().items() if name != "message")
+    facts = ", ".join(
+        f"{name} {_fact(name, value)}" for name, value in event.facts().items() if name != "message"
+    )
     plain = event.says if isinstance(event, events.Remark) else _SENTENCES[type(event)](event)
     return info(plain, f"{plain} ({event.name}: {facts})" if facts else plain)

@@ -82,6 +82,8 @@ class Memory:
         """Captions not to repeat, such as that nothing gets through a cut link."""
         self.senders: dict[NodeId, dict[NodeId, SenderRow]] = {}
         """The standbys that are connected to each streaming primary."""
+        self.snapshots_us: dict[tuple[NodeId, int], int] = {}
+        """When each replica last installed a snapshot."""
         self._leadership = Leadership()
 
     # --- questions ---
@@ -184,6 +186,8 @@ class Memory:
                 self.votes[event.node, event.shard] = event.term, event.candidate
             case events.SemiSyncAdjusted():
                 self.semi_sync[event.node, event.shard] = event.condition
+            case events.SnapshotInstalled():
+                self.snapshots_us[event.node, event.shard] = event.at_us
             case events.SendersChanged():
                 self.senders[event.node] = {row.standby: row for row in event.senders}
             case events.LeaderStarted():

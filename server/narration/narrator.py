@@ -35,6 +35,8 @@ class Narrator:
         self.memory = Memory(judges)
         self._silent_until_us: dict[str, int] = {}
         """By promise: when heavy traffic that breaks it is worth a caption again."""
+        self._found: list[Finding] = []
+        """The findings of the last event that had any."""
 
     def forget(self, operations: Iterable[int]) -> None:
         """Forget operations that the judges have forgotten."""
@@ -65,7 +67,8 @@ class Narrator:
         return Telling(f"Shard {shard}: {telling.plain}", f"Shard {shard}: {telling.precise}", telling.tone)
 
     def worth_telling(self, event: Event, findings: list[Finding]) -> list[Finding]:
-        """Return an event's findings, without those that heavy background traffic keeps repeating."""
+        """Return an event's findings, without those just told or that heavy traffic keeps repeating."""
+        findings = self._fresh(findings)
         if not findings or not isinstance(event, OperationEnded):
             return findings
         if event.operation not in self.memory.quiet or not self.memory.is_traffic_heavy:
@@ -73,3 +76,12 @@ class Narrator:
         news = [each for each in findings if event.at_us >= self._silent_until_us.get(each.promise, 0)]
         self._silent_until_us |= {each.promise: event.at_us + HEAVY_PAUSE_US for each in news}
         return news
+
+    def _fresh(self, findings: list[Finding]) -> list[Finding]:
+        """Return the findings that add something to the last ones."""
+        fresh = [each for each in findings if each not in self._found]
+        self._found = findings or self._found
+        if any(each.promise == "committed_never_lost" for each in fresh):
+            # It tells of the same entry, and says why the nodes disagree.
+            return [each for each in fresh if each.promise != "state_machine_agreement"]
+        return fresh

@@ -7,6 +7,7 @@ from typing import Any
 
 from server.cluster import commands, events
 from server.cluster.events import Event
+from server.cluster.phrases import assignment, capital, mention
 from server.cluster.settings import ONE_ADDRESS
 from server.guarantees import Life
 from server.narration.memory import HEAVY_PAUSE_US, Memory
@@ -39,11 +40,11 @@ def _started(memory: Memory, event: events.OperationStarted) -> Telling | None:
 
 def _asked(event: events.OperationStarted) -> str:
     if event.operation_kind == "write":
-        return f"write {event.key}={event.value}"
+        return f"write {assignment(event.key, event.value or '')}"
     if event.operation_kind == "cas":
-        condition = "it has no value yet" if event.expected is None else f"it's {event.expected}"
-        return f"set {event.key} to {event.value} if {condition}"
-    return f"{event.operation_kind} {event.key}"
+        condition = "it has no value yet" if event.expected is None else f"it's {mention(event.expected)}"
+        return f"set {mention(event.key)} to {mention(event.value or '')} if {condition}"
+    return f"{event.operation_kind} {mention(event.key)}"
 
 
 def _retried(memory: Memory, event: events.OperationRetried) -> Telling | None:
@@ -118,9 +119,8 @@ def _refused(memory: Memory, event: events.RequestRefused) -> Telling | None:
     if event.reason == "handing over":
         return info(f"{node} refuses {operation.noun}: it takes no new writes while it hands over.", precise)
     if event.reason == "key moved":
-        return info(
-            f"{node} refuses {operation.noun}: {operation.key} belongs to another shard now.", precise
-        )
+        key = mention(operation.key)
+        return info(f"{node} refuses {operation.noun}: {key} belongs to another shard now.", precise)
     if event.reason == "log full":
         return bad(f"{node} refuses {operation.noun}: its log is full.", precise)
     if event.reason == "too few in sync":
@@ -130,7 +130,9 @@ def _refused(memory: Memory, event: events.RequestRefused) -> Telling | None:
     if event.reason == "not leader" and _discovery(memory) in ONE_ADDRESS:
         return info(f"{node} isn't the leader, so it refuses {operation.noun}.", precise)
     if event.leader is None:
-        return info(f"{node} isn't the leader and doesn't know who is. {who} has to try another.", precise)
+        return info(
+            f"{node} isn't the leader and doesn't know who is. {capital(who)} has to try another.", precise
+        )
     return info(f"{node} isn't the leader, so it redirects {who} to {event.leader}.", precise)
 
 
@@ -161,36 +163,36 @@ def _deferred(memory: Memory, event: events.ReadDeferred) -> Telling | None:
     operation = memory.operations.get(event.operation)
     if operation is None or event.operation in memory.quiet:
         return None
-    node, index = event.node, event.awaited_index
+    node, index, key = event.node, event.awaited_index, mention(event.key)
     precise = f"{node} has applied its log up to {event.applied_index}"
     if event.reason == "proof":
         return info(
-            f"Before {node} answers the read of {event.key}, a majority must confirm it's still the leader.",
+            f"Before {node} answers the read of {key}, a majority must confirm it's still the leader.",
             f"{precise}; its answer must include entry {index}.",
         )
     if event.reason == "leader":
         return info(
-            f"Before {node} answers the read of {event.key}, a leader must tell it what's committed.",
+            f"Before {node} answers the read of {key}, a leader must tell it what's committed.",
             f"{precise}; it waits for a read index.",
         )
     if event.reason == "session":
         return info(
-            f"{node} delays the read of {event.key}: client {operation.client} has already seen "
+            f"{node} delays the read of {key}: client {operation.client} has already seen "
             f"entry {index}, but {node} has only applied {event.applied_index}.",
             f"{precise}; the session token is {index}.",
         )
     if event.reason == "staleness":
         return info(
-            f"{node} delays the read of {event.key}: it can't tell yet whether its data is fresh enough.",
+            f"{node} delays the read of {key}: it can't tell yet whether its data is fresh enough.",
             f"{precise}; it waits to hear from a leader that a majority has confirmed.",
         )
     if event.reason == "commit":
         return info(
-            f"{node} delays the read of {event.key}: entry {index}, which it shows, isn't committed yet.",
+            f"{node} delays the read of {key}: entry {index}, which it shows, isn't committed yet.",
             f"{precise}; it did so under a less strict replication setting.",
         )
     return info(
-        f"{node} has to apply its log up to entry {index} before it can answer the read of {event.key}.",
+        f"{node} has to apply its log up to entry {index} before it can answer the read of {key}.",
         precise + ".",
     )
 
@@ -202,9 +204,8 @@ def _read(memory: Memory, event: events.ReadAnswered) -> Telling | None:
     if event.value is not None and not event.version:
         source = "the value is from an errant transaction"
     precise = f"{event.node} has applied its log up to {event.applied_index}; {source}."
-    if event.value is None:
-        return info(f"{event.node} looks up {event.key} in its own store and finds nothing.", precise)
-    return info(f"{event.node} looks up {event.key} in its own store and finds {event.value}.", precise)
+    found = "nothing" if event.value is None else mention(event.value)
+    return info(f"{event.node} looks up {mention(event.key)} in its own store and finds {found}.", precise)
 
 
 def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
@@ -235,11 +236,10 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
             return bad(f"{who} learns that {what} didn't happen: too few followers are in sync.", precise)
         return _failed(event, who, operation, precise, told)
     if operation.kind == "read":
+        key = mention(operation.key)
         if event.value is None:
-            return good(
-                f"{who} hears from {event.node} that {operation.key} has no value, after {after}.", precise
-            )
-        return good(f"{who} reads {operation.key} = {event.value} from {event.node} after {after}.", precise)
+            return good(f"{who} hears from {event.node} that {key} has no value, after {after}.", precise)
+        return good(f"{who} reads {key} = {mention(event.value)} from {event.node} after {after}.", precise)
     return good(f"{who} gets its OK for {what} after {after}.", precise)
 
 
@@ -251,8 +251,8 @@ def _failed(event: events.OperationEnded, who: str, operation: Life, precise: st
         )
     if not event.version and told != "failed":
         return bad(f"{who} gives up on {operation.noun}: {event.node} has too much to do.", precise)
-    was = "had no value" if event.value is None else f"was {event.value}"
-    return bad(f"{who} learns that {operation.noun} didn't happen: {operation.key} {was}.", precise)
+    was = "had no value" if event.value is None else f"was {mention(event.value)}"
+    return bad(f"{who} learns that {operation.noun} didn't happen: {mention(operation.key)} {was}.", precise)
 
 
 TELLERS: dict[type[Event], Teller] = {

@@ -8,13 +8,13 @@ from typing import Any
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.cluster.messages import LogEntry, RequestVote, TimeoutNow
+from server.cluster.phrases import conjugated, counted, mention, them
 from server.narration.agents import DEMOTIONS
 from server.narration.memory import Memory
 from server.narration.waiting import awaited, out_of_reach, trouble
 from server.narration.words import (
     Telling,
     bad,
-    counted,
     entry_text,
     good,
     info,
@@ -27,6 +27,9 @@ from server.narration.words import (
 )
 
 Teller = Callable[[Memory, Any], Telling | None]
+
+_SNAPSHOT_PAUSE_US = 100_000
+"""A node that wakes up may find several snapshots waiting. Those this close together share a caption."""
 
 # --- roles and terms -----------------------------------------------------------------------------
 
@@ -284,20 +287,21 @@ def _committed(memory: Memory, event: events.CommitAdvanced) -> Telling | None:
     if not entries or all(_is_routine(memory, entry) for entry in entries):
         return None
     holders = memory.holders(event.index, entries[-1].term, event.shard)
-    plain = f"{opening(labels(entries))} {_is(entries)} committed: {_held(memory, holders, _them(entries))}."
+    are = conjugated(len(entries), "are")
+    plain = f"{opening(labels(entries))} {are} committed: {_held(memory, holders, them(entries))}."
     missing = awaited(memory, event.node, entries[-1], event.shard) if entries[-1].operation else ""
     plain = with_more(plain, f"The OK still waits for {missing}." if missing else "")
     return good(plain, f"{event.node} commits up to entry {event.index} (term {entries[-1].term}).")
 
 
-def _held(memory: Memory, holders: list[str], them: str) -> str:
+def _held(memory: Memory, holders: list[str], pronoun: str) -> str:
     if len(holders) < memory.majority:
-        return f"a majority has confirmed {them}"  # Some of that majority have crashed since.
+        return f"a majority has confirmed {pronoun}"  # Some of that majority have crashed since.
     if memory.is_sharded and len(holders) == memory.voter_count:
-        return f"every replica has {them}"
+        return f"every replica has {pronoun}"
     if len(holders) == memory.voter_count:
-        return f"every node has {them}"
-    return f"{listed(holders)} have {them}, and {len(holders)} of {memory.voter_count} is a majority"
+        return f"every node has {pronoun}"
+    return f"{listed(holders)} have {pronoun}, and {len(holders)} of {memory.voter_count} is a majority"
 
 
 def _applied(memory: Memory, event: events.EntryApplied) -> Telling | None:
@@ -307,11 +311,11 @@ def _applied(memory: Memory, event: events.EntryApplied) -> Telling | None:
     record = replica.log.get(event.index)
     if not replica.is_leader or record is None or record.entry.kind != "cas":
         return None
-    entry = record.entry
-    found = "empty" if event.value is None else event.value
-    expected = "empty" if entry.expected is None else entry.expected
-    precise = f"Entry {event.index} (term {event.term}) on {event.node}: {entry.key} is {found}."
-    return info(f"{entry.label} changes nothing: {entry.key} is {found}, not {expected}.", precise)
+    entry, key = record.entry, mention(event.key)
+    found = "empty" if event.value is None else mention(event.value)
+    expected = "empty" if entry.expected is None else mention(entry.expected)
+    precise = f"Entry {event.index} (term {event.term}) on {event.node}: {key} is {found}."
+    return info(f"{entry.label} changes nothing: {key} is {found}, not {expected}.", precise)
 
 
 def _truncated(memory: Memory, event: events.LogTruncated) -> Telling:
@@ -328,7 +332,10 @@ def _truncated(memory: Memory, event: events.LogTruncated) -> Telling:
     return bad(f"{event.node} discards {gone}{tool}: {missing} in the leader's log.", precise)
 
 
-def _snapshot(memory: Memory, event: events.SnapshotInstalled) -> Telling:
+def _snapshot(memory: Memory, event: events.SnapshotInstalled) -> Telling | None:
+    last_us = memory.snapshots_us.get((event.node, event.shard))
+    if last_us is not None and event.at_us - last_us < _SNAPSHOT_PAUSE_US:
+        return None
     return info(
         f"{event.node} is so far behind that {event.leader} no longer has the entries it needs. It takes "
         f"over a snapshot of {event.leader}'s store instead.",
@@ -336,16 +343,8 @@ def _snapshot(memory: Memory, event: events.SnapshotInstalled) -> Telling:
     )
 
 
-def _is(entries: Sequence[Any]) -> str:
-    return "is" if len(entries) == 1 else "are"
-
-
 def _they(entries: Sequence[Any]) -> str:
     return "it" if len(entries) == 1 else "they"
-
-
-def _them(entries: Sequence[Any]) -> str:
-    return "it" if len(entries) == 1 else "them"
 
 
 TELLERS: dict[type[Event], Teller] = {

@@ -7,12 +7,13 @@ from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
+from server.cluster.phrases import counted, mention, plural
 from server.narration.memory import Memory
-from server.narration.words import Telling, bad, counted, good, info, listed
+from server.narration.words import Telling, bad, good, info, listed
 
 
 def _shards(numbers: Sequence[int]) -> str:
-    return f"shard{'' if len(numbers) == 1 else 's'} {listed([str(number) for number in numbers])}"
+    return f"{plural(len(numbers), 'shard')} {listed([str(number) for number in numbers])}"
 
 
 def _silent(memory: Memory, event: events.NodeKilled | events.NodePaused) -> Telling | None:
@@ -46,7 +47,8 @@ def _started(memory: Memory, event: events.ReshardingStarted) -> Telling:
 
 
 def _moved(memory: Memory, event: events.KeysMoved) -> Telling:
-    keys = f"The key {event.keys[0]} has" if len(event.keys) == 1 else f"{len(event.keys):,} keys have"
+    count = len(event.keys)
+    keys = f"The key {mention(event.keys[0])} has" if count == 1 else f"{counted(count, 'key')} have"
     return info(f"{keys} moved from shard {event.source_shard} to shard {event.target_shard}.")
 
 

@@ -8,8 +8,9 @@ from typing import Any
 from server.cluster import commands, events
 from server.cluster.acknowledge import SenderRow
 from server.cluster.events import Event
+from server.cluster.phrases import counted
 from server.narration.memory import Memory
-from server.narration.words import Telling, bad, counted, entry_text, good, info, listed, spoken, with_more
+from server.narration.words import Telling, bad, entry_text, good, info, listed, spoken, with_more
 
 ANSWERS = {
     "read only": "{node} is read-only, so it refuses {noun}.",

@@ -8,13 +8,12 @@ from typing import Any
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.cluster.messages import AppendEntries, LogEntry, Signal, entries_of
+from server.cluster.phrases import capital, conjugated, counted, mention
 from server.cluster.settings import SETTINGS
 from server.narration.memory import Memory
 from server.narration.words import (
     Telling,
     bad,
-    capital,
-    counted,
     good,
     info,
     labels,
@@ -90,7 +89,7 @@ def _setting(memory: Memory, event: events.SettingChanged) -> Telling | None:
         when = _REPLICATION.get(str(value))
         if when is None:
             count = int(memory.settings.get("semi-sync-followers", 1))
-            when = f"once {counted(count, 'follower')} {'has' if count == 1 else 'have'} the write"
+            when = f"once {counted(count, 'follower')} {conjugated(count, 'have')} the write"
         return info(f"From now on, {event.node or 'the leader'} answers OK {when}.", precise)
     if event.node is None and (name, value) in _PLAIN_SETTINGS:
         return info(_PLAIN_SETTINGS[name, value], precise)
@@ -112,7 +111,8 @@ def _load(memory: Memory, event: events.LoadChanged) -> Telling:
         return info(f"{who} stops its background {what}.")
     if event.interval_us <= 1_000_000:
         rounded = float(f"{1_000_000 / event.interval_us:.3g}")
-        rate = f"about {rounded:,g} times a second"
+        often = "once" if rounded == 1 else f"{rounded:,g} times"
+        rate = f"about {often} a second"
     else:
         rate = f"about every {spoken(event.interval_us)}"
     return info(f"{who} now {what} in the background, {rate}.")
@@ -197,7 +197,7 @@ def _still_flying(memory: Memory, node: str) -> str:
                 targets[target] = None
     if not carried:
         return ""
-    verb = "is" if len(carried) == 1 else "are"
+    verb = conjugated(len(carried), "are")
     return f"{opening(labels(list(carried.values())))} {verb} still on the way to {listed(list(targets))}."
 
 
@@ -287,7 +287,7 @@ def _message(sent: events.MessageSent) -> str:
     kind, label = sent.message.kind, sent.message.label
     detail = f" {label}" if kind in ("append", "write", "cas", "delete") else ""
     detail = " of an empty entry" if kind == "append" and label == "–" else detail
-    detail = f" of {label.removeprefix('read ')}" if kind == "read" else detail
+    detail = f" of {mention(getattr(sent.message, 'key', ''))}" if kind == "read" else detail
     name = {
         "ok": "OK",
         "cancel": "request to cancel",

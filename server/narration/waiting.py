@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from server.cluster.acknowledge import Condition, SemiSync, condition_of, policy_and_level
 from server.cluster.messages import LogEntry, NodeId
+from server.cluster.phrases import conjugated, counted
 from server.guarantees import Life
 from server.narration.memory import Memory
-from server.narration.words import counted, listed
+from server.narration.words import listed
 
 
 def awaited(memory: Memory, leader: NodeId, entry: LogEntry, shard: int) -> str:
@@ -55,7 +56,7 @@ def _named(memory: Memory, leader: NodeId, condition: Condition, holders: list[N
 def _too_many(memory: Memory, condition: Condition) -> str:
     """Return the words for an OK that can never come: the policy asks for more followers than there are."""
     count = len(condition.nodes)
-    are = "is" if count == 1 else "are"
+    are = conjugated(count, "are")
     of = "" if memory.settings.get("semi-sync-nodes", "all") == "all" else " that may count"
     few = f"only {count}" if count else "none"
     return f"{counted(condition.needed, 'follower')}, but there {are} {few}{of}"

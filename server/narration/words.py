@@ -6,7 +6,13 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from server.cluster.messages import ACTORS, Address, LogEntry
+from server.cluster.phrases import capital, counted, mention
 from server.cluster.settings import SETTINGS
+
+__all__ = [
+    "CHARACTERS_MAX", "Telling", "bad", "capital", "counted", "entry_text", "good", "info", "joined",
+    "labels", "listed", "named", "opening", "spoken", "value_of", "vote", "with_more",
+]  # fmt: skip
 
 
 class Telling(NamedTuple):
@@ -68,17 +74,6 @@ def named(address: Address) -> str:
     return f"client {address}" if address.isdigit() else address
 
 
-def capital(text: str) -> str:
-    """Return the text with its first letter in upper case."""
-    return text[:1].upper() + text[1:]
-
-
-def counted(count: int, noun: str) -> str:
-    """Return a count with its noun: `1 entry`, `3 entries`."""
-    many = noun[:-1] + "ies" if noun.endswith("y") else noun + "s"
-    return f"{count:,} {noun if count == 1 else many}"
-
-
 def spoken(time_us: int) -> str:
     """Return a rounded duration: `320 ms`, `3.4 s`."""
     if time_us < 999_500:
@@ -93,7 +88,7 @@ def entry_text(entry: LogEntry) -> str:
         return "an empty entry"
     if entry.kind == "members":
         return "the change of members"
-    return f"the delete of {entry.key}" if entry.kind == "delete" else entry.label
+    return f"the delete of {mention(entry.key or '')}" if entry.kind == "delete" else entry.label
 
 
 def opening(text: str) -> str:

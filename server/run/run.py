@@ -52,7 +52,8 @@ from server.run.moments.streaming import StreamingMoments
 from server.run.pacing import Pacer, slowest
 from server.run.scenario import Scenario, ScriptPlayer
 from server.run.state import Patch, Picture
-from server.systems import TEXTBOOK, System, settings_of, system_of
+from server.systems import TEXTBOOK, System, system_of
+from server.systems.versions import VERSION
 
 LEDGER_LINES = 100
 """The most writes in a ledger."""
@@ -101,7 +102,7 @@ class Run:
         operations_shown: int = 200,
         scenario_id: str | None = None,
     ) -> None:
-        self.scenario = scenario or Scenario(seed=seed, settings=dict(settings or {}))
+        self.scenario = scenario or Scenario(seed=seed, settings=dict(settings or {}), version=VERSION)
         self.scenario_id = scenario_id
         """The scenario's name in the catalogue, if it has one."""
         self.notice: str | None = None
@@ -112,7 +113,7 @@ class Run:
         """The operation that loses its own acknowledge policy, because this run measures another one."""
         self.feed = None if self.scenario.tape is None else Feed(self.scenario.tape)
         """The events of real servers, if they take the simulation's place."""
-        self.simulation = self.feed or Simulation(settings_of(self.scenario.settings), self.scenario.seed)
+        self.simulation = self.feed or Simulation(self.scenario.first_settings, self.scenario.seed)
         is_fetch = self.simulation.settings.protocol == "fetch"
         picture, moments = (FetchPicture, FetchMoments) if is_fetch else (Picture, Moments)
         moments = StreamingMoments if self.simulation.settings.streaming else moments

@@ -15,6 +15,8 @@ from server.cluster.commands import CommandRefused
 from server.cluster.events import Event, Remark
 from server.cluster.leadership import DECISIVE
 from server.cluster.load import FIRST_KEYS
+from server.cluster.phrases import mention
+from server.cluster.quoting import in_quotes
 from server.guarantees import Finding
 from server.language import parse, print_command, spoken_time
 from server.run.run import Run
@@ -192,7 +194,10 @@ class Twin(Run):
                     expectation = f"store({name}).{key} == {_literal(shown.get(key))}"
                     values = shown.get(key, "none"), own_shown.get(key, "none")
                     yield Difference(
-                        f"{key} on {name}", *values, name, expectation if key.isidentifier() else None
+                        f"{mention(key)} on {name}",
+                        *values,
+                        name,
+                        expectation if key.isidentifier() else None,
                     )
 
     def _amendments(self, event: Event, findings: list[Finding]) -> list[Patch]:
@@ -225,7 +230,7 @@ def _values(node: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _literal(text: str | None) -> str:
-    return "none" if text is None else f'"{text}"'
+    return "none" if text is None else in_quotes(text)
 
 
 def _wait(time_us: int) -> str:

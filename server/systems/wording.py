@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
+from server.cluster.phrases import capital, outside_data
+
 _TERM = re.compile(r" (?:of|in) term \d+| \(term \d+\)")
 _POSITION = re.compile(r"\b([Ee]ntry|[Ii]ndex) ([1-9]\d*)\b")
 
@@ -23,7 +25,11 @@ class Wording:
         self._pattern = re.compile(rf"(?<![\w.-])(an? |An? )?({either})(?![\w-]|\.\w| =)")
 
     def say(self, text: str) -> str:
-        """Return the text in the system's words."""
+        """Return the text in the system's words. Keys and values stay as they are."""
+        is_textbook = self.has_terms and not self.has_offsets and not self.words
+        return text if is_textbook else outside_data(text, self._reworded)
+
+    def _reworded(self, text: str) -> str:
         if not self.has_terms:
             text = _TERM.sub("", text)
         if self.has_offsets:
@@ -36,7 +42,7 @@ class Wording:
         if new is None:
             return match[0]
         if old[0].isupper():
-            new = new[0].upper() + new[1:]
+            new = capital(new)
         if article is None:
             return new
         return f"{article[0]}{'n' if new[0].lower() in 'aeiou' else ''} {new}"

@@ -10,6 +10,7 @@ from itertools import groupby, pairwise
 
 from server.cluster import events
 from server.cluster.commands import CommandRefused
+from server.cluster.phrases import outside_data
 from server.lessons.stories import findings
 from server.lessons.stories.film import (
     Film,
@@ -111,7 +112,7 @@ class Camera:
         self._flights[event.message_id] = {
             "source": event.source,
             "target": event.target,
-            "label": message["label"].partition(" term ")[0],
+            "label": outside_data(message["label"], lambda label: label.partition(" term ")[0]),
             "kind": message["kind"],
             "from_us": event.at_us - self.story.begins_us,
             "until_us": event.arrives_at_us - self.story.begins_us,

@@ -7,6 +7,7 @@ from typing import NamedTuple, cast
 
 from server.cluster import events
 from server.cluster.commands import Rewind
+from server.cluster.phrases import assignment, spelled
 from server.lessons.stories.film import FilmLabel, Mood
 from server.narration.words import listed, named, spoken
 from server.run.document import ClusterState, EntryState, Operation, ReplicaState
@@ -91,13 +92,17 @@ class Onlooker:
 def request(operation: Operation) -> str:
     """Return what a client asked for: `x=1` or `read x`."""
     key = operation["key"]
-    return f"read {key}" if operation["kind"] == "read" else f"{key}={operation['value']}"
+    return (
+        f"read {spelled(key)}" if operation["kind"] == "read" else assignment(key, operation["value"] or "")
+    )
 
 
 def reply(operation: Operation) -> FilmLabel:
     """Return what its client has been told."""
     if operation["kind"] == "read" and operation["outcome"] == "ok":
-        found = "nothing" if operation["result"] is None else f"{operation['key']}={operation['result']}"
+        found = (
+            "nothing" if operation["result"] is None else assignment(operation["key"], operation["result"])
+        )
         return label(found, "bad" if operation["stale"] else "good")
     return {
         "pending": label("waiting", "waiting"),

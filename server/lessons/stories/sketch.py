@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from server.cluster.phrases import capital
 from server.lessons.stories.film import FilmBox, FilmCell, FilmLink, FilmNode, FilmSketch
 from server.lessons.stories.findings import FIRST, Onlooker, label, summary
-from server.narration.words import capital, listed
+from server.narration.words import listed
 from server.run.document import EntryState
 
 REMOVED_SHOWN_US = 1_400_000

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple, NoReturn, cast
 
 from server.cluster.commands import CommandRefused
 from server.cluster.messages import NodeId
+from server.cluster.phrases import assignment
 from server.cluster.protocols.fetch.messages import CONTROLLER
 from server.cluster.shards.routing import ROUTING_SETTINGS, Routing
 from server.guarantees import Judges
@@ -56,7 +57,7 @@ class Outcomes:
             has_value = (each.kind, each.outcome) == ("read", "ok")
             rows[title] = f"ok, {each.result or 'none'}" if has_value else each.outcome
         for node, store in self.stores.items():
-            rows[f"store({node})"] = " ".join(f"{key}={store[key]}" for key in sorted(store)) or "empty"
+            rows[f"store({node})"] = " ".join(assignment(key, store[key]) for key in sorted(store)) or "empty"
         if self.in_sync is not None:
             rows["in_sync"] = " ".join(self.in_sync) or "none"
         if self.high_watermark is not None:

@@ -24,6 +24,7 @@ from server.cluster.messages import (
     RequestVote,
     RequestVoteReply,
 )
+from server.cluster.phrases import counted, them
 from server.guarantees import Finding
 from server.language.facts import replicas_of
 from server.narration.binlog import trouble
@@ -31,7 +32,7 @@ from server.narration.words import opening
 from server.run.hops import chained, end_us, make_hop, remaining
 from server.run.moments.operations import OperationMoments
 from server.run.moments.teller import CRASH_US, HOLD_US, LOSS_US
-from server.run.moments.words import noun_of, some, them, verb_for, writes_of
+from server.run.moments.words import noun_of, some, verb_for, writes_of
 
 
 class Moments(OperationMoments):
@@ -249,7 +250,8 @@ class Moments(OperationMoments):
             if len(rivals) == 1:
                 [rival] = rivals
                 theirs = len(self._replica(rival)["votes"])
-                text = f"{event.node} has {count} votes and {rival} has {theirs}. A winner needs {needed}."
+                own = counted(count, "vote")
+                text = f"{event.node} has {own} and {rival} has {theirs}. A winner needs {needed}."
             until_us = self._arrival_us(
                 event, lambda each: each["kind"] == "vote" and each["target"] == event.node
             )

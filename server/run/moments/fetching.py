@@ -9,6 +9,7 @@ from typing import Any
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import ClientReply
+from server.cluster.phrases import assignment, conjugated, mention
 from server.cluster.protocols.fetch.messages import CONTROLLER, Fetch, Records
 from server.guarantees import Finding
 from server.narration.fetching import ERRORS, decision
@@ -61,7 +62,7 @@ class FetchMoments(Moments):
         if operation and entry and operation["waits_for"] and self._phase in (SAVING, COPYING):
             targets = self._gather(("copies", self._operation, event.source), event.target)
             self._phase = COPYING
-            fetch = "fetches" if len(targets) == 1 else "fetch"
+            fetch = conjugated(len(targets), "fetch")
             text = f"{listed(targets)} {fetch} {entry_text(entry)} from {event.source}."
             self._show(event, text, [event.source, *targets], event.arrives_at_us)
 
@@ -86,7 +87,7 @@ class FetchMoments(Moments):
             return f"{node} answers {ERRORS[message.outcome]}."
         if message.outcome == "ok" and operation["kind"] == "read":
             key = operation["key"]
-            found = f"nothing for {key}" if message.value is None else f"{key}={message.value}"
+            found = f"nothing for {mention(key)}" if message.value is None else assignment(key, message.value)
             return f"{node} only looks as far as its high watermark, and finds {found}."
         if message.outcome == "ok" and operation["replication"] == "sync":
             if len(self._holders) == 1:

@@ -14,6 +14,7 @@ from server.cluster.messages import (
     ClientRequest,
     LogEntry,
 )
+from server.cluster.phrases import assignment, mention
 from server.language.facts import replicas_of
 from server.narration.standbys import ANSWERS
 from server.run.hops import Hop
@@ -330,7 +331,7 @@ class OperationMoments(Teller):
         if message.outcome in ANSWERS:
             return ANSWERS[message.outcome].format(node=node, noun=noun)
         if message.outcome == "moved":
-            return f"{key} belongs to another shard now, so {node} refuses."
+            return f"{mention(key)} belongs to another shard now, so {node} refuses."
         if message.outcome == "too few":
             return f"Too few followers are in sync, so {node} refuses."
         if message.outcome == "busy":
@@ -343,14 +344,14 @@ class OperationMoments(Teller):
                 and replica["role"] != "leader"
                 and any(each["key"] == key for each in unapplied)
             ):
-                found = "nothing" if message.value is None else f"{key}={message.value}"
+                found = "nothing" if message.value is None else assignment(key, message.value)
                 return f"{node} hasn't applied the newest write yet, so the read finds {found}."
             if message.value is None:
-                return f"{node} has no value for {key}."
+                return f"{node} has no value for {mention(key)}."
             late = " It hasn't seen the newest write." if operation["stale"] else ""
-            return f"{node} finds {key}={message.value} in its own copy.{late}"
+            return f"{node} finds {assignment(key, message.value)} in its own copy.{late}"
         if message.outcome == "failed":
-            return f"{key} has another value, so {node} changes nothing."
+            return f"{mention(key)} has another value, so {node} changes nothing."
         others = [holder for holder in self._holders if holder != node]
         followers = [name for name in self._voters if name != node]
         policy, level = self._policy(node, operation)

@@ -8,6 +8,7 @@ from typing import Any
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import AppendEntriesReply, CancelRequest, ClientReply
+from server.cluster.phrases import mention
 from server.guarantees import Finding
 from server.narration.agents import DEMOTIONS, key_sentence
 from server.run.moments import Moments
@@ -27,7 +28,7 @@ class StreamingMoments(Moments):
                 text = f"Client {event.source} asks {event.target} to cancel the write."
                 self._show(event, text, [event.source, event.target], event.arrives_at_us)
             case events.WriteBlocked(locked_by=int()) if operation := self._followed(event.operation):
-                text = f"An earlier commit has locked {operation['key']}, so this write waits."
+                text = f"An earlier commit has locked {mention(operation['key'])}, so this write waits."
                 self._wait(event, operation, text, [event.node])
             case events.LeaderKeyChanged(until_us=None) | events.KeyDeclined():
                 self._announce(event, event.node, key_sentence(event), "vote")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from server.cluster.phrases import assignment, conjugated, counted, entry_label, mention
 from server.narration.words import listed, spoken
 
 NAMES_MAX = 3
@@ -13,19 +14,16 @@ NAMES_MAX = 3
 
 def noun_of(operation: Mapping[str, Any]) -> str:
     """Return a write's name for a sentence: `x=1`, `x:1→2`, `the delete of x`."""
-    match operation["kind"]:
-        case "write":
-            return f"{operation['key']}={operation['value']}"
-        case "cas":
-            return f"{operation['key']}:{operation['expected'] or '∅'}→{operation['value']}"
-        case kind:
-            return f"the {kind} of {operation['key']}"
+    kind, key = operation["kind"], operation["key"]
+    if kind in ("write", "cas"):
+        return entry_label(kind, key, operation["value"], operation["expected"])
+    return f"the {kind} of {mention(key)}"
 
 
 def request_of(operation: Mapping[str, Any]) -> str:
     """Return what a client asks for: `to write x=1`, `for the value of x`."""
     kind, noun = operation["kind"], noun_of(operation)
-    key = operation["key"]
+    key = mention(operation["key"])
     asked = {"write": f"to write {noun}", "cas": f"to change {noun}", "read": f"for the value of {key}"}
     return asked.get(kind, f"to {kind} {key}")
 
@@ -39,7 +37,7 @@ def ending(who: str, operation: Mapping[str, Any]) -> str:
             return f"{who} gets no answer."
         if value is None:
             return f"{who} gets an empty result."
-        return f"{who} reads {key}={value}{', an old value' if operation['stale'] else ''}."
+        return f"{who} reads {assignment(key, value)}{', an old value' if operation['stale'] else ''}."
     if outcome == "unknown":
         return f"{who} gives up, with no way to tell if the write went through."
     if outcome == "failed":
@@ -54,17 +52,9 @@ def some(names: Sequence[str], sum_up: str) -> str:
 
 def writes_of(names: Sequence[str]) -> str:
     """Return the names of a few writes, or how many there are."""
-    return some(names, f"{len(names)} writes")
-
-
-def them(names: Sequence[str]) -> str:
-    """Return the pronoun for one or several writes."""
-    return "it" if len(names) == 1 else "them"
+    return some(names, counted(len(names), "write"))
 
 
 def verb_for(verb: str, subjects: Sequence[str]) -> str:
     """Return a verb that fits one or several subjects."""
-    if len(subjects) != 1:
-        return verb
-    irregular = {"are": "is", "have": "has", "do": "does", "crash": "crashes", "miss": "misses"}
-    return irregular.get(verb, f"{verb}s")
+    return conjugated(len(subjects), verb)

@@ -1,0 +1,108 @@
+"""The parts that every sentence and label is built from: plurals, capitals, and a person's keys and values.
+
+A key or value gets into a sentence only through `mention`, `assignment` or `entry_label`. They spell it so
+that `DATA` finds it again, or else it has none of the `RESERVED` words. Code that rewords a sentence goes
+through `outside_data`, so it can't change what a person typed. `static/js/phrases.js` does the same in the
+page.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sized
+from functools import lru_cache
+
+from server.cluster.quoting import QUOTED, in_quotes, quoted
+
+# --- plurals and capitals ------------------------------------------------------------------------
+
+_VERBS = {"are": "is", "have": "has", "do": "does", "were": "was"}
+
+
+def plural(count: float, noun: str) -> str:
+    """Return the form of a noun that fits a count: `entry`, `entries`, `keys`, `breaches`."""
+    if count == 1:
+        return noun
+    if re.search(r"[^aeiou]y$", noun) and not noun.endswith("standby"):
+        return f"{noun[:-1]}ies"
+    return f"{noun}es" if noun.endswith(("s", "x", "ch", "sh")) else f"{noun}s"
+
+
+def counted(count: int, noun: str) -> str:
+    """Return a count with its noun: `1 entry`, `1,200 keys`."""
+    return f"{count:,} {plural(count, noun)}"
+
+
+def conjugated(count: int, verb: str) -> str:
+    """Return the form of a verb that fits this many subjects: `is` or `are`, `fetches` or `fetch`."""
+    return verb if count != 1 else _VERBS.get(verb) or plural(2, verb)
+
+
+def them(things: Sized) -> str:
+    """Return the pronoun for one or several things."""
+    return "it" if len(things) == 1 else "them"
+
+
+def capital(text: str) -> str:
+    """Return the text with a capital first letter. Not for a text that may start with a key or value."""
+    return text[:1].upper() + text[1:]
+
+
+# --- keys and values -----------------------------------------------------------------------------
+
+RESERVED = frozenset({
+    "leader", "leaders", "follower", "followers", "node", "nodes", "shard", "shards",
+    "log", "logs", "entry", "entries", "index", "term", "terms", "rewind",
+    "nothing", "empty",
+})  # fmt: skip
+"""Words that a preset replaces, or that stand for no value. A key or value with one of them gets quotes."""
+
+DATA = re.compile(rf'(?<!\S)(?![=→] )[^\s"=→✕]*+(?:{QUOTED}|[=→✕])(?:{QUOTED}|[^\s"])*+')
+"""A word that holds a person's text: `x=1`, `x:1→2`, `x✕`, or anything in quotes."""
+
+TYPED_FACTS = ("key", "keys", "value", "expected", "entries", "store")
+"""The facts of events that hold a person's text."""
+
+_WORD = re.compile(r"\w+")
+_RIGHT_TO_LEFT = re.compile(
+    "[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\U00010800-\U00010fff\U0001e800-\U0001efff]"
+)
+_PLACEHOLDER = "\0"
+
+
+@lru_cache(maxsize=4096)
+def spelled(text: str, needs_quotes: bool = False) -> str:
+    """Return a key or value for a label, in quotes unless it's one plain word.
+
+    Right-to-left text is isolated (Unicode's FSI and PDI), or it would reorder the words around it.
+    """
+    shown = in_quotes(text) if needs_quotes else quoted(text)
+    return f"\u2068{shown}\u2069" if _RIGHT_TO_LEFT.search(text) else shown
+
+
+def mention(text: str) -> str:
+    """Return a key or value that stands by itself in a sentence: `x`, `cart`, `"leader"`, `"two words"`."""
+    is_reserved = not RESERVED.isdisjoint(_WORD.findall(text.lower()))
+    return spelled(text, is_reserved or text.endswith((".", ":")))
+
+
+def assignment(key: str, value: str) -> str:
+    """Return a key with its value: `x=1`, `name="Ann Lee"`."""
+    return f"{spelled(key)}={spelled(value)}"
+
+
+def entry_label(kind: str, key: str, value: str | None, expected: str | None) -> str:
+    """Return a change in a few characters: `x=1` for a write, `x:1→2` for a cas, `x✕` for a delete."""
+    if value is None or kind in ("delete", "evict"):
+        return f"{spelled(key)}✕"
+    if kind != "cas":
+        return assignment(key, value)
+    old = "∅" if expected is None else spelled(expected)
+    return f"{spelled(key, ':' in key)}:{old}→{spelled(value)}"
+
+
+def outside_data(text: str, change: Callable[[str], str]) -> str:
+    """Change a sentence's own words. `change` sees a placeholder for each key or value, and must keep it."""
+    data = iter(DATA.findall(text))
+    first, *rest = change(DATA.sub(_PLACEHOLDER, text)).split(_PLACEHOLDER)
+    return first + "".join(next(data, "") + piece for piece in rest)
