@@ -6,18 +6,23 @@ answers are left out, because they would drown out everything else.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import Address, Signal
+from server.cluster.phrases import assignment, spelled
 from server.run.run import Run
 
 LINES_MAX = 400
 """The most arrows and notes to draw. Mermaid can't render many more."""
 _EVENTS_PER_PIECE = 2_000
 _ANSWERS = ("reply", "vote", "ok", "refused")
+_SPECIAL = re.compile(r"[#;<>&%$`\\ﬂ¶]|s(?=tyle)|c(?=lassDef)")
+"""Characters that start a comment, a statement, HTML, a directive or a formula, or that stand for an entity.
+Mermaid also drops a semicolon from any line with `style` or `classDef` and a `#`."""
 
 
 def write_mermaid(run: Run) -> Iterator[str]:
@@ -81,8 +86,8 @@ class _Drawing:
 
     def started(self, event: events.OperationStarted) -> None:
         """Remember an operation's description. Its request is drawn as a message."""
-        value = f"={event.value}" if event.value is not None else ""
-        self._labels[event.operation] = f"{event.operation_kind} {event.key}{value}"
+        what = spelled(event.key) if event.value is None else assignment(event.key, event.value)
+        self._labels[event.operation] = f"{event.operation_kind} {what}"
 
     def sent(self, event: events.MessageSent) -> None:
         """Remember a message, unless it's a heartbeat or the answer to one."""
@@ -194,5 +199,5 @@ def _seconds(time_us: int) -> str:
 
 
 def _safe(text: str) -> str:
-    """Replace the two characters that have a special meaning in Mermaid's text."""
-    return text.replace("#", "").replace(";", ",")
+    """Write whatever Mermaid would interpret as an entity code, such as `#59;` for a semicolon."""
+    return _SPECIAL.sub(lambda found: f"#{ord(found[0])};", text)

@@ -17,6 +17,7 @@ from server.cluster import events
 from server.cluster.commands import DuplicateMessage
 from server.cluster.events import Event
 from server.cluster.messages import Address, LogEntry, Message
+from server.cluster.phrases import DATA, TYPED_FACTS, spelled
 from server.run.run import Run
 
 PARSER = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)"
@@ -99,16 +100,15 @@ def _words(event: Event, messages: dict[int, Message]) -> str:
     """Return a one-line description of an event."""
     if isinstance(event, events.MessageSent | events.MessageDelivered):
         message = messages[event.message_id]
-        carried = (
-            message.kind if message.label.startswith(message.kind) else f"{message.kind} {message.label}"
-        )
+        names_kind = message.label.startswith(message.kind) and not DATA.match(message.label)
+        carried = message.kind if names_kind else f"{message.kind} {message.label}"
         if isinstance(event, events.MessageSent):
             what = f"sends {carried} to {_host(event.target)}"
         else:
             what = f"receives {carried} from {_host(event.source)}"
     else:
         facts = " ".join(
-            f"{name}={_short(value)}"
+            f"{name}={_short(value, name in TYPED_FACTS)}"
             for name, value in event.facts().items()
             if name not in ("node", "client") and value is not None and (name, value) != ("shard", 0)
         )
@@ -116,9 +116,9 @@ def _words(event: Event, messages: dict[int, Message]) -> str:
     return f"{event.at_us / 1e6:.3f} s {what}"
 
 
-def _short(value: Any) -> str:
+def _short(value: Any, is_typed: bool) -> str:
     if isinstance(value, LogEntry):
         return f"[{value.label} index={value.index} term={value.term}]"
     if isinstance(value, tuple):
-        return f"[{' '.join(_short(each) for each in value)}]"
-    return str(value)
+        return f"[{' '.join(_short(each, is_typed) for each in value)}]"
+    return spelled(value) if is_typed and isinstance(value, str) else str(value)
