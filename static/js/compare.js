@@ -9,6 +9,7 @@ import { Diagram } from "./diagram/diagram.js";
 import "./lessons/theme.js";
 import { showPace, showTransport } from "./panels/story.js";
 import { Timeline } from "./panels/timeline.js";
+import { quoted } from "./phrases.js";
 import { Clock, Playback } from "./playback.js";
 import { firstAfter, hopAt, ofShard, paceOf, seconds, Store } from "./store.js";
 
@@ -338,12 +339,12 @@ byId("speed").addEventListener(
 );
 byId("write-form").addEventListener("submit", (event) => {
   event.preventDefault();
-  void send(`write ${valueOf("key")} ${valueOf("value")}`).then((isDone) => {
+  void send(`write ${quoted(valueOf("key"))} ${quoted(valueOf("value"))}`).then((isDone) => {
     const value = /** @type {HTMLInputElement} */ (byId("value"));
     if (isDone && /^\d+$/.test(value.value)) value.value = String(Number(value.value) + 1);
   });
 });
-byId("read").addEventListener("click", () => void send(`read ${valueOf("key")} from any`));
+byId("read").addEventListener("click", () => void send(`read ${quoted(valueOf("key"))} from any`));
 byId("kill").addEventListener("click", () => void send("kill leader"));
 byId("slow").addEventListener("click", () => void send("latency all 1500ms"));
 byId("heal").addEventListener("click", () => void send("heal"));

@@ -8,6 +8,7 @@ import { byId, isShortcut, make, makeButton, offerTheme } from "./dom.js";
 import { connect } from "./connection.js";
 import { Diagram, stillness } from "./diagram/diagram.js";
 import { Story } from "./panels/story.js";
+import { quoted } from "./phrases.js";
 import { Clock, Playback } from "./playback.js";
 import { duration, hopAt, ofShard, paceOf, skinOf, slowed, Store } from "./store.js";
 
@@ -414,7 +415,11 @@ const KEYS = [
   { keys: "r", says: "Replay this moment", run: { r: () => void page.replayMoment() } },
   { keys: "0", says: "Return to the latest moment", run: { 0: () => page.seek(null) } },
   { keys: "w", says: "Type a value to write", run: { w: focus("value") } },
-  { keys: "g", says: "Get the key’s value: read it", run: { g: () => void page.send(`read ${readKey()}`) } },
+  {
+    keys: "g",
+    says: "Get the key’s value: read it",
+    run: { g: () => void page.send(`read ${quoted(readKey())}`) },
+  },
   {
     keys: "k",
     says: "Kill the selected node, or the leader",

@@ -3,6 +3,7 @@
  * Replaces `connection.js` in a recording that plays without a server. It answers from the recorded data
  * where it can and refuses everything that would need a live run.
  */
+import { aroundData, ownWords } from "./phrases.js";
 
 /**
  * @typedef {object} Recording
@@ -27,6 +28,16 @@ export const request = () => Promise.resolve(new Response("", { status: 404 }));
 
 /** @param {string} path */
 export const address = (path) => `#${path}`;
+
+/** Return whether a sentence names a write: `x=1`, but not `x=10`. @param {string} text @param {string} label */
+const isAbout = (text, label) =>
+  aroundData(text).includes(label) ||
+  (label.startsWith("delete ") && text.includes(label.replace("delete ", "delete of ")));
+
+/** @param {Step} step @param {string | null} node */
+const isDeathOf = ({ name, patches }, node) =>
+  name === "node.killed" &&
+  patches.some(([, path]) => path[0] === "nodes" && path[1] === node && path[2] === "state");
 
 /** @param {ConnectionListener} listener @returns {Connection} */
 export function connect(listener) {
@@ -83,11 +94,12 @@ export function connect(listener) {
     if (line !== undefined) {
       // Sentences about the write since its call, and the death of the leader that confirmed it.
       const told = steps.filter(
-        ({ at_us, text }) =>
-          at_us >= line.called_us &&
-          (text?.includes(line.label) || text?.startsWith(`${line.confirmed_by} is dead`)),
+        (step) =>
+          step.at_us >= line.called_us &&
+          step.text !== null &&
+          (isAbout(step.text, line.label) || isDeathOf(step, line.confirmed_by)),
       );
-      return told.map((step) => reason(step, step.text?.includes("lost") === true));
+      return told.map((step) => reason(step, /\blost\b/.test(ownWords(step.text ?? ""))));
     }
     for (let step = steps[(sequence ?? -1) - first]; step; step = steps[(step.cause ?? -1) - first]) {
       reasons.unshift(reason(step, step.sequence === sequence));

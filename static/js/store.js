@@ -5,6 +5,7 @@
  * `Store` applies the server's patches to immutable documents: a patch copies the few objects on its path
  * and shares the rest, so widgets can compare by identity and a keyframe of the past costs next to nothing.
  */
+import { assignment, isolated, quoted, spelled } from "./phrases.js";
 
 /** Steps between two saved documents. Rebuilding any moment applies fewer than this many. */
 const STEPS_PER_KEYFRAME = 250;
@@ -27,6 +28,13 @@ function own(value, fresh) {
   return copy;
 }
 
+/** Set a field and return its value. Assigning would lose a key called `__proto__`. @param {any} holder @param {string | number} key @param {any} value */
+function put(holder, key, value) {
+  if (key !== "__proto__") return (holder[key] = value);
+  Object.defineProperty(holder, key, { value, writable: true, enumerable: true, configurable: true });
+  return value;
+}
+
 /**
  * Return the document after one patch. `document` itself doesn't change unless it is in `fresh`.
  * @template {object} T
@@ -42,13 +50,13 @@ export function applyPatch(document, patch, fresh) {
   let holder = root;
   for (let depth = 0; depth < path.length - 1; depth++) {
     const key = path[depth];
-    holder = holder[key] = own(holder[key], fresh);
+    holder = put(holder, key, own(holder[key], fresh));
   }
   const last = path[path.length - 1];
-  if (kind === "=") holder[last] = value;
+  if (kind === "=") put(holder, last, value);
   else if (kind === "-") delete holder[last];
   else {
-    const list = (holder[last] = own(holder[last], fresh));
+    const list = put(holder, last, own(holder[last], fresh));
     if (kind === "+") list.push(value);
     else if (kind === "<") list.length = value;
     else list.splice(0, value);
@@ -525,9 +533,10 @@ export function majority(state) {
 
 /** Describe an operation in a few words: `write x=3`, `read x`. @param {Operation} operation */
 export function operationWords({ kind, key, value, expected }) {
-  if (kind === "write") return `${key}=${value}`;
-  if (kind === "cas") return `${key}:${expected ?? "∅"}→${value}`;
-  return kind === "delete" ? `delete ${key}` : `read ${key}`;
+  if (kind === "write") return assignment(key, value);
+  if (kind !== "cas") return `${kind} ${spelled(key)}`;
+  const name = key.includes(":") && quoted(key) === key ? isolated(`"${key}"`) : spelled(key);
+  return `${name}:${expected === null ? "∅" : spelled(expected)}→${spelled(value ?? "")}`;
 }
 
 /** Return the followers that a write's OK is waiting for, such as `C (dead)`, and how many of them it needs. @param {ClusterState} state @param {Operation} operation */

@@ -1,5 +1,6 @@
 // @ts-check
 /** The server's measurements of heavy traffic, in the words that the diagram, the charts and the tables share. */
+import { capital } from "./phrases.js";
 
 export const KINDS = /** @type {const} */ (["write", "read"]);
 
@@ -14,7 +15,7 @@ const REASONS = {
 };
 
 /** Return a refusal's reason, longest version first. @param {RefusalState} refusal */
-export const reasonWords = ({ reason }) => REASONS[reason] ?? [reason[0].toUpperCase() + reason.slice(1)];
+export const reasonWords = ({ reason }) => REASONS[reason] ?? [capital(reason)];
 
 /** Return the samples, oldest first. @param {ClusterState} state */
 export const samplesOf = ({ traffic }) =>

@@ -201,7 +201,7 @@ function gaps(boxes, width) {
  * @returns {{ lines: string[], width: number }}
  */
 export function wrap(text, count, font) {
-  const words = text.split(" ");
+  const words = text.split(/ (?![^\u2068]*\u2069)/); // Right-to-left text stays on one line.
   const whole = textWidth(text, font);
   for (let room = whole / count; ; room += 4) {
     const lines = [words[0]];

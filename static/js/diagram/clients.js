@@ -1,5 +1,6 @@
 // @ts-check
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
+import { spelled } from "../phrases.js";
 import { awaited, isFlow, operationWords, seconds, worded } from "../store.js";
 import { makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
@@ -221,8 +222,8 @@ function lastWords(operation, state) {
   if (operation.outcome === "failed")
     return { texts: [`${what} failed${at}`, `${what} failed`, "failed"], class: "bad" };
   if (operation.kind !== "read") return { texts: [`${what} OK${at}`, `${what} OK`, "OK"], class: "good" };
-  const found =
-    operation.result === null ? `${operation.key}: nothing` : `${operation.key} is ${operation.result}`;
+  const key = spelled(operation.key);
+  const found = operation.result === null ? `${key}: nothing` : `${key} is ${spelled(operation.result)}`;
   return operation.stale === true
     ? { texts: [`${found}, stale${at}`, `${found}, stale`, "stale"], class: "doubt" }
     : { texts: [`${found}${at}`, found], class: "good" };

@@ -4,6 +4,7 @@
  * and the sum over the speaker. Facts about one link, such as a cut or a latency, stand over the listener's
  * box.
  */
+import { counted } from "../phrases.js";
 import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../store.js";
 import { hubAt, hubWidth, landingY, laneY, measuresOf, portOf, sideOf } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
@@ -285,8 +286,8 @@ function drawHub(figure, { node, lane, role, tally }, layout, state) {
   set(figure.box, { x: -width / 2, y: -height / 2, width, height });
   // Without a second line, the sum itself has to say what it counts.
   const isRace = role === "candidate" && rivalsOf(state, node).length > 0;
-  const counted = isRace ? `${count} for ${node}` : `${count} vote${count === 1 ? "" : "s"}`;
-  const votes = isSmall && kind === "votes" ? [counted] : [];
+  const soFar = isRace ? `${count} for ${node}` : counted(count, "vote");
+  const votes = isSmall && kind === "votes" ? [soFar] : [];
   const fits = (/** @type {string} */ words) =>
     textWidth(words, `700 ${isSmall ? 13 : 14}px ${SANS}`) <= width - 6;
   write(figure.sum, [...votes, `${count} of ${voters}`].find(fits) ?? `${count}/${voters}`);

@@ -6,6 +6,7 @@
  * a solid one that it is flushed. A bar below means applied, a tick committed, and a speech bubble that the
  * client was told OK. A red, dashed and labelled cell is an acknowledged write that was lost.
  */
+import { assignments } from "../phrases.js";
 import { apart, lastIndex, replicaOf, skinOf, worded } from "../store.js";
 import { CELL_HEIGHT, CELL_PITCH, POSITION_PITCH } from "./layout.js";
 import {
@@ -14,6 +15,7 @@ import {
   fitLabel,
   Keyed,
   MONO,
+  offerWhole,
   SANS,
   set,
   shape,
@@ -215,15 +217,11 @@ function drawLog(figure, node, state, layout, common) {
     const half = textWidth("OK, then lost", `600 11px ${SANS}`) / 2;
     set(figure.note, { x: clamp(half - slack, lostAt, Math.max(half, width + slack - half)), y: below + 7 });
   }
-  const stored = isDead ? [] : Object.entries(replica.store).map(([key, { value }]) => `${key}=${value}`);
+  const stored = isDead ? "" : assignments(replica.store);
   write(
     figure.store,
-    stored.length > 0
-      ? fit(
-          `${skinOf(state) ? "readers see" : "store"} ${stored.join(" ")}`,
-          width + 2 * slack,
-          `11px ${MONO}`,
-        )
+    stored !== ""
+      ? fit(`${skinOf(state) ? "readers see" : "store"} ${stored}`, width + 2 * slack, `11px ${MONO}`)
       : "",
   );
   const storeWidth = textWidth(figure.store.textContent ?? "", `11px ${MONO}`);
@@ -352,7 +350,9 @@ function drawCells(figure, replica, state, layout, view) {
           ? "cell empty"
           : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}`,
     });
-    write(cell.label, entry === undefined ? "" : fitLabel(entry.label, view.cellWidth - 5, font));
+    const label = fitLabel(entry?.label ?? "", view.cellWidth - 5, font);
+    write(cell.label, label);
+    offerWhole(cell.root, label, entry?.label ?? "");
     set(cell.label, { x: view.cellWidth / 2, "font-size": layout.isNarrow ? 11 : 12 });
     show(cell.applied, isApplied);
     set(cell.applied, { width: view.cellWidth });
@@ -408,7 +408,9 @@ function drawTray(figure, replica, state, layout, y, room) {
       });
       set(cell.box, { width });
       set(cell.label, { x: width / 2 });
-      write(cell.label, fitLabel(text, width - 6, font));
+      const label = fitLabel(text, width - 6, font);
+      write(cell.label, label);
+      offerWhole(cell.root, label, text);
       x += width + 4;
     },
   );

@@ -453,7 +453,7 @@ function place(token) {
   set(root, {
     transform: isHidden ? "scale(0)" : `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`,
     opacity: strength >= 1 ? "1" : Math.max(0, strength).toFixed(2),
-    "aria-label": !isDot && words !== token.words ? token.name.replace(token.words, words) : token.name,
+    "aria-label": !isDot && words !== token.words ? token.name.replace(token.words, () => words) : token.name,
   });
   if (isHidden && token.drawn !== null) return;
   set(inner, { transform: size === 1 ? "" : `scale(${size.toFixed(2)})` });

@@ -1,5 +1,6 @@
 // @ts-check
 /** The nodes: a circle each, with letter, role and term. */
+import { counted } from "../phrases.js";
 import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../store.js";
 import { apartWords } from "./logs.js";
 import { clamp, Keyed, makeGrip, set, shape, show, wording, write } from "./svg.js";
@@ -156,9 +157,6 @@ function nodeName(state, node, label) {
   const late = apartWords(state, node);
   const { busy_percent: busy, requests_waiting: queue } = state.nodes[node];
   const work = isLimited(state, node) && condition !== "dead" ? `, ${busy}% busy, ${queue} waiting` : "";
-  const votes =
-    replica.role === "candidate"
-      ? `, ${replica.votes.length} vote${replica.votes.length === 1 ? "" : "s"}`
-      : "";
+  const votes = replica.role === "candidate" ? `, ${counted(replica.votes.length, "vote")}` : "";
   return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}, ${statusOf(state, node)}${votes}, ${lastIndex(replica)} entries${late === "" ? "" : `, ${late}`}${work}`;
 }

@@ -3,10 +3,24 @@
  * The logs as rows, aligned by index: where an entry is missing or differs, its column shows it at once. The
  * line above them says what the clients were told.
  */
+import { counted } from "../phrases.js";
 import { lastIndex, operationWords, replicaOf, skinOf } from "../store.js";
 import { ANSWERS_HEIGHT, COLUMNS } from "./layout.js";
 import { hasTicks, isReadable, makeTick, termColour } from "./logs.js";
-import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
+import {
+  clamp,
+  fitLabel,
+  Keyed,
+  MONO,
+  offerWhole,
+  SANS,
+  set,
+  shape,
+  show,
+  textWidth,
+  wording,
+  write,
+} from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./spots.js").Box} Box */
@@ -135,7 +149,7 @@ export function lossesOf(columns) {
 /** Say what happened to the lost writes: `x=6 got an OK, but B doesn’t have it`. @param {ClusterState} state @param {Column[]} columns */
 export function lossWords({ leaders: [leader] }, columns) {
   const lost = columns.flatMap(({ writes }) => writes.filter(({ isLost }) => isLost));
-  const [what, them] = lost.length === 1 ? [lost[0].label, "it"] : [`${lost.length} writes`, "them"];
+  const [what, them] = lost.length === 1 ? [lost[0].label, "it"] : [counted(lost.length, "write"), "them"];
   const told = lost.every(({ isTold }) => isTold) ? `${what} got an OK` : `OK was sent for ${what}`;
   return `${told}, but ${leader === null ? "no live node has" : `${leader} doesn’t have`} ${them}`;
 }
@@ -441,6 +455,8 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
         ? leads
         : fitted(entry.label),
   );
+  const whole = isEmpty ? (gone ?? "") : isNamed ? "" : entry.label;
+  offerWhole(figure.root, fitted(whole), whole);
   set(figure.label, {
     x: width / 2,
     y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < PITCH_MAX - 20) ? 4 : 0),

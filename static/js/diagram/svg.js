@@ -1,6 +1,8 @@
 // @ts-check
 /** Helpers for drawing with SVG: creating, updating and reusing elements, and fitting text. */
-export { setText as write } from "../dom.js";
+import { setText } from "../dom.js";
+
+export { setText as write };
 
 /** @param {number} low @param {number} value @param {number} high */
 export const clamp = (low, value, high) => Math.max(low, Math.min(high, value));
@@ -69,20 +71,41 @@ export function textWidth(text, font) {
 /** Shorten a text with `…` to fit. @param {string} text @param {number} room @param {string} font */
 export function fit(text, room, font) {
   if (textWidth(text, font) <= room) return text;
+  const letters = lettersOf(text);
+  const cut = (/** @type {number} */ end) => shortened(letters, end, letters.length);
   // Letters are about equally wide, so start near the answer.
-  let length = Math.max(1, Math.floor((text.length * room) / textWidth(text, font)));
-  const fits = (/** @type {number} */ end) => textWidth(`${text.slice(0, end)}…`, font) <= room;
-  while (fits(length + 1)) length++;
-  while (length > 1 && !fits(length)) length--;
-  return `${text.slice(0, length)}…`;
+  let length = Math.max(1, Math.floor((letters.length * room) / textWidth(text, font)));
+  while (length < letters.length && textWidth(cut(length + 1), font) <= room) length++;
+  while (length > 1 && textWidth(cut(length), font) > room) length--;
+  return cut(length);
 }
+
+/** Split a text where it may be cut: not inside an emoji, or before an accent. @param {string} text */
+const lettersOf = (text) => text.match(/\p{RI}{2}|.(?:[\p{M}\p{EMod}]|\u200d.)*/gsu) ?? [];
+
+/** Replace some letters with `…`, but keep the marks around right-to-left text. @param {string[]} letters @param {number} from @param {number} to */
+const shortened = (letters, from, to) =>
+  [
+    ...letters.slice(0, from),
+    "…",
+    ...letters.slice(from).filter((letter, place) => from + place >= to || /[\u2068\u2069]/.test(letter)),
+  ].join("");
 
 /** Shorten an entry's label, such as `cart=book`, in the middle: labels differ most at their ends. @param {string} label @param {number} room @param {string} font */
 export function fitLabel(label, room, font) {
+  if (textWidth(label, font) <= room) return label;
+  const letters = lettersOf(label);
   let short = label;
-  for (let left = label.length - 1; left > 1 && textWidth(short, font) > room; left--)
-    short = `${label.slice(0, Math.ceil(left / 2))}…${label.slice(-Math.floor(left / 2))}`;
+  for (let left = letters.length - 1; left > 1 && textWidth(short, font) > room; left--)
+    short = shortened(letters, Math.ceil(left / 2), letters.length - Math.floor(left / 2));
   return short;
+}
+
+/** Give a figure a tooltip with its whole text while it shows only a part. @param {Element} figure @param {string} shown @param {string} whole */
+export function offerWhole(figure, shown, whole) {
+  const title = figure.lastElementChild?.tagName === "title" ? figure.lastElementChild : null;
+  if (shown === whole) title?.remove();
+  else setText(title ?? shape("title", {}, figure), whole);
 }
 
 /**

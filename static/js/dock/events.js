@@ -6,7 +6,8 @@
 import { make, makeButton, setText } from "../dom.js";
 import { provenance } from "../panels/provenance.js";
 import { marked } from "../panels/story.js";
-import { firstAfter, seconds, worded } from "../store.js";
+import { counted } from "../phrases.js";
+import { firstAfter, seconds } from "../store.js";
 import { select } from "./operations.js";
 import { Rows } from "./rows.js";
 import { operationAt } from "./spacetime-model.js";
@@ -115,7 +116,7 @@ export class EventsTab {
     const count = page.store.viewUs === null ? this.#list.length : firstAfter(this.#list, shownUs);
     const onTop = Math.max(0, count - this.#shown);
     this.#shown = count;
-    setText(this.count, `${count.toLocaleString("en")} ${count === 1 ? "event" : "events"}`);
+    setText(this.count, counted(count, "event"));
     this.rows.show(count, (position) => this.#list[count - 1 - position], onTop);
     this.#follow(count);
   }
@@ -140,7 +141,7 @@ export class EventsTab {
         (words === "" ||
           step.text?.toLowerCase().includes(words) ||
           step.name.includes(words) ||
-          (step.text === null && worded(untold(step, this.feed.space)).toLowerCase().includes(words)))
+          (step.text === null && untold(step, this.feed.space).toLowerCase().includes(words)))
       )
         this.#list.push(step);
     }
@@ -196,10 +197,7 @@ export class EventsTab {
     const text = make("span", { className: "event-text" });
     if (step.text !== null) text.append(...marked(step.text));
     else
-      text.append(
-        `${worded(untold(step, this.feed.space))} `,
-        make("code", { className: "event-name" }, step.name),
-      );
+      text.append(`${untold(step, this.feed.space)} `, make("code", { className: "event-name" }, step.name));
     cells[1].append(text);
     // On a row marked LOST, explain the loss rather than the event.
     const explain = () =>
@@ -228,7 +226,7 @@ export class EventsTab {
   #tell(step) {
     const operation = operationOf(step);
     const course = operation === null ? undefined : this.feed.space.course(operation);
-    const words = step.text ?? (worded(untold(step, this.feed.space)) || step.name);
+    const words = step.text ?? (untold(step, this.feed.space) || step.name);
     setText(
       this.says,
       course === undefined ? words : `${words} ${provenance(operationAt(course, this.#shownUs)).join(" ")}`,

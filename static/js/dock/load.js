@@ -5,6 +5,7 @@
  */
 import { shape, wording } from "../diagram/svg.js";
 import { loadStyles, make, setText } from "../dom.js";
+import { counted } from "../phrases.js";
 import { KINDS, perSecond, roughly, samplesOf, stalenessWords } from "../traffic.js";
 import { axisOf } from "./charts.js";
 import { ticks } from "./view.js";
@@ -109,7 +110,7 @@ class Plot {
     changes.forEach(({ nodes }, place) => {
       if (place > 0) this.path("change", `M${xs[place]},2V${this.bottom}`);
       const hasRoom = (xs[place + 1] ?? this.right) - xs[place] > 50;
-      if (hasRoom) this.label(`${nodes} node${nodes === 1 ? "" : "s"}`, xs[place] + 4, 11, "start");
+      if (hasRoom) this.label(counted(nodes, "node"), xs[place] + 4, 11, "start");
     });
   }
 }

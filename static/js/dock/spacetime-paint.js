@@ -3,6 +3,7 @@
  * Draws the space-time diagram for a window of time, from the model alone. Here the present, the recorded
  * future and the selection get their different looks.
  */
+import { spelled } from "../phrases.js";
 import { operationWords, seconds, skinOf, termWords, worded } from "../store.js";
 import { blank, MONO, Room, SANS, Strokes, termInk } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
@@ -337,7 +338,9 @@ function courseLook(operation, colours) {
   const { kind, outcome, key, result } = operation;
   const problem = problemOf(operation);
   const what =
-    kind === "read" && outcome === "ok" ? `${key} is ${result ?? "nothing"}` : operationWords(operation);
+    kind === "read" && outcome === "ok"
+      ? `${spelled(key)} is ${result === null ? "nothing" : spelled(result)}`
+      : operationWords(operation);
   const isPending = outcome === "pending";
   /** @type {[string, keyof Colours, keyof Colours]} */
   const plain = [isPending ? " …" : "", isPending ? "ink-2" : "ink", kind === "read" ? "follower" : "leader"];

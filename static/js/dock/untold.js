@@ -1,6 +1,7 @@
 // @ts-check
 /** Descriptions of events without narration, derived from the fields they changed. */
-import { seconds } from "../store.js";
+import { counted } from "../phrases.js";
+import { seconds, worded } from "../store.js";
 
 /** @typedef {import("./spacetime-model.js").SpaceTime} SpaceTime */
 
@@ -33,7 +34,10 @@ const OF_REPLICA = {
   "entry.received": ["log", (node, entry) => `${node} receives ${entry.label} at index ${entry.index}.`],
   "entry.applied": ["applied_index", (node, index) => `${node} applies entry ${index}.`],
   "log.flushed": ["flushed_index", (node, index) => `${node} has flushed its log up to entry ${index}.`],
-  "log.truncated": ["log", (node, count) => `${node} truncates its log to the first ${count} entries.`],
+  "log.truncated": [
+    "log",
+    (node, count) => `${node} truncates its log to the first ${counted(count, "entry")}.`,
+  ],
   "commit.advanced": ["commit_index", (node, index) => `${node} learns that entry ${index} is committed.`],
   "snapshot.installed": [
     "applied_index",
@@ -43,7 +47,14 @@ const OF_REPLICA = {
 };
 
 /** Describe the changes made by an event without narration. Empty if none of them is visible. @param {Step} step @param {SpaceTime} space @returns {string} */
-export function untold({ name, patches }, space) {
+export function untold(step, space) {
+  const text = described(step, space);
+  // Commands and the labels of messages are shown as they are: any of their words may be a key or value.
+  return /^(command|message)\./.test(step.name) ? text : worded(text);
+}
+
+/** @param {Step} step @param {SpaceTime} space @returns {string} */
+function described({ name, patches }, space) {
   const first = (/** @type {string} */ holder) =>
     patches.find(([, path]) => path[0] === holder && path.length > 1);
   if (name in OF_REPLICA) {

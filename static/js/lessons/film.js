@@ -3,6 +3,7 @@
 import { withoutDetails } from "../diagram/clients.js";
 import { wording } from "../diagram/svg.js";
 import { byId, make, setText } from "../dom.js";
+import { capital, outsideData } from "../phrases.js";
 import { hopAt } from "../store.js";
 import { unbroken } from "./marks.js";
 
@@ -15,7 +16,7 @@ export function withNames(text, names) {
     const name = names[number - 1];
     if (name === undefined) return found;
     const shown = found === text ? name.replace(/^the /, "") : `${name}${gets ? " gets the" : ""}`;
-    return initial === "C" ? shown[0].toUpperCase() + shown.slice(1) : shown;
+    return initial === "C" ? capital(shown) : shown;
   });
 }
 
@@ -25,9 +26,11 @@ export function withNames(text, names) {
  * @param {string[]} names
  */
 export function nameClients(names) {
-  wording.of = (text) =>
-    document.body.hasAttribute("data-plain") ? withNames(simplified(text), names) : text;
+  wording.of = (text) => (document.body.hasAttribute("data-plain") ? forStory(text, names) : text);
 }
+
+/** Return a text of the diagram as a story tells it. @param {string} text @param {string[]} names */
+export const forStory = (text, names) => outsideData(text, (own) => withNames(simplified(own), names));
 
 /** Return a label without the details that a story doesn't need. @param {string} text */
 function simplified(text) {
@@ -35,7 +38,7 @@ function simplified(text) {
     .replace(/^side \d · [^·]+ · client (\d)$/, "Client $1’s side")
     .replace(/^side \d · ([^·]+)$/, "$1")
     .replace(/^(\w) cached until .*/, "remembers $1’s address")
-    .replace(/^(\w+=\S+) \+\d+$/, "$1, …")
+    .replace(/^(\p{Co}) \+\d+$/u, "$1, …")
     .replace(/^50% ≤ .*/, "typical") // The text has the numbers for the whole run.
     .replace(/^99% ≤ .*/, "slowest 1%")
     .replace(/ … \w is dead$/, " … no answer yet") // The client can't know why.

@@ -5,6 +5,7 @@
  */
 import { request } from "../connection.js";
 import { byId, isConfirmed, make, makeButton, replaceKeepingFocus, setText } from "../dom.js";
+import { assignments, plural, quoted, spelled } from "../phrases.js";
 import { apart, duration, lastIndex, majority, replicaOf, roleLabels, skinOf, worded } from "../store.js";
 
 const field = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
@@ -65,26 +66,24 @@ export class Panel {
   }
 
   #listenToOperations() {
-    const key = () => field("key").value.trim();
+    const typed = (/** @type {string} */ id) => quoted(field(id).value.trim());
+    const key = () => typed("key");
     const who = () =>
       `by ${this.#client}${list("write-to").value === "" ? "" : ` to ${list("write-to").value}`}`;
     onSubmit("write-form", async () => {
       const value = field("value");
       if (
-        (await this.page.send(`write ${key()} ${value.value.trim()} ${who()}`)) &&
+        (await this.page.send(`write ${key()} ${typed("value")} ${who()}`)) &&
         /^\d{1,8}$/.test(value.value)
       )
         value.value = String(Number(value.value) + 1);
     });
     const from = () => (list("reads").value === "" ? "" : ` from ${list("reads").value}`);
     onSubmit("read-form", () => void this.page.send(`read ${key()} by ${this.#client}${from()}`));
-    onSubmit(
-      "cas-form",
-      () =>
-        void this.page.send(
-          `cas ${key()} ${field("expected").value.trim()} ${field("replacement").value.trim()} ${who()}`,
-        ),
-    );
+    onSubmit("cas-form", () => {
+      const expected = /^none$/i.test(field("expected").value.trim()) ? "none" : typed("expected");
+      void this.page.send(`cas ${key()} ${expected} ${typed("replacement")} ${who()}`);
+    });
     byId("delete").addEventListener("click", () => void this.page.send(`delete ${key()} ${who()}`));
     onChange("write-to", nameTarget);
     field("key").addEventListener("input", () => this.#nameKey());
@@ -288,7 +287,7 @@ export class Panel {
   #nameKey() {
     const { whole: state } = this.page.store;
     if (state === null) return;
-    const key = field("key").value.trim() || "x";
+    const key = spelled(field("key").value.trim() || "x");
     setText(byId("delete-key"), key);
     const usual = String(state.settings.reads);
     const routes = [
@@ -559,9 +558,7 @@ function nodeFacts(state, node) {
   const replica = replicaOf(state, node);
   const [leader] = state.leaders;
   const own = state.nodes[node].settings;
-  const stored = Object.entries(replica.store)
-    .map(([key, { value }]) => `${key}=${value}`)
-    .join(" ");
+  const stored = assignments(replica.store);
   const facts = [
     ...(skinOf(state)
       ?.positions(state, node)
@@ -593,4 +590,4 @@ function nodeFacts(state, node) {
 
 /** @param {{ missing: number, extra: number }} difference */
 const entries = ({ missing, extra }) =>
-  `${missing} ${worded(missing === 1 ? "entry" : "entries")}${extra > 0 ? `, ${extra} extra` : ""}`;
+  `${missing} ${worded(plural(missing, "entry"))}${extra > 0 ? `, ${extra} extra` : ""}`;

@@ -5,6 +5,7 @@
  */
 import { make, makeButton, replaceKeepingFocus } from "../dom.js";
 import { light } from "../diagram/spotlight.js";
+import { counted, spelled } from "../phrases.js";
 import { operationWords, seconds } from "../store.js";
 import { closeDrawer, openDrawer, shownName } from "./drawer.js";
 import { whyWrite } from "./why.js";
@@ -134,7 +135,7 @@ class Evidence {
         make(
           "p",
           { className: "hint" },
-          `${missing} earlier ${missing === 1 ? "operation is" : "operations are"} no longer shown.`,
+          `${counted(missing, "earlier operation")} ${missing === 1 ? "is" : "are"} no longer shown.`,
         ),
       );
   }
@@ -184,6 +185,6 @@ function resultWords({ kind, key, outcome, result, node, lost, stale }) {
   if (outcome === "unknown") return "outcome unknown: no answer came";
   if (outcome === "failed") return `refused${by}`;
   if (kind === "read")
-    return `found ${result === null ? "nothing" : `${key} = ${result}`}${by}${stale ? " – stale" : ""}`;
+    return `found ${result === null ? "nothing" : `${spelled(key)} = ${spelled(result)}`}${by}${stale ? " – stale" : ""}`;
   return `OK${by}${lost ? " – then LOST" : ""}`;
 }

@@ -8,6 +8,7 @@ import { address } from "../connection.js";
 import { withoutDetails } from "../diagram/clients.js";
 import { wording } from "../diagram/svg.js";
 import { byId, make, setText } from "../dom.js";
+import { aroundData, assignment, outsideData } from "../phrases.js";
 import { replicaOf } from "../store.js";
 
 /** The visitor's client and key. */
@@ -188,7 +189,7 @@ function question(state, leader, write) {
 // --- presses -------------------------------------------------------------------------------------
 
 /** @param {string} what such as `x=2` */
-const command = (what) => `write ${what.replace("=", " ")} by ${CLIENT}`;
+const command = (what) => `write ${what} by ${CLIENT}`;
 
 /** @param {string} what @returns {Turn} */
 const offered = (what) => ({
@@ -237,7 +238,7 @@ const trouble = ({ nodes }, node) =>
   `${node} ${nodes[node].state === "paused" ? "is paused" : "has no power"}`;
 
 /** @param {Operation} write */
-const label = ({ key, value }) => `${key}=${value}`;
+const label = ({ key, value }) => assignment(key, value);
 
 /** Return the visitor's latest write or read. @param {ClusterState} state @param {"write" | "read"} kind */
 const latest = ({ operations }, kind) =>
@@ -389,13 +390,21 @@ export class Panel {
 
 /** Turn a sentence into nodes. Words that mean something on the diagram look like it. @param {string} text @returns {(Node | string)[]} */
 const marked = (text) =>
-  text.split(/(\b\w+=\w+|\bOK\b|\bleader\b|\blost\b)/).map((part, position) => {
-    const means = part.includes("=") ? "entry" : part.toLowerCase();
-    return position % 2 === 0 ? part : make("span", { "data-means": means }, part);
-  });
+  aroundData(text).flatMap((piece, place) =>
+    place % 2 === 1
+      ? make("span", piece.includes("=") ? { "data-means": "entry" } : {}, piece)
+      : piece
+          .split(/\b(OK|leader|lost)\b/)
+          .map((part, at) =>
+            at % 2 === 0 ? part : make("span", { "data-means": part.toLowerCase() }, part),
+          ),
+  );
 
 /** Reword a text of the diagram so that the client is "you". @param {string} text */
-export function toVisitor(text) {
+export const toVisitor = (text) => outsideData(text, asYou);
+
+/** @param {string} text */
+function asYou(text) {
   return withoutDetails(text)
     .replace(/^Client 1(?:( \w+)s\b)?/, "You$1")
     .replace(/^(\d+ (behind|extra).*|\w leads|new leader)$/, "")

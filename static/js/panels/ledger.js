@@ -5,6 +5,7 @@
  */
 import { make, makeButton, setText } from "../dom.js";
 import { light } from "../diagram/spotlight.js";
+import { counted } from "../phrases.js";
 import { seconds, termWords, worded } from "../store.js";
 import { closeDrawer, openDrawer, shownName } from "./drawer.js";
 import { trackWrite, whyWrite } from "./why.js";
@@ -97,7 +98,7 @@ class Ledger {
     this.says.textContent =
       known.length === 0
         ? "No writes yet."
-        : `${known.length} ${known.length === 1 ? "write" : "writes"}${store.viewUs === null ? "" : ` by ${seconds(store.viewUs)}`}, newest first${lost > 0 ? `; ${lost} told OK and then LOST` : ""}`;
+        : `${counted(known.length, "write")}${store.viewUs === null ? "" : ` by ${seconds(store.viewUs)}`}, newest first${lost > 0 ? `; ${lost} told OK and then LOST` : ""}`;
     this.#drawHeads(nodes);
     for (const [id, { row }] of this.#rows) {
       if (lines.some((line) => line.operation === id)) continue;

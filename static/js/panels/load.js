@@ -1,6 +1,7 @@
 // @ts-check
 /** Controls for heavy traffic: its rates and keys, what the nodes can take, and where reads go. */
 import { byId, loadStyles, make, makeButton, setText } from "../dom.js";
+import { outsideData, ownWords } from "../phrases.js";
 import { KINDS, perSecond, samplesOf } from "../traffic.js";
 import { fill, LOAD_KEY, READ_ROUTES } from "./controls.js";
 
@@ -58,7 +59,7 @@ export function showLoad(page) {
     ...KINDS.map((kind) => makeRate(kind, send)),
     makeAdvice(send),
     makeList("keys", KEYS, keysOf, (keys) =>
-      send((state) => running(state).map(({ line }) => line.replace(KEY_WORDS, keys))),
+      send((state) => running(state).map(({ line }) => replaced(line, KEY_WORDS, keys))),
     ),
     makeList(
       "reads go to",
@@ -104,7 +105,13 @@ function trafficOf({ clients }, kind) {
 const running = (state) => KINDS.map((kind) => trafficOf(state, kind)).filter(({ rate }) => rate > 0);
 
 /** Return the words that choose the traffic's keys, or null if there's no traffic. @param {ClusterState} state */
-const keysOf = (state) => running(state)[0]?.line.match(KEY_WORDS)?.[0] ?? null;
+function keysOf(state) {
+  const line = running(state)[0]?.line;
+  return line === undefined ? null : outsideData(line, (own) => own.match(KEY_WORDS)?.[0] ?? "");
+}
+
+/** Change the words of a `load` command, but never what's in a key's quotes. @param {string} line @param {RegExp} old @param {string} words */
+const replaced = (line, old, words) => outsideData(line, (own) => own.replace(old, words));
 
 /** Return a `load` command with another rate. @param {string} line @param {(rate: number) => number} change */
 const withRate = (line, change) => line.replace(/[\d.]+(?=\/s)/, (rate) => String(change(Number(rate))));
@@ -159,8 +166,8 @@ function makeOwnRoute(client, send) {
   const { root, draw } = makeList(
     `client ${client}’s go to`,
     [["", "the same"], ...Object.entries(READ_ROUTES)],
-    (state) => lineOf(state).match(ROUTE_WORDS)?.[1] ?? "",
-    (route) => send((state) => [lineOf(state).replace(ROUTE_WORDS, "") + (route && ` from ${route}`)]),
+    (state) => ownWords(lineOf(state)).match(ROUTE_WORDS)?.[1] ?? "",
+    (route) => send((state) => [replaced(lineOf(state), ROUTE_WORDS, "") + (route && ` from ${route}`)]),
   );
   return {
     root,

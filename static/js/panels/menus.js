@@ -4,6 +4,7 @@
  * The run pauses while a message's menu is open, because the message would arrive in the meantime.
  */
 import { loadStyles, make } from "../dom.js";
+import { counted } from "../phrases.js";
 import { duration, roleLabels, seconds, skinOf, slowed, termWords, worded } from "../store.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
@@ -66,7 +67,7 @@ function openMessageMenu(page, message, at, element) {
 
 /** Describe a message's contents and timing. @param {MessageState} message */
 function messageFacts({ term, count, sent_us, arrives_us }) {
-  const carried = count > 0 ? `${count} ${count === 1 ? "entry" : "entries"}, ` : "";
+  const carried = count > 0 ? `${counted(count, "entry")}, ` : "";
   return `${carried}${term === null || !termWords(term) ? "" : `${termWords(term)}, `}sent ${seconds(sent_us)}, arrives ${seconds(arrives_us)}`;
 }
 

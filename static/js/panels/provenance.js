@@ -5,6 +5,7 @@
  * readers.
  */
 import { make } from "../dom.js";
+import { spelled } from "../phrases.js";
 import { awaited, duration, operationWords, seconds, skinOf, worded } from "../store.js";
 
 const SESSION_PROMISES = [
@@ -46,7 +47,8 @@ export function provenance(operation, state) {
       `${node ?? "The leader"} answered OK${at}.`,
       ...(lost_because ? [`LOST: ${lost_because}`] : []),
     ];
-  const found = result === null ? `nothing stored for ${key}` : `${key} = ${result}`;
+  const found =
+    result === null ? `nothing stored for ${spelled(key)}` : `${spelled(key)} = ${spelled(result)}`;
   const which =
     version > 0 ? worded(`, version ${version} (the entry at index ${version})`) : ", before any write of it";
   return [

@@ -3,6 +3,7 @@
  * Exports the diagram as a standalone picture. The SVG contains every colour and font of the current theme,
  * so it needs no style sheet; the PNG is made from it.
  */
+import { fit } from "../diagram/svg.js";
 import { seconds } from "../store.js";
 
 const SVG = "http://www.w3.org/2000/svg";
@@ -100,14 +101,8 @@ function captions(page) {
 }
 
 /** Shorten a text to fit a width. @param {string} words @param {number} width @param {number} size */
-function fitted(words, width, size) {
-  const context = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
-  context.font = `${size}px ${getComputedStyle(document.body).fontFamily}`;
-  if (context.measureText(words).width <= width) return words;
-  let kept = words;
-  while (kept !== "" && context.measureText(`${kept}…`).width > width) kept = kept.slice(0, -1);
-  return `${kept.trimEnd()}…`;
-}
+const fitted = (words, width, size) =>
+  fit(words, width, `${size}px ${getComputedStyle(document.body).fontFamily}`);
 
 /** Copy an element with its computed styles as attributes. Return nothing for a hidden one. @param {Element} element @param {CSSStyleDeclaration} above @returns {Node[]} */
 function copied(element, above) {

@@ -2,6 +2,7 @@
 /** The run as a story: the transport bar, the narration, and the verdicts on the cluster's guarantees. */
 import { set } from "../diagram/svg.js";
 import { byId, make, makeButton, setText } from "../dom.js";
+import { aroundData, ownWords } from "../phrases.js";
 import { firstAfter, seconds } from "../store.js";
 
 const SPOKEN_EVERY_MS = 3000;
@@ -35,8 +36,8 @@ const LOST = /acknowledged writes? (is|are) lost/;
  * @param {Telling} telling
  */
 function weight({ name, tone, text }) {
-  if (name === "operation.ended" && GIVEN_UP.test(text)) return 1;
-  if (tone === "bad" && BREAKING.includes(name)) return LOST.test(text) ? 4 : 3;
+  if (name === "operation.ended" && GIVEN_UP.test(ownWords(text))) return 1;
+  if (tone === "bad" && BREAKING.includes(name)) return LOST.test(ownWords(text)) ? 4 : 3;
   if (name === "leader.started" || (tone === "bad" && !COMMON.includes(name))) return 2;
   return tone === "info" || tone === null ? 0 : 1;
 }
@@ -128,7 +129,7 @@ export class Story {
   /** The sentences that may be shown. @returns {Telling[]} */
   get #tellings() {
     const { store, keepsLosses } = this.page;
-    return keepsLosses ? store.tellings.filter(({ text }) => !LOST.test(text)) : store.tellings;
+    return keepsLosses ? store.tellings.filter(({ text }) => !LOST.test(ownWords(text))) : store.tellings;
   }
 
   // --- the sentence of the moment ----------------------------------------------------------------
@@ -374,9 +375,9 @@ function drawChip(chip, { held, title, says, brief }) {
 
 /** Turn a sentence into nodes, with log entries such as `x=3` set as code. @param {string} text @returns {(Node | string)[]} */
 export function marked(text) {
-  return text
-    .split(/(\b\w{1,16}=[^\s,;:.]+)/)
-    .map((part, position) => (position % 2 === 0 ? part : make("code", {}, part)));
+  return aroundData(text).map((part, place) =>
+    place % 2 === 1 && part.includes("=") ? make("code", {}, part) : part,
+  );
 }
 
 /** Use smaller type for a sentence that's too long for its box. Measuring costs a layout, so skip short ones. @param {HTMLElement} box @param {string} text */

@@ -5,6 +5,7 @@
  */
 import { request } from "../connection.js";
 import { byId, make, makeButton } from "../dom.js";
+import { capital } from "../phrases.js";
 import { READ_ROUTES } from "./controls.js";
 
 /** @typedef {{ name: string, kind: string, says: string, defends: string, default: SettingValue }} SettingRow */
@@ -114,7 +115,7 @@ async function offerDisasters(page, host) {
 }
 
 /** Return a switch's label: `Vote check` for `vote-check`. @param {string} name */
-const titleOf = (name) => name[0].toUpperCase() + name.slice(1).replaceAll("-", " ");
+const titleOf = (name) => capital(name.replaceAll("-", " "));
 
 /** @param {Page} page @param {SettingRow} row */
 function makeSwitch(page, { name, says, defends, default: plain }) {

@@ -1,6 +1,7 @@
 // @ts-check
 /** The diagram as tables: the same facts, for people who prefer reading them. */
 import { byId, make } from "../dom.js";
+import { assignments, spelled } from "../phrases.js";
 import { rolesOf } from "../shards/words.js";
 import { apart, lastIndex, operationWords, replicaOf, roleLabels, seconds, skinOf } from "../store.js";
 import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../traffic.js";
@@ -86,9 +87,7 @@ function nodeTable(state) {
             ]
           : [replica.flushed_index, replica.commit_index, replica.applied_index]),
         apart(state, node).missing,
-        Object.entries(replica.store)
-          .map(([key, { value }]) => `${key}=${value}`)
-          .join(" ") || "empty",
+        assignments(replica.store) || "empty",
       ];
     }),
   );
@@ -186,7 +185,7 @@ function operationTable(state) {
       seconds(operation.called_us),
       operation.node ?? operation.target,
       operation.lost ? `acknowledged, lost: ${operation.lost_because ?? ""}` : operation.outcome,
-      `${operation.result ?? ""}${operation.stale ? ` stale: ${operation.staleness ?? ""}` : ""}`,
+      `${operation.result === null ? "" : spelled(operation.result)}${operation.stale ? ` stale: ${operation.staleness ?? ""}` : ""}`,
     ]),
     (position) => operations[position].lost,
   );

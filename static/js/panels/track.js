@@ -8,6 +8,7 @@ import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from ".
 import { Diagram } from "../diagram/diagram.js";
 import { light } from "../diagram/spotlight.js";
 import { wording } from "../diagram/svg.js";
+import { capital } from "../phrases.js";
 import { applyPatch, firstAfter, ofShard, seconds } from "../store.js";
 
 /** How far to let messages travel after a stop, as a fraction of their way. At first, their sender hides them. */
@@ -138,7 +139,7 @@ class Track {
   #makeMark(run) {
     const { replication, marks, stops } = run;
     const ok = marks[replication];
-    const name = replication[0].toUpperCase() + replication.slice(1);
+    const name = capital(replication);
     return makeButton(
       `${name}: ${ok === null ? "no OK" : "OK"}`,
       () => this.#show(run, ok ?? stops.length - 1),

@@ -19,9 +19,10 @@ import {
   write,
 } from "../diagram/svg.js";
 import { drawLevel } from "../diagram/work.js";
+import { assignment, counted, isolated } from "../phrases.js";
 import { operationWords } from "../store.js";
 import { perSecond } from "../traffic.js";
-import { counted, headline, holdersOf, leadCount, rolesOf } from "./words.js";
+import { headline, holdersOf, leadCount, rolesOf } from "./words.js";
 
 /** @typedef {ReturnType<typeof gridOf>} Grid */
 /** @typedef {ReturnType<typeof makeRow>} RowFigure */
@@ -252,7 +253,10 @@ function drawRow(figure, shard, state, { x, top, row, width, dot, isNarrow, hasT
   });
   write(figure.name, `Shard ${shard}`);
   set(figure.name, { y: hasTwoLines ? -3 : first_key === null || isNarrow ? 4.5 : -1 });
-  write(figure.range, first_key === null || isNarrow ? "" : fit(`from “${first_key}”`, 70, `11px ${SANS}`));
+  write(
+    figure.range,
+    first_key === null || isNarrow ? "" : fit(`from “${isolated(first_key)}”`, 70, `11px ${SANS}`),
+  );
   set(figure.tie, { d: `M${x[holders[0]]},0H${x[holders[holders.length - 1]]}` });
   figure.replicas.update(holders, String, ({ root, body, sign, doubt }, name) => {
     const { state: condition, replicas } = state.nodes[name];
@@ -306,7 +310,7 @@ function drawPill({ pill, box, request, replicas }, operation, holders, { x, dot
   const { kind, key, result, outcome, lost } = operation;
   const isRead = kind === "read" && outcome === "ok";
   const what = fitLabel(
-    isRead ? `read ${key}=${result ?? "∅"}` : operationWords(operation),
+    isRead ? `read ${assignment(key, result)}` : operationWords(operation),
     isNarrow ? 104 : 130,
     PILL_FONT,
   );

@@ -1,10 +1,8 @@
 // @ts-check
 /** The shards in words, for the overview, its table and screen readers. */
+import { counted, plural, spelled } from "../phrases.js";
 
 const listed = new Intl.ListFormat("en-GB");
-
-/** Return a number with its noun: `1 key`, `1,200 keys`. @param {number} count @param {string} noun */
-export const counted = (count, noun) => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 
 /** Return the nodes that have a replica of a shard. @param {ClusterState} state @param {number} shard */
 export const holdersOf = (state, shard) =>
@@ -24,7 +22,7 @@ export function rolesOf(state, shard) {
     .map(named);
   if (leader === null) return `no leader among ${listed.format(others)}`;
   if (others.length === 0) return `leader ${named(leader)}, no followers`;
-  return `leader ${named(leader)}, follower${others.length === 1 ? "" : "s"} ${listed.format(others)}`;
+  return `leader ${named(leader)}, ${plural(others.length, "follower")} ${listed.format(others)}`;
 }
 
 /** Say what matters most about all shards: keys that move, a hot key, or else how to go on. @param {ClusterState} state */
@@ -34,7 +32,7 @@ export function headline({ shards, resharding }) {
   if (resharding?.is_done === false) return `Moving keys: ${resharding.moved.toLocaleString("en")} so far.`;
   const hottest = shards.reduce((one, other) => (other.top_rate > one.top_rate ? other : one));
   if (hottest.is_hot && hottest.top_rate > hottest.rate / 4)
-    return `The key ${hottest.top_key} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
+    return `The key ${spelled(hottest.top_key ?? "")} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
   if (resharding !== null && resharding.keys > 0)
     return `${resharding.moved.toLocaleString("en")} of ${counted(resharding.keys, "key")} moved (${percent(resharding.moved / resharding.keys)}).`;
   return "Select a shard to look inside.";

@@ -3,7 +3,7 @@
 import { address, request } from "../../connection.js";
 import { loadStyles, make } from "../../dom.js";
 import { openMenu } from "../../panels/menus.js";
-import { capital } from "./wording.js";
+import { capital } from "../../phrases.js";
 
 await loadStyles(new URL("../../../css/skin.css", import.meta.url));
 

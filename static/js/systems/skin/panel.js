@@ -1,12 +1,12 @@
 // @ts-check
 /** The controls for a real system: its settings, its own view of the cluster, things to try, and the evidence. */
 import { byId, make, makeButton, replaceKeepingFocus } from "../../dom.js";
+import { capital } from "../../phrases.js";
 import { skinOf } from "../../store.js";
 import { nextActions } from "./actions.js";
 import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
 import { Parameters } from "./parameters.js";
 import "./skin.js";
-import { capital } from "./wording.js";
 
 /** Return the panel once the systems have loaded. @param {Page} page */
 export const loadPanel = async (page) => new SystemPanel(page, await loadPresets(page));

@@ -20,13 +20,10 @@ offerSkins((state) => (skins[state.run.system] ??= makeSkin(state)));
 /** @param {ClusterState} state @returns {Skin} */
 function makeSkin(state) {
   const dialect = dialectOf(state);
-  const say = wording({ ...state.run.words, ...dialect.phrases });
-  const withOffsets = (/** @type {string} */ text) =>
-    say(text.replace(/\b(?:index|entry) ([1-9]\d*)/g, (_, index) => `offset ${index - 1}`));
   return {
     ...dialect,
     lacksTerms: !state.run.has_terms,
-    say: dialect.fetches ? withOffsets : say,
+    say: wording({ ...state.run.words, ...dialect.phrases }, dialect.fetches),
     nodeActions,
     cancelActions,
     actorActions,

@@ -1,0 +1,56 @@
+// @ts-check
+/**
+ * Plurals, capitals, and a person's keys and values, spelled as `server/cluster/phrases.py` spells them. Code
+ * that rewords or searches a text goes through `outsideData`, so it can't change what a person typed.
+ */
+
+/** Return the form of a noun that fits a count. @param {number} count @param {string} noun */
+export const plural = (count, noun) => (count === 1 ? noun : `${noun.replace(/(?<=r)y$/, "ie")}s`);
+
+/** Return a count with its noun: `1 entry`, `1,200 keys`. @param {number} count @param {string} noun */
+export const counted = (count, noun) => `${count.toLocaleString("en")} ${plural(count, noun)}`;
+
+/** @param {string} text that doesn't start with a key or value */
+export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+const BARE = /^(?!(by|to|from|none|null|nil)$|\p{M})[\p{L}\p{M}\p{N}_.:-]+$/iu;
+
+/** Return a key or value for a command: in quotes unless it's one plain word. @param {string} text */
+export const quoted = (text) => (BARE.test(text) ? text : `"${text.replace(/["\\]/g, "\\$&")}"`);
+
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+
+/** Keep right-to-left text from reordering the words around it. @param {string} text */
+export const isolated = (text) => (RIGHT_TO_LEFT.test(text) ? `\u2068${text}\u2069` : text);
+
+/** Return a key or value for a label. @param {string} text */
+export const spelled = (text) => isolated(quoted(text));
+
+/** Return a key with its value: `x=1`. @param {string} key @param {string | null} value */
+export const assignment = (key, value) => `${spelled(key)}=${value === null ? "∅" : spelled(value)}`;
+
+/** Return a store's keys and values: `x=1 y=2`. @param {Replica["store"]} store */
+export const assignments = (store) =>
+  Object.entries(store)
+    .map(([key, { value }]) => assignment(key, value))
+    .join(" ");
+
+/** A word that holds a person's text: `x=1`, `x:1→2`, `x✕`, or anything in quotes. */
+const DATA = /(?<![^\s(])(?![=→] )[^\s("=→✕]*(?:"(?:[^"\\]|\\.)*"|[=→✕])(?:"(?:[^"\\]|\\.)*"|[^\s"])*/g;
+
+/**
+ * Change a text's own words. `change` sees a private-use character for each key or value, and may drop it.
+ * @param {string} text @param {(text: string) => string} change
+ */
+export function outsideData(text, change) {
+  /** @type {string[]} */
+  const data = [];
+  const masked = text.replace(DATA, (word) => String.fromCharCode(0xdfff + data.push(word)));
+  return change(masked).replace(/[\ue000-\uf8ff]/g, (mask) => data[mask.charCodeAt(0) - 0xe000] ?? mask);
+}
+
+/** Return a text without its keys and values, to search it. @param {string} text */
+export const ownWords = (text) => text.replace(DATA, "…");
+
+/** Split a text so that its keys and values are at the odd places, without the punctuation after them. @param {string} text */
+export const aroundData = (text) => text.split(new RegExp(`(${DATA.source}(?<![.,;:?)]))`));

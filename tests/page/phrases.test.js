@@ -1,0 +1,79 @@
+/** Keys and values in the page stay as they were typed. `tests/test_page_modules.py` runs this. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import test from "node:test";
+
+import { fit, fitLabel } from "../../static/js/diagram/svg.js";
+import { forStory } from "../../static/js/lessons/film.js";
+import { toVisitor } from "../../static/js/panels/home.js";
+import { aroundData, assignment, counted, ownWords, quoted } from "../../static/js/phrases.js";
+import { applyPatch, operationWords } from "../../static/js/store.js";
+import { wording } from "../../static/js/systems/skin/wording.js";
+
+/** How the server spells some awkward texts, and the words of every preset. */
+const { spellings, presets } = JSON.parse(readFileSync(process.env.PHRASES, "utf8"));
+
+test("the page spells keys and values as the server does", () => {
+  for (const [text, inCommand, write, cas] of spellings) {
+    assert.equal(quoted(text), inCommand);
+    assert.equal(operationWords({ kind: "write", key: text, value: text }), write);
+    assert.equal(operationWords({ kind: "cas", key: text, value: text, expected: text }), cas);
+  }
+});
+
+test("no rewording changes a key or value", () => {
+  const rewordings = [
+    toVisitor,
+    (text) => forStory(text, ["Ann"]),
+    ...presets.map((each) => wording(each, true)),
+  ];
+  for (const say of rewordings)
+    for (const [, , ...labels] of spellings)
+      for (const label of labels)
+        assert.equal(say(`${label} is on client 1’s leader`), `${label} ${say("is on client 1’s leader")}`);
+});
+
+test("a story still shortens labels whose values have spaces", () => {
+  assert.equal(forStory('x="a b" +2', []), 'x="a b", …');
+  assert.equal(forStory('OK "client 1"', ["Ann"]), 'it’s "client 1"');
+});
+
+test("a sentence is searched and split around its keys and values", () => {
+  const sentence = 'A drops x="is lost, or not.", y=1.5 and z:1→2.';
+  assert.doesNotMatch(ownWords(sentence), /lost/);
+  assert.deepEqual(aroundData(sentence), [
+    "A drops ",
+    'x="is lost, or not."',
+    ", ",
+    "y=1.5",
+    " and ",
+    "z:1→2",
+    ".",
+  ]);
+});
+
+test("a key can have the name of any property", () => {
+  for (const key of ["__proto__", "constructor", "a.b"]) {
+    let state = applyPatch({ store: {} }, ["=", ["store", key], { value: "1" }], new Set());
+    state = applyPatch(state, ["=", ["store", key, "value"], "2"], new Set());
+    assert.deepEqual(Object.entries(state.store), [[key, { value: "2" }]]);
+    assert.deepEqual(Object.keys(applyPatch(state, ["-", ["store", key]], new Set()).store), []);
+  }
+});
+
+test("clipping keeps emoji whole, and right-to-left text isolated", () => {
+  globalThis.document = { createElement: () => ({ getContext: () => null }) }; // Each code unit is 7 px wide.
+  for (let room = 20; room < 120; room += 7)
+    for (const clip of [fit, fitLabel]) {
+      assert.match(clip("👍🏽".repeat(9), room, ""), /^(👍🏽)+…(👍🏽)*$/u);
+      const marks = clip(assignment("מפתחארוך", "ערךארוךמאוד"), room, "").replace(/[^\u2068\u2069]/g, "");
+      assert.equal(marks, "\u2068\u2069\u2068\u2069");
+    }
+});
+
+test("plurals", () => {
+  assert.deepEqual(
+    [counted(1, "entry"), counted(2, "entry"), counted(1200, "key"), counted(0, "standby")],
+    ["1 entry", "2 entries", "1,200 keys", "0 standbys"],
+  );
+});
