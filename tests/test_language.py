@@ -190,7 +190,7 @@ SLIPS = [
     ("latency A B 5", "5", 12, "5ms", "needs a unit: 5ms or 5s"),
     ("latency A B 61s", "61s", 12, "2s", "The limit is 60s"),
     ("latency A B 0.0001ms", "0.0001ms", 12, "300ms", "isn't a time"),
-    ("wait 25000h", "25000h", 5, "2s", "isn't a time"),
+    ("wait 2weeks", "2weeks", 5, "2s", "isn't a time"),
     ("wait 90000s", "90000s", 5, "2s", "The limit is 24 hours"),
     ("loss A B 120%", "120%", 9, "20%", "from 0% to 100%"),
     ("load writes 5", "5", 12, "20/s", "isn't a rate"),

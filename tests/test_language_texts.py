@@ -2,10 +2,17 @@
 
 from __future__ import annotations
 
+import re
+from random import Random
+
 import pytest
 
 from server.cluster import commands
+from server.cluster.quoting import QUOTED, in_quotes
+from server.cluster.shards.routing import Routing
 from server.language import LanguageError, parse, print_command
+from server.run.run import Run
+from tests.random_lines import TEXT_PIECES, random_ordinary_line, random_text
 
 TEXTS = [
     # as typed, the text that it stands for, its canonical spelling
@@ -73,3 +80,54 @@ def test_text_that_would_mislead_is_refused(line: str, says: str) -> None:
     with pytest.raises(LanguageError, match=says) as caught:
         parse(line)
     assert caught.value.says.isprintable()
+
+
+@pytest.mark.parametrize("sharding", ["hash", "consistent", "range"])
+def test_expressions_find_any_key_and_value(sharding: str) -> None:
+    """An expression can name every key and value that a command can write."""
+    run = Run(settings={"shards": 3, "sharding": sharding})
+    for typed, text, _ in TEXTS:
+        run.command(f"write {typed} {typed}")
+        run.advance(run.now_us + 2_000_000)
+        name = in_quotes(text) if typed in ("user:1", "42", "a/b", "O\u2019Brien") else typed
+        assert run.evaluate(f"store(B).{name} == {name} and store(B, {name}) == last_write.key") is True
+    assert run.evaluate("store(B).user:1") == "user:1"
+
+
+def test_ranges_sort_accented_letters_with_their_plain_ones() -> None:
+    """Émile is filed under e. Digits come before a, and other scripts after z."""
+    routing = Routing(3, "range", "e,f")
+    assert [routing.shard_of(key) for key in ("42", "dora", "Émile", "emma", "名前")] == [0, 0, 1, 1, 2]
+
+
+def test_every_accepted_line_has_one_canonical_spelling() -> None:
+    """A line prints as one that means the same and prints as itself, with links' signs only in quotes."""
+    random = Random(24)
+    lines = [random_ordinary_line(random, "ABC") for _ in range(1_500)]
+    lines += [
+        f"expect store(A).{in_quotes(random_text(random))} == {in_quotes(random_text(random))}"
+        for _ in range(200)
+    ]
+    for line in lines:
+        command = parse(line)
+        canonical = print_command(command)
+        assert parse(canonical) == command, line
+        assert print_command(parse(canonical)) == canonical, line
+        assert not re.search(r'[;~!"#]', re.sub(QUOTED, "", canonical)), line
+
+
+def test_text_without_quotes_is_refused_or_survives() -> None:
+    """Whatever follows a verb, the line is refused with a sentence or has a canonical spelling."""
+    random, accepted = Random(24), 0
+    for _ in range(3_000):
+        start = random.choice(
+            ("write ", "write x ", "cas x 1 ", "read ", "expect store(A).x == ", "set splits ")
+        )
+        line = start + "".join(random.choices(TEXT_PIECES, k=random.randint(1, 5)))
+        try:
+            command = parse(line)
+        except LanguageError:
+            continue
+        accepted += 1
+        assert parse(print_command(command)) == command, line
+    assert accepted > 500

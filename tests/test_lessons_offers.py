@@ -29,11 +29,19 @@ def test_what_a_step_keeps_for_later_is_refused(tmp_path: Path) -> None:
     """A step refuses the commands and settings it locks, however they're typed, and allows all others."""
     play = opened(library(tmp_path, KEPT))
     assert document(play)["offers"] == {"lock": ["kill", "set replication"], "only": None}
-    for text in ("kill A", "KILL leader", "set  replication quorum"):
+    for text in ("kill A", "KILL leader", "crash A;", "set  replication quorum", "replication=sync"):
         with pytest.raises(CommandRefused, match="in this step yet"):
             play.command(text)
     play.command("set failover manual")
     play.command("pause B")
+
+
+def test_a_list_of_nodes_is_checked_node_by_node(tmp_path: Path) -> None:
+    """A node that a step protects can't be killed together with another one."""
+    play = opened(library(tmp_path, KEPT.replace("lock: [kill,", "lock: [pause A,")))
+    with pytest.raises(CommandRefused, match="You can't use pause A"):
+        play.command("freeze B, A")
+    play.command("freeze B, C")
 
 
 def test_what_a_task_refuses_is_told_to_the_page(tmp_path: Path) -> None:

@@ -73,13 +73,15 @@ def test_standbys_are_listed_in_postgresqls_grammar(written, shown):
         ("postgresql", "set synchronus_commit on", "unrecognized .* Did you mean synchronous_commit"),
         ("postgresql", "set heartbeat-interval 50", "unrecognized configuration parameter"),
         ("postgresql", f"set {STANDBYS} 'FIRST 0 (b)'", "invalid value"),
-        ("postgresql", f"set {STANDBYS} FIRST 1 (b)", "put it in quotes"),
+        ("postgresql", f"set {STANDBYS} 'FIRST 1' (b)", "put it in quotes"),
         ("postgresql", f"set {STANDBYS} s1", "called a, b, c"),
         ("postgresql", "set replication quorum", f"Use its setting {STANDBYS}"),
         ("postgresql", "set semi-sync-timeout 1s", "has no way"),
         ("postgresql", "set system raft", "when a run starts"),
-        ("postgresql", "set synchronous_commit = on", "Leave out '='"),
-        ("mysql", "set sync_binlog 1", "a real setting, but it isn't modelled"),
+        ("postgresql", "max_standby_streaming_delay = 30s", "a real setting, but it isn't modelled"),
+        ("postgresql", "set wal_log_hints off", "isn't modelled. The simulator always behaves as if it's on"),
+        ("postgresql", "set gtid_mode ON", "unrecognized configuration parameter"),
+        ("mysql", "set sync_binlog 0", "a real setting, but it isn't modelled"),
         ("raft", "set election-timeout 400", "5 times"),
         ("raft", "set election-timeout 1min", "50000"),
         ("textbook", "set synchronous_commit on", "no setting called synchronous_commit"),
@@ -155,8 +157,31 @@ def test_help_and_refusals_lead_to_a_system_and_its_real_defaults():
     assert all(name in help_text("systems") for name in SYSTEMS)
     assert "heartbeat-interval: a time in ms (default 100)" in help_text("etcd")
     assert "OFF | ON (default OFF)" in help_text("rpl_semi_sync_replica_enabled")
-    with pytest.raises(CommandRefused, match="For etcd, write raft"):
-        Run(settings={"system": "etcd"})
+    with pytest.raises(CommandRefused, match="For MariaDB, write mariadb"):
+        Run(settings={"system": "maria"})
+
+
+@pytest.mark.parametrize(
+    ("typed", "name"), [("etcd", "raft"), ("PostgreSQL", "postgresql"), ("postgres", "postgresql")]
+)
+def test_a_system_is_known_by_its_usual_names(typed, name):
+    for run in (
+        Run(settings={"system": typed}),
+        Run(scenario=read_scenario(f"system: {typed}\nscript: []", "a")),
+    ):
+        assert run.system.name == run.state["run"]["system"] == name
+
+
+@pytest.mark.parametrize(
+    "system", [each for each in SYSTEMS.values() if each.assumed], ids=lambda each: each.name
+)
+def test_a_setting_that_the_model_assumes_is_accepted_and_changes_nothing(system):
+    values = "".join(f"\n  {name}: {texts[0]}" for name, texts in system.assumed.items())
+    run = Run(scenario=read_scenario(f"system: {system.name}\nsettings:{values}\nscript: []", "a"))
+    for name, texts in system.assumed.items():
+        run.command(f"{name} = {texts[-1]}")
+    assert run.simulation.settings == system.defaults
+    assert read_link(write_link(shared_run(run))).commands == tuple(run.commands)
 
 
 def test_captions_use_the_systems_words():

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from server.cluster.messages import Address, ClientId
 
 Selector = str
-"""A node's letter, or `leader`, `followers`, `freshest`, `stalest`."""
+"""A node's letter, or `leader`, `followers`, `freshest`, `stalest`; or several of them: `A,B`."""
 
 
 class CommandRefused(Exception):
@@ -150,7 +150,8 @@ class Heal(Command):
 class SetLatency(Command):
     """`latency A -> B 400ms`, `latency A B 400ms`, `latency all 50ms`, `latency clients 50ms`.
 
-    `source` is `all` or `clients` when no pair is named; `target` is then `None`."""
+    `source` is `all` or `clients` when no pair is named; `target` is then `None`. A `target` of `others`
+    is every node but the source."""
 
     source: Address
     target: Address | None

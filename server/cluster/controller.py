@@ -569,6 +569,9 @@ class Controller:
         nodes = self.simulation.nodes
         if selector in nodes:
             return [nodes[selector]]
+        if "," in selector:
+            named = (node.name for each in selector.split(",") for node in self._nodes(each, shard))
+            return [nodes[name] for name in dict.fromkeys(named)]
         leader, placement = self.simulation.leader(shard), self.simulation.placements[shard]
         if selector == "leader":
             if leader is None:
@@ -634,7 +637,8 @@ class Controller:
     def _pairs(self, source: Address, target: Address, one_way: bool) -> list[tuple[Address, Address]]:
         pairs: list[tuple[Address, Address]] = []
         for one in self._ends(source):
-            for other in self._ends(target):
+            others = [name for name in self.simulation.nodes if name != one]
+            for other in others if target == "others" else self._ends(target):
                 if one == other:
                     refuse(f"There is no link from {_spoken(one)} to itself: name two different ends.")
                 if one.isdigit() and other.isdigit():

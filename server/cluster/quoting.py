@@ -40,6 +40,11 @@ def invisible_character(text: str) -> str | None:
     return f"U+{ord(match[0]):04X}" if match else None
 
 
+def alphabetical(key: str) -> str:
+    """Return the form by which keys are sorted into ranges: lower case, and with é as e."""
+    return re.sub("[\u0300-\u036f]", "", unicodedata.normalize("NFD", key.lower()))
+
+
 def _is_word(text: str) -> bool:
     if not text.isascii():  # Devanagari and Thai write vowels as marks, which \w doesn't match.
         text = text[0] + "".join(each for each in text[1:] if unicodedata.category(each)[0] != "M")

@@ -2,8 +2,9 @@
 
 Buttons, palette, lessons, scenario files, permalinks and the headless runner all use lines that `parse`
 reads and `print_command` writes. `cursor` splits a line into words, `grammar` has the table of commands,
-`slots` reads their arguments, and `lines` ties it all together. `expressions` compiles the condition after
-`expect`, `evaluation` runs it, and `vocabulary` lists the names it can use.
+`spellings` the other ways to say them, and `lines` ties it all together. `slots` lists the arguments, which
+`texts`, `amounts`, `ends` and `settings` read. `expressions` compiles the condition after `expect`,
+`evaluation` runs it, and `vocabulary` lists the names it can use.
 
 >>> parse("write x 1 by 2")
 Write(key='x', value='1', client='2', to=None, replication=None)
@@ -18,10 +19,10 @@ from server.language.evaluation import Expression, Watch
 from server.language.expressions import compile_condition, compile_expression
 from server.language.grammar import Directive, Expect, Wait, WaitUntil, grammar
 from server.language.help import help_text, main
-from server.language.lines import Completion, complete, parse, print_command
+from server.language.lines import Completion, complete, parse, parse_saved, print_command
 from server.language.matches import Match, compile_match
-from server.language.slots import print_value, read_setting
-from server.language.words import LanguageError, read_time, spoken_time
+from server.language.settings import print_value, read_setting
+from server.language.words import LanguageError, evened, read_time, spoken_time
 
 __all__ = [
     "Completion",
@@ -37,10 +38,12 @@ __all__ = [
     "compile_expression",
     "compile_match",
     "complete",
+    "evened",
     "grammar",
     "help_text",
     "main",
     "parse",
+    "parse_saved",
     "print_command",
     "print_value",
     "read_setting",

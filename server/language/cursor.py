@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from server.cluster.messages import ACTORS
 from server.language.typography import ARROW, IN_QUOTES, SPACE, plain
@@ -17,6 +17,10 @@ from server.systems import TEXTBOOK, System
 
 _WORD = re.compile(rf"{ARROW}|[|;]|(?:{IN_QUOTES}|(?!{ARROW})[^{SPACE}|;])+")
 _QUOTED_OR_COMMENT = re.compile(rf"{IN_QUOTES}|(?P<comment>(?<![^{SPACE};])#.*)", re.DOTALL)
+
+
+Values = tuple[Any, ...]
+"""The values of a slot's fields, in order."""
 
 
 class Word(NamedTuple):
@@ -80,11 +84,18 @@ class Cursor:
         self.next += 1
         return True
 
-    def split(self, sign: str) -> None:
-        """Make each `sign` in the next word a word of its own, unless it's in quotes: `x=1`, `A,B`."""
+    def skip(self, *small_words: str) -> bool:
+        """Skip any of these words, which completion doesn't offer. Return whether there was one."""
+        first = self.next
+        while (word := self.peek()) is not None and word.text.lower() in small_words:
+            self.next += 1
+        return self.next > first
+
+    def split(self, signs: str) -> None:
+        """Split the next word at each of these signs that isn't in quotes: `x=1` becomes `x`, `=`, `1`."""
         word = self.peek()
         if word is not None:
-            parts = re.finditer(f"{sign}|(?:{IN_QUOTES}|[^{sign}])+", word.text)
+            parts = re.finditer(f"[{signs}]|(?:{IN_QUOTES}|[^{signs}])+", word.text)
             self.words[self.next : self.next + 1] = [_word(part[0], word.at + part.start()) for part in parts]
 
     def literal(self, literal: str) -> None:

@@ -17,6 +17,7 @@ from server.cluster.settings import NODE_LETTERS, SETTINGS
 from server.language import evaluation
 from server.language.evaluation import COMPARISONS, Expression, Part, Run, Watch, constant
 from server.language.facts import Facts
+from server.language.spellings import ROLES
 from server.language.typography import text_of
 from server.language.vocabulary import (
     CALLS,
@@ -35,7 +36,16 @@ from server.language.vocabulary import (
     TRUTH,
     Kind,
 )
-from server.language.words import LanguageError, Token, TokenReader, read_time, shown, suggestion
+from server.language.words import (
+    LanguageError,
+    Token,
+    TokenReader,
+    TwoReadings,
+    check_number,
+    read_time,
+    shown,
+    suggestion,
+)
 
 
 def compile_expression(text: str) -> Expression:
@@ -60,6 +70,7 @@ _CONSTANTS: dict[str, tuple[Kind, Any]] = {
     "off": (TRUTH, False),
 }  # fmt: skip
 _QUOTE_HINT = ' If that\'s part of a key or value, use quotes: store(A)."my-key".'
+_SYNONYMS = {**ROLES, "null": "none", "nil": "none"}
 _LETTERS = tuple(NODE_LETTERS)
 _ROLES = tuple(name for name, row in FACTS.items() if row.kind is NODE and not row.takes)
 _LISTS = tuple(name for name, row in FACTS.items() if row.kind in (NODES, OPERATIONS))
@@ -85,6 +96,8 @@ class ExpressionReader(TokenReader):
         self._item: tuple[int, Kind] | None = None
         """Inside `where(…)`: slot and kind of the item whose fields can be named without a dot."""
         self._watched: list[Watch] = []
+        self._texts: set[int] = set()
+        """The offsets of values that are compared as text, so that `2.000` is just those characters."""
         self._weight = 0
         """The longest time one evaluation takes, in microseconds."""
         self._times = 1
@@ -100,6 +113,9 @@ class ExpressionReader(TokenReader):
         part = self._settled(self._any_of())
         if self._peek().sort != "end":
             raise self._unexpected(f"after {shown(part.source)}")
+        for token in self._tokens:
+            if token.sort in ("number", "time") and token.at not in self._texts:
+                check_number(token.text, token.at)
         if is_condition:
             self._truth(part)
         else:
@@ -118,7 +134,7 @@ class ExpressionReader(TokenReader):
         self, word: str, inner: Callable[[], Part | Name], combine: Callable[[tuple[Run, ...]], Run]
     ) -> Part | Name:
         first = inner()
-        if self._peek(word).text != word:
+        if self._peek(word).text.lower() != word:
             return first
         parts = [self._truth(self._settled(first))]
         while self._accept(word):
@@ -154,15 +170,16 @@ class ExpressionReader(TokenReader):
         """Read the right side and return the comparison."""
         self._offer_choices(left)
         one, other = self._side_by_side(left, self._sum())
+        if sign.text in evaluation.EQUALITIES and TEXT in (one.kind, other.kind):
+            self._texts |= {one.at, other.at}
         run = evaluation.comparison(one, sign.text, other)
         if run is None:
+            self._check_comma()
             raise evaluation.cannot_compare(one, sign.text, other)
         return Part(TRUTH, run, one.at, f"{one.source} {sign.text} {other.source}")
 
     def _membership(self, left: Part | Name) -> Part | Name:
-        is_negated = self._peek("in").text == "not" and self._tokens[self._next + 1].text == "in"
-        if is_negated:
-            self._take()
+        is_negated = self._is_ahead(1, "in") and self._accept("not") is not None
         if self._accept("in") is None:
             return left
         found = self._among_choices(left) if self._accept("(") else self._among_list(self._settled(left))
@@ -255,8 +272,12 @@ class ExpressionReader(TokenReader):
         return literal
 
     def _word(self, token: Token) -> Part | Name:
-        word = token.text
-        self._weight += self._times * _WEIGHTS.get(word, 1)
+        word, lower = token.text, token.text.lower()
+        if lower == "none" or self._is_ahead(0, "(") or (lower in ("all", "any") and self._is_ahead(1, "in")):
+            word = ROLES.get(lower, lower)
+            token = token._replace(text=word)
+            self._respell(token.at, word)
+        self._weight += self._times * _WEIGHTS.get(lower, 1)
         if word in _CONSTANTS:
             kind, value = _CONSTANTS[word]
             return Part(kind, constant(value), token.at, word, True)
@@ -273,7 +294,7 @@ class ExpressionReader(TokenReader):
                 part = self._stored_key(owner)
                 continue
             fits = (*FIELDS.get(owner.kind, ()), *(("where",) if owner.kind.item else ()))
-            token = self._peek(*fits)
+            token = self._keyword(*fits)
             if token.sort != "word":
                 raise self._unexpected(f"after {shown(owner.source + '.')}", fits[:6])
             self._take()
@@ -295,7 +316,9 @@ class ExpressionReader(TokenReader):
     def _side_by_side(self, left: Part | Name, right: Part | Name) -> tuple[Part, Part]:
         """Return both sides of a comparison, with bare words resolved by the other side's kind."""
         if isinstance(left, Name) and isinstance(right, Name):
-            if self._resolved(left, None) is None and self._resolved(right, None) is not None:
+            other = self._resolved(right, None)
+            read = self._as_written if other is not None and other.kind is TEXT else self._resolved
+            if other is not None and read(left, None) is None:
                 right = self._settled(right)
             else:
                 left = self._settled(left)
@@ -305,7 +328,14 @@ class ExpressionReader(TokenReader):
         return left, self._settled(right, left.kind)
 
     def _resolved(self, name: Name, beside: Kind | None) -> Part | None:
-        """Return the meaning of a bare word here, or None."""
+        """Return the meaning of a bare word here, or None. Case only matters in text and variables."""
+        lower = name.word.lower()
+        for word in (name.word, lower, name.word.upper(), _SYNONYMS.get(lower, lower)):
+            if (part := self._as_written(Name(word, name.at), beside)) is not None:
+                return part
+        return None
+
+    def _as_written(self, name: Name, beside: Kind | None) -> Part | None:
         word, at = name
         if beside is not None and beside.choices:
             choice = next((item for item in beside.choices if item in (word, word.replace("_", "-"))), None)
@@ -320,6 +350,8 @@ class ExpressionReader(TokenReader):
             return Part(row.kind, evaluation.dotted_run(self._slot_reader(slot), row.read), at, word)
         if beside is TEXT:
             return Part(TEXT, constant(word), at, word, True)
+        if word in _CONSTANTS:
+            return Part(_CONSTANTS[word][0], constant(_CONSTANTS[word][1]), at, word, True)
         if word in FACTS and word not in _ASKED:
             return Part(FACTS[word].kind, FACTS[word].read, at, word)
         letter = word.upper() if beside in (NODE, END) else word
@@ -329,7 +361,14 @@ class ExpressionReader(TokenReader):
         """Return the part, with a bare word resolved. Raises `LanguageError` for an unknown word."""
         if isinstance(part, Part):
             return part
-        return self._resolved(part, beside) or self._refuse(part, beside)
+        found = self._resolved(part, beside) or self._refuse(part, beside)
+        if found.kind is TEXT and found.literal and _SYNONYMS.get(part.word.lower()) == "none":
+            fits = ("none", f'"{part.word}"')
+            says = f"{shown(part.word)} can be read two ways. Write none for no value, or {fits[1]} for text."
+            raise TwoReadings(says, *part, fits, fits[1])
+        if found.source != part.word:
+            self._respell(part.at, found.source)
+        return found
 
     def _refuse(self, name: Name, beside: Kind | None) -> Part:
         word, at = name
@@ -409,8 +448,7 @@ class ExpressionReader(TokenReader):
     def _argument(self, token: Token, kind: Kind) -> Part:
         if kind in (NODE, END):
             self._peek(*NODE_LETTERS[:3], *_ROLES)
-        if kind is END and self._peek().text in ACTORS:
-            actor = self._take()
+        if kind is END and self._peek().text.lower() in ACTORS and (actor := self._accept(*ACTORS)):
             return Part(END, constant(actor.text), actor.at, actor.text, True)
         part = self._settled(self._sum(), NODE if kind is END else kind)
         if kind is END and part.kind is NUMBER and part.literal:
@@ -465,7 +503,7 @@ class ExpressionReader(TokenReader):
         return Part(TRUTH, watch.value, token.at, source + ")")
 
     def _setting(self, token: Token) -> Part:
-        word = self._peek(*SETTINGS)
+        word = self._keyword(*SETTINGS)
         if word.sort != "word":
             raise self._unexpected("where a setting's name is expected")
         name = word.text.replace("_", "-")
@@ -489,7 +527,7 @@ class ExpressionReader(TokenReader):
             self._expect(")", source)
             return Part(NUMBER, lambda facts: facts.throughput(kind.text), token.at, f"{source})")
         self._expect(",", source)
-        share = self._take() if self._peek("mean", "95%").sort in ("word", "number") else self._peek()
+        share = self._take() if self._keyword("mean", "95%").sort in ("word", "number") else self._peek()
         percent = None if share.text == "mean" else _percent(share.text)
         if share.text != "mean" and percent is None:
             says = "latency(…) takes mean or a percentage from 1% to 100%."

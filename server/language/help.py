@@ -6,7 +6,7 @@ import sys
 
 from server.cluster.settings import SETTINGS, Setting, Settings
 from server.language.grammar import GROUPS, ROWS, Row
-from server.language.slots import print_value
+from server.language.settings import print_value
 from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION, Field
 from server.language.words import LanguageError, shown, suggestion
 from server.systems import PARAMETERS, SYSTEMS, System

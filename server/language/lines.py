@@ -7,17 +7,21 @@ from collections.abc import Iterable, Sequence
 from dataclasses import fields
 from typing import Any, NamedTuple
 
-from server.cluster.commands import Command
+from server.cluster.commands import CHANGES, Command
 from server.cluster.settings import LIMITS, NODE_LETTERS
 from server.language.cursor import Cursor, Word, without_comment
 from server.language.grammar import ROWS, Directive, Row, SlotFields, Tail
-from server.language.words import LanguageError, check_length, close_word, shown, suggestion
+from server.language.settings import is_assignment
+from server.language.spellings import respelled
+from server.language.typography import SPACE
+from server.language.words import LanguageError, TwoReadings, check_length, close_word, shown, suggestion
 from server.systems import TEXTBOOK, System
 
 _BY_WORD: dict[str, list[Row]] = {}
 for _row in ROWS:
     _BY_WORD.setdefault(_row.words[0], []).append(_row)
 _CLIENTS = tuple(str(number) for number in range(1, LIMITS.clients_max + 1))
+_ONE_COMMAND = "Only one command fits on a line. Send the commands one at a time."
 
 
 class Completion(NamedTuple):
@@ -34,12 +38,23 @@ def parse(text: str, system: System = TEXTBOOK) -> Command | Directive:
 
     The parameters of all systems are accepted; `system` only words the refusal of an unknown one."""
     check_length(text)
-    line = without_comment(text)
+    line = re.sub(f"[{SPACE};]+$", "", without_comment(text))
     lines = line.strip().splitlines()
     if len(lines) > 1:
         at = line.index(lines[0]) + len(lines[0])
-        raise LanguageError("Only one command fits on a line. Send the lines one at a time.", None, at)
-    return _read_line(Cursor(line, NODE_LETTERS, _CLIENTS, system), [])
+        raise LanguageError(_ONE_COMMAND, None, at)
+    return _read_any_spelling(Cursor(line, NODE_LETTERS, _CLIENTS, system), [])
+
+
+def parse_saved(text: str, system: System = TEXTBOOK) -> Command | Directive:
+    """Like `parse`, for a line that was saved: a word with two readings has the one it had back then."""
+    try:
+        return parse(text, system)
+    except TwoReadings as problem:
+        word, at = problem.word or "", problem.at or 0
+        if problem.saved is None or not text.startswith(word, at):
+            raise
+        return parse_saved(text[:at] + problem.saved + text[at + len(word) :], system)
 
 
 def print_command(command: Command | Directive) -> str:
@@ -64,6 +79,22 @@ def _printed(place: SlotFields, command: Command | Directive) -> str:
 
 
 # --- reading -------------------------------------------------------------------------------------
+
+
+def _read_any_spelling(cursor: Cursor, considered: list[Row]) -> Command | Directive:
+    """Read a line as the grammar spells it or, failing that, in one of its other spellings."""
+    words = list(cursor.words)
+    if (semicolon := next((word for word in words if word.text == ";"), None)) is not None:
+        raise LanguageError(f"{_ONE_COMMAND} In a key or value, a semicolon needs quotes.", *semicolon)
+    try:
+        return _read_line(cursor, considered)
+    except LanguageError:
+        cursor.words = words
+        other = [Word("set", 0), *words] if is_assignment(cursor.text) else respelled(cursor)
+        if other is None:
+            raise
+    cursor.words, cursor.next, cursor.barred, cursor.wanted, considered[:] = other, 0, {}, [], []
+    return _read_line(cursor, considered)
 
 
 def _read_line(cursor: Cursor, considered: list[Row]) -> Command | Directive:
@@ -151,13 +182,14 @@ def _surplus(row: Row, cursor: Cursor, left: list[Tail]) -> LanguageError:
     if barred is not None:
         return LanguageError(barred, *word, fits)
     more = f" You can add {' or '.join(fits)}, or end the line." if fits else " The command ends before it."
-    more += suggestion(word.text, fits)
+    is_text = issubclass(row.make, CHANGES) and len(left) == len(row.tails)
+    more += suggestion(word.text, fits) or " Put text with spaces in quotes." * is_text
     return LanguageError(f"{shown(word.text)} isn't allowed here.{more}", *word, fits)
 
 
 # --- completing ----------------------------------------------------------------------------------
 
-_CONDITION = re.compile(r"\s*(expect|wait\s+until)\s", re.IGNORECASE)
+_CONDITION = re.compile(r"\s*(expect|assert|wait\s+(?:until|for))\s", re.IGNORECASE)
 _PARTIAL_NAME = re.compile(r"([A-Za-z_]\w*)?$", re.ASCII)
 _PARTIAL_WORD = re.compile(r"[\w.%/-]*$")
 _SUGGESTIONS_MAX = 40
@@ -188,7 +220,7 @@ def complete(
     cursor, considered = Cursor(stem, nodes, clients, system), list[Row]()
     hint = ""
     try:
-        _read_line(cursor, considered)
+        _read_any_spelling(cursor, considered)
     except LanguageError as problem:
         if problem.word is not None and not (cursor.wanted and _is_at_end(problem, stem)):
             hint = problem.says

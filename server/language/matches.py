@@ -58,7 +58,7 @@ class MatchReader(ExpressionReader):
 
     def _resolved(self, name: Name, beside: Kind | None) -> Part | None:
         part = super()._resolved(name, beside)
-        is_ours = part is not None and (part.literal or name.word in self._variables)
+        is_ours = part is not None and (part.literal or part.source in self._variables)
         return part if is_ours else None
 
     def _refuse(self, name: Name, beside: Kind | None) -> Part:

@@ -10,7 +10,7 @@ from server.language.words import LanguageError, check_visible, shown
 
 RESERVED = ("by", "to", "from")
 """Keywords that start an optional part. As keys or values, they need quotes."""
-_SIGNS = ("->", "<->", "|", ";", "=")
+_SIGNS = ("->", "<->", "|", "=")
 
 
 def read_key(cursor: Cursor) -> str:

@@ -36,6 +36,15 @@ class LanguageError(CommandRefused):
         """Words that would be valid there."""
 
 
+class TwoReadings(LanguageError):
+    """A word that can be read two ways. `fits` has an unmistakable spelling of each."""
+
+    def __init__(self, says: str, word: str, at: int, fits: Iterable[str], saved: str | None) -> None:
+        super().__init__(says, word, at, fits)
+        self.saved = saved
+        """The word's meaning in a line that an earlier release saved; None if it was refused then, too."""
+
+
 def check_length(text: str) -> None:
     """Raise `LanguageError` if the text is too long."""
     if len(text) > TEXT_CHARACTERS_MAX:
@@ -80,15 +89,47 @@ def spoken_time(time_us: int) -> str:
 
 
 def read_time(word: str) -> int | None:
-    """Return the microseconds of `300ms`, `2s` or `1.5s`, or None if the word isn't a time."""
+    """Return the microseconds of `300ms`, `1.5 s`, `1,5s` or `90min`, or None if the word isn't a time."""
     match = _TIME.fullmatch(word)
-    if match is None:
+    if match is None or match[2].lower() not in TIME_UNITS_US or ("," in word and _THOUSANDS.match(word)):
         return None
-    time_us = Fraction(match[1]) * (MILLISECOND if match[2].lower() == "ms" else SECOND)
+    time_us = Fraction(match[1].replace(",", ".")) * TIME_UNITS_US[match[2].lower()]
     return int(time_us) if time_us.denominator == 1 else None
 
 
-_TIME = re.compile(rf"(\d{{1,{DIGITS_MAX}}}(?:\.\d{{1,6}})?)(ms|s)", re.ASCII | re.IGNORECASE)
+def check_number(word: str, at: int) -> None:
+    """Raise `TwoReadings` if a number's point or comma could also group thousands, as in `2.000/s`.
+
+    We print times and rates such as `2.654s`, but never with a zero at the end, so a point is only in doubt
+    before one. Clocks show seconds with three decimals, so `1.500s` isn't in doubt either."""
+    match = _THOUSANDS.match(word)
+    if match is None:
+        return
+    whole, mark, rest = match.groups()
+    unit = word[match.end() :]
+    in_seconds = TIME_UNITS_US.get(unit.strip().lower()) == SECOND
+    if mark == "." and not rest.endswith("000" if in_seconds else "0"):
+        return
+    small = f"{whole}.{rest}".rstrip("0").rstrip(".")
+    fits = (small + unit[:20], whole + rest + unit[:20])
+    says = f"{shown(word)} can be read two ways. Write {fits[0]} or {fits[1]}, whichever you mean."
+    raise TwoReadings(says, match[0], at, fits, small if mark == "." else None)
+
+
+TIME_UNITS_US = {
+    name: unit_us
+    for unit_us, names in (
+        (1, "us \u00b5s \u03bcs microsecond microseconds"),
+        (MILLISECOND, "ms msec millisecond milliseconds"),
+        (SECOND, "s sec secs second seconds"),
+        (60 * SECOND, "m min mins minute minutes"),
+        (3600 * SECOND, "h hr hrs hour hours"),
+    )
+    for name in names.split()
+}
+_UNIT = f"[{SPACE}]?((?i:{'|'.join(TIME_UNITS_US)}))"
+_TIME = re.compile(f"([0-9]{{1,{DIGITS_MAX}}}(?:[.,][0-9]{{1,6}})?){_UNIT}")
+_THOUSANDS = re.compile(r"([1-9][0-9]{0,2})([.,])([0-9]{3})(?![0-9.,])")
 
 
 # --- words ---------------------------------------------------------------------------------------
@@ -115,7 +156,7 @@ _LETTER = rf"(?:(?![{SPACE}{QUOTES}{DASHES}{''.join(SIGNS)}]|{ARROW})[^\x00-\x7f
 _TOKEN = re.compile(
     "|".join(
         (
-            rf"(?P<time>{_TIME.pattern}\b)",
+            rf"(?P<time>[0-9]{{1,{DIGITS_MAX}}}(?:\.[0-9]{{1,6}})?{_UNIT}\b)",
             r"(?P<number>[0-9]+(?:\.[0-9]+)?%?)",
             f"(?P<text>{IN_QUOTES}|'[^']*')",
             rf"(?P<word>(?i:{'|'.join(_HYPHENATED).replace('-', f'[-{DASHES}]')})\b"
@@ -144,12 +185,18 @@ def tokenised(text: str, start: int, end: int) -> list[Token]:
             hint = _SIGN_HINTS.get(text[at], "If it's part of a key or value, put that in quotes.")
             raise LanguageError(f"{shown(text[at])} isn't allowed in an expression. {hint}", text[at], at)
         sort = match.lastgroup if match.lastgroup is not None else "time"
-        check_visible(match[0], match[0], at)
-        spelling = in_quotes(text_of(match[0])) if sort == "text" else text_of(plain(match[0]))
+        bare = re.sub(f"[{SPACE}]", "", plain(match[0]))
+        spelling = in_quotes(text_of(match[0])) if sort == "text" else text_of(bare)
+        check_visible(spelling, match[0], at)
         tokens.append(Token(sort, SIGNS.get(spelling, spelling), at, is_spaced))
         at, is_spaced = match.end(), False
     tokens.append(Token("end", "", end))
     return tokens
+
+
+def evened(text: str) -> str:
+    """Return the text with runs of white space outside quotes collapsed to one space."""
+    return re.sub(f"({IN_QUOTES})|[{SPACE}]+", lambda match: match[1] or " ", text).strip()
 
 
 class TokenReader:
@@ -180,15 +227,43 @@ class TokenReader:
         self._next += 1
         return token
 
+    def _respell(self, at: int, text: str) -> None:
+        """Give the token at this offset its canonical spelling."""
+        self._tokens = [token._replace(text=text) if token.at == at else token for token in self._tokens]
+
+    def _keyword(self, *fits: str) -> Token:
+        """Return the next token in lower case, where it can't be a key, a value or a variable."""
+        token = self._peek(*fits)
+        if token.sort == "word" and not token.text.islower():
+            self._respell(token.at, token.text.lower())
+        return self._tokens[self._next]
+
+    def _is_ahead(self, count: int, text: str) -> bool:
+        """Return whether the token this far after the next one is a certain sign or word."""
+        return any(token.text.lower() == text for token in self._tokens[self._next + count :][:1])
+
     def _accept(self, *texts: str) -> Token | None:
-        """Take the next token if it's one of these signs or words; else return None."""
-        return self._take() if self._peek(*texts).text in texts else None
+        """Take the next token if it's one of these signs or words, in any case; else return None."""
+        if self._peek(*texts).text.lower() not in texts:
+            return None
+        self._keyword()
+        return self._take()
+
+    def _check_comma(self) -> None:
+        """Raise `LanguageError` if the next token is a comma in a number, as in `2,000` or `1,5s`."""
+        around = self._tokens[max(self._next - 1, 0) : self._next + 2]
+        number = "".join(" " * token.is_spaced + token.text for token in around).strip()
+        if re.fullmatch(r"[0-9]+,[0-9]\S*", number) and self._is_ahead(0, ","):
+            check_number(number, around[0].at)
+            says = f"In an expression, a comma separates values. Write {number[:30].replace(',', '.')}."
+            raise LanguageError(says, number, around[0].at)
 
     def _expect(self, sign: str, after: str) -> None:
         if self._accept(sign) is None:
             raise self._unexpected(f"after {shown(after)}", (sign,))
 
     def _unexpected(self, where: str, fits: tuple[str, ...] = ()) -> LanguageError:
+        self._check_comma()
         token = self._peek()
         needed = f" Expected {' or '.join(map(shown, fits))}." if fits else ""
         if token.sort == "end":

@@ -7,8 +7,10 @@ leaves the other settings free. Lines are normalised first, so another spelling 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
 
-from server.cluster.commands import Command, CommandRefused
+from server.cluster.commands import CommandRefused
 from server.language import parse, print_command
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.task import Task
@@ -26,12 +28,13 @@ def locked(setup: Setup | None, text: str) -> str | None:
 
 def _outside(text: str, barred: Sequence[str], open_to: Sequence[str] | None) -> str | None:
     """Return the words that make `text` off limits, or `None` if it's allowed."""
-    words = _words(text)
-    for entry in barred:
-        if _begins(words, entry):
-            return entry
-    if open_to is not None and not any(_begins(words, entry) for entry in open_to):
-        return words[0] if words else ""
+    for line in single_commands(text):
+        words = line.lower().split()
+        for entry in barred:
+            if _begins(words, entry):
+                return entry
+        if open_to is not None and not any(_begins(words, entry) for entry in open_to):
+            return words[0] if words else ""
     return None
 
 
@@ -40,9 +43,13 @@ def _begins(words: list[str], entry: str) -> bool:
     return words[: len(named)] == named
 
 
-def _words(text: str) -> list[str]:
+def single_commands(text: str) -> list[str]:
+    """Return the canonical lines that a text stands for: `crash A, B` is `kill A` and `kill B`."""
     try:
-        action = parse(text)
+        action: Any = parse(text)
     except CommandRefused:
-        return text.lower().split()
-    return (print_command(action) if isinstance(action, Command) else text).lower().split()
+        return [text]
+    nodes = (getattr(action, "node", None) or "").split(",")
+    if len(nodes) == 1:
+        return [print_command(action)]
+    return [print_command(replace(action, node=node)) for node in nodes]

@@ -211,6 +211,8 @@ class RealCluster(ABC):
         """Return the nodes that a letter or a role names. Raises `CommandRefused`."""
         if selector in self.nodes:
             return [selector]
+        if "," in selector:
+            return list(dict.fromkeys(node for each in selector.split(",") for node in self.select(each)))
         leader = self.leader()
         if selector == "leader":
             return [leader or refuse("There's no leader right now. Name a node instead.")]

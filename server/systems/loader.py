@@ -60,10 +60,14 @@ PARAMETERS: dict[str, Parameter] = {
 }
 """The parameters of all systems. A line is parsed before it's known which system will get it."""
 
+_BY_ANY_NAME = {
+    name.lower(): each for each in SYSTEMS.values() for name in (each.name, each.title, *each.aliases)
+}
+
 
 def system_named(name: object) -> System:
-    """Return a system. Raises `CommandRefused` if there's none with this name."""
-    system = SYSTEMS.get(name) if isinstance(name, str) else None
+    """Return a system by its name, title or alias, in any case. Raises `CommandRefused` if there's none."""
+    system = _BY_ANY_NAME.get(name.strip().lower()) if isinstance(name, str) else None
     if system is None:
         text = str(name)[:40]
         meant = [each for each in SYSTEMS.values() if each.title.lower().startswith(text.lower())]

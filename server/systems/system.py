@@ -22,6 +22,13 @@ _REFUSALS = {
 }
 
 
+def _as_number(text: str) -> str:
+    """Return a value in lower case, with 1 and 0 for the words of a switch."""
+    return {"on": "1", "true": "1", "yes": "1", "off": "0", "false": "0", "no": "0"}.get(
+        text.lower(), text.lower()
+    )
+
+
 @dataclass(frozen=True, slots=True)
 class ConfigurationFile:
     """The syntax of one of a system's configuration files."""
@@ -76,6 +83,10 @@ class System:
     parameters: Mapping[str, Parameter] = field(default_factory=dict)
     other_parameters: Sequence[str] = ()
     """Well-known settings that the simulator lacks. A refusal mustn't say that they don't exist."""
+    assumed: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """Settings that the simulator lacks, with the values that it behaves like anyway. Those are accepted."""
+    aliases: Sequence[str] = ()
+    """Other names for the system, besides its title."""
     per_write: Mapping[str, str] = field(default_factory=dict)
     """The system's words for `write x 1 as …`, each with the cluster's word."""
     conflicts: Sequence[Conflict] = ()
@@ -144,6 +155,8 @@ class System:
 
     def spelled(self, name: str, value: Value) -> str:
         """Return a parameter's value as a real server takes it: `2000` for `2s`. Raises `CommandRefused`."""
+        if name in self.assumed:
+            raise CommandRefused(f"{name} can't be changed on these servers.")
         settings = {each: self.defaults.value(each) for each in SETTINGS} | self._changes(name, value)
         return str(self.parameters[name].from_settings(settings))
 
@@ -154,10 +167,12 @@ class System:
             )
         if name in SETTINGS:
             return {name: value}
+        text = str(value).lower() if isinstance(value, bool) else str(value).strip()
+        if _as_number(text) in map(_as_number, self.assumed.get(name, ())):
+            return {}
         parameter = self.parameters.get(name)
         if parameter is None:
             raise CommandRefused(self.unknown(name))
-        text = str(value).lower() if isinstance(value, bool) else str(value).strip()
         try:
             return parameter.to_settings(text)
         except BadValue as problem:
@@ -172,8 +187,10 @@ class System:
         if not self.parameters:
             return f"There is no setting called {name} in the textbook cluster."
         says = {**_REFUSALS, **self.refusals}["unknown"].format(name=name, title=self.title)
-        if name.lower() in self.other_parameters:
+        if name.lower() in (*self.other_parameters, *self.assumed):
             says = f"{name} is a real setting, but it isn't modelled."
+        if name in self.assumed:
+            return f"{says} The simulator always behaves as if it's {self.assumed[name][0]}."
         return f"{says} The simulator has these settings of {self.title}: {', '.join(self.parameters)}."
 
     def _changed(self, before: Settings, changes: Values) -> Settings:
@@ -216,7 +233,16 @@ class System:
 
     def describe(self) -> dict[str, Any]:
         """Return what pages show about the system."""
-        hidden = ("parameters", "other_parameters", "conflicts", "refusals", "files", "settings")
+        hidden = (
+            "parameters",
+            "other_parameters",
+            "assumed",
+            "aliases",
+            "conflicts",
+            "refusals",
+            "files",
+            "settings",
+        )
         parameters = [
             {
                 **{

@@ -9,6 +9,8 @@ from functools import lru_cache
 from string import ascii_lowercase
 from typing import Any, NamedTuple
 
+from server.cluster.quoting import alphabetical
+
 RING_POINTS = 200
 """The default number of points per shard. With only one, some shards get three times their share."""
 _HASH_BYTES = 8
@@ -36,7 +38,7 @@ class Routing(NamedTuple):
         if self.sharding == "hash":
             return _hash(key) % self.shards
         if self.sharding == "range":
-            return bisect_right(self.boundaries(), key.lower())
+            return bisect_right(self.boundaries(), alphabetical(key), key=alphabetical)
         # A key belongs to the next point on the ring, so a new shard's points take keys only from their
         # neighbours (Karger et al. 1997).
         ring = self.ring()

@@ -1,0 +1,178 @@
+"""Nodes, clients and links in a command, by letter or in any system's words for roles."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from server.cluster.messages import ACTORS
+from server.cluster.settings import LIMITS, NODE_LETTERS
+from server.language.cursor import Cursor, Values, Word, wrong
+from server.language.spellings import NODE_NOUNS, ROLES
+from server.language.words import LanguageError, shown
+
+ONE = ("leader", "freshest", "stalest")
+SEVERAL = ("leader", "followers", "freshest", "stalest")
+_CLIENTS = tuple(str(number) for number in range(1, LIMITS.clients_max + 1))
+_LETTER_NOUN = f"a node's letter, A to {NODE_LETTERS[-1]}"
+_NODE_NOUN = f"a node: A to {NODE_LETTERS[-1]}, leader, followers, freshest or stalest"
+
+
+def _take_node(cursor: Cursor, noun: str, fits: tuple[str, ...]) -> tuple[Word, str]:
+    """Return the word that names a node, and its letter or role in the textbook's spelling."""
+    cursor.skip("the", *NODE_NOUNS)
+    cursor.split(",-")
+    word = cursor.take(noun, fits)
+    if word.text.upper() in tuple(NODE_LETTERS):
+        return word, word.text.upper()
+    role = ROLES.get(word.text.lower(), word.text.lower())
+    if role in ("freshest", "stalest"):
+        cursor.skip(*(each for each, meaning in ROLES.items() if meaning == "follower"))
+    return word, "freshest" if role == "follower" else role
+
+
+def read_letter(cursor: Cursor) -> str:
+    """Read a node's letter."""
+    word, name = _take_node(cursor, _LETTER_NOUN, tuple(NODE_LETTERS))
+    if name not in tuple(NODE_LETTERS):
+        raise wrong(word, _LETTER_NOUN, NODE_LETTERS)
+    return name
+
+
+def selector_reader(roles: tuple[str, ...]) -> Callable[[Cursor], str]:
+    """Return a reader for a node's letter or one of these roles."""
+    noun = f"a node: A to {NODE_LETTERS[-1]}, {', '.join(roles[:-1])} or {roles[-1]}"
+
+    def read(cursor: Cursor) -> str:
+        fits = (*cursor.nodes, *roles)
+        cursor.skip("to", "the")
+        ahead = cursor.words[cursor.next : cursor.next + 2]
+        if len(ahead) == 2 and ROLES.get(ahead[0].text.lower()) == "follower" and _is_letter(ahead[1]):
+            cursor.next += 1  # In `replica B`, the letter says which one.
+        word, name = _take_node(cursor, noun, fits)
+        if name in (*NODE_LETTERS, *roles):
+            return name
+        if name == "followers":
+            raise LanguageError(f"Name a single node here: {shown(word.text)} can be several.", *word, fits)
+        raise wrong(word, noun, fits)
+
+    return read
+
+
+def read_nodes(cursor: Cursor) -> str:
+    """Read one selector or a list, `A, B and C`, and return it as the cluster takes it: `A,B,C`."""
+    read = selector_reader(SEVERAL)
+    names = [read(cursor)]
+    while True:
+        cursor.split(",")
+        if not cursor.skip(",", "and") and not (len(names[-1]) == 1 and _is_letter(cursor.peek())):
+            return ",".join(dict.fromkeys(names))
+        names.append(read(cursor))
+
+
+def _is_letter(word: Word | None) -> bool:
+    return word is not None and word.text.upper().partition(",")[0] in tuple(NODE_LETTERS)
+
+
+def read_client(cursor: Cursor) -> str:
+    """Read a client's number, with or without the word client."""
+    noun = f"a client's number, 1 to {LIMITS.clients_max}"
+    cursor.skip("client")
+    cursor.split(",")
+    word = cursor.take(noun, cursor.clients)
+    if word.text not in _CLIENTS:
+        raise wrong(word, noun, cursor.clients)
+    return word.text
+
+
+def read_end(cursor: Cursor, more: tuple[str, ...] = ()) -> str:
+    """Read one end of a link: a letter, a role, `client 1`, another actor, or one of the words in `more`."""
+    noun = f"{_NODE_NOUN}, or a client, such as client 1"
+    fits = (*cursor.ends, *SEVERAL, "client", *more)
+    word, name = _take_node(cursor, noun, fits)
+    if name == "client":
+        return read_client(cursor)
+    if name in _CLIENTS:
+        says = f"{shown(word.text)} isn't a node. For the client, write client {word.text}."
+        raise LanguageError(says, *word, ("client",))
+    if name in (*NODE_LETTERS, *SEVERAL, *ACTORS, *more):
+        return name
+    raise wrong(word, noun, fits)
+
+
+def show_end(end: str) -> str:
+    """Return `A`, or `client 1` for a client."""
+    return f"client {end}" if end.isdigit() else end
+
+
+def read_pair(cursor: Cursor, needs_arrow: bool = False, more: tuple[str, ...] = ()) -> Values:
+    """Read a link: its two ends, and whether only one direction is meant. `more` is for the second end."""
+    cursor.skip("the", "link", "between", "from")
+    source = read_end(cursor)
+    joint = cursor.peek()
+    says_to = cursor.skip("to")
+    if needs_arrow and not says_to:
+        cursor.literal("->")
+    one_way = needs_arrow or cursor.accept("->")
+    if not one_way:
+        cursor.split(",")
+        cursor.skip(",", "and", "from", "-", "<->")
+    first_word = cursor.peek()
+    target = read_end(cursor, more)
+    if says_to and not one_way and joint is not None:
+        fits = [show_pair((source, target, each)) for each in (True, False)]
+        says = f"Write {fits[0]} for that direction only, or {fits[1]} for both directions."
+        raise LanguageError(says, *joint, fits)
+    problem = None
+    if source == target:
+        problem = f"{show_end(source)[0].upper()}{show_end(source)[1:]} can't have a link to itself."
+    elif source.isdigit() and target.isdigit():
+        problem = "Clients don't talk to each other. One end must be a node."
+    if problem is not None and first_word is not None:
+        raise LanguageError(problem, *first_word, cursor.nodes)
+    return source, target, one_way
+
+
+def show_pair(values: Values) -> str:
+    """Return `A B`, or `A -> B` for one direction."""
+    source, target, one_way = values
+    return f"{show_end(source)} {'-> ' if one_way else ''}{show_end(target)}"
+
+
+def read_links(cursor: Cursor) -> Values:
+    """Read a link, `all` or `clients`. In `A others`, the second end is every other node."""
+    for word in ("all", "clients"):
+        if cursor.accept(word):
+            return word, None, False
+    return read_pair(cursor, more=("others",))
+
+
+def show_links(values: Values) -> str:
+    """Return a link, `all` or `clients`."""
+    return str(values[0]) if values[1] is None else show_pair(values)
+
+
+def read_groups(cursor: Cursor) -> Values:
+    """Read the sides of a partition."""
+    groups: list[tuple[str, ...]] = []
+    members: list[str] = []
+    while True:
+        fits = (*cursor.ends, *SEVERAL, "client", *(("|",) if members else ()))
+        word = cursor.peek(fits if members or groups else ())
+        if members and (word is None or word.text.lower() in ("|", "from")):
+            groups.append(tuple(members))
+            members = []
+            if not (cursor.accept("|") or cursor.skip("from")):
+                return (tuple(groups),)
+            continue
+        if members:
+            cursor.skip(",", "and")
+        end = read_end(cursor)
+        if end in members or any(end in group for group in groups):
+            assert word is not None
+            raise LanguageError(f"{show_end(end)} is named twice. It can only be on one side.", *word)
+        members.append(end)
+
+
+def show_groups(values: Values) -> str:
+    """Return the sides of a partition, with bars between them."""
+    return " | ".join(" ".join(show_end(end) for end in group) for group in values[0])
