@@ -81,8 +81,8 @@ def test_later_expectations_are_judged_after_one_has_failed(scenario_file: Write
 
 REFUSED = {
     "unknown field": ("sead: 7", "there is no field 'sead'"),
-    "not YAML": ("title: [", "line 1: this is not YAML"),
-    "tab": ("script:\n\t- write x 1", "line 2: this is not YAML"),
+    "not YAML": ("title: [", "line 1: this isn't valid YAML"),
+    "tab": ("script:\n\t- write x 1", "line 2: this isn't valid YAML: this line begins with a tab"),
     "not a mapping": ("- write x 1", "a scenario is a mapping"),
     "empty": ("", "a scenario is a mapping"),
     "bad system": ("system: oracle", "system: there's no system 'oracle'. Systems: textbook,"),
@@ -91,7 +91,7 @@ REFUSED = {
     "seed a fraction": ("seed: 1.5", "seed: a whole number"),
     "seed a switch": ("seed: yes", "seed: a whole number"),
     "seed too large": (f"seed: {10**30}", "seed: a whole number"),
-    "title a number": ("title: 7", "title: this must be a text"),
+    "title a list": ("title: [7]", "title: this must be a text"),
     "title too long": ("title: " + "long " * 500, "title: this must be a text of at most 2,000 characters."),
     "settings a list": ("settings: [flush]", "settings: this must be a mapping"),
     "unknown setting": ("settings: {flsh: 5ms}", "flsh"),
@@ -119,8 +119,8 @@ REFUSED = {
         "a: &a [x]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b,*b,*b,*b,*b,*b]\nscript: *c",
         "line 1: a scenario can't use YAML references (& and *). Write the value out instead.",
     ),
-    "deeply nested": ("script: " + "[" * 1_000, "this is not YAML"),
-    "python object": ("title: !!python/object/apply:os.getcwd []", "this is not YAML"),
+    "deeply nested": ("script: " + "[" * 1_000, "nested too deeply"),
+    "python object": ("title: !!python/object/apply:os.getcwd []", "a text that begins with ! needs quotes"),
 }
 
 

@@ -339,9 +339,9 @@ def test_more_commands_than_a_file_holds_are_refused() -> None:
 
 
 HOSTILE = {
-    "a date that is none": ("title: 2001-99-99", "not YAML"),
-    "a number that is too long": ("seed: " + "9" * 5_000, "not YAML"),
-    "nested without end": ("[" * 3_000, "not YAML"),
+    "a date that is none": ("seed: 2001-99-99", "seed: a whole number"),
+    "a number that is too long": ("seed: " + "9" * 5_000, "seed: a whole number"),
+    "nested without end": ("[" * 3_000, "nested too deeply"),
     "many lines from few letters": (
         "a: &a [" + ",".join(["write x 1"] * 1_000) + "]\n",
         "line 1: a scenario can't use YAML references",
@@ -350,7 +350,7 @@ HOSTILE = {
         "script:\n- {at: 1s, do: &a [" + ", ".join(["write x 1"] * 900) + "]}\n" + "- {at: 1s, do: *a}\n" * 5,
         "line 2: a scenario can't use YAML references",
     ),
-    "a Python object": ("title: !!python/object/apply:os.system [ls]", "not YAML"),
+    "a Python object": ("title: !!python/object/apply:os.system [ls]", "isn't valid YAML"),
     "no mapping": ("- a", "a scenario is a mapping"),
     "nothing": ("", "a scenario is a mapping"),
     "after without a number": ("script: [{at: 1s, after: soon, do: kill A}]", "after takes the number"),

@@ -68,7 +68,7 @@ def test_every_combination_gets_every_seed() -> None:
 )
 def test_a_bad_file_is_refused_before_anything_runs(text: str, says: str) -> None:
     """The refusal names the file and what's wrong."""
-    with pytest.raises(CommandRefused, match=f"^mine: .*{says}"):
+    with pytest.raises(CommandRefused, match=rf"^mine, line \d: .*{says}"):
         read_sweep(text if text.startswith("vary") else f"vary: {{nodes: [3]}}\n{text}", "mine")
 
 

@@ -186,7 +186,8 @@ def test_a_fault_of_a_scene_is_named_with_the_lesson(tmp_path: Path) -> None:
         in page
     )
     (tmp_path / "scenes/plain.yaml").write_text("title: Plain\nsettings: { nodes: 99 }\n")
-    assert "can't be read. plain.yaml: '99' is out of range" in unescape(browser.get("/lessons/small").text)
+    page = unescape(browser.get("/lessons/small").text)
+    assert "can't be read. plain.yaml, line 2: '99' is out of range" in page
     (tmp_path / "scenes/plain.yaml").write_text(SCENE)
     assert browser.get("/lessons/small").status_code == 200
 

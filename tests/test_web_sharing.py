@@ -182,6 +182,7 @@ def test_a_link_shows_a_moment(rooms: Rooms, tab: SocketIOTestClient, browser: F
     history = browser.get("/history.json").get_json()
     assert [step["sequence"] for step in history["steps"]] == list(range(frame["sequence"] + 1))
     look = ask(tab, "share", look_us=600_000)["link"]
+    look = re.sub("&digest=[0-9a-f]{6}", "", look)
     assert look == "v=1&seed=7&set=fencing:off&do=500:write+x+1&end=2499.5&look=600"
     assert "already happened" in ask(tab, "share", look_us=2_499_501)["says"]
     assert ask(tab, "playback", action="play") == {"ok": True}
@@ -367,14 +368,14 @@ def test_a_scenario_file_begins_a_new_run(
     ("body", "words"),
     [
         (b"script: [kil A]", "There is no command 'kil'. Did you mean kill?"),
-        (b"seed: [", "this is not YAML"),
+        (b"seed: [", "this isn't valid YAML"),
         (b"\xff\xfe\x00", "isn't a text file in UTF-8"),
-        (b"\x00" * 100, "this is not YAML"),
-        (b"[" * 100_000, "this is not YAML"),
-        (b"seed: 0x" + b"f" * 5_000, "a number in it is too long"),
+        (b"\x00" * 100, "this isn't"),
+        (b"[" * 100_000, "nested too deeply"),
+        (b"seed: 0x" + b"f" * 5_000, "seed: a whole number"),
         (b"x" * (web_sharing.FILE_BYTES_MAX + 1), "larger than 200 KB"),
         (b"", "a scenario is a mapping"),
-        (b"title: !!python/object/apply:os.system ['true']", "this is not YAML"),
+        (b"title: !!python/object/apply:os.system ['true']", "this isn't valid YAML"),
     ],
     ids=lambda value: repr(value)[:30],
 )

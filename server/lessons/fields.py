@@ -1,6 +1,6 @@
-"""Reads YAML with line numbers, so that errors can point to the line.
+"""Reads the fields of lesson files, so that errors can point to the line and the field.
 
-`load` turns text into `Fields` (a mapping that remembers the line of each key), lists and plain values.
+`load` turns YAML into `Fields` (a mapping that remembers the line of each key), lists and plain values.
 Only `true` and `false` are booleans, as in the expression language; `off`, `no` and the like stay text.
 """
 
@@ -11,12 +11,13 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any, TypeVar
 
-import yaml
-
 from server.cluster.commands import CommandRefused
+from server.files.text import UnreadableFile
+from server.files.yaml_reader import Entries, Lines, as_written, finish, reading_yaml
+from server.files.yaml_repairs import without_curly_quotes
 from server.language import compile_condition, parse, read_time
-from server.lessons.yaml_faults import fault_of
-from server.run.scenario import ScriptLine, read_settings
+from server.language.cursor import without_comment
+from server.run.scenario import ScriptLine, read_settings, single_spaced
 
 T = TypeVar("T")
 Commands = tuple[ScriptLine, ...]
@@ -47,14 +48,6 @@ class Place:
         return LessonError(f"{where}: {says}" if field is None else f"{where}, {field}: {says}")
 
 
-class Lines(list[Any]):
-    """A list that remembers the line of each item."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.lines: list[int] = []
-
-
 class Fields:
     """One mapping in a file. It tracks which keys are read, so that `end` can refuse unknown ones."""
 
@@ -64,6 +57,8 @@ class Fields:
         """The mapping's name in errors: `predict`, `predict.options[2]`."""
         self.values: dict[str, Any] = {}
         self.lines: dict[str, int] = {}
+        self.written: dict[str, str] = {}
+        """The spelling of each number and boolean."""
         self._read: dict[str, None] = {}
 
     def __contains__(self, name: str) -> bool:
@@ -94,11 +89,7 @@ class Fields:
 
     def text(self, name: str, default: str | None = None) -> str:
         """Return a text; required unless there's a default."""
-        value = self.take(name, default)
-        if isinstance(value, bool):
-            value = "true" if value else "false"
-        if isinstance(value, int | float):
-            value = str(value)
+        value = self.written.get(name, self.take(name, default))
         if value is None:
             raise self.error(name, "this text is missing.")
         if not isinstance(value, str) or len(value) > TEXT_CHARACTERS_MAX:
@@ -166,11 +157,10 @@ class Fields:
         """Return a list of texts, each with its place."""
         found = []
         items = self.items(name)
-        for number, item in enumerate(items):
+        for number in range(len(items)):
+            item = as_written(items, number)
             line = items.lines[number] if isinstance(items, Lines) else self.at(name).line
             place = Place(self.place.file, line)
-            if isinstance(item, bool | int | float):
-                item = str(item).lower()
             if isinstance(item, Fields):
                 says = "this must be a text: put quotes around it if it contains a colon and a space."
                 raise place.error(says, f"{self.called}.{name}[{number + 1}]")
@@ -256,115 +246,57 @@ class Fields:
         try:
             return {} if mapping is None else read_settings(mapping.plain(), system=None)
         except CommandRefused as problem:
-            raise self.error(name, str(problem)) from None
+            place = Place(self.place.file, getattr(problem, "line", None) or self.at(name).line)
+            raise place.error(str(problem), f"{self.called}.{name}" if self.called else name) from None
 
     def plain(self) -> dict[str, Any]:
-        """Return all fields as a plain dictionary, marked as read."""
+        """Return all fields as a dictionary, marked as read."""
         for name in self.values:
             self._read[name] = None
-        return dict(self.values)
+        entries = Entries(self.place.line)
+        entries.update(self.values)
+        entries.lines, entries.written = self.lines, self.written
+        return entries
 
 
 def _script_line(text: str) -> ScriptLine:
     """Read a line. A wait may end with a caption: `wait 2s # Nobody answers.`"""
-    text, _, caption = text.partition(" # ") if text.startswith("wait ") else (text, "", "")
-    return ScriptLine(" ".join(text.split()), parse(text), 0, caption=caption.strip())
+    command = without_comment(text)
+    caption = text[len(command) :].strip().partition("# ")[2] if text.startswith("wait ") else ""
+    return ScriptLine(single_spaced(command if caption else text), parse(text), 0, caption=caption.strip())
 
 
 def _compiled(text: str, compiler: Callable[[str], T], place: Place, called: str) -> T:
     try:
-        return compiler(text)
+        return compiler(without_curly_quotes(text))
     except CommandRefused as problem:
         raise place.error(f"{text[:80]!r}: {problem}", called) from None
-
-
-VALUES_MAX = 20_000
-"""The most values in one block, with references (`*name`) expanded."""
-
-
-class _Loader(yaml.SafeLoader):
-    """A safe loader in which `off`, `no` and dates stay text."""
-
-    built = 0
-    """The number of values built so far."""
-
-
-_Loader.yaml_implicit_resolvers = {
-    letter: [
-        (tag, pattern)
-        for tag, pattern in resolvers
-        if tag not in ("tag:yaml.org,2002:bool", "tag:yaml.org,2002:timestamp")
-    ]
-    for letter, resolvers in yaml.SafeLoader.yaml_implicit_resolvers.items()
-}
-_Loader.add_implicit_resolver("tag:yaml.org,2002:bool", re.compile("(true|false)$"), list("tf"))
-
-
-class _QuickLoader(_Loader):
-    """The same loader with libyaml's parser, which is ten times as fast but says less about mistakes.
-
-    Nodes are still composed in Python, where deep nesting raises an error instead of crashing."""
-
-    def __init__(self, text: str) -> None:
-        super().__init__("")
-        parser = getattr(yaml, "CSafeLoader", yaml.SafeLoader)(text)
-        for name in ("check_event", "peek_event", "get_event"):
-            setattr(self, name, getattr(parser, name))
 
 
 def load(text: str, file: str, first_line: int, called: str) -> Fields:
     """Read a YAML mapping that begins at a line of a file. Raises `LessonError`."""
     try:
-        return _load(_QuickLoader, text, file, first_line, called)
-    except (LessonError, UnicodeError):
-        return _load(_Loader, text, file, first_line, called)
+        value = finish(reading_yaml(text, file, first_line, allows_references=True))
+    except UnreadableFile as problem:
+        raise Place(file, problem.line or first_line).error(problem.reason, called or None) from None
+    if not isinstance(value, Entries | None):
+        raise Place(file, first_line).error("this must be a mapping of fields.", called or None)
+    fields: Fields = _with_fields(value or Entries(first_line), file)
+    fields.called = called
+    return fields
 
 
-def _load(kind: type[_Loader], text: str, file: str, first_line: int, called: str) -> Fields:
-    place = Place(file, first_line)
-    try:
-        loader = kind(text)
-        node = loader.get_single_node()
-    except (yaml.YAMLError, RecursionError) as problem:
-        fault = fault_of(problem, text)
-        place = Place(file, first_line + fault.line)
-        raise place.error(f"this isn't valid YAML: {fault.says}.", called or None) from None
-    if node is None:
-        return Fields(file, first_line, called)
-    if not isinstance(node, yaml.MappingNode):
-        raise place.error("this must be a mapping of fields.", called or None)
-    found = _built(loader, node, file, first_line, 0)
-    assert isinstance(found, Fields)
-    found.called = called
-    return found
-
-
-def _built(loader: _Loader, node: yaml.Node, file: str, first_line: int, depth: int) -> Any:
-    line = first_line + node.start_mark.line
-    if depth > 12:
-        raise Place(file, line).error("this is nested too deeply.")
-    loader.built += 1
-    if loader.built > VALUES_MAX:
-        raise Place(file, line).error(f"references (*) expand this to more than {VALUES_MAX:,} values.")
-    if isinstance(node, yaml.MappingNode):
-        fields = Fields(file, line, "")
-        for key, value in node.value:
-            name = str(key.value)
-            if name in fields.values:
-                raise Place(file, first_line + key.start_mark.line).error("this field appears twice.", name)
-            fields.values[name] = _built(loader, value, file, first_line, depth + 1)
-            fields.lines[name] = first_line + key.start_mark.line
-        return fields
-    if isinstance(node, yaml.SequenceNode):
-        items = Lines()
-        for child in node.value:
-            items.append(_built(loader, child, file, first_line, depth + 1))
-            items.lines.append(first_line + child.start_mark.line)
-        return items
-    try:
-        return loader.construct_object(node)
-    except yaml.YAMLError as problem:
-        fault = fault_of(problem, node.start_mark.buffer or "")
-        raise Place(file, first_line + fault.line).error(f"this isn't valid YAML: {fault.says}.") from None
-    except ValueError as problem:
-        raise Place(file, line).error(f"this value can't be read: {problem}.") from None
+def _with_fields(value: Any, file: str) -> Any:
+    """Return a value with `Fields` for each mapping in it, and with text for `no`, `on` and the like."""
+    if not isinstance(value, Entries | Lines):
+        return value
+    container: Any = value
+    for key in value if isinstance(value, Entries) else range(len(value)):
+        written = as_written(container, key)
+        is_word = isinstance(container[key], bool) and written not in ("true", "false")
+        container[key] = written if is_word else _with_fields(container[key], file)
+    if isinstance(value, Lines):
+        return value
+    fields = Fields(file, value.line, "")
+    fields.values, fields.lines, fields.written = dict(value), value.lines, value.written
+    return fields

@@ -13,15 +13,16 @@ from typing import NamedTuple
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
+from server.files.text import FILE_BYTES_MAX as FILE_BYTES_MAX
+from server.files.yaml_repairs import ODD_SPACES
 from server.lessons.fields import Fields, Place, load
 
-FILE_BYTES_MAX = 256 * 1024
-"""The largest lesson file that is read."""
 STEPS_MAX = 60
 """The most steps in one file."""
 PLAIN_FENCES = ("", "text", "console")
 """Fences that are shown as code instead of being read as blocks."""
-HEADING = re.compile(r"(?P<id>[a-z0-9]+(-[a-z0-9]+)*): *(?P<title>\S.*)")
+HEADING = re.compile(r"(?P<id>[a-z0-9]+(-[a-z0-9]+)*)\s*:\s*(?P<title>\S.*)")
+_ODD_SPACE_AFTER_MARK = re.compile(rf"^(#+)[{ODD_SPACES}]", re.MULTILINE)
 
 
 class Rendered(NamedTuple):
@@ -57,7 +58,8 @@ def render(text: str) -> tuple[str, int]:
 def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[RawStep]]:
     """Split a file into front matter and steps. Raises `LessonError`."""
     front, body_line = _front_matter(text, file)
-    lines = text.split("\n")
+    # A Mac types a no-break space if Option is still held down after #, and Markdown then sees no heading.
+    lines = _ODD_SPACE_AFTER_MARK.sub(r"\1 ", text).split("\n")
     # Replace the front matter with empty lines, so that line numbers match the file.
     body = "\n" * (body_line - 1) + "\n".join(lines[body_line - 1 :])
     reader = _reader()
@@ -83,7 +85,7 @@ def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[R
             _check_closed(opener, lines, place)
         if not steps:
             raise place.error("there's something before the first step: a step begins with `## id: Title`.")
-        name = opener.info.split(" ")[0] if opener.type == "fence" else ""
+        name = _name(opener) if opener.type == "fence" else ""
         if opener.type == "fence" and name not in PLAIN_FENCES:
             flush()
             if name not in blocks:
@@ -101,6 +103,11 @@ def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[R
     return front, steps
 
 
+def _name(fence: Token) -> str:
+    """Return the word right after a fence's opening marks, if any."""
+    return re.split(r"\s", fence.info)[0]
+
+
 def _check_closed(fence: Token, lines: list[str], place: Place) -> None:
     """Refuse a fence that was never closed, which Markdown would extend into the next one or to the end."""
     _, end = fence.map or [0, 0]
@@ -112,20 +119,21 @@ def _check_closed(fence: Token, lines: list[str], place: Place) -> None:
         return
     else:
         until = "before the end of the file"
-    name = fence.info.split(" ")[0]
+    name = _name(fence)
     called = f"the block {name}" if name else "the block"
     raise place.error(f"{called} that begins here isn't closed {until}: add a line {fence.markup}.")
 
 
 def _front_matter(text: str, file: str) -> tuple[Fields, int]:
     lines = text.split("\n")
-    place = Place(file, 1)
-    if lines[0].strip() != "---":
+    start = next((number for number, line in enumerate(lines) if line.strip()), 0)
+    place = Place(file, start + 1)
+    if lines[start].strip() != "---":
         raise place.error("a lesson begins with front matter between two `---` lines.")
-    ends = [number for number, line in enumerate(lines[1:], 1) if line.strip() == "---"]
+    ends = [number for number, line in enumerate(lines) if number > start and line.strip() == "---"]
     if not ends:
         raise place.error("the front matter has no end: add a `---` line.")
-    return load("\n".join(lines[1 : ends[0]]), file, 2, ""), ends[0] + 2
+    return load("\n".join(lines[start + 1 : ends[0]]), file, start + 2, ""), ends[0] + 2
 
 
 def _step(heading: str, place: Place, steps: list[RawStep]) -> RawStep:

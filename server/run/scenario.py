@@ -1,26 +1,29 @@
 """Scenario files: a title, a seed, settings, and a script of commands, waits and expectations.
 
-A file is read and checked in full before anything runs. Errors name the file, the field and the wrong word.
+A file is read and checked in full before anything runs. Errors name the file, the line and the field.
 `ScriptPlayer` plays a script in short stretches, so that the command line, rooms and lessons can all use it.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Generator, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import yaml
 
 from server.cluster.commands import Command, CommandRefused
 from server.cluster.settings import LIMITS, SETTINGS, Settings
 from server.files.text import FILE_BYTES_MAX as FILE_BYTES_MAX
+from server.files.text import UnreadableFile
 from server.files.text import load_text as load_text
-from server.files.yaml_reader import DIGITS_MAX
-from server.files.yaml_reader import reading_fields as reading_fields
+from server.files.yaml_reader import DIGITS_MAX, appears_twice, as_written, at_line_of, in_file, reading_yaml
+from server.files.yaml_reader import finish as finish
+from server.files.yaml_repairs import without_curly_quotes
 from server.language import (
     Directive,
     Expect,
@@ -33,6 +36,7 @@ from server.language import (
     read_time,
     spoken_time,
 )
+from server.language.typography import IN_QUOTES
 from server.run.state import Picture
 from server.run.tape import FORMAT, SUFFIX, Tape, read_line
 from server.systems import TEXTBOOK, system_named, system_of
@@ -40,8 +44,6 @@ from server.systems.versions import FIRST_VERSION, VERSION, read_version, settin
 
 if TYPE_CHECKING:
     from server.run.run import Run
-
-Result = TypeVar("Result")
 
 RECORDING_BYTES_MAX = 32 * 1024 * 1024
 LINES_MAX = 2_000
@@ -145,31 +147,47 @@ def write_recording(scenario: Scenario) -> Iterator[str]:
     return scenario.tape.lines({**fields, "settings": scenario.printed_settings})
 
 
-def read_scenario(text: str, name: str) -> Scenario:
-    """Read a scenario from YAML text. Errors refer to it as `name`."""
-    return finish(reading_scenario(text, name))
+def read_scenario(text: str, name: str, *, allows_repeats: bool = False) -> Scenario:
+    """Read a scenario from YAML text. Errors refer to it as `name`.
+
+    With `allows_repeats`, the last of two equal fields or settings counts, as it did in earlier releases."""
+    return finish(reading_scenario(text, name, allows_repeats=allows_repeats))
 
 
-def finish(work: Generator[None, None, Result]) -> Result:
-    """Do work to its end without pausing, and return its result."""
-    while True:
-        try:
-            next(work)
-        except StopIteration as end:
-            result: Result = end.value
-            return result
-
-
-def reading_scenario(text: str, name: str) -> Generator[None, None, Scenario]:
+def reading_scenario(
+    text: str, name: str, *, allows_repeats: bool = False
+) -> Generator[None, None, Scenario]:
     """Do what `read_scenario` does, but yield after each value and each line.
 
     A large file takes a while, and other work can run in between.
     """
-    document = yield from reading_fields(text, name)
-    try:
+    document = yield from reading_fields(text, name, allows_repeats=allows_repeats)
+    if allows_repeats and isinstance(document.get("settings"), dict):
+        document["settings"] = dict(document["settings"])  # Only settings with line numbers count as repeats.
+    with in_file(name):
         return (yield from building_scenario(document))
-    except CommandRefused as problem:
-        raise CommandRefused(f"{name}: {problem}") from None
+
+
+def reading_fields(
+    text: str, name: str, *, allows_repeats: bool = False
+) -> Generator[None, None, dict[str, Any]]:
+    """Read the fields of a scenario or a sweep, and check only its version. Raises `CommandRefused`."""
+    try:
+        document = yield from reading_yaml(text, name, allows_repeats=allows_repeats)
+    except UnreadableFile:
+        # A newer version may allow YAML that this one doesn't.
+        if stated := re.search(r"""(?m)^version: +["']?([1-9]\d{0,8})\b""", text):
+            with in_file(name):
+                read_version(stated[1])
+        raise
+    if not isinstance(document, dict):
+        raise UnreadableFile(name, "a scenario is a mapping with title, seed, settings and script.")
+    with in_file(name):
+        read_version(document.get("version", FIRST_VERSION))
+    for field_name in ("about", "settings", "script"):  # For example, all of its lines are commented out.
+        if document.get(field_name, "") is None:
+            del document[field_name]
+    return document
 
 
 def _shown(value: Any) -> str:
@@ -178,8 +196,7 @@ def _shown(value: Any) -> str:
         return repr(value if len(value) <= 40 else f"{value[:39]}…")
     if isinstance(value, int | float):
         return repr(str(value))
-    names = {dict: "a mapping", list: "a list", type(None): "nothing"}
-    return names.get(type(value)) or f"a {type(value).__name__}"
+    return "nothing" if value is None else "a list" if isinstance(value, list) else "a mapping"
 
 
 def read_word(value: Any, name: str) -> str:
@@ -188,7 +205,12 @@ def read_word(value: Any, name: str) -> str:
         return "on" if value else "off"
     if not isinstance(value, str | int | float) or len(str(value)) > DIGITS_MAX:
         raise CommandRefused(f"{name}: takes one short value, not {_shown(value)}.")
-    return str(value)
+    return without_curly_quotes(str(value))
+
+
+def single_spaced(line: str) -> str:
+    """Return a command with one space between its words. Text in quotes stays as it is."""
+    return re.sub(rf"{IN_QUOTES}|(?P<gap>\s+)", lambda found: " " if found["gap"] else found[0], line.strip())
 
 
 def building_scenario(
@@ -198,32 +220,23 @@ def building_scenario(
     version = read_version(document.get("version", FIRST_VERSION))  # First: a newer file may have new fields.
     known = dict.fromkeys(("title", "about", "system", "seed", "settings", "script", "version", *others))
     for key in document:
-        if key not in known:
-            raise CommandRefused(f"there is no field {_shown(key)}. Fields: {', '.join(known)}.")
-    system = system_named(read_word(document.get("system", TEXTBOOK.name), "system"))
-    script = document.get("script", [])
-    if not isinstance(script, list) or len(script) > LINES_MAX:
-        raise CommandRefused(f"script: this must be a list of at most {LINES_MAX} commands.")
-    lines: list[ScriptLine] = []
-    watched = weight = 0
-    for number, entry in enumerate(script, 1):
-        fresh = yield from _lines(number, entry, LINES_MAX - len(lines))
-        lines += fresh
-        for expression in (_condition(line) for line in fresh):
-            if expression is not None and expression.watched:
-                watched, weight = watched + len(expression.watched), weight + expression.weight
-        if watched > WATCHED_MAX or weight > WEIGHT_MAX:
-            raise CommandRefused(
-                f"script, entry {number}: there are too many conditions with ever, always or held. Each is "
-                f"checked after every event, so a script can have {WATCHED_MAX}, or fewer if they search "
-                "through operations. Remove some."
-            )
+        with at_line_of(document, key):
+            if key not in known:
+                raise CommandRefused(f"there is no field {_shown(key)}. Fields: {', '.join(known)}.")
+    with at_line_of(document, "system"):
+        system = system_named(read_word(document.get("system", TEXTBOOK.name), "system"))
+    with at_line_of(document, "script"):
+        script = yield from _script(document.get("script", []))
+    with at_line_of(document, "seed"):
+        seed = check_seed(document.get("seed", 1))
+    with at_line_of(document, "settings"):
+        settings = read_settings(document.get("settings", {}), system.name, version)
     return Scenario(
         title=read_text(document, "title", "Untitled"),
         about=read_text(document, "about", ""),
-        seed=check_seed(document.get("seed", 1)),
-        settings=read_settings(document.get("settings", {}), system.name, version),
-        script=tuple(lines),
+        seed=seed,
+        settings=settings,
+        script=script,
         version=version,
     )
 
@@ -254,9 +267,10 @@ def write_scenario(scenario: Scenario, comment: str = "") -> str:
 
 def read_text(document: Mapping[Any, Any], name: str, default: str) -> str:
     """Return a field that holds text. Raises `CommandRefused` for anything else."""
-    value = document.get(name, default)
-    if not isinstance(value, str) or len(value) > 2_000:
-        raise CommandRefused(f"{name}: this must be a text of at most 2,000 characters.")
+    value = as_written(document, name) if name in document else default
+    with at_line_of(document, name):
+        if not isinstance(value, str) or len(value) > 2_000:
+            raise CommandRefused(f"{name}: this must be a text of at most 2,000 characters.")
     return value
 
 
@@ -276,14 +290,47 @@ def read_settings(
     if not isinstance(mapping, Mapping):
         raise CommandRefused("settings: this must be a mapping from setting to value.")
     values: dict[str, str | int | bool] = {"system": system} if system and system != TEXTBOOK.name else {}
+    lines: dict[str, int] = getattr(mapping, "lines", {})
+    first_lines: dict[str, int] = {}
     for name, value in mapping.items():
-        spoken, stored = read_setting(
-            read_word(name, "settings"), read_word(value, f"settings: {_shown(name)}"), system_of(values)
-        )
+        # A value such as 2.000 keeps its digits, so that the language can ask which number is meant.
+        digits = as_written(mapping, name) if isinstance(value, float) else ""
+        text = digits if re.fullmatch(r"\d+\.\d{3}", str(digits)) else value
+        with at_line_of(mapping, name):
+            spoken, stored = read_setting(
+                read_word(name, "settings"), read_word(text, f"settings: {_shown(name)}"), system_of(values)
+            )
+            if name in lines:
+                if spoken in first_lines:
+                    raise CommandRefused(appears_twice(spoken, first_lines[spoken], lines[name]))
+                first_lines[spoken] = lines[name]
         values[spoken] = stored
     if system is not None or all(name in SETTINGS and not SETTINGS[name].protocols for name in values):
         settings_in(version, values)
     return values
+
+
+def _script(entries: Any) -> Generator[None, None, tuple[ScriptLine, ...]]:
+    if not isinstance(entries, list) or len(entries) > LINES_MAX:
+        raise CommandRefused(
+            f"script: this must be a list of at most {LINES_MAX} commands, each after a dash and a space."
+        )
+    lines: list[ScriptLine] = []
+    watched = weight = 0
+    for number, entry in enumerate(entries, 1):
+        with at_line_of(entries, number - 1):
+            fresh = yield from _lines(number, entry, LINES_MAX - len(lines))
+            lines += fresh
+            for expression in (_condition(line) for line in fresh):
+                if expression is not None and expression.watched:
+                    watched, weight = watched + len(expression.watched), weight + expression.weight
+            if watched > WATCHED_MAX or weight > WEIGHT_MAX:
+                raise CommandRefused(
+                    f"script, entry {number}: there are too many conditions with ever, always or held. Each "
+                    f"is checked after every event, so a script can have {WATCHED_MAX}, or fewer if they "
+                    "search through operations. Remove some."
+                )
+    return tuple(lines)
 
 
 def _lines(number: int, entry: Any, lines_max: int) -> Generator[None, None, list[ScriptLine]]:
@@ -291,6 +338,11 @@ def _lines(number: int, entry: Any, lines_max: int) -> Generator[None, None, lis
     after: int | None = None
     texts: list[Any] = [entry]
     if isinstance(entry, Mapping):
+        if not {"at", "do"} & set(entry):
+            raise CommandRefused(
+                f"script, entry {number}: a colon after the first word makes this a field. Write a command "
+                "without it, as in `- write x 1`, or a timed entry with `at` and `do`."
+            )
         if set(entry) - {"after"} != {"at", "do"}:
             raise CommandRefused(f"script, entry {number}: a timed entry needs `at` and `do`.")
         after = entry.get("after")
@@ -309,7 +361,9 @@ def _lines(number: int, entry: Any, lines_max: int) -> Generator[None, None, lis
         if not isinstance(text, str):
             raise CommandRefused(f"script, entry {number}: a command must be text, not {_shown(text)}.")
         try:
-            line = ScriptLine(" ".join(text.split()), parse(text), number, at_us, after)
+            command = without_curly_quotes(text)
+            action = parse(command)
+            line = ScriptLine(single_spaced(command), action, number, at_us, after)
             condition = _condition(line)
             if condition is not None and condition.weight > WEIGHT_MAX:
                 raise CommandRefused(

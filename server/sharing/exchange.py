@@ -51,7 +51,9 @@ def open_file(text: str) -> Generator[None, None, Start]:
 
 def own_scenario(text: str) -> Scenario:
     """Return a visitor's scenario. It's cached, because a large one takes a while to read."""
-    return _remember(text, _own.pop(text) if text in _own else read_scenario(text, CALLED))
+    # A stored room may hold a file from a release that allowed a field twice.
+    known = _own.pop(text, None)
+    return _remember(text, known or read_scenario(text, CALLED, allows_repeats=True))
 
 
 def _remember(text: str, scenario: Scenario) -> Scenario:

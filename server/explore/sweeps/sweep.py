@@ -1,7 +1,7 @@
 """Sweep files: a scenario, the values to `vary` and the number of `seeds`.
 
 A varied name is a setting, or a variable that settings and script use as `${rate}` or `${100 - rate}`. Every
-combination of values is checked before anything runs. `lessons/AUTHORING.md` describes the fields.
+combination of values is checked before anything runs. `docs/scenarios.md` describes the fields.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Mapping
+from copy import copy
 from dataclasses import dataclass, replace
 from itertools import product
 from pathlib import Path
@@ -18,16 +19,9 @@ from server.cluster.commands import CommandRefused
 from server.cluster.settings import SETTINGS
 from server.explore.sweeps.formulas import NAME, Values, calculate, is_number
 from server.explore.sweeps.metrics import METRICS, USUAL_METRICS
-from server.run.scenario import (
-    Scenario,
-    building_scenario,
-    check_seed,
-    finish,
-    load_text,
-    read_text,
-    read_word,
-    reading_fields,
-)
+from server.files.text import load_text
+from server.files.yaml_reader import Entries, as_written, at_line_of, finish, in_file
+from server.run.scenario import Scenario, building_scenario, check_seed, read_text, read_word, reading_fields
 from server.systems import PARAMETERS
 
 POINTS_MAX = 200
@@ -100,20 +94,25 @@ def load_sweep(path: Path) -> Sweep:
 def read_sweep(text: str, name: str) -> Sweep:
     """Read a sweep from YAML text. Errors refer to it as `name`."""
     document = finish(reading_fields(text, name))
-    try:
+    with in_file(name):
         seeds, top = document.get("seeds", 1), document.get("top")
-        if type(seeds) is not int or not 1 <= seeds <= SEEDS_MAX:
-            raise CommandRefused(f"seeds: this must be a whole number from 1 to {SEEDS_MAX:,}.")
-        check_seed(check_seed(document.get("seed", 1)) + seeds - 1)
-        if top is not None and not (is_number(top) and top > 0):
-            raise CommandRefused("top: this must be a number above 0.")
-        metrics = _read_metrics(document.get("measure", list(USUAL_METRICS)))
-        formulas = _read_formulas(document.get("theory", {}), metrics)
-        points = tuple(_point(document, values, formulas) for values in _combinations(document))
+        with at_line_of(document, "seeds"):
+            if type(seeds) is not int or not 1 <= seeds <= SEEDS_MAX:
+                raise CommandRefused(f"seeds: this must be a whole number from 1 to {SEEDS_MAX:,}.")
+        with at_line_of(document, "seed"):
+            check_seed(check_seed(document.get("seed", 1)) + seeds - 1)
+        with at_line_of(document, "top"):
+            if top is not None and not (is_number(top) and top > 0):
+                raise CommandRefused("top: this must be a number above 0.")
+        with at_line_of(document, "measure"):
+            metrics = _read_metrics(document.get("measure", list(USUAL_METRICS)))
+        with at_line_of(document, "theory"):
+            formulas = _read_formulas(document.get("theory", {}), metrics)
+        with at_line_of(document, "vary"):
+            combinations = _combinations(document)
+        points = tuple(_point(document, values, formulas) for values in combinations)
         texts = {field: read_text(document, field, "") for field in TEXTS}
         return Sweep(points, seeds, metrics, formulas, texts, top)
-    except CommandRefused as problem:
-        raise CommandRefused(f"{name}: {problem}") from None
 
 
 def _describe(values: Values) -> str:
@@ -124,10 +123,11 @@ def _read_metrics(names: Any) -> tuple[str, ...]:
     known = f"Metrics: {', '.join(METRICS)}."
     if not isinstance(names, list) or not names:
         raise CommandRefused(f"measure: this must be a list of metrics. {known}")
-    for name in names:
-        if read_word(name, "measure") not in METRICS:
+    words = [read_word(name, "measure") for name in names]
+    for name in words:
+        if name not in METRICS:
             raise CommandRefused(f"measure: there is no metric called {name}. {known}")
-    return tuple(dict.fromkeys(names))
+    return tuple(dict.fromkeys(words))
 
 
 def _read_formulas(theory: Any, metrics: tuple[str, ...]) -> dict[str, str]:
@@ -150,7 +150,7 @@ def _combinations(document: Mapping[Any, Any]) -> list[Values]:
             raise CommandRefused(f"vary: {name} is already a column of the results. Choose another name.")
         if not isinstance(values, list) or not values:
             raise CommandRefused(f"vary: {name} needs a list of values.")
-        words = [each if is_number(each) else read_word(each, f"vary: {name}") for each in values]
+        words = [_read_value(name, values, index) for index in range(len(values))]
         if len(set(words)) < len(words):
             raise CommandRefused(f"vary: {name} lists a value twice. To repeat runs, use seeds.")
         lists.append(words)
@@ -159,16 +159,27 @@ def _combinations(document: Mapping[Any, Any]) -> list[Values]:
     return [dict(zip(vary, values, strict=True)) for values in product(*lists)]
 
 
-def _point(document: Mapping[Any, Any], values: Values, formulas: Mapping[str, str]) -> Point:
-    try:
-        settings = _fill(document.get("settings", {}), values)
-        if isinstance(settings, dict):
-            settings |= {name: value for name, value in values.items() if name in _SETTING_NAMES}
-        filled = {**document, "settings": settings, "script": _fill(document.get("script", []), values)}
-        theory = {name: calculate(formula, values) for name, formula in formulas.items()}
+def _read_value(name: str, values: list[Any], index: int) -> Any:
+    """Return one of a name's values. To a setting, `no` means off; to a variable, it's just a word."""
+    value = values[index]
+    if is_number(value):
+        return value
+    return read_word(value if name in _SETTING_NAMES else as_written(values, index), f"vary: {name}")
+
+
+def _point(document: dict[str, Any], values: Values, formulas: Mapping[str, str]) -> Point:
+    with at_line_of(document, "vary", f"with {_describe(values)}: "):
+        filled = copy(document)
+        filled["script"] = _fill(document.get("script", []), values)
+        filled["settings"] = settings = _fill(document.get("settings", Entries()), values)
+        if isinstance(settings, Entries):
+            varied = {name: value for name, value in values.items() if name in _SETTING_NAMES}
+            settings.update(varied)
+            settings.lines = {name: line for name, line in settings.lines.items() if name not in varied}
+            settings.written = {name: text for name, text in settings.written.items() if name not in varied}
+        with at_line_of(document, "theory"):
+            theory = {name: calculate(formula, values) for name, formula in formulas.items()}
         return Point(values, finish(building_scenario(filled, _FIELDS)), theory)
-    except CommandRefused as problem:
-        raise CommandRefused(f"with {_describe(values)}: {problem}") from None
 
 
 def _fill(part: Any, values: Values) -> Any:
@@ -178,8 +189,10 @@ def _fill(part: Any, values: Values) -> Any:
         formula = found[1].strip()
         return str(values[formula]) if formula in values else f"{round(calculate(formula, values), 3):.15g}"
 
-    if isinstance(part, dict):
-        return {name: _fill(each, values) for name, each in part.items()}
-    if isinstance(part, list):
-        return [_fill(each, values) for each in part]
+    if isinstance(part, dict | list):
+        filled = copy(part)  # A copy keeps the line numbers.
+        for key in part if isinstance(part, dict) else range(len(part)):
+            with at_line_of(part, key):
+                filled[key] = _fill(part[key], values)
+        return filled
     return _PLACEHOLDER.sub(value, part) if isinstance(part, str) else part

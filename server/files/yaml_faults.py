@@ -7,13 +7,18 @@ where a bracket should have been closed.
 from __future__ import annotations
 
 import re
+from collections.abc import Generator
 from typing import Any, NamedTuple
 
 import yaml
 
+from server.files.yaml_repairs import ODD_SPACES
+
 INDENTATION = "this line's indentation doesn't match the lines above it"
 QUOTE = "a quote opens in this line and never closes"
 AFTER_QUOTE = "there's text after the closing quote: if a text contains quotes, put the other kind around it"
+CURLY_QUOTES = "this line has curly quotes, which YAML doesn't treat as quotes: type straight ones (\")"
+ODD_SPACE = "this line has a no-break space, which only looks like a space: type its spaces again"
 
 
 class YamlFault(NamedTuple):
@@ -25,28 +30,35 @@ class YamlFault(NamedTuple):
     """An explanation in plain words if there is one, then the parser's own in brackets."""
 
 
-def fault_of(problem: Exception, text: str) -> YamlFault:
-    """Return the mistake that made the parser give up."""
+def finding_fault(
+    problem: Exception, text: str, from_libyaml: Exception | None = None
+) -> Generator[None, None, YamlFault]:
+    """Return the mistake that made PyYAML's parser give up, pausing after each token before it."""
+    marks = [getattr(each, "problem_mark", None) for each in (problem, from_libyaml)]
+    # libyaml allows a tab after a colon and a ? between brackets, so there the mistake comes later.
+    if re.search(r"'(\\t|\?)'", str(problem)) and marks[0] and marks[1] and marks[0].line < marks[1].line:
+        problem = from_libyaml or problem
     if isinstance(problem, yaml.reader.ReaderError):
         line = text.count("\n", 0, problem.position)
         return YamlFault(line, f"it contains a character that isn't allowed ({problem.character:#x})")
     if not isinstance(problem, yaml.MarkedYAMLError) or problem.problem_mark is None:
         return YamlFault(0, str(problem).splitlines()[0])
-    line, plain = _Place(problem, text).fault()
-    words = (problem.problem or problem.context or "").replace("\n", " ")
+    line, plain = _Place(problem, text, (yield from _scanning(text))).fault()
+    line = min(line, max(0, len(text.splitlines()) - 1))  # The end of the text counts as a further line.
+    words = (problem.problem or problem.context or "").replace("\n", " ")[:120]
     return YamlFault(line, f"{plain} ({words})" if plain else words)
 
 
 class _Place:
     """The point where the parser gave up, and the tokens before it."""
 
-    def __init__(self, problem: yaml.MarkedYAMLError, text: str) -> None:
+    def __init__(self, problem: yaml.MarkedYAMLError, text: str, tokens: list[Any]) -> None:
         assert problem.problem_mark is not None
         self.says, self.context = problem.problem or "", problem.context or ""
         self.mark: Any = problem.problem_mark
         self.opened: Any = problem.context_mark or problem.problem_mark
         self.lines = text.splitlines() or [""]
-        self.tokens = [token for token in _tokens(text) if token.end_mark.index <= self.mark.index]
+        self.tokens = [token for token in tokens if token.end_mark.index <= self.mark.index]
 
     @property
     def before(self) -> str:
@@ -55,7 +67,22 @@ class _Place:
 
     def fault(self) -> tuple[int, str]:
         """Return the line of the mistake and an explanation, which may be empty."""
-        return self._quote() or self._bracket() or self._block() or self._sign() or (int(self.mark.line), "")
+        found = self._invisible() or self._quote() or self._bracket() or self._block() or self._sign()
+        line, says = found or (int(self.mark.line), "")
+        if says not in (QUOTE, INDENTATION) and re.search(r"[-:,\[] *[“‘„]", self._line(line)):
+            return line, CURLY_QUOTES
+        return line, says
+
+    def _invisible(self) -> tuple[int, str] | None:
+        """Explain a tab or a no-break space, which the author can't see."""
+        line = self._line(self.mark.line)
+        if re.match(r" *\t", line) and self.before.strip() == "":
+            return self.mark.line, "this line begins with a tab: indent it with spaces"
+        if "'\\t'" in self.says:
+            return self.mark.line, "there's a tab here: use spaces instead"
+        if re.search(rf"[:,\[{{][{ODD_SPACES}]", line):
+            return self.mark.line, ODD_SPACE
+        return None
 
     def _quote(self) -> tuple[int, str] | None:
         if self.context.endswith("quoted scalar") and "escape" not in self.says:
@@ -107,34 +134,33 @@ class _Place:
                 self.opened.line,
                 "this line isn't a field: a field begins with a name, a colon and a space",
             )
-        if "another document" in self.says:
-            return line, "it contains a --- line"
         if self.context.endswith("block scalar"):
             return line, "the text after | must begin on the next line"
         return None
 
     def _sign(self) -> tuple[int, str] | None:
-        """Explain a tab, or a text that begins with a character that's special in YAML."""
-        if "'\\t'" in self.says:
-            return self.mark.line, "there's a tab here: indent lines with spaces"
+        """Explain a text that begins with a character that's special in YAML."""
+        if self._line(self.mark.line).startswith("```"):
+            return self.mark.line, "this line is a Markdown fence: remove it"
         is_name = re.search(r"alias|anchor|tag|directive", f"{self.context} {self.says}") is not None
         if not is_name and "cannot start any token" not in self.says:
             return None
         mark = self.opened if is_name else self.mark
         sign = self._line(mark.line)[mark.column : mark.column + 1]
-        return mark.line, f"a text that begins with {sign} needs quotes"
+        return mark.line, f'a text that begins with {sign} needs quotes, as in "{sign}"'
 
     def _line(self, number: int) -> str:
         return self.lines[number] if number < len(self.lines) else ""
 
 
-def _tokens(text: str) -> list[Any]:
+def _scanning(text: str) -> Generator[None, None, list[Any]]:
     """Return the tokens up to the mistake."""
     found: list[Any] = []
     try:
         for token in yaml.scan(text, yaml.SafeLoader):
             if token.end_mark.index > token.start_mark.index:
                 found.append(token)
-    except yaml.YAMLError:
+            yield
+    except (yaml.YAMLError, ValueError, OverflowError):
         pass
     return found
