@@ -15,6 +15,7 @@ from server.language import (
     print_command,
     read_setting,
     read_time,
+    script_text,
 )
 from server.run.run import Run
 from server.systems import SYSTEMS
@@ -170,6 +171,12 @@ def test_files_take_the_same_spellings() -> None:
     assert read_setting("flush", "0,5 ms") == ("flush", 500)
     with pytest.raises(LanguageError, match="Write 2/s or 2000/s"):
         read_setting("capacity", "2.000/s")
+
+
+def test_a_script_shows_its_lines_as_written_unless_the_verb_differs() -> None:
+    """Spaces are evened, except in quotes."""
+    lines = {"wait  1500ms": "wait 1500ms", "sleep 1s": "wait 1s", 'write  x "a  b"': 'write x "a  b"'}
+    assert {text: script_text(text, parse(text)) for text in lines} == lines
 
 
 def test_completion_continues_other_spellings() -> None:

@@ -19,7 +19,7 @@ from server.language.evaluation import Expression, Watch
 from server.language.expressions import compile_condition, compile_expression
 from server.language.grammar import Directive, Expect, Wait, WaitUntil, grammar
 from server.language.help import help_text, main
-from server.language.lines import Completion, complete, parse, parse_saved, print_command
+from server.language.lines import Completion, complete, parse, parse_saved, print_command, script_text
 from server.language.matches import Match, compile_match
 from server.language.settings import print_value, read_setting
 from server.language.words import LanguageError, evened, read_time, spoken_time
@@ -48,5 +48,6 @@ __all__ = [
     "print_value",
     "read_setting",
     "read_time",
+    "script_text",
     "spoken_time",
 ]

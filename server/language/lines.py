@@ -14,7 +14,15 @@ from server.language.grammar import ROWS, Directive, Row, SlotFields, Tail
 from server.language.settings import is_assignment
 from server.language.spellings import respelled
 from server.language.typography import SPACE
-from server.language.words import LanguageError, TwoReadings, check_length, close_word, shown, suggestion
+from server.language.words import (
+    LanguageError,
+    TwoReadings,
+    check_length,
+    close_word,
+    evened,
+    shown,
+    suggestion,
+)
 from server.systems import TEXTBOOK, System
 
 _BY_WORD: dict[str, list[Row]] = {}
@@ -68,6 +76,14 @@ def print_command(command: Command | Directive) -> str:
         words += [tail.keyword] if tail.keyword else []
         words.append(_printed(tail.place, command))
     return " ".join(filter(None, words))
+
+
+def script_text(text: str, command: Command | Directive) -> str:
+    """Return a script's line as its author wrote it, or the canonical one if that begins with another word.
+
+    Pages tell waits and expectations from commands by the first word."""
+    written, canonical = evened(text), print_command(command)
+    return written if written.split()[0] == canonical.split()[0] else canonical
 
 
 def _agrees(row: Row, command: Command | Directive) -> bool:
