@@ -18,7 +18,7 @@ from server.lessons.library import Library
 from server.lessons.requests import LessonRequest
 from server.rooms import room
 from server.rooms.catalogue import Catalogue, ours
-from server.rooms.registry import TOO_LONG, Rooms
+from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest
 from server.rooms.room import RoomLimits
 from server.web import app as web
@@ -214,8 +214,8 @@ def test_a_lesson_outlives_a_run_that_wore_out(house: House, monkeypatch: pytest
     assert shown(house)["questions"]["bet"]["result"]["right"] is True
 
 
-def test_a_lesson_outlives_a_run_too_long_to_replay(small: Library, tmp_path: Path) -> None:
-    """After a server restart, a step whose run is too long to replay begins again, with the learner's
+def test_a_lesson_comes_back_however_long_its_run_is(small: Library, tmp_path: Path) -> None:
+    """After a server restart, a very long run is back where it was, with the learner's
     answers."""
     house = house_on(Store(tmp_path / "rooms"))
     house.rooms.limits = replace(house.rooms.limits, replayed_events_max=400)
@@ -228,7 +228,7 @@ def test_a_lesson_outlives_a_run_too_long_to_replay(small: Library, tmp_path: Pa
     second = house_on(Store(tmp_path / "rooms"))
     second.rooms.limits = replace(second.rooms.limits, replayed_events_max=400)
     second.open()
-    assert second.last()["notice"] == TOO_LONG
+    assert second.last()["now_us"] == house.last()["now_us"]
     assert shown(second)["step"] == "bet"
     assert shown(second)["questions"]["bet"]["answer"] == "none"
 

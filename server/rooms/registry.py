@@ -16,6 +16,7 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.lessons.requests import LessonRequest, Plan
+from server.rooms import resuming
 from server.rooms.catalogue import Catalogue
 from server.rooms.checkpoints import Asleep, Checkpoint, RunCopy, still_to_give
 from server.rooms.keeping import GAVE_PLACE, Keeper, least_missed
@@ -55,9 +56,10 @@ def rest_seconds(began_at: float, wall: float, tick_seconds: float = TICK_SECOND
 def _kept(old: Room, start: Start) -> dict[str, dict[str, Any]]:
     """Return the progress in all lessons except the one that's starting, most recent last."""
     kept = dict(old.start.kept)
-    if old.start.lesson is not None and old.run.memory:
+    if old.start.lesson is not None:
         kept.pop(old.start.lesson, None)
-        kept[old.start.lesson] = old.run.memory
+        if memory := old.run.memory:
+            kept[old.start.lesson] = memory
     if start.lesson is not None:
         kept.pop(start.lesson, None)
     return dict(list(kept.items())[-LESSONS_KEPT_MAX:])
@@ -116,7 +118,7 @@ class Rooms:
             self._watching[connection] = room
             self._work_safely(room)  # This is enough to restore a short run.
             closed, self._closed = self._closed, []
-            return closed + room.flush(wall, self.backlog, is_urgent=False)
+            return closed + self._flush(room, is_urgent=False)
 
     def close(self, connection: str) -> None:
         """Disconnect a tab. Its room keeps running for a while."""
@@ -164,7 +166,7 @@ class Rooms:
         try:
             run = self.catalogue.start_run(stored.start)
         except CommandRefused as problem:  # Its scenario no longer exists, for example.
-            return self._new_room(stored.key, wall, None, str(problem))
+            return self._replacement(stored, wall, str(problem))
         room = Room(stored.key, stored.start, run, self.limits, wall=wall, seen_at=wall, speed=stored.speed)
         room.number = self._take_number()
         branches = Branches(stored.branches, stored.branch)
@@ -176,7 +178,21 @@ class Rooms:
             return room
         room.branches = branches
         room.replay_branch(room.commands(), playing=stored.playing)
+        if room.replay is not None and stored.start.lesson is not None:
+            room.replay.steps = resuming.resume(self.catalogue, room, stored, room.replay.steps)
         return room
+
+    def _replacement(self, stored: StoredRoom, wall: float, problem: str) -> Room:
+        """Return a room in place of one that can't be started: the step's successor, or else a stand-in."""
+        if stored.start.lesson is not None:
+            with suppress(CommandRefused):
+                start, notice = resuming.start_again(self.catalogue, stored)
+                room = self._new_room(stored.key, wall, start, None)
+                room.notice = notice
+                room.hold()
+                return room
+        start = replace(self.first_start, kept=resuming.kept_in(stored))
+        return self._new_room(stored.key, wall, start, problem)
 
     # --- requests ---
 
@@ -534,7 +550,13 @@ class Rooms:
         return self.slices.begin(self.limits.command_seconds)
 
     def _urgent(self, room: Room) -> list[Delivery]:
-        return room.flush(self._clock(), self.backlog, is_urgent=True)
+        return self._flush(room, is_urgent=True)
+
+    def _flush(self, room: Room, *, is_urgent: bool) -> list[Delivery]:
+        """Return what to send to a room's tabs. A learner's progress is stored before it's shown."""
+        if room.run.lesson is not room.shown_lesson:
+            self._note(room)
+        return room.flush(self._clock(), self.backlog, is_urgent=is_urgent)
 
     # --- time ---
 
@@ -574,7 +596,7 @@ class Rooms:
             room.drop_debt()
             self._keep_checkpoint(room)
             self._note_now_and_then(room)
-            deliveries = room.flush(self._clock(), self.backlog, is_urgent=False)
+            deliveries = self._flush(room, is_urgent=False)
         if deliveries:
             yield deliveries
 
@@ -679,7 +701,8 @@ class Rooms:
     def _note(self, room: Room) -> None:
         room.noted_at = self._clock()
         if room.replay is None and not room.is_stand_in:  # Otherwise, the store already has the right place.
-            self.keeper.keep(room, lambda: self.store.note(room.stored()))
+            save = self.store.begin if resuming.update_bookmark(room) else self.store.note
+            self.keeper.keep(room, lambda: save(room.stored()))
 
     def _note_now_and_then(self, room: Room) -> None:
         if room.playing and abs(self._clock() - room.noted_at) >= self.limits.note_seconds:

@@ -1,0 +1,112 @@
+"""Returns a stored room to the learner's place in a lesson, which may have changed in the meantime.
+
+The stored commands are replayed first. If the lesson no longer accepts them, the step begins again from a
+bookmark: the learner's step and record, which the room stores in `Start.kept` under its own lesson.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from server.cluster.commands import CommandRefused
+from server.lessons.carry_over import carried_over
+from server.lessons.play import LESSON_LINE, LessonPlay
+from server.lessons.session import LearnerRecord
+from server.rooms.catalogue import Catalogue
+from server.rooms.room import Room
+from server.rooms.storage import StoredRoom
+from server.run.branches import Branches
+from server.run.start import Start
+
+NOUNS = {"lesson": "lesson", "interview": "question", "challenge": "challenge"}
+UPDATED = "This {} has been updated since you were here, and you're back where you left off."
+BEGUN_AGAIN = (
+    "This {} has changed since you were here, so the step starts again with the answers that still apply."
+)
+MOVED = "The step you were on has moved to this {}."
+
+
+def update_bookmark(room: Room) -> bool:
+    """Put the learner's place into a room's start. Return whether that changed it."""
+    if not isinstance(room.run, LessonPlay) or room.start.lesson is None:
+        return False
+    bookmark = room.run.bookmark()
+    if bookmark == room.start.kept.get(room.start.lesson):
+        return False
+    room.start = replace(room.start, kept={**room.start.kept, room.start.lesson: bookmark})
+    return True
+
+
+def kept_in(stored: StoredRoom) -> dict[str, dict[str, Any]]:
+    """Return a stored room's records by lesson, including the bookmark of the lesson that it's in."""
+    start = stored.start
+    if start.lesson is None or start.lesson in start.kept:
+        return start.kept
+    # Releases up to 2c5d221 stored no bookmark, but the commands tell the learner's answers and step.
+    record, step = LearnerRecord(start.memory), start.step
+    branches = Branches(stored.branches, stored.branch)
+    branches.own |= {number: list(commands) for number, commands in stored.commands.items()}
+    for command in branches.commands(stored.branch):
+        match command.text.split(" ", 3):
+            case ["lesson", "answer", question, answer]:
+                record.answers[question] = json.loads(answer)
+            case ["lesson", "hint"] if step is not None:
+                record.hints[step] = record.hints.get(step, 0) + 1
+            case ["lesson", "step", following] if step is not None:
+                record.reached.append(step)  # A run only goes on to the next step once its goal is reached.
+                step = following
+    bookmark = {"answers": record.answers, "hints": record.hints, "reached": record.reached, "step": step}
+    return {**start.kept, start.lesson: {**start.memory, **bookmark}}
+
+
+def start_again(catalogue: Catalogue, stored: StoredRoom) -> tuple[Start, str]:
+    """Return the start of the learner's step or its successor, and what to tell the learner.
+
+    Raises `CommandRefused` if the lesson can't be opened."""
+    library, language, kept = catalogue.library, stored.start.language, dict(kept_in(stored))
+    left = library.find(stored.start.lesson or "", language)
+    bookmark = kept[left.id]
+    in_its_place = left.steps[min(bookmark.get("position", 0), len(left.steps) - 1)]
+    lesson, step = library.locate(left, bookmark["step"] or "", language) or (left, in_its_place)
+    memory = kept.pop(lesson.id, {})
+    start = Start(lesson=lesson.id, step=step.id, memory=memory, kept=kept, language=lesson.language)
+    return start, (BEGUN_AGAIN if lesson is left else MOVED).format(NOUNS[lesson.kind])
+
+
+def resume(catalogue: Catalogue, room: Room, stored: StoredRoom, replay: Iterator[None]) -> Iterator[None]:
+    """Do a room's replay, or else begin its step again. Raises `CommandRefused`."""
+    run = room.run
+    assert isinstance(run, LessonPlay)
+    is_same = can_go_on = False
+    with suppress(CommandRefused):
+        yield from replay
+        is_same = _is_where_it_was(room)
+        yield from run.finish_instant()
+        # A different run will do too, unless it ends in the middle of what may have been finished.
+        can_go_on = is_same or run.session.act is None
+    if can_go_on:
+        lesson, bookmark = run.session.lesson, kept_in(stored)[run.session.lesson.id]
+        run.session.recall(carried_over(catalogue.library, lesson, bookmark))
+        if not is_same or bookmark.get("revision", lesson.revision) != lesson.revision:
+            room.notice = UPDATED.format(NOUNS[lesson.kind])
+    else:
+        start, notice = start_again(catalogue, stored)
+        room.run = yield from catalogue.start_slowly(start)
+        # This start has no bookmark yet, so the whole room is stored anew as soon as it gets one.
+        room.start, room.branches, room.notice = start, Branches(), notice
+    if not (can_go_on and stored.playing):
+        room.hold()
+
+
+def _is_where_it_was(room: Room) -> bool:
+    """Return whether a replay ended with the stored number of events at the stored time."""
+    present = room.branches.present
+    given_us = [each.at_us for each in room.commands() if not each.text.startswith(LESSON_LINE)]
+    # After a crash, the stored position may be from before the last command, and then it proves nothing.
+    if not present.events or max(given_us, default=-1) >= present.now_us:
+        return True
+    return (room.run.event_count, room.run.now_us) == (present.events, present.now_us)
