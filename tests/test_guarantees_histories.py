@@ -188,10 +188,14 @@ REFUSED: list[tuple[str, str]] = [
     ("", "has no operations."),
     ("\n  \n", "has no operations."),
     ("{", "Line 1 isn't JSON: "),
-    ("[1, 2", "The list isn't JSON: "),
-    ("3", "Line 1: an operation must be a JSON object with process, type, f and value."),
-    ("[[]]", "Item 1: an operation must be a JSON object with process, type, f and value."),
-    ('{"type": "ok", "f": "read"}', 'Line 1: "process" must be a number or a name, not null.'),
+    ('[{"process" 1}]', "Item 1 isn't JSON: Expecting ':' delimiter at line 1, character 13."),
+    ('[{"process": "nemesis"},', "The list has no closing ]."),
+    ("[]\n[]", "Line 2: the file continues after the end of the list."),
+    ('\n{\n"process": 1\n"f": 2}', "Line 2 isn't JSON: Expecting ',' delimiter at line 4, character 1."),
+    ("\n3", "Line 2 isn't an operation in JSON, EDN or Jepsen's text format."),
+    ("[[]]", "Item 1: an operation must be a JSON object or an EDN map with process, type, f and value."),
+    ('{"type": "ok", "f": "read"}', 'Line 1: "process" is missing.'),
+    ('{"process": 1, "value": 1, "value": 2}', 'Line 1 has "value" twice, with different values.'),
     (
         '{"process": true, "type": "ok", "f": "read"}',
         'Line 1: "process" must be a number or a name, not true.',
@@ -227,11 +231,11 @@ REFUSED: list[tuple[str, str]] = [
         '{"process": 2, "type": "invoke", "f": "read"}',
         'Line 2: "time" is missing although other operations have one.',
     ),
-    ("[" * 100_000, "The list has too many nested levels or too long a number."),
+    ("[" * 100_000, "Item 1 has too many nested levels or too long a number."),
 ]
 
 
-@pytest.mark.parametrize(("text", "says"), REFUSED)
+@pytest.mark.parametrize(("text", "says"), REFUSED, ids=lambda text: text[:40])
 def test_what_is_no_history_is_refused_with_one_sentence(tmp_path: Path, text: str, says: str) -> None:
     """`check` exits with 2 for a malformed history and explains the problem in one line."""
     path = tmp_path / "history.jsonl"
@@ -291,12 +295,12 @@ def test_impossible_timing_names_the_operation(
 
 
 def test_unreadable_paths_are_refused(tmp_path: Path) -> None:
-    """`check` refuses missing files, folders and files that aren't UTF-8 text."""
+    """`check` refuses missing files, folders and files that aren't text."""
     assert checked(tmp_path / "none")[0] == 2
-    assert "can't be read: No such file or directory." in checked(tmp_path / "none")[1]
-    assert "can't be read" in checked(tmp_path)[1]
+    assert "none: No such file or directory." in checked(tmp_path / "none")[1]
+    assert checked(tmp_path)[1].startswith(f"{tmp_path}: ")
     (tmp_path / "bytes").write_bytes(b"\xff\xfe\x00")
-    assert checked(tmp_path / "bytes")[1].endswith("bytes isn't UTF-8 text.\n")
+    assert checked(tmp_path / "bytes")[1].startswith("bytes: this isn't a text file")
     with pytest.raises(HistoryError):
         read_history(tmp_path / "none")
 
@@ -361,9 +365,7 @@ def test_what_a_register_holds_at_first_can_be_said(tmp_path: Path) -> None:
     path = written(tmp_path, line(0, "invoke", "read", None), line(0, "ok", "read", 0))
     out = io.StringIO()
     assert (run_check(path, out), run_check(path, out, "0"), run_check(path, out, "{")) == (1, 0, 2)
-    assert out.getvalue().endswith(
-        "The initial value isn't JSON: Expecting property name enclosed in double quotes at character 2.\n"
-    )
+    assert "The initial value isn't JSON or EDN." in out.getvalue()
 
 
 def test_odd_characters_and_numbers_are_read_as_they_are(tmp_path: Path) -> None:

@@ -12,9 +12,10 @@ the order that an event passes through them:
 - `sessions.py`: what one client can expect of its own operations.
 - `invariants.py`: the protocol's own promises, such as one leader per term.
 - `availability.py`: whether clients get answers.
-- `linearizability.py`: a checker for any history of a register, with a small counterexample.
+- `linearizability.py`: a checker for any history of a register, with a small counterexample. `search.py`
+  and `process_order.py` do its searching.
 - `live.py`: the same verdict during a run, mostly without a search.
-- `histories.py`: reads histories from files, for `python -m server check`.
+- `histories/`: reads histories from files, for `python -m server check`.
 """
 
 from server.guarantees.findings import Finding, Verdict

@@ -35,11 +35,12 @@ Five shortcuts keep the search small. Each drops only configurations that anothe
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
 from math import inf
 from typing import NamedTuple
 
+from server.guarantees.process_order import OrderedSearch, has_value_order
 from server.guarantees.search import RegisterAccess, Search
 
 EXPLORED_MAX = 20_000_000
@@ -73,8 +74,10 @@ class HistoryOperation(NamedTuple):
     """`None` while pending; ignored if the outcome is unknown."""
     found: str | None = None
     """For a failed cas: the value it found instead, if known."""
-    called_at: int = 0
-    returned_at: int | None = None
+    called_at: float = 0
+    returned_at: float | None = None
+    follows_own: bool = False
+    """True if it comes after its process's earlier operations, even where their positions overlap."""
 
     @property
     def label(self) -> str:
@@ -149,21 +152,54 @@ def search_history(operations: Sequence[HistoryOperation], initial: str | None, 
     """Search for an order that explains the history; `held` is the answer. Narrow searches that keep few
     configurations come first: any explanation they find is valid."""
     numbers: dict[str | None, int] = {}
-    steps = []
-    for operation in operations:
-        step = _step(operation, numbers)
-        if step is not None:
-            steps.append(step)
+    by_place = {place: step for place, each in enumerate(operations) if (step := _step(each, numbers))}
+    steps = list(by_place.values())
+    predecessors = {
+        by_place[later]: by_place[earlier]
+        for earlier, later in _own_overlaps(operations)
+        if later in by_place
+    }
     first = numbers.setdefault(initial, len(numbers))
     explored = 0
+    if predecessors:  # If the file's order is the true one, this much smaller search finds an explanation.
+        search = search_history(_without_own_overlaps(operations), initial, explored_max // 2)
+        if search.held:
+            return search
+        explored = search.explored
     for width in _WIDTHS:
-        search = Search(steps, first, len(numbers), explored_max - explored, width)
+        problem = (steps, first, len(numbers), explored_max - explored, width)
+        search = OrderedSearch(*problem, predecessors) if predecessors else Search(*problem)
         search.run()
         explored += search.explored
         if search.held is not None or not search.is_cut:
             break
     search.explored = explored
     return search
+
+
+def _own_overlaps(operations: Sequence[HistoryOperation]) -> Iterator[tuple[int, int]]:
+    """Yield the indexes of each pair of operations that overlap although one process ran them in turn."""
+    if not any(each.follows_own for each in operations):
+        return
+    latest: dict[str, int] = {}
+    for place, each in sorted(enumerate(operations), key=lambda pair: pair[1].called):
+        earlier = latest.get(each.process)
+        if each.follows_own and earlier is not None and _certain_end(operations[earlier]) > each.called:
+            yield earlier, place
+        if each.outcome == "ok":
+            latest[each.process] = place
+
+
+def _without_own_overlaps(operations: Sequence[HistoryOperation]) -> list[HistoryOperation]:
+    """End each operation before its process calls the next. This also orders it before later calls of other
+    processes, so the result can only prove that the history is linearizable, never that it isn't."""
+    stricter = [
+        each._replace(called=2 * each.called, returned=each.returned and 2 * each.returned)
+        for each in operations
+    ]
+    for earlier, later in reversed(list(_own_overlaps(operations))):
+        stricter[earlier] = stricter[earlier]._replace(returned=stricter[later].called - 1)
+    return stricter
 
 
 def _by_intervals(operations: Sequence[HistoryOperation], initial: str | None) -> bool | None:
@@ -186,6 +222,7 @@ def _by_intervals(operations: Sequence[HistoryOperation], initial: str | None) -
                 readers.setdefault(value, []).append(each)
     is_complete = all(each.kind != "cas" or each.outcome == "failed" for each in operations)
     held, moments = list[tuple[float, float]](), list[tuple[float, float]]()
+    zones: dict[str | None, tuple[float, float]] = {}
     for value in {**writers, **readers}:
         spans = [(float(each.called), _certain_end(each)) for each in writers.get(value, [])]
         if value == initial:
@@ -198,6 +235,7 @@ def _by_intervals(operations: Sequence[HistoryOperation], initial: str | None) -
         (written, _) = spans[0]
         spans += [(each.called, _certain_end(each)) for each in readers.get(value, [])]
         last_call, first_end = max(called for called, _ in spans), min(end for _, end in spans)
+        zones[value] = (last_call, first_end)
         if first_end < written:
             return False
         if first_end < last_call:
@@ -211,7 +249,23 @@ def _by_intervals(operations: Sequence[HistoryOperation], initial: str | None) -
         place = bisect_left(held, (last_call,)) - 1
         if place >= 0 and first_end < held[place][1]:
             return False
-    return True if is_complete else None
+    return _keeps_own_order(operations, zones) if is_complete else None
+
+
+def _keeps_own_order(
+    operations: Sequence[HistoryOperation], zones: dict[str | None, tuple[float, float]]
+) -> bool:
+    """Return whether values that are written once can come in the order in which each process met them."""
+    constraints = []
+    for earlier, later in _own_overlaps(operations):
+        first, second = operations[earlier], operations[later]
+        if second.outcome == "failed" or (second.kind == "read" and second.outcome != "ok"):
+            continue
+        if _produced(first) != _produced(second):
+            constraints.append((_produced(first), _produced(second)))
+        elif second.kind != "read":
+            return False  # The process read the value before it wrote it.
+    return not constraints or has_value_order(zones, constraints)
 
 
 def _step(operation: HistoryOperation, numbers: dict[str | None, int]) -> RegisterAccess | None:
@@ -338,6 +392,13 @@ def _certain_end(operation: HistoryOperation) -> float:
     return float(operation.returned or 0) if is_certain else inf
 
 
+def _precedes(earlier: HistoryOperation, later: HistoryOperation) -> bool:
+    """Return whether one operation was certainly over before another began."""
+    if later.follows_own and earlier.process == later.process and earlier.outcome == "ok":
+        return earlier.called < later.called
+    return _certain_end(earlier) < later.called
+
+
 def _produced(operation: HistoryOperation) -> str | None:
     """Return the value that a write, cas or delete leaves in the register."""
     return None if operation.kind == "delete" else operation.value
@@ -366,6 +427,10 @@ def explain(key: str, operations: Sequence[HistoryOperation], initial: str | Non
         value = _shown(last)
         if not written and last.value not in (None, initial):
             return f"Not linearizable: {key} was read as {value}, which was never written."
+        if not written and last.value is None and initial is not None:
+            return (
+                f"Not linearizable: {key} was read as nothing, but it began as {initial} and wasn't deleted."
+            )
         newer = _overwriting(operations, written, last)
         if newer is not None:
             return (
@@ -393,8 +458,8 @@ def _returned_to(
         if (
             operation.kind == "read"
             and operation.value != read.value
-            and _certain_end(operation) < read.called
-            and all(_certain_end(each) < operation.called for each in written)
+            and _precedes(operation, read)
+            and all(_precedes(each, operation) for each in written)
         ):
             return operation
     return None
@@ -409,14 +474,8 @@ def _overwriting(
             operation.kind in ("write", "delete", "cas")
             and operation.outcome == "ok"
             and operation not in written
-            and operation.returned is not None
-            and operation.returned < read.called
-            and all(
-                earlier.outcome == "ok"
-                and earlier.returned is not None
-                and earlier.returned < operation.called
-                for earlier in written
-            )
+            and _precedes(operation, read)
+            and all(earlier.outcome == "ok" and _precedes(earlier, operation) for earlier in written)
         ):
             return operation
     return None
