@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
+import os
+import re
 import subprocess
 import sys
+import tomllib
 import zipfile
 from pathlib import Path
 
 import pytest
 import requests
 
+import server as package
 from server import __main__ as command_line
 from server import paths
 from server.__main__ import INSTALL, main
 from tests.serving import ROOT, Server
+from tests.test_serving import Tab, visit
 
 pytestmark = pytest.mark.slow
 
@@ -31,7 +36,9 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.mark.slow
 def test_a_wheel_carries_everything_and_nothing_else(wheel: Path) -> None:
     """The wheel contains the pages, scripts, Socket.IO client and lessons, but no tests or build tools."""
+    assert wheel.name.startswith(f"follow_the_leader-{package.__version__}-")
     names = zipfile.ZipFile(wheel).namelist()
+    assert not [name for name in names if "/test_" in name]
     for wanted in (
         "server/__main__.py",
         "server/static/vendor/socket.io.esm.min.js",
@@ -46,27 +53,78 @@ def test_a_wheel_carries_everything_and_nothing_else(wheel: Path) -> None:
     assert {f"server/{name}" for name in here} <= set(names)
 
 
-@pytest.mark.slow
-def test_an_installed_wheel_serves_from_any_folder(wheel: Path, tmp_path: Path) -> None:
-    """An installed wheel serves its own pages when it's started outside the checkout."""
-    site = tmp_path / "site"
-    command = [sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--target", str(site)]
-    subprocess.run([*command, str(wheel)], check=True, timeout=120)
-    (tmp_path / "elsewhere").mkdir()
-    with Server(env={"PYTHONPATH": str(site)}, cwd=tmp_path / "elsewhere") as server:
-        page = requests.get(f"{server.url}play", timeout=10)
-        assert page.status_code == 200
-        library = requests.get(f"{server.url}static/vendor/socket.io.esm.min.js", timeout=10)
-        assert library.status_code == 200
-    where = subprocess.run(
-        [sys.executable, "-c", "import server; print(server.__file__)"],
-        env={"PYTHONPATH": str(site)},
-        cwd=tmp_path / "elsewhere",
+@pytest.fixture(scope="module")
+def site(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Install the wheel into a folder of its own, with its command in `bin/`."""
+    folder = tmp_path_factory.mktemp("site")
+    command = [sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--no-compile"]
+    subprocess.run([*command, "--target", str(folder), str(wheel)], check=True, timeout=120)
+    return folder
+
+
+@pytest.fixture
+def elsewhere(tmp_path: Path) -> Path:
+    """Return somebody's project folder, whose modules have the same names as our packages."""
+    for name in ("server.py", "tests.py"):
+        (tmp_path / name).write_text("raise SystemExit('This belongs to another project.')", "utf-8")
+    return tmp_path
+
+
+def installed(site: Path, folder: Path, *words: str) -> subprocess.CompletedProcess[str]:
+    """Run the installed command in a folder."""
+    return subprocess.run(
+        [sys.executable, site / "bin/follow-the-leader", *words],
+        env={**os.environ, "PYTHONPATH": str(site)},
+        cwd=folder,
         capture_output=True,
-        text=True,
-        check=True,
+        encoding="utf-8",
+        timeout=120,
     )
-    assert where.stdout.startswith(str(site)), "it was the installed one that was tried"
+
+
+def test_an_installed_wheel_serves_from_any_folder(site: Path, elsewhere: Path) -> None:
+    """An installed wheel serves its own pages, also with `--dev`, and they name its command but no folder."""
+    (site / "server/static/mark.txt").write_text("installed", "utf-8")
+    script = str(site / "bin/follow-the-leader")
+    with Server(env={"PYTHONPATH": str(site)}, cwd=elsewhere, program=[script], flags=["--dev"]) as server:
+        assert requests.get(f"{server.url}static/mark.txt", timeout=10).text == "installed"
+        assert requests.get(f"{server.url}static/vendor/socket.io.esm.min.js", timeout=10).status_code == 200
+        assert "<pre>follow-the-leader serve --real" in requests.get(f"{server.url}real", timeout=10).text
+        cookie = visit(server)
+        with Tab(server, cookie) as tab:
+            tab.event("keyframe")
+            exported = requests.get(
+                f"{server.url}export/scenario.yaml", headers={"Cookie": cookie}, timeout=10
+            )
+        assert "# follow-the-leader run THIS_FILE" in exported.text
+
+
+def test_an_installed_wheel_sweeps_and_measures(site: Path, elsewhere: Path) -> None:
+    """A sweep's workers and the benchmark import the installed package, not the folder's modules."""
+    sweep = "vary: {nodes: [3, 5]}\nseeds: 1\nscript: [write x 1, wait 3s]"
+    (elsewhere / "sweep.yaml").write_text(sweep, "utf-8")
+    done = installed(site, elsewhere, "sweep", "sweep.yaml", "--csv")
+    assert (done.stderr, len(done.stdout.splitlines())) == ("", 3)
+    done = installed(site, elsewhere, "bench", "memory")
+    assert "memory: 10,000 events" in done.stdout, done.stderr
+
+
+@pytest.mark.night
+def test_the_lowest_versions_work(wheel: Path, elsewhere: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """With every library at its lowest allowed version, a tab connects and the server prints no warning."""
+    wanted = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["dependencies"]
+    lowest = [re.sub(r">=([\d.]+).*", r"==\1", each) for each in wanted]
+    assert all("==" in each for each in lowest)
+    folder = str(elsewhere / "lowest")
+    command = [sys.executable, "-m", "pip", "install", "--quiet", "--target", folder]
+    subprocess.run([*command, wheel, *lowest], check=True, timeout=600)
+    environment = {"PYTHONPATH": folder}  # With -S, Python finds libraries only there.
+    monkeypatch.delenv("PYTEST_CURRENT_TEST")  # While it's set, eventlet doesn't warn about locks.
+    with Server(env=environment, cwd=elsewhere, program=["-S", "-P", "-m", "server"]) as server:
+        with Tab(server, visit(server), origin=server.url.rstrip("/")) as tab:
+            assert tab.ask("command", {"text": "write x 1"}) == {"ok": True}
+            tab.until(lambda text: '"write.acknowledged"' in text)
+        assert requests.get(f"{server.url}lessons/lost-after-ok", timeout=10).status_code == 200
 
 
 def test_a_clone_that_is_not_installed_says_how(
