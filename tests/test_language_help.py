@@ -116,6 +116,7 @@ def test_help_shows_every_command_setting_and_fact() -> None:
         assert row.says in help_text("facts")
         assert row.says in help_text(name)
     assert "kill leader" in help_text("kill")
+    assert help_text("crash") == help_text("kill")
     with pytest.raises(LanguageError, match=r"Did you mean kill\?"):
         help_text("kil")
 

@@ -154,6 +154,7 @@ def test_two_readings_are_both_shown(line: str, readings: tuple[str, str], saved
         ("kill A,", "add a node"),
         ("promote standbys", "Name a single node"),
         ("write x hello world", "Put text with spaces in quotes"),
+        ("set max_standby_streaming_delay 30s", "is a real setting, but it isn't modelled"),
         ("set x=1", "use write x 1"),
         ("expect time > 1,5s", "Write 1.5s"),
         ("rewind and restart A", "rewind A, then restart A"),

@@ -173,7 +173,9 @@ def test_postgresql_loses_a_write_and_its_old_primary_is_rewound() -> None:
         assert "canceling wait for synchronous replication" in answer(cluster, "cancel operation 5").says
         tell(cluster, "switchover A")
         assert cluster.leaders() == ["A"]
-        tell(cluster, "pause B, C", "resume B, C", "set synchronous_standby_names = ''")
+        tell(
+            cluster, "latency A others 1ms", "pause B, C", "resume B, C", "set synchronous_standby_names = ''"
+        )
         assert answer(cluster, r"""write "it's 名 %s" "\"); -- \\ 🙂" to A""").outcome == "ok"
         assert answer(cluster, """read "it's 名 %s" from A""").result == '"); -- \\ 🙂'
         servers = guard.working_in(cluster.scratch.root)

@@ -16,6 +16,7 @@ from server.language.words import LanguageError, shown, suggestion
 from server.systems import TEXTBOOK, System
 
 _WORD = re.compile(rf"{ARROW}|[|;]|(?:{IN_QUOTES}|(?!{ARROW})[^{SPACE}|;])+")
+_IN_QUOTES = re.compile(IN_QUOTES)
 _QUOTED_OR_COMMENT = re.compile(rf"{IN_QUOTES}|(?P<comment>(?<![^{SPACE};])#.*)", re.DOTALL)
 
 
@@ -36,7 +37,7 @@ def without_comment(text: str) -> str:
 
 
 def _word(text: str, at: int) -> Word:
-    return Word(text if re.search(IN_QUOTES, text) else plain(text), at)
+    return Word(text if text.isalnum() or _IN_QUOTES.search(text) else plain(text), at)
 
 
 class Cursor:
@@ -94,7 +95,7 @@ class Cursor:
     def split(self, signs: str) -> None:
         """Split the next word at each of these signs that isn't in quotes: `x=1` becomes `x`, `=`, `1`."""
         word = self.peek()
-        if word is not None:
+        if word is not None and not word.text.isalnum():
             parts = re.finditer(f"[{signs}]|(?:{IN_QUOTES}|[^{signs}])+", word.text)
             self.words[self.next : self.next + 1] = [_word(part[0], word.at + part.start()) for part in parts]
 

@@ -7,6 +7,7 @@ import sys
 from server.cluster.settings import SETTINGS, Setting, Settings
 from server.language.grammar import GROUPS, ROWS, Row
 from server.language.settings import print_value
+from server.language.spellings import PHRASES
 from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION, Field
 from server.language.words import LanguageError, shown, suggestion
 from server.systems import PARAMETERS, SYSTEMS, System
@@ -32,6 +33,7 @@ def help_text(topic: str | None = None) -> str:
         return _facts_text()
     if name in ("system", "systems"):
         return _systems_text()
+    name = next((verb.split()[0] for verbs, verb in PHRASES.items() if name in verbs.split("|")), name)
     lines = [line for row in ROWS if name in (row.words[0], row.group) for line in _command_lines(row)]
     lines += _setting_lines(SETTINGS[name]) if name in SETTINGS else []
     lines += _fact_lines(topic.lower())

@@ -94,6 +94,8 @@ def _known_setting(word: Word, system: System) -> Setting:
         raise LanguageError(
             system.unknown(_PREFIX.sub("", word.text[:60])) + suggestion(word.text, known), *word, known
         )
+    if row is None and _name_of(word.text) in _UNMODELLED:
+        raise LanguageError(f"{_name_of(word.text)} is a real setting, but it isn't modelled.", *word)
     if row is None:
         general = (name for name, each in SETTINGS.items() if not each.protocols)
         hint = suggestion(word.text, SETTINGS) or f" Settings: {', '.join(general)}."

@@ -356,6 +356,8 @@ class RealCluster(ABC):
             self.links.set_fenced(fenced)
 
     def _ends(self, end: Address) -> list[Address]:
+        if end == "others":  # A link to the node itself is left out later.
+            return list(self.nodes)
         return [end] if end in (*CLIENTS, *self.others) else self.select(end)
 
     def _pairs(self, command: commands.Cut | commands.Heal | commands.SetLatency) -> list[Pair]:
