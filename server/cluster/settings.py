@@ -17,6 +17,7 @@ from server.cluster.limits import MILLISECOND as MILLISECOND
 from server.cluster.limits import NODE_LETTERS as NODE_LETTERS
 from server.cluster.limits import SECOND as SECOND
 from server.cluster.limits import WRITE_BYTES
+from server.cluster.quoting import alphabetical
 from server.cluster.shards.routing import RING_POINTS, Routing
 
 
@@ -154,6 +155,11 @@ class Settings:
         """Return the value of a setting by its public name. Raises `KeyError` if there's none."""
         stored: str | int | bool = getattr(self, SETTINGS[name].attribute)
         return stored
+
+    def differences(self) -> dict[str, str | int | bool]:
+        """Return the settings that aren't at their default, by name."""
+        plain = Settings()
+        return {name: self.value(name) for name in SETTINGS if self.value(name) != plain.value(name)}
 
     def changed(self, name: str, value: str | int | bool) -> Settings:
         """Return a copy with one setting changed.
@@ -571,12 +577,13 @@ def check_value(name: str, value: str | int | bool) -> None:
 
 def _check_splits(keys: list[str]) -> None:
     if not all(
-        re.fullmatch(r"[a-z][a-z0-9_.-]*", key) and len(key) <= LIMITS.key_characters_max for key in keys
+        re.fullmatch(r"[^\W\d_][\w.-]*", key) and key == key.lower() and len(key) <= LIMITS.key_characters_max
+        for key in keys
     ):
         raise CommandRefused("splits must be even, or some keys with commas between them, such as g,p.")
     if len(keys) >= LIMITS.shards_max:
         raise CommandRefused(f"That makes {len(keys) + 1} shards. The limit is {LIMITS.shards_max}.")
-    if keys != sorted(set(keys)):
+    if list(map(alphabetical, keys)) != sorted(set(map(alphabetical, keys))):
         raise CommandRefused("These ranges would overlap. Name each split once, in alphabetical order.")
 
 

@@ -15,9 +15,9 @@ from server.cluster.commands import CommandRefused
 from server.files.text import UnreadableFile
 from server.files.yaml_reader import Entries, Lines, as_written, finish, reading_yaml
 from server.files.yaml_repairs import without_curly_quotes
-from server.language import compile_condition, parse, read_time
+from server.language import Wait, WaitUntil, compile_condition, parse_saved, read_time, script_text
 from server.language.cursor import without_comment
-from server.run.scenario import ScriptLine, read_settings, single_spaced
+from server.run.scenario import ScriptLine, read_settings
 
 T = TypeVar("T")
 Commands = tuple[ScriptLine, ...]
@@ -244,7 +244,7 @@ class Fields:
         """Return settings, converted to the values that a run stores; empty if they're missing."""
         mapping = self.mapping(name)
         try:
-            return {} if mapping is None else read_settings(mapping.plain(), system=None)
+            return {} if mapping is None else read_settings(mapping.plain(), system=None, is_saved=True)
         except CommandRefused as problem:
             place = Place(self.place.file, getattr(problem, "line", None) or self.at(name).line)
             raise place.error(str(problem), f"{self.called}.{name}" if self.called else name) from None
@@ -262,8 +262,9 @@ class Fields:
 def _script_line(text: str) -> ScriptLine:
     """Read a line. A wait may end with a caption: `wait 2s # Nobody answers.`"""
     command = without_comment(text)
-    caption = text[len(command) :].strip().partition("# ")[2] if text.startswith("wait ") else ""
-    return ScriptLine(single_spaced(command if caption else text), parse(text), 0, caption=caption.strip())
+    action = parse_saved(command)
+    caption = text[len(command) :].strip().partition("# ")[2] if isinstance(action, Wait | WaitUntil) else ""
+    return ScriptLine(script_text(command if caption else text, action), action, 0, caption=caption.strip())
 
 
 def _compiled(text: str, compiler: Callable[[str], T], place: Place, called: str) -> T:

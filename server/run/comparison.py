@@ -15,7 +15,7 @@ from statistics import median
 from typing import Any
 
 from server.cluster.commands import CommandRefused
-from server.language import parse, print_command
+from server.language import parse_saved, print_command
 from server.narration import describe
 from server.run.frames import StartFrame, StepFrame
 from server.run.hops import Hop
@@ -334,10 +334,10 @@ AnyRun = Run | Lanes
 
 
 def canonical_line(text: str) -> str:
-    """Return a line that a run has accepted, in the one spelling that's stored."""
+    """Return a line that a run has accepted, in this or an earlier release, in the spelling that's stored."""
     named = _FOR_ONE.fullmatch(text)
     try:
-        line = print_command(parse(named[2] if named else text))
+        line = print_command(parse_saved(named[2] if named else text))
     except CommandRefused:  # A lesson's own line, which nobody types.
         return text
     return f"{named[1]}: {line}" if named else line

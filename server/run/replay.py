@@ -6,7 +6,7 @@ from collections.abc import Generator, Iterator, Sequence
 
 from server.cluster.commands import CommandRefused
 from server.run.branches import TimedCommand
-from server.run.comparison import AnyRun
+from server.run.comparison import AnyRun, canonical_line
 
 
 def play_again(
@@ -47,7 +47,7 @@ def give(run: AnyRun, commands: Sequence[TimedCommand], *, may_differ: bool = Fa
             yield
         run.advance(command.at_us)
         try:
-            run.command(command.text)
+            run.command(canonical_line(command.text))  # Earlier releases stored lines as they were typed.
         except CommandRefused:
             if not may_differ:
                 raise

@@ -7,9 +7,10 @@ A file is read and checked in full before anything runs. Errors name the file, t
 from __future__ import annotations
 
 import re
-from collections.abc import Generator, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -31,19 +32,23 @@ from server.language import (
     Wait,
     WaitUntil,
     parse,
+    parse_saved,
     print_value,
     read_setting,
     read_time,
+    script_text,
     spoken_time,
 )
-from server.language.typography import IN_QUOTES
+from server.language.words import TwoReadings
 from server.run.state import Picture
 from server.run.tape import FORMAT, SUFFIX, Tape, read_line
-from server.systems import TEXTBOOK, system_named, system_of
+from server.systems import TEXTBOOK, System, system_named, system_of
 from server.systems.versions import FIRST_VERSION, VERSION, read_version, settings_in
 
 if TYPE_CHECKING:
     from server.run.run import Run
+
+Parser = Callable[[str], Command | Directive]
 
 RECORDING_BYTES_MAX = 32 * 1024 * 1024
 LINES_MAX = 2_000
@@ -147,33 +152,30 @@ def write_recording(scenario: Scenario) -> Iterator[str]:
     return scenario.tape.lines({**fields, "settings": scenario.printed_settings})
 
 
-def read_scenario(text: str, name: str, *, allows_repeats: bool = False) -> Scenario:
+def read_scenario(text: str, name: str, *, is_saved: bool = False) -> Scenario:
     """Read a scenario from YAML text. Errors refer to it as `name`.
 
-    With `allows_repeats`, the last of two equal fields or settings counts, as it did in earlier releases."""
-    return finish(reading_scenario(text, name, allows_repeats=allows_repeats))
+    With `is_saved`, nobody can be asked what they meant, so whatever can be read two ways is read as earlier
+    releases did. For example, the last of two equal fields counts."""
+    return finish(reading_scenario(text, name, is_saved=is_saved))
 
 
-def reading_scenario(
-    text: str, name: str, *, allows_repeats: bool = False
-) -> Generator[None, None, Scenario]:
+def reading_scenario(text: str, name: str, *, is_saved: bool = False) -> Generator[None, None, Scenario]:
     """Do what `read_scenario` does, but yield after each value and each line.
 
     A large file takes a while, and other work can run in between.
     """
-    document = yield from reading_fields(text, name, allows_repeats=allows_repeats)
-    if allows_repeats and isinstance(document.get("settings"), dict):
+    document = yield from reading_fields(text, name, is_saved=is_saved)
+    if is_saved and isinstance(document.get("settings"), dict):
         document["settings"] = dict(document["settings"])  # Only settings with line numbers count as repeats.
     with in_file(name):
-        return (yield from building_scenario(document))
+        return (yield from building_scenario(document, is_saved=is_saved))
 
 
-def reading_fields(
-    text: str, name: str, *, allows_repeats: bool = False
-) -> Generator[None, None, dict[str, Any]]:
+def reading_fields(text: str, name: str, *, is_saved: bool = False) -> Generator[None, None, dict[str, Any]]:
     """Read the fields of a scenario or a sweep, and check only its version. Raises `CommandRefused`."""
     try:
-        document = yield from reading_yaml(text, name, allows_repeats=allows_repeats)
+        document = yield from reading_yaml(text, name, allows_repeats=is_saved)
     except UnreadableFile:
         # A newer version may allow YAML that this one doesn't.
         if stated := re.search(r"""(?m)^version: +["']?([1-9]\d{0,8})\b""", text):
@@ -208,13 +210,8 @@ def read_word(value: Any, name: str) -> str:
     return without_curly_quotes(str(value))
 
 
-def single_spaced(line: str) -> str:
-    """Return a command with one space between its words. Text in quotes stays as it is."""
-    return re.sub(rf"{IN_QUOTES}|(?P<gap>\s+)", lambda found: " " if found["gap"] else found[0], line.strip())
-
-
 def building_scenario(
-    document: Mapping[Any, Any], others: tuple[str, ...] = ()
+    document: Mapping[Any, Any], others: tuple[str, ...] = (), *, is_saved: bool = False
 ) -> Generator[None, None, Scenario]:
     """Make a scenario of a file's fields. The caller reads those in `others`. Raises `CommandRefused`."""
     version = read_version(document.get("version", FIRST_VERSION))  # First: a newer file may have new fields.
@@ -226,11 +223,13 @@ def building_scenario(
     with at_line_of(document, "system"):
         system = system_named(read_word(document.get("system", TEXTBOOK.name), "system"))
     with at_line_of(document, "script"):
-        script = yield from _script(document.get("script", []))
+        script = yield from _script(
+            document.get("script", []), partial(parse_saved if is_saved else parse, system=system)
+        )
     with at_line_of(document, "seed"):
         seed = check_seed(document.get("seed", 1))
     with at_line_of(document, "settings"):
-        settings = read_settings(document.get("settings", {}), system.name, version)
+        settings = read_settings(document.get("settings", {}), system.name, version, is_saved=is_saved)
     return Scenario(
         title=read_text(document, "title", "Untitled"),
         about=read_text(document, "about", ""),
@@ -282,11 +281,12 @@ def check_seed(seed: Any) -> int:
 
 
 def read_settings(
-    mapping: Any, system: str | None = TEXTBOOK.name, version: int = VERSION
+    mapping: Any, system: str | None = TEXTBOOK.name, version: int = VERSION, *, is_saved: bool = False
 ) -> dict[str, str | int | bool]:
     """Convert settings as written (`flush: 50ms`, `idempotent-retries: off`) to stored values.
 
-    If the system isn't known yet, pass None: the values are then checked together when their run starts."""
+    If the system isn't known yet, pass None: the values are then checked together when their run starts.
+    With `is_saved`, a number with two readings has the one that earlier releases gave it."""
     if not isinstance(mapping, Mapping):
         raise CommandRefused("settings: this must be a mapping from setting to value.")
     values: dict[str, str | int | bool] = {"system": system} if system and system != TEXTBOOK.name else {}
@@ -297,9 +297,8 @@ def read_settings(
         digits = as_written(mapping, name) if isinstance(value, float) else ""
         text = digits if re.fullmatch(r"\d+\.\d{3}", str(digits)) else value
         with at_line_of(mapping, name):
-            spoken, stored = read_setting(
-                read_word(name, "settings"), read_word(text, f"settings: {_shown(name)}"), system_of(values)
-            )
+            word = read_word(text, f"settings: {_shown(name)}")
+            spoken, stored = _setting(read_word(name, "settings"), word, system_of(values), is_saved)
             if name in lines:
                 if spoken in first_lines:
                     raise CommandRefused(appears_twice(spoken, first_lines[spoken], lines[name]))
@@ -310,7 +309,16 @@ def read_settings(
     return values
 
 
-def _script(entries: Any) -> Generator[None, None, tuple[ScriptLine, ...]]:
+def _setting(name: str, text: str, system: System, is_saved: bool) -> tuple[str, str | int | bool]:
+    try:
+        return read_setting(name, text, system)
+    except TwoReadings as problem:
+        if not is_saved or problem.saved is None:
+            raise
+        return read_setting(name, text.replace(problem.word or "", problem.saved, 1), system)
+
+
+def _script(entries: Any, read: Parser) -> Generator[None, None, tuple[ScriptLine, ...]]:
     if not isinstance(entries, list) or len(entries) > LINES_MAX:
         raise CommandRefused(
             f"script: this must be a list of at most {LINES_MAX} commands, each after a dash and a space."
@@ -319,7 +327,7 @@ def _script(entries: Any) -> Generator[None, None, tuple[ScriptLine, ...]]:
     watched = weight = 0
     for number, entry in enumerate(entries, 1):
         with at_line_of(entries, number - 1):
-            fresh = yield from _lines(number, entry, LINES_MAX - len(lines))
+            fresh = yield from _lines(number, entry, LINES_MAX - len(lines), read)
             lines += fresh
             for expression in (_condition(line) for line in fresh):
                 if expression is not None and expression.watched:
@@ -333,7 +341,7 @@ def _script(entries: Any) -> Generator[None, None, tuple[ScriptLine, ...]]:
     return tuple(lines)
 
 
-def _lines(number: int, entry: Any, lines_max: int) -> Generator[None, None, list[ScriptLine]]:
+def _lines(number: int, entry: Any, lines_max: int, read: Parser) -> Generator[None, None, list[ScriptLine]]:
     at_us: int | None = None
     after: int | None = None
     texts: list[Any] = [entry]
@@ -362,8 +370,8 @@ def _lines(number: int, entry: Any, lines_max: int) -> Generator[None, None, lis
             raise CommandRefused(f"script, entry {number}: a command must be text, not {_shown(text)}.")
         try:
             command = without_curly_quotes(text)
-            action = parse(command)
-            line = ScriptLine(single_spaced(command), action, number, at_us, after)
+            action = read(command)
+            line = ScriptLine(script_text(command, action), action, number, at_us, after)
             condition = _condition(line)
             if condition is not None and condition.weight > WEIGHT_MAX:
                 raise CommandRefused(
@@ -395,7 +403,9 @@ def _condition(line: ScriptLine) -> Expression | None:
 def _of_its_own(line: ScriptLine) -> ScriptLine:
     """Return the line with a fresh condition, which remembers nothing yet."""
     condition = _condition(line)
-    return replace(line, action=parse(line.text)) if condition is not None and condition.watched else line
+    return (
+        replace(line, action=parse_saved(line.text)) if condition is not None and condition.watched else line
+    )
 
 
 class ScriptPlayer:

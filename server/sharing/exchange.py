@@ -51,9 +51,9 @@ def open_file(text: str) -> Generator[None, None, Start]:
 
 def own_scenario(text: str) -> Scenario:
     """Return a visitor's scenario. It's cached, because a large one takes a while to read."""
-    # A stored room may hold a file from a release that allowed a field twice.
+    # A stored room may hold a file that only an earlier release would accept.
     known = _own.pop(text, None)
-    return _remember(text, known or read_scenario(text, CALLED, allows_repeats=True))
+    return _remember(text, known or read_scenario(text, CALLED, is_saved=True))
 
 
 def _remember(text: str, scenario: Scenario) -> Scenario:

@@ -36,9 +36,10 @@ from itertools import pairwise
 from urllib.parse import parse_qsl, quote_plus
 
 from server.cluster.commands import Command, CommandRefused
+from server.cluster.phrases import counted
 from server.cluster.quoting import QUOTED
 from server.cluster.settings import LIMITS, SAFETY_SWITCHES, SETTINGS
-from server.language import Wait, parse, print_command, print_value, read_time
+from server.language import Wait, parse, parse_saved, print_command, print_value, read_time
 from server.run.branches import TimedCommand
 from server.run.feed import Feed
 from server.run.run import Run
@@ -263,7 +264,7 @@ def _settings(values: Mapping[str, str], system: str, version: int) -> dict[str,
             raise _fault("set", f"{_shown(name)} appears twice.")
         spoken[name] = value
     try:
-        stored = read_settings(spoken, system, version)
+        stored = read_settings(spoken, system, version, is_saved=True)
     except CommandRefused as problem:
         raise _fault("set", str(problem)) from None
     return _without_defaults(stored, version)
@@ -293,7 +294,7 @@ def _commands(text: str) -> tuple[TimedCommand, ...]:
         if commands and at_us < commands[-1].at_us:
             raise _fault("do", f"{_shown(item)} comes after a later command. Put commands in order of time.")
         try:
-            action = parse(_outside_quotes(words, {"~": " -> ", "!": " | "}))
+            action = parse_saved(_outside_quotes(words, {"~": " -> ", "!": " | "}))
         except CommandRefused as problem:
             raise _fault("do", f"{_shown(words)}: {problem}") from None
         if not isinstance(action, Command):
@@ -356,9 +357,9 @@ def describe(shared: SharedRun) -> str:
     parts.append(f"seed {shared.seed}")
     parts += [f"{name} {print_value(name, value)}" for name, value in named[:SETTINGS_NAMED]]
     if len(named) > SETTINGS_NAMED:
-        parts.append(f"{len(named) - SETTINGS_NAMED} more settings")
+        parts.append(counted(len(named) - SETTINGS_NAMED, "more setting"))
     count = len(shared.commands)
-    parts.append("no commands" if not count else "1 command" if count == 1 else f"{count:,} commands")
+    parts.append(counted(count, "command") if count else "no commands")
     sentence = f"This link has {', '.join(parts[:-1])} and {parts[-1]}"
     if count:
         sentence += f" over {shared.end_us / 1e6:.2f} s"

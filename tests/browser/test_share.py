@@ -60,6 +60,14 @@ def test_a_link_is_opened_and_not_begun_again(visitor: Visitor) -> None:
     expect(visitor.page.locator("#seed")).to_have_text("seed 4711")
 
 
+@pytest.mark.parametrize("route", ["play", "embed"])
+def test_a_link_that_ends_differently_says_so(visitor: Visitor, route: str) -> None:
+    """The run still plays, below a notice."""
+    visitor.open(f"/{route}?{LINK}&digest=000000&look=3000")
+    expect(visitor.node("A")).to_have_class(re.compile("dead"))
+    expect(visitor.page.locator("#banner")).to_contain_text("ends differently from the one that was shared")
+
+
 @pytest.mark.parametrize(
     ("link", "words"),
     [
@@ -102,7 +110,7 @@ def test_a_moment_is_shown_to_somebody_else(quiet: Visitor, make_context: MakeCo
     field = shown.get_by_label("Link to this run")
     choice = shown.get_by_role("checkbox", name=re.compile("^Show this moment, "))
     expect(choice).to_be_checked()
-    expect(field).to_have_value(re.compile(r"end=[\d.]+&look=[\d.]+$"))
+    expect(field).to_have_value(re.compile(r"end=[\d.]+&digest=\w{6}&look=[\d.]+$"))
     link = field.input_value()
     choice.uncheck()
     expect(field).not_to_have_value(re.compile("look="))
