@@ -17,7 +17,13 @@ from server.files.yaml_reader import finish, reading_yaml
 from server.lessons.fields import load
 from server.lessons.loader import read_lesson
 from server.run.run import Run
-from server.run.scenario import load_scenario, read_scenario, reading_scenario, write_scenario
+from server.run.scenario import (
+    load_scenario,
+    read_scenario,
+    reading_scenario,
+    write_recording,
+    write_scenario,
+)
 from server.sharing.exchange import open_file, own_scenario
 from server.systems.versions import VERSION
 from tests.serving import ROOT
@@ -91,6 +97,14 @@ def test_a_number_is_decimal_unless_it_says_otherwise(written: str, seed: int) -
     assert read_scenario(f"seed: {written}", "a.yaml").seed == seed
 
 
+def test_a_number_may_be_in_quotes_and_a_title_may_be_empty() -> None:
+    """Programs and spreadsheets write both."""
+    sweep = read_sweep('title:\nvary: {nodes: [3]}\nseeds: "4"\ntop: "1.5"', "a.yaml")
+    assert (sweep.title, sweep.seeds, sweep.top) == ("Untitled", 4, 1.5)
+    fields = load('a: "4"\nb: "1.5"', "a.md", 1, "")
+    assert (fields.whole("a", 1, 9), fields.number("b", 1, 9)) == (4, 1.5)
+
+
 def test_a_sweep_takes_words_as_written_and_switches_as_switches() -> None:
     """`no` is off for a setting, and the word itself for a variable."""
     sweep = read_sweep("vary: {v: [no, on, 1:30, 2024-01-31]}\nscript:\n  - write x ${v}", "a.yaml")
@@ -109,6 +123,7 @@ SAME = {
     "no-break spaces after signs": PLAIN.replace(": ", ":\xa0").replace("- ", "-\xa0"),
     "curly quotes": PLAIN.replace("write x 1", "“write x 1”").replace("5", "‘5’"),
     "between dashes": f"---\n{PLAIN}---\n",
+    "with numbers in quotes": PLAIN.replace("5", '"5"') + 'seed: "1"\n',
     "with an empty field": f"{PLAIN}about:\n",
 }
 
@@ -125,6 +140,15 @@ def test_a_scenario_saved_on_windows_is_the_same_scenario(encoding: str, tmp_pat
     text = PLAIN.replace("One", "José’s")
     (tmp_path / "a.yaml").write_text(text, encoding, newline="\r\n")
     assert load_scenario(tmp_path / "a.yaml") == read_scenario(text, "a.yaml")
+
+
+def test_a_recording_is_known_by_its_extension_in_any_case(tmp_path: Path) -> None:
+    """It's also read after PowerShell has saved it again."""
+    original = next((ROOT / "lessons/recordings").glob("*.jsonl"))
+    (tmp_path / "A.JSONL").write_text(original.read_text("utf-8"), "utf-16", newline="\r\n")
+    assert list(write_recording(load_scenario(tmp_path / "A.JSONL"))) == list(
+        write_recording(load_scenario(original))
+    )
 
 
 def test_no_break_spaces_inside_texts_are_kept() -> None:
@@ -211,6 +235,14 @@ def test_reading_pauses_on_the_way_to_a_mistake() -> None:
     with pytest.raises(CommandRefused, match="line 502"):
         pauses.extend(reading_scenario("script:\n" + "  - heal\n" * 500 + "\t- heal", "a.yaml"))
     assert len(pauses) >= 3 * 500
+
+
+def test_a_mistake_in_a_long_file_is_found_in_one_pass() -> None:
+    """It still has its line, but nobody waits for PyYAML's slow parser."""
+    pauses: list[None] = []
+    with pytest.raises(CommandRefused, match=r"line 8002: .* begins with a tab"):
+        pauses.extend(reading_scenario("script:\n" + "  - heal\n" * 8000 + "\t- heal", "a.yaml"))
+    assert len(pauses) < 2 * 8000
 
 
 WORDS = st.lists(st.sampled_from([*" :#,[]{}'\"-\n", "write x ", "expect ", "do: ", "title: ", "a"])).map(

@@ -14,6 +14,8 @@ import yaml
 
 from server.files.yaml_repairs import ODD_SPACES
 
+EXPLAINED_CHARACTERS_MAX = 64_000
+"""A longer text isn't read again just to explain its mistake better, because that would take seconds."""
 INDENTATION = "this line's indentation doesn't match the lines above it"
 QUOTE = "a quote opens in this line and never closes"
 AFTER_QUOTE = "there's text after the closing quote: if a text contains quotes, put the other kind around it"
@@ -43,7 +45,8 @@ def finding_fault(
         return YamlFault(line, f"it contains a character that isn't allowed ({problem.character:#x})")
     if not isinstance(problem, yaml.MarkedYAMLError) or problem.problem_mark is None:
         return YamlFault(0, str(problem).splitlines()[0])
-    line, plain = _Place(problem, text, (yield from _scanning(text))).fault()
+    tokens = (yield from _scanning(text)) if len(text) <= EXPLAINED_CHARACTERS_MAX else []
+    line, plain = _Place(problem, text, tokens).fault()
     line = min(line, max(0, len(text.splitlines()) - 1))  # The end of the text counts as a further line.
     words = (problem.problem or problem.context or "").replace("\n", " ")[:120]
     return YamlFault(line, f"{plain} ({words})" if plain else words)

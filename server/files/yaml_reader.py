@@ -16,7 +16,13 @@ import yaml
 
 from server.cluster.commands import CommandRefused
 from server.files.text import UnreadableFile
-from server.files.yaml_faults import CURLY_QUOTES, ODD_SPACE, YamlFault, finding_fault
+from server.files.yaml_faults import (
+    CURLY_QUOTES,
+    EXPLAINED_CHARACTERS_MAX,
+    ODD_SPACE,
+    YamlFault,
+    finding_fault,
+)
 from server.files.yaml_repairs import ODD_SPACES, masking, unmask, with_plain_spaces, without_fence
 
 Result = TypeVar("Result")
@@ -102,6 +108,12 @@ def as_written(container: Any, key: Any) -> Any:
     return written.get(key, container[key])
 
 
+def as_number(value: Any) -> Any:
+    """Return a value for use as a number: `"7"` in quotes becomes 7, and anything else stays as it is."""
+    number = _typed(value) if isinstance(value, str) else value
+    return number if type(number) in (int, float) else value
+
+
 def appears_twice(key: str, first_line: int, second_line: int) -> str:
     """Return the sentence about a key that a mapping has twice."""
     where = f"line {first_line}" if first_line == second_line else f"lines {first_line} and {second_line}"
@@ -139,7 +151,8 @@ def reading_yaml(
     masked = yield from masking(plain)
     problems: list[Exception] = []
     # libyaml is ten times as fast, but PyYAML's own parser says more about a mistake.
-    for parser in (getattr(yaml, "CSafeLoader", yaml.SafeLoader), yaml.SafeLoader):
+    parsers = [getattr(yaml, "CSafeLoader", yaml.SafeLoader), yaml.SafeLoader]
+    for parser in parsers if len(text) <= EXPLAINED_CHARACTERS_MAX else parsers[:1]:
         builder = _Builder(name, first_line, masked != plain, allows_repeats)
         try:
             events = yaml.parse(masked, parser)
@@ -154,7 +167,7 @@ def reading_yaml(
             return builder.document()
         except (yaml.YAMLError, ValueError, OverflowError) as problem:  # The last two: a bad character code.
             problems.append(problem)
-    fault = yield from finding_fault(problems[1], masked, problems[0])
+    fault = yield from finding_fault(problems[-1], masked, problems[0])
     raise UnreadableFile(name, f"this isn't valid YAML: {unmask(fault.says)}.", first_line + fault.line)
 
 

@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 
 from server.cluster.commands import CommandRefused
 from server.files.text import UnreadableFile
-from server.files.yaml_reader import Entries, Lines, as_written, finish, reading_yaml
+from server.files.yaml_reader import Entries, Lines, as_number, as_written, finish, reading_yaml
 from server.files.yaml_repairs import without_curly_quotes
 from server.language import Wait, WaitUntil, compile_condition, parse_saved, read_time, script_text
 from server.language.cursor import without_comment
@@ -125,14 +125,14 @@ class Fields:
 
     def whole(self, name: str, minimum: int, maximum: int, default: int | None = None) -> int:
         """Return a whole number within the bounds."""
-        value = self.take(name, default)
+        value = as_number(self.take(name, default))
         if isinstance(value, bool) or not isinstance(value, int) or not minimum <= value <= maximum:
             raise self.error(name, f"this must be a whole number from {minimum} to {maximum}.")
         return value
 
     def number(self, name: str, minimum: float, maximum: float) -> float | None:
         """Return a number within the bounds, or `None` if it's missing."""
-        value = self.take(name)
+        value = as_number(self.take(name))
         if value is None:
             return None
         if isinstance(value, bool) or not isinstance(value, int | float) or not minimum <= value <= maximum:

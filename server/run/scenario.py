@@ -22,7 +22,15 @@ from server.cluster.settings import LIMITS, SETTINGS, Settings
 from server.files.text import FILE_BYTES_MAX as FILE_BYTES_MAX
 from server.files.text import UnreadableFile
 from server.files.text import load_text as load_text
-from server.files.yaml_reader import DIGITS_MAX, appears_twice, as_written, at_line_of, in_file, reading_yaml
+from server.files.yaml_reader import (
+    DIGITS_MAX,
+    appears_twice,
+    as_number,
+    as_written,
+    at_line_of,
+    in_file,
+    reading_yaml,
+)
 from server.files.yaml_reader import finish as finish
 from server.files.yaml_repairs import without_curly_quotes
 from server.language import (
@@ -110,7 +118,7 @@ class Scenario:
 
 def load_scenario(path: Path) -> Scenario:
     """Read a scenario file. Raises `CommandRefused` with the file's name, the field and the reason."""
-    if path.suffix == SUFFIX:
+    if path.suffix.lower() == SUFFIX:
         return read_recording(load_text(path, RECORDING_BYTES_MAX), path.name)
     return read_scenario(load_text(path), path.name)
 
@@ -186,9 +194,17 @@ def reading_fields(text: str, name: str, *, is_saved: bool = False) -> Generator
         raise UnreadableFile(name, "a scenario is a mapping with title, seed, settings and script.")
     with in_file(name):
         read_version(document.get("version", FIRST_VERSION))
-    for field_name in ("about", "settings", "script"):  # For example, all of its lines are commented out.
+    for field_name in (
+        "title",
+        "about",
+        "settings",
+        "script",
+    ):  # Left empty, or commented out.
         if document.get(field_name, "") is None:
             del document[field_name]
+    for field_name in ("seed", "seeds", "top"):
+        if field_name in document:
+            document[field_name] = as_number(document[field_name])
     return document
 
 
