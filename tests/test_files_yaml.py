@@ -18,6 +18,7 @@ from server.lessons.fields import load
 from server.lessons.loader import read_lesson
 from server.run.run import Run
 from server.run.scenario import (
+    Scenario,
     load_scenario,
     read_scenario,
     reading_scenario,
@@ -155,6 +156,8 @@ def test_no_break_spaces_inside_texts_are_kept() -> None:
     """French puts them before a colon, and a text block may have them anywhere."""
     fields = load("a:\xa0Oui\xa0! Non\nb: |\n  Note:\xa0x\n  -\xa0y\n", "a.md", 1, "")
     assert (fields.text("a"), fields.text("b")) == ("Oui\xa0! Non", "Note:\xa0x\n-\xa0y")
+    scenario = Scenario(title="\xa0[a", about="b\n\xa0c")
+    assert read_scenario(write_scenario(scenario), "a.yaml") == scenario
 
 
 @pytest.mark.parametrize(

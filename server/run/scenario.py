@@ -32,7 +32,7 @@ from server.files.yaml_reader import (
     reading_yaml,
 )
 from server.files.yaml_reader import finish as finish
-from server.files.yaml_repairs import without_curly_quotes
+from server.files.yaml_repairs import ODD_SPACES, without_curly_quotes
 from server.language import (
     Directive,
     Expect,
@@ -273,8 +273,8 @@ def write_scenario(scenario: Scenario, comment: str = "") -> str:
     if entries:
         document["script"] = entries
     remarks = "".join(f"# {line}\n" for line in comment.splitlines())
-    # Only some YAML readers treat these three as line breaks.
-    is_plain = not any(sign in scenario.title + scenario.about for sign in "\x85\u2028\u2029")
+    # Only some YAML readers treat the first three as line breaks, and ours may take the others for spaces.
+    is_plain = not any(sign in scenario.title + scenario.about for sign in f"\x85\u2028\u2029{ODD_SPACES}")
     return remarks + yaml.safe_dump(
         document, sort_keys=False, allow_unicode=is_plain, default_flow_style=None, width=1_000
     )
