@@ -20,6 +20,7 @@ from server.lessons.carry_over import carried_over, digests_of
 from server.lessons.fields import Commands
 from server.lessons.gauges import read_gauges
 from server.lessons.library import Library
+from server.lessons.limits import single_commands
 from server.lessons.opening import Opening, open_place, show_lines
 from server.lessons.records import Lesson, Step
 from server.lessons.session import Act, Session
@@ -131,11 +132,12 @@ class LessonPlay(Run):
         self.session.check_allowed(text)
         self.advance(self.now_us)  # Don't count this command if the goal has already been reached.
         # Count first: the command may reach the goal immediately.
-        self.session.count(1)
+        count = len(single_commands(text))  # `kill A, B` is two, or it would beat par.
+        self.session.count(count)
         try:
             super().command(text)
         except CommandRefused:
-            self.session.count(-1)
+            self.session.count(-count)
             raise
         self.is_touched = True
 

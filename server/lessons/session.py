@@ -332,7 +332,7 @@ class Session:
             raise CommandRefused(f"You can't use {word} in this {place}.{fits}")
 
     def count(self, by: int) -> None:
-        """Add to the number of commands used: 1 for a command, -1 to take back a refused one.
+        """Add to the number of commands used; a negative number takes back refused ones.
 
         Nothing counts once the goal is reached."""
         if self.is_solving:
