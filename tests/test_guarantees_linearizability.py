@@ -315,6 +315,7 @@ def test_too_many_possibilities_are_undecided_not_wrong() -> None:
         ("a write 1 0 9\nb write 2 0 9\nc read 1 10 11\nd read 2 12 13", None,
          "x was read as 1 and then as 2, although 2 had been written before both reads began"),
         ("a write 1 0 1\nb read 2 2 3", None, "x was read as 2, which was never written"),
+        ("a write leader 0 1\nb read nothing 2 3", "nothing", 'as "nothing", although write "leader" had'),
         ("a read nil 0 1", "0", "x was read as nothing, but it began as 0 and wasn't deleted"),
     ],
 )  # fmt: skip

@@ -40,6 +40,7 @@ from itertools import pairwise
 from math import inf
 from typing import NamedTuple
 
+from server.cluster.phrases import mention
 from server.guarantees.process_order import OrderedSearch, has_value_order
 from server.guarantees.search import RegisterAccess, Search
 
@@ -114,7 +115,7 @@ def check_history(
         by_key.setdefault(operation.key, []).append(operation)
     verdicts, left = [], EXPLORED_TOTAL_MAX
     for key, part in by_key.items():
-        verdict = check_key(key, part, initial, min(explored_max, max(left, EXPLORED_LEAST)))
+        verdict = check_key(key, part, initial, min(explored_max, max(left, EXPLORED_LEAST)), spell=str)
         left -= verdict.explored
         verdicts.append(verdict)
     return verdicts
@@ -125,8 +126,10 @@ def check_key(
     operations: Sequence[HistoryOperation],
     initial: str | None = None,
     explored_max: int = EXPLORED_MAX,
+    spell: Callable[[str], str] = mention,
 ) -> KeyVerdict:
-    """Return the verdict for one key's history, given the register's first value."""
+    """Return the verdict for one key's history, given the register's first value. `spell` writes keys and
+    values into its sentence; those from a history file already have their quotes."""
 
     def is_refuted(part: Sequence[HistoryOperation]) -> bool:
         return search_history(part, initial, explored_max).held is False
@@ -145,7 +148,12 @@ def check_key(
         return KeyVerdict(key, None, count, explored, (), says)
     if held:
         return KeyVerdict(key, True, count, explored, (), "Linearizable.")
-    return KeyVerdict(key, False, count, explored, tuple(small), explain(key, small, initial))
+
+    def spelled(value: str | None) -> str | None:
+        return None if value is None else spell(value)
+
+    told = [each._replace(value=spelled(each.value), expected=spelled(each.expected)) for each in small]
+    return KeyVerdict(key, False, count, explored, tuple(small), explain(spell(key), told, spelled(initial)))
 
 
 def search_history(operations: Sequence[HistoryOperation], initial: str | None, explored_max: int) -> Search:

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import TextIO
 
+from server.cluster.phrases import counted
 from server.guarantees.histories.entries import HistoryError, value_text
 from server.guarantees.histories.formats import read_initial
 from server.guarantees.histories.hints import failed_write, likely_initial
@@ -81,13 +82,13 @@ def _with_hints(
 def format_verdicts(verdicts: list[KeyVerdict]) -> Iterator[str]:
     """Return the lines to print: a verdict for each key, followed by its counterexample, and a total."""
     for verdict in verdicts:
-        operations = f"{verdict.operations:,} operation" + ("" if verdict.operations == 1 else "s")
+        operations = counted(verdict.operations, "operation")
         yield f"{verdict.key}: {verdict.says} ({operations})"
         for operation in verdict.counterexample:
             yield f"    {describe(operation)}"
     good = sum(verdict.held is True for verdict in verdicts)
     bad = sum(verdict.held is False for verdict in verdicts)
-    total = f"{len(verdicts):,} key" + ("" if len(verdicts) == 1 else "s")
+    total = counted(len(verdicts), "key")
     undecided = len(verdicts) - good - bad
     yield f"{total}: {good:,} linearizable, {bad:,} not" + (f", {undecided:,} undecided" if undecided else "")
 
