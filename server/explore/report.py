@@ -12,6 +12,7 @@ from typing import TextIO
 
 from server import paths
 from server.cluster import CommandRefused
+from server.cluster.phrases import counted, plural
 from server.cluster.protocols import PROTOCOLS
 from server.cluster.settings import NOT_IN_FETCH, SAFETY_SWITCHES
 from server.explore.case import Case, Played, play_seed
@@ -143,7 +144,7 @@ def explore(plan: Arguments, policy: str) -> Tally:
             said = now
             done, broken = tally.counts["seeds"], sum(len(seeds) for seeds in tally.broken.values())
             print(
-                f"{policy}: {done:,} of {plan.count:,} seeds, {broken} breaches …",
+                f"{policy}: {done:,} of {plan.count:,} seeds, {counted(broken, 'breach')} …",
                 file=sys.stderr,
                 flush=True,
             )
@@ -157,9 +158,9 @@ def explore(plan: Arguments, policy: str) -> Tally:
 def _report(tally: Tally, to: TextIO) -> None:
     counts, seconds = tally.counts, max(tally.seconds, 1e-9)
     print(
-        f"{tally.policy}: {counts['seeds']:,} seeds, {counts['events']:,} events in {seconds:.1f} s "
-        f"({counts['seeds'] / seconds:.1f} seeds/s, {counts['events'] / seconds:,.0f} events/s); "
-        f"{counts['committed']:,} entries committed, {counts['elections']:,} elections.",
+        f"{tally.policy}: {counted(counts['seeds'], 'seed')}, {counted(counts['events'], 'event')} "
+        f"in {seconds:.1f} s ({counts['seeds'] / seconds:.1f} seeds/s, {counts['events'] / seconds:,.0f} events/s); "
+        f"{counted(counts['committed'], 'entry')} committed, {counted(counts['elections'], 'election')}.",
         file=to,
     )
     for name in PROMISES:
@@ -171,10 +172,10 @@ def _report(tally: Tally, to: TextIO) -> None:
 def _tell_row(tally: Tally, name: str) -> str:
     row = tally.rows[name]
     is_held = not any(place == name for runs in tally.broken.values() for _, place in runs)
-    parts = [f"{_counted(row.runs, 'run')}, {row.acknowledged:,} writes acknowledged"]
+    parts = [f"{counted(row.runs, 'run')}, {counted(row.acknowledged, 'write')} acknowledged"]
     parts.append("all promises held" if is_held else "not all promises held")
     if "durable" not in PROMISES[name]:
-        found = f"{_counted(len(row.losing), 'run')} lost {row.lost:,} acknowledged writes"
+        found = f"{counted(len(row.losing), 'run')} lost {counted(row.lost, 'acknowledged write')}"
         parts.append(f"{found}, as expected: {_seeds(row.losing)}" if row.losing else "no loss found")
     return "; ".join(parts) + "."
 
@@ -185,7 +186,7 @@ def _tell_breach(tally: Tally, promise: str, out: Path) -> str:
     case, says = tally.examples[promise]
     told = (
         f"  BROKEN under {' and '.join(rows)}: {SENTENCES[promise]} "
-        f"{_counted(len(seeds), 'run')}: {_seeds(seeds)}.\n"
+        f"{counted(len(seeds), 'run')}: {_seeds(seeds)}.\n"
         f"    Seed {seeds[0]}: {says}\n"
     )
     small = shrink(case, promise)
@@ -194,17 +195,13 @@ def _tell_breach(tally: Tally, promise: str, out: Path) -> str:
     text = write_story(small)
     path = out / f"{tally.policy}-{promise.replace('_', '-')}-seed-{seeds[0]}.yaml"
     path.write_text(text, encoding="utf-8")
-    lines = _counted(len(small.entries), "command")
+    lines = counted(len(small.entries), "command")
     is_seen = promise == "runs_on" or is_reproduced(text)
     seen = "" if is_seen else " The file doesn't reproduce it: that's a bug in the explorer."
     return told + f"    Shrunk to {lines}: {paths.command()} run {path}{seen}"
 
 
-def _counted(count: int, noun: str) -> str:
-    return f"{count:,} {noun}" + ("" if count == 1 else "s")
-
-
 def _seeds(seeds: Sequence[int]) -> str:
     more = len(seeds) - SEEDS_NAMED
     named = ", ".join(str(seed) for seed in seeds[:SEEDS_NAMED])
-    return f"{'seed' if len(seeds) == 1 else 'seeds'} {named}" + (f" and {more:,} more" if more > 0 else "")
+    return f"{plural(len(seeds), 'seed')} {named}" + (f" and {more:,} more" if more > 0 else "")

@@ -114,6 +114,11 @@ class Life:
         )
 
     @property
+    def partition(self) -> int:
+        """The old name of `shard`."""
+        return self.shard
+
+    @property
     def is_acknowledged(self) -> bool:
         """True if the client was told that this write, cas or delete succeeded."""
         return self.outcome == "ok" and self.kind != "read"

@@ -27,12 +27,21 @@ _WAITED_FOR = {
 
 
 def course(
-    trace: Iterable[Event], operation: int, shard: int, end: int, is_lost: bool
+    trace: Iterable[Event],
+    operation: int,
+    shard: int = 0,
+    end: int | None = None,
+    is_lost: bool | None = None,
 ) -> list[tuple[int, str]]:
     """Return the events that explain what happened to a write, up to the event `end`, in order.
 
-    Each comes with a sentence about what it meant for the write, or an empty string.
+    Each comes with a sentence about what it meant for the write, or an empty string. The older form
+    without a shard, `course(trace, operation, end, is_lost)`, means shard 0.
     """
+    if is_lost is None:
+        shard, end, is_lost = 0, shard, bool(end)
+    elif end is None:
+        shard, end = 0, shard
     following = _Course(operation, shard, is_lost)
     for event in trace:
         if getattr(event, "shard", shard) != shard and getattr(event, "operation", None) != operation:

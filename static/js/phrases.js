@@ -35,8 +35,14 @@ export const assignments = (store) =>
     .map(([key, { value }]) => assignment(key, value))
     .join(" ");
 
+/** A text in quotes. One that has been clipped may lack its last quote. */
+const QUOTED = String.raw`"(?:[^"\\]|\\.)*(?:"|$)`;
+
 /** A word that holds a person's text: `x=1`, `x:1→2`, `x✕`, or anything in quotes. */
-const DATA = /(?<![^\s(])(?![=→] )[^\s("=→✕]*(?:"(?:[^"\\]|\\.)*"|[=→✕])(?:"(?:[^"\\]|\\.)*"|[^\s"])*/g;
+const DATA = new RegExp(
+  String.raw`(?<![^\s(])(?![=→] )[^\s("=→✕]*(?:${QUOTED}|[=→✕])(?:${QUOTED}|[^\s"])*`,
+  "g",
+);
 
 /**
  * Change a text's own words. `change` sees a private-use character for each key or value, and may drop it.

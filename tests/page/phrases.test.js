@@ -35,6 +35,7 @@ test("no rewording changes a key or value", () => {
 
 test("a story still shortens labels whose values have spaces", () => {
   assert.equal(forStory('x="a b" +2', []), 'x="a b", …');
+  assert.equal(toVisitor('x="client 1 is…'), 'x="client 1 is…');
   assert.equal(forStory('OK "client 1"', ["Ann"]), 'it’s "client 1"');
 });
 

@@ -3,10 +3,11 @@
  * The caption of a key moment: a bubble in the strip between the clients and the lanes, next to what it tells
  * about. It never covers a text, or a line that messages travel on.
  */
+import { aroundData } from "../phrases.js";
 import { linkOf, tagAt } from "./clients.js";
 import { clientPath, hubAt, isClient, laneY, measuresOf, portOf, sideOf } from "./layout.js";
 import { speakersOf } from "./lanes.js";
-import { clamp, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
+import { clamp, fitLabel, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
@@ -24,6 +25,14 @@ const GAP = 6;
 const ROOM_BESIDE = 26;
 const ROOM_BESIDE_MAX = 56;
 const ROOM_ABOVE = 9;
+/** The widest key or value in a caption, in pixels. With a wider one, a phone has no room for the bubble. */
+const DATA_WIDTH_MAX = 200;
+
+/** @param {string} text */
+const withShortData = (text) =>
+  aroundData(text)
+    .map((part, place) => (place % 2 === 0 ? part : fitLabel(part, DATA_WIDTH_MAX, `600 14px ${SANS}`)))
+    .join("");
 
 export class Caption {
   /** The hop that it tells about, if there's room for it. @type {MomentState | null} */
@@ -39,7 +48,7 @@ export class Caption {
 
   /** @param {ClusterState} state @param {Layout} layout @param {MomentState | null} hop */
   draw(state, layout, hop) {
-    hop &&= { ...hop, text: wording.of(hop.text) };
+    hop &&= { ...hop, text: withShortData(wording.of(hop.text)) };
     const bubble = hop === null ? null : place(state, layout, hop);
     this.told = bubble === null ? null : hop;
     show(this.root, bubble !== null);

@@ -441,8 +441,7 @@ function separate(tokens, tags, isStill) {
 }
 
 /** @param {Token} token */
-const textOf = ({ words, address, count }) =>
-  count > 1 ? wording.of(`${words} ×${count}`) : words + address;
+const textOf = ({ words, address, count }) => words + (count > 1 ? wording.of(` ×${count}`) : address);
 
 /** @param {Token} token */
 function place(token) {
