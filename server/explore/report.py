@@ -159,7 +159,8 @@ def _report(tally: Tally, to: TextIO) -> None:
     counts, seconds = tally.counts, max(tally.seconds, 1e-9)
     print(
         f"{tally.policy}: {counted(counts['seeds'], 'seed')}, {counted(counts['events'], 'event')} "
-        f"in {seconds:.1f} s ({counts['seeds'] / seconds:.1f} seeds/s, {counts['events'] / seconds:,.0f} events/s); "
+        f"in {seconds:.1f} s ({counts['seeds'] / seconds:.1f} seeds/s, "
+        f"{counts['events'] / seconds:,.0f} events/s); "
         f"{counted(counts['committed'], 'entry')} committed, {counted(counts['elections'], 'election')}.",
         file=to,
     )

@@ -43,5 +43,8 @@ def test_keys_and_values_stay_text(visitor: Visitor, tmp_path: Path) -> None:
     assert SHOWN in picture.getroot().itertext()
     replay = page.context.new_page()
     replay.goto(downloaded(visitor, "Replay (HTML)", tmp_path).as_uri())
+    expect(replay.get_by_role("slider", name="Moment shown")).to_have_attribute(
+        "aria-valuetext", re.compile("of")
+    )
     replay.get_by_role("slider", name="Moment shown").press("End")
     expect(Visitor(replay).log("B").locator(".cell title").first).to_have_text(SHOWN)
