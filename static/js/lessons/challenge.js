@@ -46,7 +46,7 @@ export class Challenge {
     setText(byId("count-best"), best === null ? "–" : String(best.commands));
     setText(
       byId("count-best")?.previousElementSibling ?? null,
-      best?.isEarlier ? "Best before update" : "Your best",
+      best?.isEarlier ? "Earlier best" : "Your best",
     );
     const says =
       goal?.reached && score !== null && par !== null ? reachedWords(score, par, best?.commands ?? null) : "";
