@@ -43,6 +43,18 @@ CUT_SHORT = 141
 COLLECTION_THRESHOLDS = (5_000, 5, 1_000)
 """A run keeps its events: a million small objects that are never freed. Python's default thresholds would
 scan them all again and again. Collect the youngest generation often, the whole heap rarely."""
+HISTORY_FORMATS = """\
+formats (recognized by content, in UTF-8 or UTF-16):
+  JSON   {"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}
+  EDN    {:process 0, :type :ok, :f :cas, :value [1 2], :time 17}
+  text   0  :invoke  :read  nil          (Jepsen's history.txt)
+  log    INFO jepsen.util - 0  :ok  :read  2
+
+Each operation has an invoke and then an end: ok (it happened), fail (it didn't)
+or info (unknown). f is read, write, cas or delete; get, put and the like work
+too. key and time are optional.
+
+exit codes: 0 linearizable, 1 not linearizable, 2 invalid or undecided"""
 
 
 def main(arguments: list[str] | None = None) -> int:
@@ -101,11 +113,7 @@ def parser() -> argparse.ArgumentParser:
     forms = sweeping.add_mutually_exclusive_group()
     forms.add_argument("--json", action="store_true", help="print the summary and every run as JSON")
     forms.add_argument("--csv", action="store_true", help="print every run as a line of CSV")
-    checking = choices.add_parser("check", help="check whether a recorded history is linearizable")
-    checking.add_argument("file", metavar="FILE", type=Path)
-    checking.add_argument(
-        "--initial", default="null", metavar="JSON", help="every register's initial value (default: null)"
-    )
+    add_check(choices)
     helping = choices.add_parser("help", help="explain the command language")
     helping.add_argument("topic", metavar="TOPIC", nargs="?")
     exploring = choices.add_parser("explore", help="inject random faults and check each run's guarantees")
@@ -130,6 +138,26 @@ def parser() -> argparse.ArgumentParser:
     measuring = choices.add_parser("bench", help="measure speed on this machine, compared with baselines")
     measuring.add_argument("parts", metavar="PART", nargs="*", help="what to measure (default: everything)")
     return top
+
+
+def add_check(choices: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
+    """Add the subcommand `check` and its flags."""
+    checking = choices.add_parser(
+        "check",
+        help="check whether a recorded history is linearizable",
+        description="Check whether a history of reads, writes, cas and deletes is linearizable.",
+        epilog=HISTORY_FORMATS,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+    )
+    checking.add_argument("file", metavar="FILE", type=Path)
+    checking.add_argument(
+        "--initial", default="null", metavar="JSON", help="every register's initial value (default: null)"
+    )
+    checking.add_argument(
+        "--pairs",
+        choices=("keys", "values"),
+        help="read [a, b] as key a with value b, or as one value (default: decide from the file and say so)",
+    )
 
 
 def add_lesson_actions(teaching: argparse.ArgumentParser) -> None:
@@ -390,7 +418,7 @@ def delegate(flags: argparse.Namespace) -> int:
     if flags.subcommand == "check":
         from server import guarantees
 
-        return guarantees.run_check(flags.file, initial=flags.initial)
+        return guarantees.run_check(flags.file, initial=flags.initial, pairs=flags.pairs)
     if flags.subcommand == "explore":
         from server import explore
 

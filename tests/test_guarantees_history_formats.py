@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from server.__main__ import delegate, parser
 from server.guarantees import check_file, run_check
 from server.guarantees.histories import formats, read_history
 
@@ -231,3 +232,9 @@ def test_notes_go_to_standard_error(capsys: pytest.CaptureFixture[str]) -> None:
     printed = capsys.readouterr()
     assert printed.out.endswith("1 key: 0 linearizable, 1 not\n")
     assert printed.err.endswith("If its outcome is unknown, as after a timeout, record it as info.\n")
+
+
+def test_the_command_line_passes_pairs_on() -> None:
+    """`--pairs values` uncovers the stale read."""
+    flags = parser().parse_args(["check", str(SAMPLES / "pair-values.jsonl"), "--pairs", "values"])
+    assert delegate(flags) == 1

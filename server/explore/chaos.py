@@ -88,8 +88,10 @@ _READS_AND_VOTES: tuple[tuple[str, tuple[str | int | bool, ...]], ...] = (
 """Other random settings; a value that's listed more often is more likely."""
 
 
-def disturb(target: Target, seed: str) -> None:
-    """Run random operations and faults on an existing cluster."""
+def disturb(target: Target | None = None, seed: str = "", *, ground: Target | None = None) -> None:
+    """Run random operations and faults on an existing cluster. `ground` is the old name of `target`."""
+    if (target := target or ground) is None:
+        raise TypeError("disturb() needs a target.")
     Chaos(target, Random(seed), len(target.simulation.nodes) + 1).play()
 
 
