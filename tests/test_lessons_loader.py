@@ -101,19 +101,10 @@ def test_an_interview_question_has_its_own_blocks() -> None:
         lesson(INTERVIEW.replace("question: What is a leader?\n", ""), "ask.md")
 
 
-@pytest.mark.parametrize(
-    ("measured", "says"),
-    [
-        ("", "sentences[1].measured: say what the run measured, with a value in braces"),
-        ('    measured: "It happened."\n', "sentences[1].measured: say what the run measured"),
-        ('    measured: "{acknowleged} writes."\n', "sentences[1].measured: 'acknowleged'"),
-    ],
-)
-def test_each_sentence_that_can_be_played_says_what_it_measures(measured: str, says: str) -> None:
-    """Each playable sentence must say what the run measured, including a valid measured value."""
-    text = INTERVIEW.replace('    measured: "{leader} took {acknowledged} write."\n', measured)
-    assert text != INTERVIEW
-    with pytest.raises(CommandRefused, match=re.escape(says)):
+def test_a_measured_value_must_be_an_expression() -> None:
+    """A sentence can't show a value that the run doesn't have."""
+    text = INTERVIEW.replace("{leader} took {acknowledged}", "{acknowleged}")
+    with pytest.raises(CommandRefused, match=re.escape("sentences[1].measured: 'acknowleged'")):
         lesson(text, "ask.md", "interview")
 
 
@@ -151,14 +142,6 @@ BROKEN = {
     "match of facts": (SMALL.replace('match: "x == 0"', 'match: "lost == 0"'), "You can't use 'lost' here"),
     "no match": (SMALL.replace(', match: "x == 0"', ""), "options[1].match: an option of a measured"),
     "measure": (SMALL.replace('probe: "2 -', 'prob: "2 -'), "exactly one of probe"),
-    "a value without a place": (
-        SMALL.replace('lag(C)" }', 'lag(C)", means: "So many." }'),
-        "write a sentence with {x} where the measured value goes",
-    ),
-    "a value of no run": (
-        SMALL.replace('lag(C)" }', 'lag(C)", means: "{x}, then {y}." }'),
-        "name that run with `versus`",
-    ),
     "two measures": (SMALL.replace('probe: "2 -', 'most: "1", probe: "2 -'), "exactly one of probe"),
     "stage": (SMALL.replace("{ run: bet,", "{ run: crash,"), "there is no run block crash"),
     "answer": (SMALL.replace("answer: after", "answer: before"), "quiz.answer: there is no option 'before'"),

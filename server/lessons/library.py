@@ -13,8 +13,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from server.cluster.commands import CommandRefused
-from server.lessons.fields import load
-from server.lessons.loader import load_glossary, load_lesson, load_misconceptions, read_text
+from server.lessons.loader import load_glossary, load_lesson, load_misconceptions
 from server.lessons.moved import MOVED, Successor, load_moved
 from server.lessons.opening import Scenes
 from server.lessons.records import Lesson, Misconception, Step, Term
@@ -200,7 +199,7 @@ class Library:
             return False
         self._stamps = stamps
         self.broken = []
-        self.scenarios = self._all("scenes/*.yaml", _scene) | self._all(RECORDINGS, _recording)
+        self.scenarios = self._all("scenes/*.yaml", _scene) | self._all(RECORDINGS, _scene)
         self.cases = self._all(CASES, _case)
         self._read_stories()
         for kind, pattern in KINDS.items():
@@ -340,16 +339,8 @@ def _case(path: Path) -> tuple[str, Scenario]:
     return f"{path.parent.name}-{name}", scenario
 
 
-def _recording(path: Path) -> tuple[str, Scenario]:
-    return scene_id(path), load_scenario(path)
-
-
 def _scene(path: Path) -> tuple[str, Scenario]:
-    try:
-        return scene_id(path), load_scenario(path)
-    except CommandRefused:
-        load(read_text(path), path.name, 1, "")  # Explains invalid YAML better.
-        raise
+    return scene_id(path), load_scenario(path)
 
 
 def _named(lesson: Lesson) -> tuple[str, Lesson]:

@@ -1,7 +1,8 @@
 """Reads lesson files, and the tables of misconceptions and terms.
 
 Blocks check their references to each other. References to scenes, misconceptions and other lessons are
-checked in `server.lessons.library` and `server.lessons.check.rules`.
+checked in `server.lessons.library` and `server.lessons.check.rules`. Refuse only what can't be played: a rule
+about how to write belongs in `server.lessons.check.advice`.
 """
 
 from __future__ import annotations
@@ -13,13 +14,16 @@ from dataclasses import replace
 from pathlib import Path
 
 from server.cluster.commands import CommandRefused
+from server.files.text import UnreadableFile, load_text
 from server.lessons.blocks import BLOCKS
 from server.lessons.blocks.block import Block
 from server.lessons.blocks.texts import Prose
 from server.lessons.fields import Fields, LessonError, Place, load
-from server.lessons.markdown import FILE_BYTES_MAX, RawStep, split
+from server.lessons.legacy import looks_legacy
+from server.lessons.markdown import RawStep, front_matter, split
 from server.lessons.records import Lesson, Misconception, Step, Term
 from server.run.scenario import check_seed
+from server.systems.versions import FIRST_VERSION, read_version
 
 SEEDS_MAX = 10
 """The most seeds a lesson can list."""
@@ -32,19 +36,23 @@ def load_lesson(path: Path, kind: str) -> Lesson:
 
 def read_text(path: Path) -> str:
     """Return a file's text. Raises `LessonError` if it can't be read."""
-    place = Place(path.name, 1)
     try:
-        if path.stat().st_size > FILE_BYTES_MAX:
-            raise place.error(f"the file is larger than {FILE_BYTES_MAX // 1024} KiB.")
-        return path.read_text(encoding="utf-8").removeprefix("\ufeff")
-    except OSError as problem:
-        raise place.error(f"the file can't be read: {problem.strerror}.") from None
-    except UnicodeDecodeError:
-        raise place.error("the file isn't UTF-8 text.") from None
+        return load_text(path)
+    except UnreadableFile as problem:
+        raise Place(path.name, problem.line or 1).error(problem.reason) from None
+
+
+def version_of(fields: Fields) -> int:
+    """Return a file's `version`. Call this first, because a newer file may have things that we don't know."""
+    try:
+        return read_version(fields.take("version", FIRST_VERSION))
+    except CommandRefused as problem:
+        raise fields.at("version").error(str(problem)) from None
 
 
 def read_lesson(text: str, file: str, kind: str) -> Lesson:
     """Read a lesson from its text; `file` is its name, which gives the lesson's number and id."""
+    version_of(front_matter(text, file)[0])
     front, raw = split(text, file, BLOCKS[kind])
     steps = tuple(_step(each, BLOCKS[kind]) for each in raw)
     named = re.match(r"(\d+)-", file)
@@ -73,6 +81,8 @@ def read_lesson(text: str, file: str, kind: str) -> Lesson:
         question=front.text("question") if kind == "interview" else None,
         source=front.optional_text("source") if kind == "interview" else None,
         steps=steps,
+        version=version_of(front),
+        has_version="version" in front,
     )
     front.end()
     expected = re.sub(r"^\d+-", "", file.rsplit(".", 1)[0])
@@ -81,7 +91,7 @@ def read_lesson(text: str, file: str, kind: str) -> Lesson:
     _check_names(lesson)
     lesson = replace(lesson, steps=tuple(_linked(lesson, step) for step in steps))
     _check_kind(lesson)
-    return lesson
+    return replace(lesson, is_legacy=not lesson.has_version and looks_legacy(lesson))
 
 
 def _seeds(front: Fields) -> tuple[int, ...]:

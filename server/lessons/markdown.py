@@ -57,7 +57,7 @@ def render(text: str) -> tuple[str, int]:
 
 def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[RawStep]]:
     """Split a file into front matter and steps. Raises `LessonError`."""
-    front, body_line = _front_matter(text, file)
+    front, body_line = front_matter(text, file)
     # A Mac types a no-break space if Option is still held down after #, and Markdown then sees no heading.
     lines = _ODD_SPACE_AFTER_MARK.sub(r"\1 ", text).split("\n")
     # Replace the front matter with empty lines, so that line numbers match the file.
@@ -124,7 +124,8 @@ def _check_closed(fence: Token, lines: list[str], place: Place) -> None:
     raise place.error(f"{called} that begins here isn't closed {until}: add a line {fence.markup}.")
 
 
-def _front_matter(text: str, file: str) -> tuple[Fields, int]:
+def front_matter(text: str, file: str) -> tuple[Fields, int]:
+    """Return a file's front matter, and the number of the line after it. Raises `LessonError`."""
     lines = text.split("\n")
     start = next((number for number, line in enumerate(lines) if line.strip()), 0)
     place = Place(file, start + 1)

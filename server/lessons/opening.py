@@ -10,6 +10,7 @@ from server.language import Wait
 from server.lessons.blocks.questions import Show
 from server.lessons.blocks.scene import Setup
 from server.lessons.fields import Commands
+from server.lessons.legacy import LEGACY_SETTINGS
 from server.lessons.records import Lesson, Step
 from server.run.scenario import Scenario, ScriptLine
 
@@ -128,8 +129,9 @@ def _opening(scenes: Scenes, lesson: Lesson, setups: tuple[Setup, ...], seed: in
         if setup.at_us is not None:
             lines.append(ScriptLine("wait", Wait(0), len(lines) + 1, setup.at_us))
         lines += setup.script
+    if lesson.is_legacy and "system" not in settings and settings.get("protocol", "votes") == "votes":
+        settings = LEGACY_SETTINGS | settings
     numbered = tuple(replace(line, entry=number) for number, line in enumerate(lines, 1))
-    scenario = replace(
-        scene, seed=lesson.seeds[0] if seed is None else seed, settings=settings, script=numbered
-    )
+    seed = lesson.seeds[0] if seed is None else seed
+    scenario = replace(scene, seed=seed, settings=settings, script=numbered, version=lesson.version)
     return Opening(scenario, use)

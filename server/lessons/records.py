@@ -13,6 +13,7 @@ from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences
 from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Prose
+from server.systems.versions import FIRST_VERSION
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +100,12 @@ class Lesson:
     """The language it's translated into; `None` for the original."""
     path: Path | None = None
     """The path of its file; `None` if it was read from a string."""
+    version: int = FIRST_VERSION
+    """The version whose defaults its runs have."""
+    has_version: bool = False
+    """True if its file names the version."""
+    is_legacy: bool = False
+    """True if it was written for c73e251, and is played with that release's behaviour."""
 
     def step(self, name: str) -> Step | None:
         """Return the step with this id, or `None`."""

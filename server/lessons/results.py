@@ -76,7 +76,7 @@ def detail(question: Question, measured: Measured) -> str | None:
     if measure is None or measure.means is None:
         return None
     x, y = truth(question, measured)
-    text = measure.means.replace("{x}", spoken(x, measure.kind)).replace("{y}", spoken(y, measure.kind))
+    text = measure.sentence.replace("{x}", spoken(x, measure.kind)).replace("{y}", spoken(y, measure.kind))
     return Said(text, measure.means.language) if isinstance(measure.means, Said) else text
 
 
@@ -255,6 +255,8 @@ def _sentence(item: Sentence, memory: LearnerRecord) -> dict[str, Any] | None:
         return None
     values = dict(zip(item.values, memory.values.get(item.id, []), strict=False))
     text = VALUE.sub(lambda found: f"`{values.get(found[1], found[0])}`", item.measured)
+    if not text and memory.items[item.id]:
+        text = "The run confirmed it."
     if isinstance(item.measured, Said):
         text = Said(text, item.measured.language)
     return {"held": memory.items[item.id], "says": text, "why": item.why, "solves": item.solves}

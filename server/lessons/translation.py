@@ -16,7 +16,7 @@ from pathlib import Path
 
 from server.lessons.blocks.block import WRITTEN, Said, Say
 from server.lessons.fields import Place, load
-from server.lessons.loader import read_text
+from server.lessons.loader import read_text, version_of
 from server.lessons.records import Lesson, Step
 
 LOCALE = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2})?")
@@ -125,6 +125,7 @@ def load_overlay(path: Path, language: str) -> Overlay:
     text = read_text(path)
     file = f"{language}/{path.name}"
     fields = load(text, file, 1, "")
+    version_of(fields)
     if not LOCALE.fullmatch(language) or language == BASE:
         raise Place(file, 1).error(
             f"can't translate into {language!r}: use a language code such as de or pt-BR."

@@ -15,6 +15,7 @@ from werkzeug.exceptions import BadRequest, NotFound
 
 from server import paths
 from server.cluster.commands import CommandRefused
+from server.files.text import decode
 from server.rooms.catalogue import Catalogue
 from server.rooms.registry import Rooms
 from server.rooms.room import Room, StillLoading
@@ -69,10 +70,7 @@ def add_routes(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, sockets: So
                 raise CommandRefused(
                     f"This file is larger than {FILE_BYTES_MAX // 1024} KB, the limit for a scenario."
                 )
-            try:
-                text = body.decode("utf-8-sig")
-            except UnicodeDecodeError:
-                raise CommandRefused("This isn't a text file in UTF-8, so it can't be a scenario.") from None
+            text = decode(body, exchange.CALLED)
             visited()
             start = visitors.in_turns(rooms.slices.cut(exchange.open_file(text)))
             sockets.deliver(rooms.begin(next(iter(visited().tabs)), start))

@@ -42,6 +42,13 @@ class Measure:
     means: str | None = None
     """A sentence about the measured value, with the placeholders `{x}` and `{y}`, if the options need one."""
 
+    @property
+    def sentence(self) -> str:
+        """`means`, sure to show the value. In c73e251 it was a label that came after the value."""
+        if self.means is None or "{x}" in self.means or self.form == "order":
+            return self.means or ""
+        return f"Measured: {'{x} against {y}' if self.versus else '{x}'}. {self.means}"
+
 
 @dataclass(frozen=True, slots=True)
 class Show:
@@ -244,10 +251,6 @@ def read_measure(fields: Fields) -> Measure:
         raise own.error("at", "`at` works only with `probe`.")
     versus = f"run:{own.identifier('versus')}" if "versus" in own else None
     means = own.optional_text("means")
-    if means is not None and "{x}" not in means:
-        raise own.error("means", "write a sentence with {x} where the measured value goes.")
-    if means is not None and "{y}" in means and versus is None:
-        raise own.error("means", "{y} is the value of another run: name that run with `versus`.")
     own.end()
     return Measure(stage, form, text, kind, at, versus, means)
 

@@ -33,7 +33,7 @@ class Sentence:
     script: Commands
     expect: str
     measured: str
-    """A text about what the run measured, with an expression in braces for each value."""
+    """A text about what the run measured, with an expression in braces for each value; may be empty."""
     values: tuple[str, ...]
     """The expressions in `measured`, in order."""
     line: int
@@ -64,7 +64,7 @@ class Sentences(Block):
         def spoken(item: Sentence) -> Sentence:
             own = f"sentence.{item.id}"
             why = None if item.why is None else say(f"{own}.why", item.why)
-            measured = say(f"{own}.measured", item.measured)
+            measured = item.measured and say(f"{own}.measured", item.measured)
             return replace(item, say=say(own, item.say), measured=measured, why=why)
 
         return replace(self, items=tuple(map(spoken, self.items)))
@@ -107,9 +107,6 @@ def read_measured(fields: Fields) -> Measured:
     """Read what the run measured, with the expressions in the text."""
     measured = fields.optional_text("measured") or ""
     values = tuple(VALUE.findall(measured))
-    if not values:
-        says = 'say what the run measured, with a value in braces: "It took {last_write.latency}."'
-        raise fields.error("measured", says)
     for value in values:
         fields.compiled("measured", value, compile_expression)
     return {"measured": measured, "values": values}

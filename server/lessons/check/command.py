@@ -1,18 +1,20 @@
 """The commands for authors: `lessons check`, `lessons new` and `lessons translate`.
 
 `lessons check` tests every claim of a lesson on every seed it lists, and prints the number of checks and
-failures. Finding nothing to check is a failure, too.
+failures. Finding nothing to check is a failure, too. Warnings fail only the lessons that we ship.
 """
 
 from __future__ import annotations
 
 import sys
+from dataclasses import replace
 from pathlib import Path
 from typing import TextIO
 
 from server import paths
 from server.cluster.commands import CommandRefused
-from server.lessons.check.player import Player, all_findings
+from server.lessons.check.advice import check_advice
+from server.lessons.check.player import Player, all_findings, play_lesson
 from server.lessons.check.rules import BrokenRule, check_course, check_text, rules_of
 from server.lessons.check.templates import LESSON, STARTERS
 from server.lessons.check.translating import (
@@ -24,9 +26,11 @@ from server.lessons.check.translating import (
     translate,
 )
 from server.lessons.fields import IDENTIFIER
+from server.lessons.legacy import LEGACY_WRITTEN
 from server.lessons.library import Library, folder_of, scenes_of
 from server.lessons.loader import load_lesson
 from server.lessons.records import Lesson
+from server.systems.versions import VERSION
 
 GREEN, RED, BAD_USE = 0, 1, 2
 """Exit codes."""
@@ -83,11 +87,13 @@ def check(files: list[Path], folder: Path | None, out: TextIO) -> int:
         for lesson in library.everything():
             count, failed = _check_lesson(library, lesson, out)
             total, failures = total + count, failures + (failed if lesson.status == "ready" else 0)
-        course = list(check_course(library))
+        course, warnings = _sorted_out(list(check_course(library)), is_strict=folder is None)
         failures += len(course)
         for finding in course:
             print(f"✗ {finding}", file=out)
         _explain(course, out)
+        for finding in warnings:
+            print(f"{finding.file}, line {finding.line}, warning: {finding.says}", file=out)
     if total == 0 and failures == 0:
         failures += 1
         print("✗ nothing was checked.", file=out)
@@ -109,23 +115,46 @@ def _check_file(library: Library, path: Path, out: TextIO) -> tuple[int, int]:
 
 
 def _check_lesson(library: Library, lesson: Lesson, out: TextIO) -> tuple[int, int]:
-    findings = list(check_text(library, lesson))
+    findings = [*check_text(library, lesson), *check_advice(lesson)]
     player = Player(library, lesson)
     can_begin = all(name in library.scenarios for name in scenes_of(lesson))
     if can_begin:
         player.play()
     count = player.assertions
-    found = all_findings(iter([*findings, *player.findings]))
+    found, warnings = _sorted_out([*findings, *player.findings], is_strict=_is_shipped(lesson))
     mark, wip = ("✗" if found or not count else "✓"), (" (wip)" if lesson.status == "wip" else "")
-    print(f"{mark} {lesson.file}{wip}: {counted(count, len(found))}", file=out)
+    print(f"{mark} {lesson.file}{wip}: {counted(count, len(found), len(warnings))}", file=out)
     for finding in found:
         print(f"    line {finding.line}: {finding.says}", file=out)
     _explain(found, out)
+    if player.findings and _passes_as_legacy(library, lesson):
+        says = f"Its claims hold with the first release's behaviour: add {LEGACY_WRITTEN} to `settings`."
+        print(f"    Hint: {says}", file=out)
+    for finding in warnings:
+        print(f"    line {finding.line}, warning: {finding.says}", file=out)
     failed = len(found) or (0 if count else 1)
     for overlay in library.overlays.get(lesson.id, {}).values() if can_begin else ():
         more, faults = check_overlay(library, lesson, overlay, player, out)
         count, failed = count + more, failed + faults
     return count, failed
+
+
+def _is_shipped(lesson: Lesson) -> bool:
+    return lesson.path is not None and folder_of(lesson.path) == paths.folder("lessons").resolve()
+
+
+def _sorted_out(findings: list[BrokenRule], *, is_strict: bool) -> tuple[list[BrokenRule], list[BrokenRule]]:
+    """Return the failures and the warnings. With `is_strict`, everything is a failure."""
+    found = all_findings(iter(findings))
+    warnings = [each for each in found if each.is_warning and not is_strict]
+    return [each for each in found if each not in warnings], warnings
+
+
+def _passes_as_legacy(library: Library, lesson: Lesson) -> bool:
+    """Return whether a lesson could be c73e251's, and its claims hold under that release's behaviour."""
+    if lesson.has_version or lesson.is_legacy or _is_shipped(lesson):
+        return False
+    return not play_lesson(library, replace(lesson, is_legacy=True))[1]
 
 
 def _explain(findings: list[BrokenRule], out: TextIO) -> None:
@@ -163,8 +192,8 @@ def new(names: list[Path], folder: Path | None, out: TextIO) -> int:
             print(f"{path} already exists.", file=sys.stderr)
             return BAD_USE
         title = identifier.replace("-", " ").capitalize()
-        starter = STARTERS.get(path.resolve().parent.name, LESSON)
+        starter = STARTERS.get(path.resolve().parent.name, LESSON).replace("@VERSION@", str(VERSION))
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(starter.replace("@ID@", identifier).replace("@TITLE@", title), encoding="utf-8")
-        print(f"Created {path}. Check it with: python -m server lessons check {path}", file=out)
+        print(f"Created {path}. Check it with: {paths.command()} lessons check {path}", file=out)
     return GREEN

@@ -10,6 +10,7 @@ from server.lessons.blocks.questions import Question
 from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Prose
 from server.lessons.blocks.tries import Tries
+from server.lessons.legacy import LEGACY_NAMES
 from server.lessons.library import Library, folder_of, scenes_of
 from server.lessons.moved import MOVED
 from server.lessons.records import Lesson
@@ -43,7 +44,10 @@ RULES = {
     "a quiz. Earlier lessons teach everything that a lesson needs.",
     8: "A scene has few enough nodes to be readable on a projector.",
 }
-"""The rules for lessons, by number."""
+"""The rules that are errors in everybody's files, by number. Never add to them or tighten them: new rules go
+into `server.lessons.check.advice`."""
+UNPLAYABLE = 0
+ADVICE = 9
 
 
 class BrokenRule(NamedTuple):
@@ -52,8 +56,13 @@ class BrokenRule(NamedTuple):
     file: str
     line: int
     rule: int
-    """A key of `RULES`, or 0 if something couldn't be played."""
+    """A key of `RULES`, `UNPLAYABLE` or `ADVICE`."""
     says: str
+
+    @property
+    def is_warning(self) -> bool:
+        """True if it fails only the lessons that we ship."""
+        return self.rule != UNPLAYABLE and self.rule not in RULES
 
     def __str__(self) -> str:
         return f"{self.file}, line {self.line}: {self.says}"
@@ -150,6 +159,11 @@ def _table(library: Library, lesson: Lesson) -> str:
     return str(folder.absolute() / "misconceptions.yaml")
 
 
+def _rule_for_unknown(name: str) -> int:
+    """Return the rule that an unknown name breaks. It's not the author's fault if we removed it."""
+    return ADVICE if name in LEGACY_NAMES else 6
+
+
 def _misconceptions(library: Library, lesson: Lesson) -> Iterator[BrokenRule]:
     used: dict[str, int] = {}
     for block in lesson.blocks():
@@ -159,7 +173,7 @@ def _misconceptions(library: Library, lesson: Lesson) -> Iterator[BrokenRule]:
         if name not in library.misconceptions:
             row, table = f"{name}: {{ belief: …, tempting: … }}", _table(library, lesson)
             says = f"{name} isn't in misconceptions.yaml: add `{row}` to {table}."
-            yield BrokenRule(lesson.file, line, 6, says)
+            yield BrokenRule(lesson.file, line, _rule_for_unknown(name), says)
     for name in lesson.misconceptions:
         if name not in used:
             says = f"{name} is listed in the front matter, but no answer or nudge uses it."
@@ -180,7 +194,7 @@ def check_course(library: Library) -> Iterator[BrokenRule]:
 def _moves(library: Library) -> Iterator[BrokenRule]:
     for former, now in library.moved.items():
         if not library.has(former) and library.successor(former) is None:
-            yield BrokenRule(MOVED, 1, 0, f"{former}: there is no step {now}.")
+            yield BrokenRule(MOVED, 1, UNPLAYABLE, f"{former}: there is no step {now}.")
 
 
 def _needs(library: Library) -> Iterator[BrokenRule]:
@@ -188,12 +202,14 @@ def _needs(library: Library) -> Iterator[BrokenRule]:
     for lesson in library.lessons.values():
         for name in lesson.needs:
             if name not in taught:
-                yield BrokenRule(lesson.file, 1, 6, f"needs: no earlier lesson teaches {name!r}.")
+                says = f"needs: no earlier lesson teaches {name!r}."
+                yield BrokenRule(lesson.file, 1, _rule_for_unknown(name), says)
         taught |= dict.fromkeys([lesson.id, *lesson.concepts])
     for lesson in [*library.interview.values(), *library.challenges.values()]:
         for name in lesson.needs:
             if name not in taught:
-                yield BrokenRule(lesson.file, 1, 6, f"needs: no lesson teaches {name!r}.")
+                says = f"needs: no lesson teaches {name!r}."
+                yield BrokenRule(lesson.file, 1, _rule_for_unknown(name), says)
 
 
 def _confronted(library: Library) -> Iterator[BrokenRule]:

@@ -22,6 +22,7 @@ do: [ "write y 1", "wait until lag(B) == 1 within 5s", "expect lag(C) == 1" ]
 LESSON = (
     """\
 ---
+version: @VERSION@
 id: @ID@
 rev: 1
 title: @TITLE@
@@ -80,6 +81,7 @@ options:
 QUESTION = (
     """\
 ---
+version: @VERSION@
 id: @ID@
 rev: 1
 title: @TITLE@
@@ -169,6 +171,7 @@ options:
 
 CHALLENGE = """\
 ---
+version: @VERSION@
 id: @ID@
 rev: 1
 title: @TITLE@

@@ -79,9 +79,10 @@ def translate(language: str, names: list[Path], out: TextIO) -> int:
     return GREEN
 
 
-def counted(checks: int, failures: int) -> str:
-    """Return a tally such as `412 checks, 1 failure`."""
-    return f"{checks:,} check{'s' * (checks != 1)}, {failures} failure{'s' * (failures != 1)}"
+def counted(checks: int, failures: int, warnings: int = 0) -> str:
+    """Return a tally such as `412 checks, 1 failure`, with the warnings if there are any."""
+    tally = f"{checks:,} check{'s' * (checks != 1)}, {failures} failure{'s' * (failures != 1)}"
+    return f"{tally}, {warnings} warning{'s' * (warnings != 1)}" if warnings else tally
 
 
 def _texts_counted(lesson: Lesson, rest: Gaps) -> str:
@@ -101,7 +102,7 @@ def check_overlay(
     told = lay(lesson, overlay)
     player = Player(library, told)
     player.play()
-    faults = [str(each.says) for each in [*check_text(library, told), *player.findings]]
+    faults = [each.says for each in [*check_text(library, told), *player.findings] if not each.is_warning]
     if texts_of(told).keys() != texts_of(lesson).keys():
         faults.append("its ids differ from those in the English file.")
     if player.truths != measured.truths:

@@ -1,0 +1,47 @@
+"""Checks the rules that came after the first release: warnings for authors, errors in our own lessons.
+
+Add every new or stricter rule here. It must never go into the loader, which refuses only what can't be
+played, because other people's files were written before it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from server.lessons.check.rules import ADVICE, BrokenRule
+from server.lessons.legacy import LEGACY_SETTINGS, LEGACY_WRITTEN
+from server.lessons.records import Lesson
+
+
+def check_advice(lesson: Lesson) -> Iterator[BrokenRule]:
+    """Check a lesson's text against the newer rules."""
+    for check in (_legacy, _means, _measured):
+        for line, says in check(lesson):
+            yield BrokenRule(lesson.file, line, ADVICE, says)
+
+
+def _legacy(lesson: Lesson) -> Iterator[tuple[int, str]]:
+    if lesson.is_legacy and not LEGACY_SETTINGS.keys() <= lesson.settings.keys():
+        found = f"this looks like a file for the first release, so it's played with {LEGACY_WRITTEN}."
+        yield 1, f"{found} Add them to `settings` before you edit it, to keep it that way."
+
+
+def _means(lesson: Lesson) -> Iterator[tuple[int, str]]:
+    for question in lesson.questions():
+        measure = question.measure
+        if measure is None or measure.means is None:
+            continue
+        if "{x}" not in measure.means:
+            says = "write `means` as a sentence, with {x} where the measured value goes."
+            yield question.line, f"{question.id}: {says}"
+        if "{y}" in measure.means and measure.versus is None:
+            says = "{y} in `means` is the value of another run: name that run with `versus`."
+            yield question.line, f"{question.id}: {says}"
+
+
+def _measured(lesson: Lesson) -> Iterator[tuple[int, str]]:
+    says = 'say what the run `measured`, with a value in braces: "It took {last_write.latency}."'
+    for step in lesson.steps:
+        for item in step.sentences:
+            if not item.values:
+                yield item.line, f"{item.id}: {says}"
