@@ -126,6 +126,22 @@ def test_the_check_names_the_settings_that_cure_an_old_file(
     assert "Hint" not in checked(path)[1]
 
 
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("acknowledged >= 1", "acknowledged >= 1 and store(A).x != null and last_write.latency < 9.000s"),
+        ('probe: "acknowledged"', 'probe: "count(writes.where(acked and value != null))"'),
+        ("forbid: [kill]", "forbid: [kill]\nwithin: 9.000s"),
+    ],
+    ids=["condition", "measure", "time"],
+)
+def test_a_word_with_two_readings_keeps_its_old_one(tmp_path: Path, old: str, new: str) -> None:
+    """Typing `null` or `2.000s` now gets a question, but a file that has them loads and plays."""
+    found = library(tmp_path, SMALL.replace(old, new, 1))
+    assert found.broken == []
+    assert play_lesson(found, replace(found.find("small"), seeds=(1,)))[1] == []
+
+
 # --- newer rules ---------------------------------------------------------------------------------
 
 

@@ -17,6 +17,7 @@ from server.files.yaml_reader import Entries, Lines, as_number, as_written, fini
 from server.files.yaml_repairs import without_curly_quotes
 from server.language import Wait, WaitUntil, compile_condition, parse_saved, read_time, script_text
 from server.language.cursor import without_comment
+from server.language.words import TwoReadings
 from server.run.scenario import ScriptLine, read_settings
 
 T = TypeVar("T")
@@ -269,9 +270,26 @@ def _script_line(text: str) -> ScriptLine:
 
 def _compiled(text: str, compiler: Callable[[str], T], place: Place, called: str) -> T:
     try:
-        return compiler(without_curly_quotes(text))
+        try:
+            return compiler(without_curly_quotes(text))
+        except TwoReadings:
+            return compiler(as_saved(text, compiler))
     except CommandRefused as problem:
         raise place.error(f"{text[:80]!r}: {problem}", called) from None
+
+
+def as_saved(text: str, compiler: Callable[[str], object]) -> str:
+    """Return a text in which each word with two readings has the one it had in earlier releases."""
+    text = without_curly_quotes(text)
+    try:
+        compiler(text)
+    except TwoReadings as problem:
+        word, at = problem.word or "", problem.at or 0
+        if problem.saved is not None and text.startswith(word, at):
+            return as_saved(text[:at] + problem.saved + text[at + len(word) :], compiler)
+    except CommandRefused:
+        pass  # The caller compiles it again, and names the line.
+    return text
 
 
 def load(text: str, file: str, first_line: int, called: str) -> Fields:

@@ -10,7 +10,7 @@ from server.language import Match, compile_condition, compile_expression, compil
 from server.language.vocabulary import NUMBER, TEXT, TIME, Kind
 from server.lessons.blocks.block import Block, Say
 from server.lessons.blocks.scene import Setup, opening
-from server.lessons.fields import IDENTIFIER, Fields, Place
+from server.lessons.fields import IDENTIFIER, Fields, Place, as_saved
 
 if TYPE_CHECKING:
     from server.lessons.records import Lesson, Step
@@ -261,8 +261,11 @@ def _measured(own: Fields, form: str) -> tuple[Kind, str]:
         return TIME, own.condition(form)
     text = own.text(form)
     if form == "answers":
-        own.compiled(form, f"count(reads.where({text})) == 1", compile_condition)
-        return TEXT, text
+        before, after = "count(reads.where(", ")) == 1"
+        condition = as_saved(before + text + after, compile_condition)
+        own.compiled(form, condition, compile_condition)
+        return TEXT, condition[len(before) : -len(after)]
+    text = as_saved(text, compile_expression)
     kind = own.compiled(form, text, compile_expression).kind
     if form in ("change", "most", "least") and kind not in (NUMBER, TIME):
         raise own.error(form, f"{text!r} is {kind.says}; use a number or a time.")

@@ -10,7 +10,7 @@ from typing import Any, Self, TypedDict
 from server.language import compile_expression
 from server.lessons.blocks.block import Block, Say
 from server.lessons.blocks.scene import Setup, opening
-from server.lessons.fields import Commands, Fields
+from server.lessons.fields import Commands, Fields, as_saved
 
 VALUE = re.compile(r"\{([^{}]+)\}")
 """A placeholder for a measured value."""
@@ -105,7 +105,8 @@ def read_sentence(fields: Fields) -> Sentence:
 
 def read_measured(fields: Fields) -> Measured:
     """Read what the run measured, with the expressions in the text."""
-    measured = fields.optional_text("measured") or ""
+    written = fields.optional_text("measured") or ""
+    measured = VALUE.sub(lambda found: f"{{{as_saved(found[1], compile_expression)}}}", written)
     values = tuple(VALUE.findall(measured))
     for value in values:
         fields.compiled("measured", value, compile_expression)
