@@ -9,9 +9,10 @@ from server.language.vocabulary import NUMBER
 from server.lessons.blocks.block import Said
 from server.lessons.blocks.questions import UNITS, Measure, Option, Question
 from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.sentences import VALUE, Sentence, Sentences
+from server.lessons.blocks.sentences import Sentence, Sentences
 from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain
+from server.lessons.measured import filled
 from server.lessons.measures import spoken
 from server.lessons.records import Step
 from server.lessons.translation import plain_texts
@@ -254,7 +255,7 @@ def _sentence(item: Sentence, memory: LearnerRecord) -> dict[str, Any] | None:
     if item.id not in memory.items:
         return None
     values = dict(zip(item.values, memory.values.get(item.id, []), strict=False))
-    text = VALUE.sub(lambda found: f"`{values.get(found[1], found[0])}`", item.measured)
+    text = filled(item.measured, values)
     if not text and memory.items[item.id]:
         text = "The run confirmed it."
     if isinstance(item.measured, Said):
