@@ -134,7 +134,6 @@ class Settings:
     idempotent_retries: bool = True
     pre_vote: bool = False
     quorum_check: bool = True
-    empty_entry: str = "always"
     clock_percent: int = 100
     outstanding: int = 10
     arrivals: str = "even"
@@ -145,6 +144,8 @@ class Settings:
     keep_unapplied: bool = True
     recover_as: str = "before"
     strict_order: bool = False
+    # New settings go last, because a program may give these by position.
+    empty_entry: str = "always"
 
     @property
     def routing(self) -> Routing:

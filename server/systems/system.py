@@ -83,10 +83,6 @@ class System:
     parameters: Mapping[str, Parameter] = field(default_factory=dict)
     other_parameters: Sequence[str] = ()
     """Well-known settings that the simulator lacks. A refusal mustn't say that they don't exist."""
-    assumed: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    """Settings that the simulator lacks, with the values that it behaves like anyway. Those are accepted."""
-    aliases: Sequence[str] = ()
-    """Other names for the system, besides its title."""
     per_write: Mapping[str, str] = field(default_factory=dict)
     """The system's words for `write x 1 as …`, each with the cluster's word."""
     conflicts: Sequence[Conflict] = ()
@@ -105,6 +101,10 @@ class System:
     sources: Sequence[str] = ()
     compared: Mapping[str, str | int] | None = None
     """`version`, `date` and `cases` of the last comparison with a real server, if there has been one."""
+    assumed: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """Settings that the simulator lacks, with the values that it behaves like anyway. Those are accepted."""
+    aliases: Sequence[str] = ()
+    """Other names for the system, besides its title."""
 
     @cached_property
     def wording(self) -> Wording:
