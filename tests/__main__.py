@@ -7,6 +7,7 @@ a browser, and runs pytest. Steps that are already done are skipped.
     python3 -m tests fast                  skip browser tests and lesson runs
     python3 -m tests night                 everything, with long random runs and each lesson by keyboard
     python3 -m tests bench [PART …]        benchmarks on this machine, compared with similar software
+    python3 -m tests freeze [COMMIT]       keep what a release stores and offers, for later code to be held to
     python3 -m tests tests/test_roles.py   any other pytest arguments
 """
 
@@ -56,6 +57,8 @@ SUITES = {
     "night": [[*WORKERS, "-m", "not browser"], [*BROWSER_WORKERS, "-m", "browser"]],
 }
 """The arguments of each pytest call, by suite."""
+PROGRAMS = {"bench": "tests.bench", "freeze": "tests.released.freeze"}
+"""The modules that run instead of pytest."""
 
 
 def main() -> int:
@@ -70,8 +73,8 @@ def main() -> int:
         return 2
     words = sys.argv[1:]
     word, *rest = ["", *words] if not words or words[0].startswith("-") else words
-    if word == "bench":
-        calls = [["tests.bench", *rest]]
+    if word in PROGRAMS:
+        calls = [[PROGRAMS[word], *rest]]
     else:
         calls = [["pytest", *options, *rest] for options in SUITES.get(word, [[word]])]
     environment = {**os.environ, CHROMIUM: "" if word == "fast" else browser()}

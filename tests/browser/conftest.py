@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from threading import Thread
 from urllib.parse import urlsplit
 from urllib.request import urlopen
 
@@ -14,6 +12,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Request, sync_playwright
 
 from tests.__main__ import CHROMIUM, installed_browser
+from tests.browser.hosting import other_site
 from tests.browser.visitor import QUICKLY, Visitor
 from tests.serving import ROOT, Server
 
@@ -169,33 +168,9 @@ def quiet(visitor: Visitor) -> Visitor:
 
 @pytest.fixture
 def course_of() -> Iterator[Callable[[str], str]]:
-    """Return a function that publishes a page on another site and returns its URL.
-
-    The page is on `localhost` and our server on `127.0.0.1`, which the browser treats as different sites."""
-    pages: list[bytes] = []
-
-    class Handler(BaseHTTPRequestHandler):
-        def do_GET(self) -> None:
-            self.send_response(200)
-            self.send_header("Content-Type", "text/html")
-            self.end_headers()
-            self.wfile.write(pages[-1])
-
-        def log_message(self, format: str, *values: object) -> None:
-            pass
-
-    site = ThreadingHTTPServer(("localhost", 0), Handler)
-    thread = Thread(target=site.serve_forever)
-    thread.start()
-
-    def publish(html: str) -> str:
-        pages.append(f'<!doctype html><link rel="icon" href="data:,">{html}'.encode())
-        return f"http://localhost:{site.server_port}/"
-
-    yield publish
-    site.shutdown()
-    thread.join()
-    site.server_close()
+    """Return a function that publishes a page on another site and returns its URL."""
+    with other_site() as publish:
+        yield publish
 
 
 @pytest.fixture(scope="session")

@@ -1,0 +1,272 @@
+"""Observe what a program makes of a corpus: its rooms, links, files, routes, subcommands and Python names.
+
+Each check stands alone, so any worker can run any of them, in any order."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+from tests.released import signatures
+from tests.released.client import Client, Refused, Tab
+from tests.released.comparing import at_least, fields
+from tests.released.corpus import Corpus, read_json
+from tests.released.program import Program
+
+Check = Callable[[Program], Any]
+FOLDERS = ("lessons", "interview", "challenges")
+NAMES_FILE = "expected-names.json"
+
+
+def checks(corpus: Corpus) -> Iterator[tuple[str, Check]]:
+    """Yield the name and the function of each check that needs no browser."""
+    given = corpus.given
+    for name, room in given["rooms"].items():
+        yield f"room {name}", partial(see_room, **room)
+    yield "progress code", lambda program: fetch_progress(Client(program.url), given["progress code"])
+    yield "progress file", see_progress_file
+    for name, address in given["links"].items():
+        yield f"link {name}", partial(see_link, address=address)
+    for name in given["uploads"]:
+        yield f"upload {name}", partial(see_upload, name=name)
+    for folder, names in given["lessons"].items():
+        for name in names:
+            yield f"/{folder}/{name}", partial(see_lesson, folder=folder, name=name)
+    if "steps" in given:
+        yield "embedded steps", see_embedded_steps
+    yield "revisions", see_revisions
+    yield "ids", see_ids
+    yield "language", see_language
+    yield "socket", see_socket
+    for address in given["routes"]:
+        yield f"route {address}", partial(see_route, address=address)
+    for name in given["subcommands"]:
+        yield f"flags of {name}", partial(see_flags, subcommand=name)
+    for line in given["calls"]:
+        yield f"command {line}", partial(see_call, line=line)
+    yield "fingerprints", see_fingerprints
+    yield "Python names", see_tour
+    for name in read_json(corpus.folder / NAMES_FILE):
+        yield name, partial(see_names, check=name)
+
+
+# --- runs ----------------------------------------------------------------------------------------
+
+
+def outcome(run: dict[str, Any]) -> dict[str, Any]:
+    """Return what a person sees at the end of a run."""
+    shards = run.get("shards") or [run]
+    return {
+        "end_ms": run["end_ms"],
+        "leader": [shard["leader"] for shard in shards],
+        "acknowledged": run["guarantees"]["acknowledged"],
+        "lost": run["guarantees"]["lost"],
+        "stores": [{name: node.get("store") for name, node in shard["nodes"].items()} for shard in shards],
+    }
+
+
+def see_run(tab: Tab) -> dict[str, Any]:
+    notice = tab.look().get("notice")
+    trace = json.loads(tab.export("trace.json"))
+    commands = [f"{each['at_us']} {each['text']}" for each in trace["commands"]]
+    return {**outcome(trace["run"]), "commands": commands, "notice": notice}
+
+
+def see_room(program: Program, cookie: str, page: str | None) -> dict[str, Any]:
+    """Come back to a stored room, and visit each of its branches."""
+    with Tab(Client(program.url, cookie), page) as tab:
+        first = tab.first
+        seen = {"notice": first.get("notice"), "now_us": first["now_us"], "shown": first["branch"]}
+        seen["branches"] = [
+            [each[key] for key in ("id", "name", "parent", "at_us")] for each in first["branches"]
+        ]
+        if lesson := first["lesson"]:
+            answers = {name: each["answer"] for name, each in lesson["questions"].items()}
+            seen["lesson"] = {
+                "id": lesson["id"],
+                "step": lesson["step"],
+                "done": at_least(lesson["done"]),
+                "hints": len(lesson["hints"]),
+                "answers": {name: each for name, each in answers.items() if each is not None},
+            }
+        if page == "compare":
+            return {**seen, "lanes": first["start"]["lanes"]}
+        seen["outcome"] = see_run(tab)
+        for branch in first["branches"]:
+            if branch["id"] != first["branch"]:
+                tab.call("enter", branch=branch["id"])
+                seen[f"branch {branch['id']}"] = see_run(tab)
+        return seen
+
+
+def see_link(program: Program, address: str) -> dict[str, Any]:
+    """Open a link's page. If it describes a run, also play that to its moment or its end."""
+    page = program.reader.text(address)
+    parts = address.partition("?")[2].split("&")
+    query = "&".join(part for part in parts if not part.startswith(("theme=", "start=")))
+    if query.startswith("scenario="):
+        with Tab(Client(program.url)) as tab:
+            tab.call("restart", scenario=query.removeprefix("scenario="))
+    if not query.startswith("v="):
+        return {"opens": True}
+    with Tab(Client(program.url, frame_token(page))) as tab:
+        tab.call("open", link=query)
+        if "look=" not in query and (end := re.search(r"end=([^&]+)", query)):
+            tab.call("open", link=f"{query}&look={end[1]}")
+        return see_run(tab)
+
+
+def frame_token(html: str) -> str | None:
+    """Return the token that an embedded page has instead of a cookie."""
+    found = re.search(r'data-room="([^"]+)"', html)
+    return found and found[1]
+
+
+def see_upload(program: Program, name: str) -> dict[str, Any]:
+    with Tab(Client(program.url)) as tab:
+        tab.client.json("/scenario", program.corpus.text(name))
+        return {"title": tab.look()["script"]["title"]}
+
+
+# --- lessons and progress ------------------------------------------------------------------------
+
+
+def entries(program: Program) -> dict[str, dict[str, Any]]:
+    """Return every lesson, question and challenge by its id."""
+    return {each["id"]: each for folder in FOLDERS for each in program.reader.shelf(folder)}
+
+
+def fetch_progress(client: Client, code: str) -> dict[str, Any]:
+    return client.json("/progress/fetch", json.dumps({"code": code}))["progress"]
+
+
+def see_progress_file(program: Program) -> dict[str, Any]:
+    """Send a progress file. It must come back whole, and everything that it names must still exist."""
+    text, client, known = program.corpus.text("files/progress.json"), Client(program.url), entries(program)
+    progress = json.loads(text)
+    named = [name for name in progress["drills"] if name in known]
+    named += [key for key in progress["challenges"] if key.partition("@")[0] in known]
+    steps = {f"{name}/{step['id']}" for name, each in known.items() for step in each["steps"]}
+    named += [key for key in [*progress["steps"], *progress["quizzes"]] if key.partition("@")[0] in steps]
+    back = fetch_progress(client, client.json("/progress", text)["code"])
+    return {"comes back": back, "still named": at_least(named)}
+
+
+def see_lesson(program: Program, folder: str, name: str) -> dict[str, Any]:
+    """Return the ids that embedded links and a learner's progress can name."""
+    steps = program.reader.json(f"/{folder}/{name}.json")["steps"]
+    quizzes = (block["id"] for step in steps for block in step["blocks"] if block["kind"] == "quiz")
+    return {"steps": at_least(step["id"] for step in steps), "quizzes": at_least(quizzes)}
+
+
+def see_embedded_steps(program: Program) -> dict[str, Any]:
+    """Return the release's steps that still open in a frame, as themselves or as their successors."""
+    opened = []
+    for name, steps in program.corpus.given["steps"].items():
+        for step in steps:
+            with suppress(Refused):
+                program.reader.text(f"/embed/{name}/{step}")
+                opened.append(f"{name}/{step}")
+    return at_least(opened)
+
+
+def see_revisions(program: Program) -> dict[str, Any]:
+    """Return each lesson's `rev`, which progress names, and the digest of each of the corpus's own files.
+
+    A room remembers a learner's answers under that digest."""
+    known, digests = entries(program), {}
+    for path in sorted((program.corpus.folder / "lessons").rglob("*.md")):
+        name = path.stem.partition("-")[2]
+        with Tab(Client(program.url), "lesson") as tab:
+            tab.call("lesson", action="open", lesson=name)
+            digests[name] = tab.look()["lesson"]["revision"]
+    return {"rev": {name: each["rev"] for name, each in known.items()}, "revision": digests}
+
+
+# --- what programs rely on -----------------------------------------------------------------------
+
+
+def see_ids(program: Program) -> dict[str, Any]:
+    seen = {"scenarios": at_least(each["id"] for each in program.reader.json("/scenarios.json"))}
+    if "/systems.json" in program.corpus.given["routes"]:
+        systems = program.reader.json("/systems.json")
+        seen["systems"] = at_least(each["name"] for each in systems)
+        seen["cases"] = at_least(
+            case["id"] for each in systems for case in each["cases"] + each["recordings"]
+        )
+    return seen
+
+
+def see_language(program: Program) -> dict[str, Any]:
+    """Return commands and settings. A link leaves out defaults, so they're part of its format."""
+    tables = program.reader.json("/language.json")
+    settings = {
+        row["name"]: {"default": row["default"], "choices": at_least(row["choices"])}
+        for row in tables["settings"]
+    }
+    return {"commands": at_least(row["form"].split()[0] for row in tables["commands"]), "settings": settings}
+
+
+def see_socket(program: Program) -> dict[str, Any]:
+    """Return the fields of each message's answer, of a keyframe and of a frame."""
+    with Tab(Client(program.url)) as tab:
+        seen = {}
+        for number, (name, payload) in enumerate(program.corpus.given["messages"]):
+            tab.look()
+            seen[f"{number} {name}"] = fields(tab.call(name, **payload), 2)
+        seen["keyframe"] = fields(tab.look(), 2)
+        tab.call("playback", action="step")
+        while not (frame := tab.take("frame"))["steps"]:
+            pass
+        return {**seen, "frame": fields(frame, 2)}
+
+
+def see_route(program: Program, address: str) -> dict[str, Any]:
+    """Open an address, in a room with a run if it's about one. Return its fields if it's JSON."""
+    if address.startswith(("/export/", "/history", "/track")):
+        with Tab(Client(program.url)) as tab:
+            tab.call("open", link=program.corpus.given["run for routes"])
+            tab.look()
+            text = tab.client.text(address)
+    else:
+        text = program.reader.text(address)
+    return fields(json.loads(text), 2) if address.partition("?")[0].endswith(".json") else {"opens": True}
+
+
+def see_flags(program: Program, subcommand: str) -> dict[str, Any]:
+    return at_least(re.findall(r"(?<![\w-])--[a-z][\w-]*", program.call(f"{subcommand} --help")[1]))
+
+
+def see_call(program: Program, line: str) -> dict[str, Any]:
+    code, text = program.call(line)
+    if "--json" in line:
+        document = json.loads(text)
+        return {"exit": code, "fields": fields(document, 4), **(outcome(document) if is_run(line) else {})}
+    if "--csv" in line:
+        return {"exit": code, "columns": at_least(text.splitlines()[0].split(","))}
+    return {"exit": code}
+
+
+def is_run(line: str) -> bool:
+    return line.startswith("run ")
+
+
+def see_fingerprints(program: Program) -> dict[str, str]:
+    """Return the hash of each scenario file's trace, which changes if any event does."""
+    lines = filter(is_run, program.corpus.given["calls"])
+    return {line.split()[1]: json.loads(program.call(line)[1])["trace_sha256"] for line in lines}
+
+
+def see_tour(program: Program) -> dict[str, Any]:
+    """Run a script that uses the core from Python."""
+    code, text = program.python("-c", program.corpus.text("files/tour.txt"))
+    return {"exit": code, "prints": text.splitlines()}
+
+
+def see_names(program: Program, check: str) -> dict[str, Any]:
+    _, text = program.python(signatures.__file__, str(program.corpus.folder / NAMES_FILE))
+    return json.loads(text)[check]

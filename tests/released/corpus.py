@@ -1,0 +1,79 @@
+"""Read the frozen corpus of each release, and the results that were corrected since."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import sqlite3
+import time
+from contextlib import closing
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+HERE = Path(__file__).resolve().parent
+
+
+def read_json(path: Path) -> Any:
+    return json.loads(path.read_text("utf-8"))
+
+
+@dataclass(frozen=True)
+class Corpus:
+    """The things that one release stored, and what that release made of them."""
+
+    folder: Path
+
+    @property
+    def name(self) -> str:
+        """The release's commit."""
+        return self.folder.name
+
+    @cached_property
+    def given(self) -> dict[str, Any]:
+        """The cookies, links, calls and addresses to try."""
+        return read_json(self.folder / "given.json")
+
+    @cached_property
+    def expected(self) -> dict[str, Any]:
+        """The result of each check that needs no browser, by the check's name."""
+        paths = sorted(self.folder.glob("expected*.json"))
+        return {name: result for path in paths for name, result in read_json(path).items()}
+
+    @cached_property
+    def expected_in_browser(self) -> dict[str, Any]:
+        return read_json(self.folder / "browser" / "expected.json")
+
+    def text(self, name: str) -> str:
+        return (self.folder / name).read_text("utf-8")
+
+    def copy_data(self, to: Path) -> Path:
+        """Copy the data folder and date its contents to now, because rooms and progress codes expire."""
+        shutil.copytree(self.folder / "data", to)
+        with closing(sqlite3.connect(to / "rooms.sqlite")) as database, database:
+            database.execute("UPDATE room SET seen_at = ?", (time.time(),))
+            database.execute("UPDATE progress SET kept_at = ?", (time.time(),))
+        return to
+
+
+@dataclass(frozen=True)
+class Correction:
+    """A result that a release got wrong."""
+
+    release: str
+    check: str
+    now: dict[str, Any]
+    """The right values, by the paths that the failing check reports."""
+    reason: str
+    """One sentence, which docs/compatibility.md repeats."""
+
+
+CORPORA = [Corpus(path.parent) for path in sorted(HERE.glob("*/given.json"))]
+CORRECTIONS = [Correction(**each) for each in read_json(HERE / "corrected.json")]
+
+
+def corrected(corpus: Corpus, check: str) -> dict[str, Any]:
+    """Return the values that replace a check's frozen ones, by their paths."""
+    own = [each for each in CORRECTIONS if (each.release, each.check) == (corpus.name, check)]
+    return {path: value for each in own for path, value in each.now.items()}

@@ -1,0 +1,205 @@
+"""Freeze a release: use its code as people do, and keep what it stored and answered.
+
+The code comes from git, not from the working tree, and runs with the packages that are installed now."""
+
+from __future__ import annotations
+
+import argparse
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import zipfile
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from io import BytesIO
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from playwright.sync_api import Browser, sync_playwright
+
+from tests.__main__ import CHROMIUM, installed_browser
+from tests.browser.conftest import FLAGS
+from tests.released import learner, recipe, rooms, signatures
+from tests.released.browser_checks import BROWSER_CHECKS, STORAGE_FILE, new_page
+from tests.released.checks import FOLDERS, NAMES_FILE, checks
+from tests.released.client import Client, Refused, Tab
+from tests.released.corpus import CORPORA, HERE, Corpus
+from tests.released.program import Program
+from tests.serving import ROOT, Server
+
+VISITORS_AT_ONCE = 4
+"""Rooms fill in real time, so several are filled side by side."""
+
+
+def main(arguments: list[str] | None = None) -> int:
+    """Write the corpus of a commit. Return 2 if there's no such commit or it already has a corpus."""
+    parser = argparse.ArgumentParser(prog="python3 -m tests freeze", description=__doc__)
+    parser.add_argument("commit", nargs="?", default="HEAD", help="the release (default: HEAD)")
+    parser.add_argument("--into", type=Path, default=HERE, metavar="DIR", help="default: tests/released")
+    options = parser.parse_args(arguments)
+    try:
+        name = git("rev-parse", "--verify", "--end-of-options", f"{options.commit}^{{commit}}").decode()[:7]
+    except subprocess.CalledProcessError:
+        print(f"There's no commit called {options.commit}. `git log --oneline` lists them.", file=sys.stderr)
+        return 2
+    folder = options.into / name
+    if folder.exists():
+        print(f"{folder} already exists, and a corpus never changes. Nothing was written.", file=sys.stderr)
+        return 2
+    with TemporaryDirectory() as scratch, sync_playwright() as playwright:
+        checkout, corpus = Path(scratch, "checkout"), Corpus(Path(scratch, name))
+        zipfile.ZipFile(BytesIO(git("archive", "--format=zip", name))).extractall(checkout)
+        shutil.copytree(ROOT / "static/vendor", checkout / "static/vendor")
+        path = os.environ.get(CHROMIUM) or installed_browser()
+        with playwright.chromium.launch(executable_path=path, args=FLAGS) as browser:
+            print(f"Using {name} as its visitors would …", flush=True)
+            use(corpus, checkout, browser)
+            print("Recording what it makes of all that …", flush=True)
+            observe(corpus, checkout, browser)
+        shutil.copytree(corpus.folder, folder)  # Last, so that a failure leaves nothing behind.
+    print(f"Wrote {folder}. Add `{name}` to the table of releases in docs/compatibility.md.")
+    return 0
+
+
+def git(*arguments: str) -> bytes:
+    return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, check=True).stdout
+
+
+def write(corpus: Corpus, name: str, text: str) -> None:
+    path = corpus.folder / name
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text, "utf-8", newline="")
+
+
+def write_json(corpus: Corpus, name: str, table: dict[str, Any]) -> None:
+    """Write a table with one row a line, so that a search for a check shows its result."""
+    rows = ",\n".join(f" {json.dumps(key)}: {json.dumps(value)}" for key, value in table.items())
+    write(corpus, name, f"{{\n{rows}\n}}\n")
+
+
+# --- using the release ---------------------------------------------------------------------------
+
+
+def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
+    """Write everything that the release stores, and `given.json`, which says how to get at it."""
+    for name, text in recipe.FILES.items():
+        write(corpus, name, text)
+    with Program(corpus, checkout) as program:
+        program.call(f"lessons new --lessons CORPUS/lessons {' '.join(recipe.OWN_LESSONS)}")
+        program.call(f"lessons translate de CORPUS/lessons/{recipe.OWN_LESSONS[0]}.md")
+        write(corpus, NAMES_FILE, program.python(signatures.__file__)[1])
+        given: dict[str, Any] = {"release": corpus.name, "subcommands": list(subcommands(program))}
+    flags = ["--lessons", str(corpus.folder / "lessons")]
+    with Server(corpus.folder / "data", cwd=checkout, flags=flags) as server:
+        client = Client(server.url)
+        given["rooms"] = fill_rooms(client)
+        given["links"], scenarios = share_runs(corpus, client, given["rooms"])
+        given["progress code"] = make_progress(corpus, client, browser)
+        given |= list_lessons(client)
+        given["routes"] = find_routes(client)
+    (corpus.folder / "data" / "lock").unlink(missing_ok=True)
+    given["uploads"] = [scenarios[0], "lessons/scenes/my-scene.yaml"]
+    given["calls"] = [*(f"run CORPUS/{name} --json" for name in scenarios), *recipe.CALLS]
+    write_json(corpus, "given.json", {**given, "messages": recipe.MESSAGES, "run for routes": recipe.RUN})
+
+
+def subcommands(program: Program, parent: str = "") -> Iterator[str]:
+    """Yield every subcommand that the help lists, such as `run` and `lessons check`."""
+    for name in re.findall(
+        r"^ {4}([a-z][\w-]*)(?: {2}|$)", program.call(f"{parent} --help")[1], re.MULTILINE
+    ):
+        line = f"{parent} {name}".strip()
+        yield from list(subcommands(program, line)) or [line]
+
+
+def fill_rooms(client: Client) -> dict[str, dict[str, Any]]:
+    """Fill a room of each kind, and return the cookie and the page of each."""
+    plans: dict[str, tuple[str | None, Callable[[Tab], None]]] = {
+        "playground with a branch": (None, rooms.fail_over),
+        "own file": (None, rooms.upload),
+        "comparison": ("compare", rooms.compare),
+        "mid-lesson": ("lesson", partial(rooms.learn, address="/lessons/lost-after-ok", step_count=2)),
+        "own lesson": ("lesson", partial(rooms.learn, address="/lessons/mine", step_count=2)),
+        "question": ("lesson", partial(rooms.learn, address="/interview/sync-or-async", step_count=2)),
+        "challenge": ("lesson", partial(rooms.learn, address="/challenges/exactly-one", step_count=1)),
+    }
+    plans |= {
+        name: (None, partial(rooms.start_with, settings=each)) for name, each in recipe.SETTINGS.items()
+    }
+
+    def fill(name: str) -> dict[str, Any]:
+        page, plan = plans[name]
+        with Tab(Client(client.url), page) as tab:
+            tab.call("playback", action="pause")
+            plan(tab)
+            return {"cookie": tab.client.cookie, "page": page}
+
+    with ThreadPoolExecutor(VISITORS_AT_ONCE) as pool:
+        return dict(zip(plans, pool.map(fill, plans), strict=True))
+
+
+def share_runs(corpus: Corpus, client: Client, filled: dict[str, Any]) -> tuple[dict[str, str], list[str]]:
+    """Share each playground's run as a link, an embedded moment and a file. Return the links and files."""
+    links, scenarios = dict(recipe.EMBEDS), []
+    for name, room in filled.items():
+        if room["page"] is None:
+            with Tab(Client(client.url, room["cookie"])) as tab:
+                links[name] = f"/play?{tab.call('share')['link']}"
+                links[f"{name}, embedded"] = f"/embed?{tab.call('share', look_us=3_000_000)['link']}"
+                scenarios.append(f"files/{name.replace(' ', '-')}.yaml")
+                write(corpus, scenarios[-1], tab.export("scenario.yaml"))
+    return links, scenarios
+
+
+def make_progress(corpus: Corpus, client: Client, browser: Browser) -> str:
+    """Learn in a browser, and keep its storage and its progress file. Return a code for that progress."""
+    with new_page(browser, client.url) as page:
+        write_json(corpus, STORAGE_FILE, learner.study(page, client.url))
+        write(corpus, "files/progress.json", learner.save_progress(page))
+    return client.json("/progress", corpus.text("files/progress.json"))["code"]
+
+
+def list_lessons(client: Client) -> dict[str, Any]:
+    shelves = {folder: client.shelf(folder) for folder in FOLDERS}
+    every = [each for shelf in shelves.values() for each in shelf]
+    return {
+        "lessons": {folder: [each["id"] for each in shelf] for folder, shelf in shelves.items()},
+        "steps": {each["id"]: [step["id"] for step in each["steps"]] for each in every},
+    }
+
+
+def find_routes(client: Client) -> list[str]:
+    """Return the addresses that the release answers, from earlier corpora, the recipe and its home page."""
+    known = {address for each in CORPORA for address in each.given.get("routes", ())}
+    linked = re.findall(r'<a [^>]*href="(/[\w/-]*)"', client.text("/"))
+    answered = []
+    with Tab(client) as tab:
+        tab.call("open", link=recipe.RUN)
+        for address in sorted({*known, *recipe.ROUTES, *linked}):
+            try:
+                client.text(address)
+                answered.append(address)
+            except Refused as problem:
+                print(f"Left out: {problem}")
+    return answered
+
+
+# --- observing it --------------------------------------------------------------------------------
+
+
+def observe(corpus: Corpus, checkout: Path, browser: Browser) -> None:
+    """Run every check on the release itself, and keep the results as the expected ones."""
+    with Program(corpus, checkout) as program:
+        seen = {name: see(program) for name, see in checks(corpus) if not name.startswith(signatures.PREFIX)}
+        write_json(corpus, "expected.json", seen)
+        in_browser = {name: see(program, browser) for name, see in BROWSER_CHECKS.items()}
+        write_json(corpus, "browser/expected.json", in_browser)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,76 @@
+"""Run one version of the code on a corpus, in processes of its own."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from functools import cached_property
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from tests.released.client import PATIENCE_SECONDS, Client, Refused
+from tests.released.corpus import CORPORA, Corpus
+from tests.serving import ROOT, Server
+
+
+class Program(ExitStack):
+    """The code in a checkout, with a corpus to work on. Leaving the context stops its server."""
+
+    def __init__(self, corpus: Corpus, checkout: Path = ROOT) -> None:
+        super().__init__()
+        self.corpus, self.checkout = corpus, checkout
+        self.scratch = Path(self.enter_context(TemporaryDirectory()))
+        self._finished: dict[tuple[str, ...], tuple[int, str]] = {}
+
+    @cached_property
+    def url(self) -> str:
+        """The address of a server with a copy of the corpus's data. It starts when it's first needed."""
+        own = self.corpus.given.get("own lessons", "lessons")
+        flags = ["--lessons", str(self.corpus.folder / own)] if own else []
+        data = self.corpus.copy_data(self.scratch / "data")
+        return self.enter_context(Server(data, cwd=self.checkout, flags=flags)).url.rstrip("/")
+
+    @cached_property
+    def reader(self) -> Client:
+        """A visitor for pages that are the same for everyone."""
+        return Client(self.url)
+
+    def python(self, *arguments: str) -> tuple[int, str]:
+        """Run Python once with these arguments, and return its exit code and output.
+
+        Raises `Refused` if it prints nothing."""
+        if arguments not in self._finished:
+            done = subprocess.run(
+                [sys.executable, *arguments],
+                cwd=self.checkout,
+                env={**os.environ, "PYTHONUTF8": "1", "NO_COLOR": "1"},
+                capture_output=True,
+                encoding="utf-8",
+                timeout=PATIENCE_SECONDS,
+                check=False,
+            )
+            if not done.stdout.strip():
+                raise Refused(f"It exited with {done.returncode}: {done.stderr.strip()[-300:]}")
+            self._finished[arguments] = done.returncode, done.stdout
+        return self._finished[arguments]
+
+    def call(self, line: str) -> tuple[int, str]:
+        """Run a subcommand. In its line, CORPUS and SCRATCH stand for those folders."""
+        words = [
+            word.replace("CORPUS", str(self.corpus.folder)).replace("SCRATCH", str(self.scratch))
+            for word in line.split()
+        ]
+        return self.python("-m", "server", *words)
+
+
+Programs = dict[str, Program]
+
+
+@contextmanager
+def programs_of_today() -> Iterator[Programs]:
+    """Return this checkout's code with each corpus, by the release's name. Only used ones start a server."""
+    with ExitStack() as stack:
+        yield {each.name: stack.enter_context(Program(each)) for each in CORPORA}

@@ -1,0 +1,87 @@
+"""Fill a release's rooms as visitors and learners would, and leave each of them paused."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+from tests.released.client import Refused, Tab
+from tests.released.recipe import OWN_SCENARIO
+
+QUICKLY = 20.0
+
+
+def play(tab: Tab, *script: str | int) -> None:
+    """Give commands, and let the run play for at least as many seconds as the numbers between them say."""
+    for line in script:
+        if isinstance(line, str):
+            tab.call("command", text=line)
+            continue
+        end_us = tab.look()["now_us"] + line * 1_000_000
+        tab.call("playback", action="play", speed=QUICKLY)
+        tab.until(lambda keyframe, end_us=end_us: keyframe["now_us"] >= end_us)
+        tab.call("playback", action="pause")
+
+
+def fail_over(tab: Tab) -> None:
+    """Lose the leader, then go back and split the network instead."""
+    play(tab, "write x 2", 2, "kill leader", 12, "write x 3", 3)
+    tab.call("branch", at_us=1_500_000, text="partition A client 1 | B C client 2")
+    play(tab, "write z 9 to A", 12, "heal", 5)
+
+
+def upload(tab: Tab) -> None:
+    tab.client.json("/scenario", OWN_SCENARIO)
+    play(tab, 21)
+
+
+def compare(tab: Tab) -> None:
+    tab.call("restart", lanes=[{"replication": "async"}, {"replication": "sync"}])
+    play(tab, "write x 1", 3)
+
+
+def start_with(tab: Tab, settings: dict[str, object]) -> None:
+    """Start a run with these settings, and write and kill in it."""
+    tab.call("restart", seed=5, settings=settings)
+    play(tab, "write x 1", 2, "load writes 2/s", 2, "kill B", 4, "load stop", 2)
+
+
+def take_step(tab: Tab, step: dict[str, Any]) -> None:
+    """Answer a step's questions, run its experiments and watch the solution of its task."""
+    for action in actions(step):
+        with suppress(Refused):  # A question may be settled, or wait for a later experiment.
+            tab.call("lesson", **action)
+        tab.until(partial(has_played, tab))
+    tab.call("playback", action="pause")
+
+
+def has_played(tab: Tab, keyframe: dict[str, Any]) -> bool:
+    """Return whether the lesson's script is over. If it isn't, hurry it along."""
+    if keyframe["lesson"]["playing"] is None:
+        return True
+    tab.call("playback", action="play", speed=QUICKLY)
+    return False
+
+
+def actions(step: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    for block in step["blocks"]:
+        if block["kind"] == "run":
+            yield {"action": "run", "run": block["id"]}
+        elif block["kind"] == "do":
+            yield from ({"action": "hint"}, {"action": "show"})
+        elif block.get("choice") == "one":
+            # A quiz takes answers until one is right, and only then comes back for review.
+            for option in block["options"] if block["kind"] == "quiz" else block["options"][:1]:
+                yield {"action": "answer", "question": block["id"], "answer": option["id"]}
+
+
+def learn(tab: Tab, address: str, step_count: int) -> None:
+    """Take the first steps of a lesson, a question or a challenge."""
+    tab.call("lesson", action="open", lesson=address.rpartition("/")[2])
+    for place, step in enumerate(tab.client.json(f"{address}.json")["steps"][:step_count]):
+        if place:
+            tab.call("lesson", action="next")
+        tab.look()
+        take_step(tab, step)

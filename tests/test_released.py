@@ -1,0 +1,85 @@
+"""Today's code opens what each release stored, and still offers what it offered. See docs/releasing.md."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from tests.released.checks import checks
+from tests.released.comparing import at_least, breaks, fields, takes_calls
+from tests.released.corpus import CORPORA, CORRECTIONS, Corpus, corrected
+from tests.released.program import Programs, programs_of_today
+
+
+@pytest.fixture(scope="module")
+def programs() -> Iterator[Programs]:
+    with programs_of_today() as programs:
+        yield programs
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("corpus", "check"),
+    [pytest.param(each, check, id=f"{each.name}: {check}") for each in CORPORA for check in each.expected],
+)
+def test_it_still_holds(programs: Programs, corpus: Corpus, check: str) -> None:
+    """A failure is a break of a promise, unless the release's result was wrong: see corrected.json."""
+    seen = dict(checks(corpus))[check](programs[corpus.name])
+    assert list(breaks(corpus.expected[check], seen, corrected(corpus, check))) == []
+
+
+def test_corrections_name_checks_that_exist() -> None:
+    known = {(each.name, check) for each in CORPORA for check in each.expected | each.expected_in_browser}
+    assert {(each.release, each.check) for each in CORRECTIONS} <= known
+
+
+@pytest.mark.parametrize(
+    ("seen", "found"),
+    [
+        ({"run": {"lost": [2], "new": 1}, "ids": at_least("abc")}, []),
+        ({"run": {"lost": [2, 3]}, "ids": at_least("ab")}, ["run.lost was [2], is [2, 3]"]),
+        ({"run": {}, "ids": at_least("bc")}, ["run.lost is gone", "ids lacks a"]),
+        ({"run": None, "ids": at_least("ab")}, ['run was {"lost": [2]}, is null']),
+    ],
+)
+def test_only_additions_are_no_breaks(seen: dict[str, Any], found: list[str]) -> None:
+    assert list(breaks({"run": {"lost": [2]}, "ids": at_least("ab")}, seen, {})) == found
+
+
+def test_a_correction_replaces_one_value_and_excuses_nothing_else() -> None:
+    frozen, right = {"lost": [2], "leader": "A"}, {"lost": []}
+    assert list(breaks(frozen, {"lost": [], "leader": "A"}, right)) == []
+    assert list(breaks(frozen, {"lost": [], "leader": "B"}, right)) == ['leader was "A", is "B"']
+    assert list(breaks(frozen, frozen, right)) == ["lost was [], is [2]"]
+
+
+def test_names_that_users_choose_are_not_fields() -> None:
+    document = {"nodes": {"A": {"term": 1}}, "lines": [{"text": {"too deep": {"x": 1}}}]}
+    paths = [".nodes", ".nodes.*", ".nodes.*.term", ".lines", ".lines[].text", ".lines[].text.too deep"]
+    assert fields(document, 3) == at_least(paths)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "fits"),
+    [
+        ("a, b=...", "a, b=..., c=..., *, d=...", True),
+        ("a, *, b", "a=..., b=...", True),
+        ("a, /", "b, /", True),
+        ("a, *rest", "a, *others", True),
+        (None, "a", True),
+        ("a=...", "b=..., *, a=...", True),
+        ("a, b", "b, a", False),
+        ("a, b=...", "a, c=..., b=...", False),
+        ("a, b=...", "a, b", False),
+        ("a", "a, b", False),
+        ("a", "b", False),
+        ("a, b", "a, *, b", False),
+        ("a, b=...", "a", False),
+        ("a, **more", "a", False),
+        ("a", None, False),
+    ],
+)
+def test_a_signature_must_take_every_old_call(old: str | None, new: str | None, fits: bool) -> None:
+    assert takes_calls(old, new) is fits
