@@ -49,6 +49,8 @@ def finding_fault(
     line, plain = _Place(problem, text, tokens).fault()
     line = min(line, max(0, len(text.splitlines()) - 1))  # The end of the text counts as a further line.
     words = (problem.problem or problem.context or "").replace("\n", " ")[:120]
+    if "nesting depth" in words:  # libyaml's own limit, which a long text can reach before ours.
+        return YamlFault(line, "it's nested too deeply")
     return YamlFault(line, f"{plain} ({words})" if plain else words)
 
 
