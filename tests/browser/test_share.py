@@ -63,7 +63,7 @@ def test_a_link_is_opened_and_not_begun_again(visitor: Visitor) -> None:
 @pytest.mark.parametrize("route", ["play", "embed"])
 def test_a_link_that_ends_differently_says_so(visitor: Visitor, route: str) -> None:
     """The run still plays, below a notice."""
-    visitor.open(f"/{route}?{LINK}&digest=000000&look=3000")
+    visitor.page.goto(f"/{route}?{LINK}&digest=000000&look=3000")
     expect(visitor.node("A")).to_have_class(re.compile("dead"))
     expect(visitor.page.locator("#banner")).to_contain_text("ends differently from the one that was shared")
 
