@@ -44,6 +44,15 @@ def test_a_change_of_members_needs_it() -> None:
     assert kinds(run, leader) == ["write", "noop", "members", "members"]
 
 
+def test_a_new_leader_appends_it_at_once_if_a_change_is_waiting() -> None:
+    run = start(nodes=5, empty_entry="when-needed")
+    run.execute(commands.Kill("E"))
+    run.execute(commands.AddNode("F"))
+    run.execute(commands.Kill("F"))
+    after(run, 3 * SECOND).execute(commands.Kill("A"))
+    assert kinds(run, run_to(run, LeaderStarted).node) == ["members", "noop"]
+
+
 @pytest.mark.slow
 @seeds(by_day=10, at_night=300)
 def test_random_faults_break_no_promise_without_it(seeds: range, monkeypatch: pytest.MonkeyPatch) -> None:

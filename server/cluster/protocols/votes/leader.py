@@ -40,9 +40,10 @@ class RaftLeader(Leader):
         """For each read of a follower: the round that proves its index, that index, and how to answer."""
 
     def open_term(self, how: str) -> None:
-        """Append an empty entry, unless the run leaves it out when there's nothing inherited to commit."""
+        """Append an empty entry, unless it's optional and no commit or change of members needs it."""
         replica = self.replica
-        if self.machine.settings.empty_entry == "always" or replica.commit_index < replica.log.last_index:
+        is_optional = self.machine.settings.empty_entry == "when-needed"
+        if not is_optional or replica.commit_index < replica.log.last_index or self._wants_change():
             super().open_term(how)
         elif replica.term > 1:
             self.own_index += 1  # The first write takes its place.
@@ -204,7 +205,7 @@ class RaftLeader(Leader):
             self._use_members(*change)
 
     def _wants_change(self) -> bool:
-        """Return whether the nodes that the operator wants aren't all there is, or can't all vote yet."""
+        """Return whether a node is still to be added, removed or given its vote."""
         placement, voters = self.replica.placement, self.replica.members.voters
         wanted = placement.wanted_nodes(self.machine.name)
         return wanted is not None and not set(wanted) == set(voters) == set(placement.nodes)
