@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+import io
 import json
 import pickle
 import subprocess
 import sys
 from importlib import import_module
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 import server
+from server import explore
 from server.__main__ import main
 from server.cluster import Simulation, Snapshot, commands
 from server.cluster.settings import SECOND
+from server.guarantees import Judges
+from server.narration import Narrator, course
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.trace import write_trace
@@ -102,3 +107,32 @@ def test_explore_takes_the_textbook_system(tmp_path: Path) -> None:
     assert main([*words, "textbook"]) == 0
     with pytest.raises(SystemExit, match="2"):
         main([*words, "kafka"])
+
+
+def test_the_explore_function_takes_a_system(tmp_path: Path) -> None:
+    """By position or by name, `textbook` explores the protocol `votes`. Another system is refused."""
+    rest: dict[str, Any] = {"policy": "quorum", "off": [], "out": str(tmp_path), "to": io.StringIO()}
+    assert explore.main("1", "0", "textbook", **rest) == 0
+    assert explore.main("1", "0", system="textbook", **rest) == 0
+    assert explore.main("1", "0", system="kafka", **rest) == 2
+
+
+def test_a_trace_can_be_told_without_judges_or_a_shard() -> None:
+    """`Narrator()`, `course` without a shard and `Life.partition` agree with today's forms."""
+    simulation = Simulation(seed=7)
+    for command in (commands.Write("x", "1"), commands.Kill("leader")):
+        simulation.execute(command)
+        simulation.run_until(simulation.now_us + 10 * SECOND)
+    trace, judges = simulation.trace, Judges()
+    alone, narrator = Narrator(), Narrator(judges)
+    for event in trace:
+        assert alone.tell(event) == narrator.tell(event)
+        judges.observe(event)
+    (life,) = judges.ledger.lives.values()
+    assert life.partition == life.shard == 0
+    end = trace[-1].sequence
+    links = course(trace, life.operation, 0, end, False)
+    assert links
+    assert course(trace, life.operation, end, False) == links
+    assert course(trace, life.operation, end, is_lost=False) == links
+    assert course(trace, life.operation, end=end, is_lost=False) == links

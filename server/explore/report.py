@@ -88,10 +88,21 @@ class Tally:
 
 
 def main(
-    seeds: str, first: str, protocol: str, policy: str, off: Sequence[str], out: str, to: TextIO = sys.stdout
+    seeds: str,
+    first: str,
+    protocol: str = "votes",
+    policy: str = "all",
+    off: Sequence[str] = (),
+    out: str = ".",
+    to: TextIO = sys.stdout,
+    *,
+    system: str = "textbook",
 ) -> int:
-    """Explore, report, and return the exit status."""
+    """Explore, report, and return the exit status. Older callers pass the system in place of a protocol."""
+    protocol = "votes" if protocol == "textbook" else protocol
     try:
+        if system != "textbook":
+            raise CommandRefused(f"Only the textbook system can be explored, not {system!r}.")
         plan = read_plan(seeds, first, protocol, policy, off, out)
     except CommandRefused as problem:
         print(problem, file=sys.stderr)
