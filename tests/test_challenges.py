@@ -259,6 +259,20 @@ def test_accepted_commands_count_and_waiting_is_free(house: House) -> None:
     assert shown(house)["explains"] == [True]
 
 
+def test_a_command_for_two_nodes_counts_as_two(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Naming several nodes in one line doesn't beat par. If the line is refused, nothing counts."""
+    text = POSSIBLE.replace("forbid: [kill, set replication]", "forbid: [set replication]")
+    monkeypatch.setattr(ours(), "library", library(tmp_path / "lessons", text))
+    house = house_on(Store(None))
+    house.open()
+    say(house, "open", lesson="two-writes")
+    house.command("kill A, B")
+    assert counted(house) == (2, None)
+    with pytest.raises(CommandRefused):
+        house.command("kill A, B")
+    assert counted(house) == (2, None)
+
+
 def test_a_restored_scene_counts_from_zero(house: House) -> None:
     """Restoring the scene resets the command count but keeps the explanation unlocked."""
     house.command("write x 1")

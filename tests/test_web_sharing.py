@@ -364,6 +364,17 @@ def test_a_scenario_file_begins_a_new_run(
     assert keyframe(tab)["start"]["seed"] == 5
 
 
+@pytest.mark.parametrize("encoding", ["utf-16", "utf-16-le", "utf-16-be"])
+def test_a_scenario_file_may_be_in_utf_16(
+    browser: FlaskClient, tab: SocketIOTestClient, encoding: str
+) -> None:
+    """A file as Windows saves it starts a run, with or without a byte order mark."""
+    text = "title: Grüße 日本\r\nseed: 99\r\nscript: [write x 1, wait 2s]\r\n"
+    assert bring(browser, text.encode(encoding)).json == {"ok": True}
+    frame = keyframe(tab)
+    assert (frame["start"]["seed"], frame["script"]["title"]) == (99, "Grüße 日本")
+
+
 @pytest.mark.parametrize(
     ("body", "words"),
     [
