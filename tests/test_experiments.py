@@ -91,6 +91,7 @@ def test_a_request_plays_at_most_one_run(browser: FlaskClient, monkeypatch: pyte
     samples = [play_one(sweep.scenario(number)) for number in range(4)]
     assert browser.get(f"{RESULTS}.json?runs=4").json["points"] == results.summarize(sweep, samples)
     assert browser.get(f"{RESULTS}.csv?runs=4").text == results.write_csv(sweep, samples)
+    assert f"runs with {sweep.seeds} random seeds." in browser.get("/experiments/distance").text
     assert browser.get("/experiments/nothing").status_code == 404
 
 

@@ -169,6 +169,7 @@ def test_a_lesson_with_a_fault_says_what_to_mend(tmp_path: Path, kind: str) -> N
     assert answer.get_json()["error"]["says"].startswith(f"24-mine.md, line {LINE}: ")
     for address in ("/lessons", "/interview", "/challenges"):
         assert f"24-mine.md, line {LINE}: " in browser.get(address).text, address
+    assert "This file has errors. Fix and save it, then" in browser.get("/lessons").text
     assert browser.get(f"/{kind}/yours").status_code == 404
     path.unlink()
     assert browser.get(f"/{kind}/mine").status_code == 404

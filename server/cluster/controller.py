@@ -15,6 +15,7 @@ from server.cluster.commands import Command, CommandRefused
 from server.cluster.events import NetworkPartitioned, SettingChanged
 from server.cluster.load import check_load
 from server.cluster.messages import ACTORS, MESSAGE_KINDS, Address
+from server.cluster.phrases import conjugated
 from server.cluster.protocols.leader import Leader
 from server.cluster.protocols.primary.replica import PrimaryReplica
 from server.cluster.quoting import invisible_character
@@ -617,7 +618,7 @@ class Controller:
     def _names(nodes: Iterable[Node], verb: str | None = None) -> str:
         names = [node.name for node in nodes]
         listed = " and ".join(filter(None, [", ".join(names[:-1]), names[-1]]))
-        return f"{listed} {verb or ('is' if len(names) == 1 else 'are')}" if verb != "" else listed
+        return f"{listed} {verb or conjugated(len(names), 'are')}" if verb != "" else listed
 
     def _client(self, name: str) -> Client:
         clients = self.simulation.clients

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from server.cluster.messages import ACTORS
+from server.cluster.phrases import capital
 from server.cluster.settings import LIMITS, NODE_LETTERS
 from server.language.cursor import Cursor, Values, Word, wrong
 from server.language.spellings import NODE_NOUNS, ROLES
@@ -124,7 +125,7 @@ def read_pair(cursor: Cursor, needs_arrow: bool = False, more: tuple[str, ...] =
         raise LanguageError(says, *joint, fits)
     problem = None
     if source == target:
-        problem = f"{show_end(source)[0].upper()}{show_end(source)[1:]} can't have a link to itself."
+        problem = f"{capital(show_end(source))} can't have a link to itself."
     elif source.isdigit() and target.isdigit():
         problem = "Clients don't talk to each other. One end must be a node."
     if problem is not None and first_word is not None:

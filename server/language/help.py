@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 
+from server.cluster.phrases import capital
 from server.cluster.settings import SETTINGS, Setting, Settings
 from server.language.grammar import GROUPS, ROWS, Row
 from server.language.settings import print_value
@@ -23,7 +24,7 @@ def help_text(topic: str | None = None) -> str:
     Raises `LanguageError` for an unknown topic.
     """
     if topic is None or topic.lower() == "commands":
-        lines = [line for group in GROUPS for line in ("", group.capitalize(), *_group_lines(group))]
+        lines = [line for group in GROUPS for line in ("", capital(group), *_group_lines(group))]
         closing = "For more, try help settings, help facts, help systems, or help and the name of a command."
         return "\n".join((*lines[1:], "", closing))
     name = topic.lower().replace("_", "-")

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.cluster.messages import MESSAGE_KINDS
+from server.cluster.phrases import plural
 from server.cluster.quoting import quoted
 from server.cluster.settings import LIMITS, SETTINGS
 from server.language.amounts import read_percent, read_rate, spoken_rate, time_reader
@@ -158,7 +159,7 @@ SLOTS: dict[str, Slot] = {
     "share": Slot("<key> <percent>", lambda cursor: (read_key(cursor), read_percent(cursor)),
                   lambda values: f"{quoted(values[0])} {values[1]}%", ("hot_key", "hot_percent")),
     "route": Slot("<route>", lambda cursor: (read_value_of(SETTINGS["reads"], cursor),), _WORD),
-    "traffic": Slot("(reads | writes)", _read_traffic, one(lambda kind: f"{kind}s")),
+    "traffic": Slot("(reads | writes)", _read_traffic, one(lambda kind: plural(2, kind))),
     "setting": Slot("<setting> <value>", read_change, show_setting, ("setting", "value")),
     "present": Slot("", lambda cursor: (True,), lambda values: ""),
     "expression": Slot("<expression>", _read_expression, one(lambda expression: str(expression.text))),

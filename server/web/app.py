@@ -16,6 +16,7 @@ from flask_compress import Compress
 from werkzeug.exceptions import HTTPException
 
 from server import paths
+from server.cluster import phrases
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import Catalogue, describe_language
 from server.rooms.registry import Rooms
@@ -61,6 +62,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     tables = DefaultJSONProvider(app)
     tables.sort_keys = False  # Pages show tables in the order they were written.
     app.json = tables
+    app.jinja_env.globals.update(counted=phrases.counted, them=phrases.them)
     app.config["COMPRESS_MIMETYPES"] = COMPRESSED
     app.config["COMPRESS_MIN_SIZE"] = 500
     app.config["COMPRESS_ZSTD_LEVEL"] = 6  # A twentieth smaller than the default, in the same time.

@@ -13,6 +13,7 @@ from typing import TextIO
 
 from server import paths
 from server.cluster.commands import CommandRefused
+from server.cluster.phrases import capital
 from server.lessons.check.advice import check_advice
 from server.lessons.check.player import Player, all_findings, play_lesson
 from server.lessons.check.rules import BrokenRule, check_course, check_text, rules_of
@@ -191,7 +192,7 @@ def new(names: list[Path], folder: Path | None, out: TextIO) -> int:
         if path.exists():
             print(f"{path} already exists.", file=sys.stderr)
             return BAD_USE
-        title = identifier.replace("-", " ").capitalize()
+        title = capital(identifier.replace("-", " "))
         starter = STARTERS.get(path.resolve().parent.name, LESSON).replace("@VERSION@", str(VERSION))
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(starter.replace("@ID@", identifier).replace("@TITLE@", title), encoding="utf-8")

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TextIO
 
 from server import paths
+from server.cluster import phrases
 from server.cluster.commands import CommandRefused
 from server.lessons.check.player import Player
 from server.lessons.check.rules import check_text
@@ -81,12 +82,12 @@ def translate(language: str, names: list[Path], out: TextIO) -> int:
 
 def counted(checks: int, failures: int, warnings: int = 0) -> str:
     """Return a tally such as `412 checks, 1 failure`, with the warnings if there are any."""
-    tally = f"{checks:,} check{'s' * (checks != 1)}, {failures} failure{'s' * (failures != 1)}"
-    return f"{tally}, {warnings} warning{'s' * (warnings != 1)}" if warnings else tally
+    tally = f"{phrases.counted(checks, 'check')}, {phrases.counted(failures, 'failure')}"
+    return f"{tally}, {phrases.counted(warnings, 'warning')}" if warnings else tally
 
 
 def _texts_counted(lesson: Lesson, rest: Gaps) -> str:
-    parts = [f"{len(texts_of(lesson))} texts"]
+    parts = [phrases.counted(len(texts_of(lesson)), "text")]
     for name, keys in (("missing", rest.missing), ("unknown", rest.unknown), ("stale", rest.stale)):
         if keys:
             parts.append(f"{len(keys)} {name}")

@@ -1,6 +1,7 @@
 // @ts-check
 /** A challenge's extras, compared with a lesson step: the command count, par, and this browser's best score. */
 import { byId, setText } from "../dom.js";
+import { counted } from "../phrases.js";
 import { bestOf, load, score as remember, update } from "./progress.js";
 
 export class Challenge {
@@ -85,5 +86,5 @@ function reachedWords(score, par, best) {
         ? `That’s ${par - score} under par: better than the author.`
         : `Par is ${par}: you can do it with ${score - par} fewer.`;
   const before = best !== null && best < score ? ` Your best is ${best}.` : "";
-  return `✓ Reached with ${score} ${score === 1 ? "command" : "commands"}. ${beside}${before}`;
+  return `✓ Reached with ${counted(score, "command")}. ${beside}${before}`;
 }
