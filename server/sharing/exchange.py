@@ -20,8 +20,8 @@ OWN_MAX = 32
 _own: dict[str, Scenario] = {}
 """A cache of visitors' scenarios by their text, least recently used first."""
 DIFFERS = (
-    "This run ends differently from the one that was shared. Either the link was edited, or the simulator "
-    "has been corrected since the link was made."
+    "This run ends differently from the one that was shared. The link was edited, or the simulator has "
+    "been corrected."
 )
 
 
