@@ -282,6 +282,7 @@ def test_a_lesson_that_is_broken_for_a_while_loses_nothing(house: House, small: 
 # --- an upgrade ----------------------------------------------------------------------------------
 
 UPGRADED = {
+    "two-leaders": ("two", {}),
     "one-writer": ("bet", {"bet": "stored"}),
     "the-log": ("pause", {"pause": "each"}),
     "what-ok-promises": ("race", {"race": "second"}),

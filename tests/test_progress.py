@@ -242,7 +242,7 @@ def test_it_survives_a_restart_and_an_older_file(tmp_path: Path) -> None:
     secret = store.secret()
     store.close()
     with sqlite3.connect(tmp_path / "rooms.sqlite") as database:
-        database.execute("DROP TABLE progress")
+        database.executescript("DROP TABLE progress; PRAGMA user_version = 2;")
     database.close()
     again = Store(tmp_path)
     code = Shelf(again).keep("me", json.dumps(WHOLE).encode(), 1000.0)

@@ -68,7 +68,7 @@ def test_a_missing_program_or_library_is_named(monkeypatch: pytest.MonkeyPatch) 
         find_program("no-such-server", "Install it.")
     monkeypatch.delitem(sys.modules, "server.real.postgresql", raising=False)
     monkeypatch.setitem(sys.modules, "psycopg", None)
-    with pytest.raises(NotInstalled, match=r"library psycopg\. Run pip install"):
+    with pytest.raises(NotInstalled, match=r"library psycopg\. To get it, run: .*install .*\[real\]"):
         driver("postgresql")
 
 

@@ -64,6 +64,7 @@ class Keeper:
             return self.store.load(key), None
         except StoreUnusable as problem:
             log.error("%s", problem)
+            self.fault, self._failed_at = problem.reason, self._clock()
             return None, UNREADABLE
 
     def forget_unseen_since(self, wall: float) -> None:
