@@ -7,6 +7,7 @@ import re
 import pytest
 
 from server.cluster.commands import CommandRefused
+from server.explore.sweeps.sweep import read_sweep
 from server.language import (
     LanguageError,
     complete,
@@ -18,6 +19,7 @@ from server.language import (
     script_text,
 )
 from server.run.run import Run
+from server.run.scenario import read_scenario
 from server.systems import SYSTEMS
 from tests.serving import ROOT
 
@@ -26,7 +28,7 @@ SPELLINGS = {
     "write x -5": ["write x=\u22125"],
     'write x "a=b"': ["write x a=b", 'write x="a=b"'],
     "read x": ["get x"],
-    "read x from freshest": ["read x from replica", "get x from the standby", "read x from follower"],
+    "read x from freshest": ["read x from a follower", "read x from replica", "get x from the standby", "read x from follower"],
     "read x from B": ["read x from replica B", "read x from broker b"],
     "delete x": ["del x"],
     "cas x 1 2": ["swap x 1 2", "compare and set x 1 2"],
@@ -45,6 +47,7 @@ SPELLINGS = {
     "partition A": ["Isolate A"],
     "partition A client 2": ["isolate client 2 with A"],
     "heal": ["Heal all", "Heal links", "Reconnect", "Reconnect B"],
+    'set synchronous_standby_names "ANY 1 (B, C)"': ["""synchronous_standby_names = 'ANY 1 ("B", "C")'"""],
     "heal A B": ["reconnect A B"],
     "latency A B 1.5s": ["latency A B 1,5s", "slow A B 1.5 seconds", "latency A B 1.500s"],
     "latency A B 1.2s": ["Slow A B"],
@@ -130,6 +133,10 @@ def test_lines_that_releases_accepted_keep_their_meaning(line: str) -> None:
         ("expect store(B).y != null", ("none", '"null"'), 'expect store(B).y != "null"'),
         ("expect NIL == last_read.value", ("none", '"NIL"'), 'expect "NIL" == last_read.value'),
         ("cut A to B", ("A -> B", "A B"), None),
+        ("split A and B", ("cut A B", "partition A B"), None),
+        ("write x: 1", ("x", '"x:"'), None),
+        ("write x:=1", ("x", '"x:"'), None),
+        ("cas x 1, 2", ("1", '"1,"'), None),
         ("stop A", ("kill A", "pause A"), None),
         ("fail over to B", ("promote B", "switchover B"), None),
         ("slow B", ("slow network B", "slow disk B"), None),
@@ -155,6 +162,9 @@ def test_two_readings_are_both_shown(line: str, readings: tuple[str, str], saved
         ("promote standbys", "Name a single node"),
         ("write x hello world", "Put text with spaces in quotes"),
         ("set max_standby_streaming_delay 30s", "is a real setting, but it isn't modelled"),
+        ("delete x,y", "A command takes one key"),
+        ("write color #fff", "A # begins a comment"),
+        ("SET LOCAL synchronous_commit = off;", "There are no sessions here"),
         ("set x=1", "use write x 1"),
         ("expect time > 1,5s", "Write 1.5s"),
         ("rewind and restart A", "rewind A, then restart A"),
@@ -172,6 +182,12 @@ def test_files_take_the_same_spellings() -> None:
     assert read_setting("flush", "0,5 ms") == ("flush", 500)
     with pytest.raises(LanguageError, match="Write 2/s or 2000/s"):
         read_setting("capacity", "2.000/s")
+    with pytest.raises(LanguageError, match="Write 60 or 60000"):
+        read_setting("wal_sender_timeout", "60.000")
+    with pytest.raises(CommandRefused, match="Write 2 or 2000"):
+        read_sweep("vary: {rate: [2.000]}\nscript: ['load writes ${rate}/s']", "sweep.yaml")
+    with pytest.raises(CommandRefused, match="a comma begins the next field"):
+        read_scenario("script: [{at: 1,5s, do: kill A}]", "scenario.yaml")
 
 
 def test_a_script_shows_its_lines_as_written_unless_the_verb_differs() -> None:

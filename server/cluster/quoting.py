@@ -11,7 +11,7 @@ QUOTED = r'"(?:[^"\\]|\\.)*"'
 KEYWORDS = frozenset(("by", "to", "from", "none", "null", "nil"))
 """Words that would look like part of a command, or like no value, without quotes."""
 
-_BARE = re.compile(r"[\w.:-]+")
+_BARE = re.compile(r"[\w.:-]*[\w.-]")
 _ESCAPED = re.compile(r'\\(["\\])')
 _INVISIBLE = re.compile("[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]")
 """Control characters, line breaks, overrides of the text direction, and what XML or UTF-8 can't hold."""

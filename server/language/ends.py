@@ -47,7 +47,9 @@ def selector_reader(roles: tuple[str, ...]) -> Callable[[Cursor], str]:
         fits = (*cursor.nodes, *roles)
         cursor.skip("to", "the")
         ahead = cursor.words[cursor.next : cursor.next + 2]
-        if len(ahead) == 2 and ROLES.get(ahead[0].text.lower()) == "follower" and _is_letter(ahead[1]):
+        if len(ahead) == 2 and ahead[0].text == "a" and ROLES.get(ahead[1].text.lower()) == "follower":
+            cursor.next += 1  # In `a follower`, it's the article and not the node.
+        elif len(ahead) == 2 and ROLES.get(ahead[0].text.lower()) == "follower" and _is_letter(ahead[1]):
             cursor.next += 1  # In `replica B`, the letter says which one.
         word, name = _take_node(cursor, noun, fits)
         if name in (*NODE_LETTERS, *roles):

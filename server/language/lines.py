@@ -51,7 +51,13 @@ def parse(text: str, system: System = TEXTBOOK) -> Command | Directive:
     if len(lines) > 1:
         at = line.index(lines[0]) + len(lines[0])
         raise LanguageError(_ONE_COMMAND, None, at)
-    return _read_any_spelling(Cursor(line, NODE_LETTERS, _CLIENTS, system), [])
+    try:
+        return _read_any_spelling(Cursor(line, NODE_LETTERS, _CLIENTS, system), [])
+    except LanguageError as problem:
+        if problem.word is not None or not line.strip() or not re.match(r"\s*#\S", text[len(line) :]):
+            raise
+        says = f"{problem} A # begins a comment, unless it's in quotes."
+        raise LanguageError(says, None, problem.at, problem.fits) from None
 
 
 def parse_saved(text: str, system: System = TEXTBOOK) -> Command | Directive:

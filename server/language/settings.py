@@ -44,7 +44,7 @@ def read_setting(name: str, text: str, system: System = TEXTBOOK) -> tuple[str, 
     if name == "system":
         return name, system_named(text).name
     if _name_of(name) in _EXAMPLES:
-        return _name_of(name), _parameter_value(name, Word(text, 0))
+        return _name_of(name), _parameter_value(_name_of(name), Word(text, 0))
     row = _known_setting(Word(name, 0), system)
     cursor = Cursor(text, (), ())
     value = read_value_of(row, cursor)
@@ -108,6 +108,11 @@ def _known_setting(word: Word, system: System) -> Setting:
 def _parameter_value(name: str, word: Word) -> str:
     """Return a parameter's value without its quotes. Its preset checks what it means."""
     text = " ".join(text_of(word.text).split())
+    kind = PARAMETERS[name].kind if name in PARAMETERS else "choice"
+    if kind == "amount":
+        check_number(text, word.at + is_quoted(word.text))
+    if "(" in text or "," in text:  # A list of names may have each in quotes: FIRST 1 ("B", "C").
+        text = re.sub(r'"(\w+)"', r"\1", text)
     if not _PARAMETER_VALUE.fullmatch(text):
         says = f"{shown(word.text)} isn't a value for {name}. Put a value with spaces in a pair of quotes."
         raise LanguageError(says, *word)
@@ -127,8 +132,6 @@ def _read_parameter(name: str, cursor: Cursor) -> Values:
             raise LanguageError(f"{name} takes only one value. If it has spaces, put it in quotes.", *extra)
         text += f" {extra.text}"
         cursor.next += 1
-    if kind == "amount":
-        check_number(text_of(text), at + is_quoted(text))
     return name, _parameter_value(name, Word(text, at))
 
 

@@ -44,6 +44,10 @@ REFUSALS: dict[str, str] = {
         "Do you mean kill {0}, which crashes it, or pause {0}, which freezes it?",
     "(?:failover|fail over) (?:to )?{end}$":
         "Do you mean promote {0}, which may lose writes, or switchover {0}, which loses none?",
+    "split {end} and {end}$":
+        "Do you mean cut {0} {1}, which separates them, or partition {0} {1}, which keeps them together?",
+    "set (?:local|session) [a-z]+_[^ ]+":
+        "There are no sessions here. Use set for every write, or write x 1 as remote_apply for a single one.",
     "slow {end}$": "What should be slow? Use slow network {0}, slow disk {0} or slow to apply {0}.",
     "rewind and restart {end}$": "That takes two commands: rewind {0}, then restart {0}.",
     "normal speed": "Give each its usual time again with latency, set flush and set apply.",

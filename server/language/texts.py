@@ -15,6 +15,10 @@ _SIGNS = ("->", "<->", "|", "=")
 
 def read_key(cursor: Cursor) -> str:
     """Read a key."""
+    word = cursor.peek()
+    if word is not None and "," in word.text[:-1] and not set(word.text) & set(QUOTES):
+        says = f"A command takes one key. If the comma is part of it, write {quoted(word.text)}."
+        raise LanguageError(says, *word, (quoted(word.text),))
     return _read_text(cursor, "a key, such as x", ("x", "y"), LIMITS.key_characters_max)
 
 
@@ -75,6 +79,9 @@ def _read_text(cursor: Cursor, noun: str, fits: tuple[str, ...], characters_max:
             says = f"The quote in {shown(word.text)} isn't closed. Put the whole text in a pair of quotes."
     elif not text:
         says = f"There's nothing between these quotes. Add {noun}."
+    elif not is_quoted(word.text) and text[-1] in ",:" and text[:-1]:
+        fits = (quoted(text[:-1]), quoted(text))
+        says = f"{shown(text)} can be read two ways. Write {fits[0]}, or {fits[1]} to keep its last sign."
     elif len(text) > characters_max:
         says = f"{shown(text)} is {len(text)} characters long. The limit is {characters_max}."
     else:

@@ -367,6 +367,11 @@ def _lines(number: int, entry: Any, lines_max: int, read: Parser) -> Generator[N
                 f"script, entry {number}: a colon after the first word makes this a field. Write a command "
                 "without it, as in `- write x 1`, or a timed entry with `at` and `do`."
             )
+        if any(value is None for name, value in entry.items() if name not in ("at", "after", "do")):
+            raise CommandRefused(
+                f"script, entry {number}: between braces, a comma begins the next field. Put a time or a "
+                "command that has one in quotes."
+            )
         if set(entry) - {"after"} != {"at", "do"}:
             raise CommandRefused(f"script, entry {number}: a timed entry needs `at` and `do`.")
         after = entry.get("after")

@@ -13,7 +13,7 @@ export const counted = (count, noun) => `${count.toLocaleString("en")} ${plural(
 /** @param {string} text that doesn't start with a key or value */
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-const BARE = /^(?!(by|to|from|none|null|nil)$|\p{M})[\p{L}\p{M}\p{N}_.:-]+$/iu;
+const BARE = /^(?!(by|to|from|none|null|nil)$|\p{M}|.*:$)[\p{L}\p{M}\p{N}_.:-]+$/iu;
 
 /** Return a key or value for a command: in quotes unless it's one plain word. @param {string} text */
 export const quoted = (text) => (BARE.test(text) ? text : `"${text.replace(/["\\]/g, "\\$&")}"`);

@@ -21,6 +21,7 @@ from server.explore.sweeps.formulas import NAME, Values, calculate, is_number
 from server.explore.sweeps.metrics import METRICS, USUAL_METRICS
 from server.files.text import load_text
 from server.files.yaml_reader import Entries, as_written, at_line_of, finish, in_file
+from server.language.words import check_number
 from server.run.scenario import Scenario, building_scenario, check_seed, read_text, read_word, reading_fields
 from server.systems import PARAMETERS
 
@@ -163,6 +164,7 @@ def _read_value(name: str, values: list[Any], index: int) -> Any:
     """Return one of a name's values. To a setting, `no` means off; to a variable, it's just a word."""
     value = values[index]
     if is_number(value):
+        check_number(str(as_written(values, index)), 0)
         return value
     return read_word(value if name in _SETTING_NAMES else as_written(values, index), f"vary: {name}")
 
