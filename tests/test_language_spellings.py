@@ -28,7 +28,9 @@ SPELLINGS = {
     "write x -5": ["write x=\u22125"],
     'write x "a=b"': ["write x a=b", 'write x="a=b"'],
     "read x": ["get x"],
-    "read x from freshest": ["read x from a follower", "read x from replica", "get x from the standby", "read x from follower"],
+    "read x from freshest": [
+        "read x from a follower", "read x from replica", "get x from the standby", "read x from follower",
+    ],
     "read x from B": ["read x from replica B", "read x from broker b"],
     "delete x": ["del x"],
     "cas x 1 2": ["swap x 1 2", "compare and set x 1 2"],
