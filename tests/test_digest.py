@@ -80,10 +80,13 @@ def test_the_same_outcome_by_other_events_keeps_its_digest() -> None:
     assert "notice" not in opened(f"{link}&set=empty-entry:when-needed,flush:49ms").last()
 
 
-@seeds(by_day=24, at_night=600)
-def test_a_run_shared_at_any_moment_matches_its_digest(seeds: range, monkeypatch: pytest.MonkeyPatch) -> None:
+@seeds(by_day=28, at_night=600)
+@pytest.mark.parametrize("events_kept", [50, digest.EVENTS_KEPT])
+def test_a_run_shared_at_any_moment_matches_its_digest(
+    seeds: range, events_kept: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """That includes the middle of an instant, and a check that has forgotten most events."""
-    monkeypatch.setattr(digest, "EVENTS_KEPT", 50)
+    monkeypatch.setattr(digest, "EVENTS_KEPT", events_kept)
     own = [{"system": name} for name in SYSTEMS] + [{"shards": 2}, {"latency": 0, "flush": 0, "apply": 0}]
     for seed in seeds:
         random = Random(seed)

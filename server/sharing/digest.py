@@ -15,8 +15,9 @@ from server.run.scenario import Scenario
 
 DIGITS = 6
 """Hexadecimal digits in a digest."""
-EVENTS_KEPT = 10_000
-"""How many events a check remembers. Nobody looks at them."""
+EVENTS_KEPT = 20_000
+"""How many events a check remembers. A longer run's digest leaves out lost writes and stale reads, because
+their counts can depend on when the judges forgot old events."""
 
 
 def digest_of(run: Run) -> str | None:
@@ -37,7 +38,8 @@ def digest_of(run: Run) -> str | None:
         }
         for shard in range(simulation.router.shard_count)
     ]
-    outcome = [judges.acknowledged, judges.lost_count, judges.stale_reads, shards]
+    judged = [judges.lost_count, judges.stale_reads] if run.event_count <= EVENTS_KEPT else []
+    outcome = [judges.acknowledged, *judged, shards]
     return hashlib.sha256(json.dumps(outcome, sort_keys=True).encode()).hexdigest()[:DIGITS]
 
 
