@@ -19,7 +19,7 @@ from server.run.start import Start
 from tests.serving import ROOT
 from tests.wire_types import declarations, misfits
 
-WIRE = ROOT / "static/js/wire.d.ts"
+WIRE = ROOT / "static/js/core/wire.d.ts"
 CALLED = {
     "AwaitedState": "AwaitedFollowers",
     "EntryState": "Entry",

@@ -1,6 +1,6 @@
 """Generates TypeScript types for the server's messages from the server's own types.
 
-`python3 -m tests tests/test_wire_types.py --rewrite` writes `static/js/wire.d.ts`.
+`python3 -m tests tests/test_wire_types.py --rewrite` writes `static/js/core/wire.d.ts`.
 """
 
 from __future__ import annotations

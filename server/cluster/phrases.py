@@ -2,7 +2,7 @@
 
 A key or value gets into a sentence only through `mention`, `assignment` or `entry_label`. They spell it so
 that `DATA` finds it again, or else it has none of the `RESERVED` words. Code that rewords a sentence goes
-through `outside_data`, so it can't change what a person typed. `static/js/phrases.js` does the same in the
+through `outside_data`, so it can't change what a person typed. `static/js/core/phrases.js` does the same in the
 page.
 """
 

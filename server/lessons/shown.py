@@ -1,6 +1,6 @@
 """The types of a learner's progress as pages get it; `results.py` builds it.
 
-`static/js/wire.d.ts` is generated from these types.
+`static/js/core/wire.d.ts` is generated from these types.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """The visible state of a run: the document that the page draws, expressions query and patches update.
 
-`state.py` folds events into it. `static/js/wire.d.ts` is generated from these types. Times end in `_us`:
+`state.py` folds events into it. `static/js/core/wire.d.ts` is generated from these types. Times end in `_us`:
 whole microseconds of virtual time. Nodes are letters and clients digits, so either is an address.
 """
 

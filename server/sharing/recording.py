@@ -18,11 +18,11 @@ import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-ENTRY = "page.js"
-REPLACED = {"connection.js": "recording.js"}
+ENTRY = "pages/page.js"
+REPLACED = {"core/connection.js": "core/recording.js"}
 """Modules that are replaced, and their replacements."""
 LEFT_OUT = re.compile(
-    r"(lessons|real|lecture)/.*|later\.js|shards/controls\.js|panels/(home|controls|embed|opening|share|track)\.js"
+    r"lessons/.*|pages/(real/.*|(preload|home|embed|opening)\.js)|panels/(controls|sharding|share|track)\.js"
 )
 """Modules that only other pages load."""
 STYLES = ("page.css", "embed.css")

@@ -252,8 +252,8 @@ def test_step_by_step(quiet: Visitor) -> None:
 
 
 DIFFERENCES = """async () => {
-  const root = document.querySelector('script[type=module]').src.replace('js/page.js', '');
-  const { difference } = await import(root + 'js/store.js');
+  const root = document.querySelector('script[type=module]').src.replace('js/pages/page.js', '');
+  const { difference } = await import(root + 'js/core/store.js');
   const log = (first, ...terms) => terms.map((term, position) => ({ index: first + position, term }));
   const pairs = [
     [log(1, 1, 1, 2, 2), log(1, 1, 1, 1, 1, 1)],

@@ -6,8 +6,8 @@ import test from "node:test";
 import { place, wrap } from "../../static/js/diagram/caption.js";
 import { speakersOf } from "../../static/js/diagram/lanes.js";
 import { hubAt, hubWidth, laneY, layOut, measuresOf, sideOf } from "../../static/js/diagram/layout.js";
-import { chainAt, Clock, Playback } from "../../static/js/playback.js";
-import { Store } from "../../static/js/store.js";
+import { chainAt, Clock, Playback } from "../../static/js/core/playback.js";
+import { Store } from "../../static/js/core/store.js";
 
 // Without a page, every character is equally wide.
 const pen = {

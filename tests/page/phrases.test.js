@@ -4,10 +4,10 @@ import { readFileSync } from "node:fs";
 import test from "node:test";
 
 import { fit, fitLabel } from "../../static/js/diagram/svg.js";
-import { forStory } from "../../static/js/lessons/film.js";
-import { toVisitor } from "../../static/js/panels/home.js";
-import { aroundData, assignment, counted, ownWords, quoted } from "../../static/js/phrases.js";
-import { applyPatch, operationWords } from "../../static/js/store.js";
+import { forStory } from "../../static/js/lessons/plain-mode.js";
+import { toVisitor } from "../../static/js/pages/home.js";
+import { aroundData, assignment, counted, ownWords, quoted } from "../../static/js/core/phrases.js";
+import { applyPatch, operationWords } from "../../static/js/core/store.js";
 import { wording } from "../../static/js/systems/skin/wording.js";
 
 /** How the server spells some awkward texts, and the words of every preset. */

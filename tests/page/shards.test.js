@@ -1,7 +1,7 @@
 /** One shard, seen as if it were the whole cluster. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { stepOfShard } from "../../static/js/shards/steps.js";
+import { stepOfShard } from "../../static/js/core/shard-steps.js";
 
 test("a step keeps only the changes of one shard, which becomes shard 0", () => {
   const patches = [

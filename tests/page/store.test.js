@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 
-import { Clock, Playback } from "../../static/js/playback.js";
-import { applyPatch, Store } from "../../static/js/store.js";
+import { Clock, Playback } from "../../static/js/core/playback.js";
+import { applyPatch, Store } from "../../static/js/core/store.js";
 
 test("each kind of patch changes a copy and leaves older documents as they were", () => {
   const before = { list: [1, 2, 3, 4], map: { a: 1, b: 2 }, kept: {} };

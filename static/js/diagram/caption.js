@@ -3,7 +3,7 @@
  * The caption of a key moment: a bubble in the strip between the clients and the lanes, next to what it tells
  * about. It never covers a text, or a line that messages travel on.
  */
-import { aroundData } from "../phrases.js";
+import { aroundData } from "../core/phrases.js";
 import { linkOf, tagAt } from "./clients.js";
 import { clientPath, hubAt, isClient, laneY, measuresOf, portOf, sideOf } from "./layout.js";
 import { speakersOf } from "./lanes.js";

@@ -1,7 +1,7 @@
 // @ts-check
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
-import { spelled } from "../phrases.js";
-import { awaited, isFlow, operationWords, seconds, worded } from "../store.js";
+import { spelled } from "../core/phrases.js";
+import { awaited, isFlow, operationWords, seconds, worded } from "../core/store.js";
 import { makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";

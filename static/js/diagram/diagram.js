@@ -4,7 +4,7 @@
  * upper one holds everything that moves with time (messages, election rings), so that a frame repaints only
  * that. The diagram knows nothing about the socket, the panels or the rules of replication.
  */
-import { majority, replicaOf, skinOf } from "../store.js";
+import { majority, replicaOf, skinOf } from "../core/store.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
 import { layOut, SIDE_NAME_HEIGHT } from "./layout.js";
@@ -54,7 +54,7 @@ export class Diagram {
   #flows = null;
   /** @type {import("./work.js").Work | null} */
   #work = null;
-  /** The picture of all shards, while it's shown instead. @type {import("../shards/overview.js").Overview | null} */
+  /** The picture of all shards, while it's shown instead. @type {import("./shards/overview.js").Overview | null} */
   #overview = null;
   /** Draws what only real systems have; loaded for the first one. @type {{ actors: import("../systems/skin/skin.js").Actors, positions: import("../systems/skin/skin.js").Positions } | null} */
   #extras = null;
@@ -176,7 +176,7 @@ export class Diagram {
     this.#refresh();
   }
 
-  /** @param {import("../shards/overview.js").Overview | null} overview */
+  /** @param {import("./shards/overview.js").Overview | null} overview */
   showOverview(overview) {
     if (overview === this.#overview) return;
     this.#overview = overview;

@@ -3,8 +3,8 @@
  * Background traffic that's too fast to follow: one ribbon per route, and the more traffic, the wider.
  * Operations that a visitor starts are still drawn message by message.
  */
-import { loadStyles } from "../dom.js";
-import { isFlow, replicaOf } from "../store.js";
+import { loadStyles } from "../core/dom.js";
+import { isFlow, replicaOf } from "../core/store.js";
 import { clientPath, isClient, landingY, laneY, pathOf, portOf } from "./layout.js";
 import { Keyed, set, shape } from "./svg.js";
 

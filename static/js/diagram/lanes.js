@@ -4,8 +4,8 @@
  * and the sum over the speaker. Facts about one link, such as a cut or a latency, stand over the listener's
  * box.
  */
-import { counted } from "../phrases.js";
-import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../store.js";
+import { counted } from "../core/phrases.js";
+import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../core/store.js";
 import { hubAt, hubWidth, landingY, laneY, measuresOf, portOf, sideOf } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 

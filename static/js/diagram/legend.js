@@ -3,8 +3,8 @@
  * The legend explains the marks on the diagram, each one from its first appearance. Most marks come and go
  * within a moment, so an explanation stays a little longer than its mark.
  */
-import { setText } from "../dom.js";
-import { worded } from "../store.js";
+import { setText } from "../core/dom.js";
+import { worded } from "../core/store.js";
 
 /** How long an explanation stays, in virtual time. */
 const STAYS_US = 10_000_000;

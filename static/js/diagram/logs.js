@@ -6,8 +6,8 @@
  * a solid one that it is flushed. A bar below means applied, a tick committed, and a speech bubble that the
  * client was told OK. A red, dashed and labelled cell is an acknowledged write that was lost.
  */
-import { assignments } from "../phrases.js";
-import { apart, lastIndex, replicaOf, skinOf, worded } from "../store.js";
+import { assignments } from "../core/phrases.js";
+import { apart, lastIndex, replicaOf, skinOf, worded } from "../core/store.js";
 import { CELL_HEIGHT, CELL_PITCH, POSITION_PITCH } from "./layout.js";
 import {
   clamp,

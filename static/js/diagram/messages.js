@@ -7,7 +7,7 @@
  * another: copies of one message travel as one until there's room between them, answers queue, and whatever
  * still doesn't fit becomes a dot.
  */
-import { isFlow, isIdle, replicaOf, skinOf } from "../store.js";
+import { isFlow, isIdle, replicaOf, skinOf } from "../core/store.js";
 import { linkOf, tagAt } from "./clients.js";
 import { borderX } from "./lanes.js";
 import { clientPath, isClient, lanePath, pointOn } from "./layout.js";

@@ -1,7 +1,7 @@
 // @ts-check
 /** The nodes: a circle each, with letter, role and term. */
-import { counted } from "../phrases.js";
-import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../store.js";
+import { counted } from "../core/phrases.js";
+import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../core/store.js";
 import { apartWords } from "./logs.js";
 import { clamp, Keyed, makeGrip, set, shape, show, wording, write } from "./svg.js";
 

@@ -3,8 +3,8 @@
  * The logs as rows, aligned by index: where an entry is missing or differs, its column shows it at once. The
  * line above them says what the clients were told.
  */
-import { counted } from "../phrases.js";
-import { lastIndex, operationWords, replicaOf, skinOf } from "../store.js";
+import { counted } from "../core/phrases.js";
+import { lastIndex, operationWords, replicaOf, skinOf } from "../core/store.js";
 import { ANSWERS_HEIGHT, COLUMNS } from "./layout.js";
 import { hasTicks, isReadable, makeTick, termColour } from "./logs.js";
 import {

@@ -1,6 +1,6 @@
 // @ts-check
 /** Helpers for drawing with SVG: creating, updating and reusing elements, and fitting text. */
-import { setText } from "../dom.js";
+import { setText } from "../core/dom.js";
 
 export { setText as write };
 

@@ -3,7 +3,7 @@
  * Machines at work. A circle fills with the time it spends: on writes at the bottom, on reads above. Requests
  * wait in a tray over it, and a lid on the tray says why more are refused.
  */
-import { perSecond, reasonWords, trayScale } from "../traffic.js";
+import { perSecond, reasonWords, trayScale } from "../core/traffic.js";
 import { landingY, TRAY_HEIGHT } from "./layout.js";
 import { isLimited } from "./nodes.js";
 import { clamp, fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";

@@ -1,6 +1,6 @@
 // @ts-check
 /** Canvas helpers: screen resolution, and the theme's colours and fonts. */
-import { isDark } from "../dom.js";
+import { isDark } from "../core/dom.js";
 
 export const SANS = '"Inter", "Noto Sans", system-ui, sans-serif';
 export const MONO = '"JetBrains Mono", "DejaVu Sans Mono", ui-monospace, monospace';

@@ -4,9 +4,9 @@
  * window as the space-time diagram. Lines differ in their dashes and names as well as colour, and every
  * value can be read with the pointer or the arrow keys.
  */
-import { isShortcut, make, setText } from "../dom.js";
-import { isFlow, seconds, worded } from "../store.js";
-import { KINDS } from "../traffic.js";
+import { isShortcut, make, setText } from "../core/dom.js";
+import { isFlow, seconds, worded } from "../core/store.js";
+import { KINDS } from "../core/traffic.js";
 import { blank, coloursNow, SANS } from "./canvas.js";
 import { SHARE_WINDOW_US } from "./series-model.js";
 import { steer, ticks, viewButtons } from "./view.js";

@@ -3,8 +3,8 @@
  * The dock below the transport bar: the run over time, as a diagram, tables, logs, charts and events. One
  * tab is open at a time. Only that one is drawn, at most once a frame.
  */
-import { isShortcut, loadStyles, make } from "../dom.js";
-import { skinOf } from "../store.js";
+import { isShortcut, loadStyles, make } from "../core/dom.js";
+import { skinOf } from "../core/store.js";
 import { closeDrawer } from "../panels/drawer.js";
 import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";

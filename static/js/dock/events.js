@@ -3,11 +3,11 @@
  * The events tab: everything that happened, newest first. By default it lists narrated events; the filters
  * show the rest, by name.
  */
-import { make, makeButton, setText } from "../dom.js";
+import { make, makeButton, setText } from "../core/dom.js";
 import { provenance } from "../panels/provenance.js";
-import { marked } from "../panels/story.js";
-import { counted } from "../phrases.js";
-import { firstAfter, seconds } from "../store.js";
+import { marked } from "../panels/narrator.js";
+import { counted } from "../core/phrases.js";
+import { firstAfter, seconds } from "../core/store.js";
 import { select } from "./operations.js";
 import { Rows } from "./rows.js";
 import { operationAt } from "./spacetime-model.js";

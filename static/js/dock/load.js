@@ -4,9 +4,9 @@
  * it costs the same at any rate. The tables have the newest of these numbers.
  */
 import { shape, wording } from "../diagram/svg.js";
-import { loadStyles, make, setText } from "../dom.js";
-import { counted } from "../phrases.js";
-import { KINDS, perSecond, roughly, samplesOf, stalenessWords } from "../traffic.js";
+import { loadStyles, make, setText } from "../core/dom.js";
+import { counted } from "../core/phrases.js";
+import { KINDS, perSecond, roughly, samplesOf, stalenessWords } from "../core/traffic.js";
 import { axisOf } from "./charts.js";
 import { ticks } from "./view.js";
 

@@ -3,10 +3,10 @@
  * The logs tab: every node's log, aligned by index so that differences stand out. Only visible cells are
  * created.
  */
-import { isShortcut, make, setText } from "../dom.js";
+import { isShortcut, make, setText } from "../core/dom.js";
 import { apartWords } from "../diagram/logs.js";
 import { trackWrite } from "../panels/why.js";
-import { lastIndex, replicaOf, roleLabels, seconds, skinOf, termWords, worded } from "../store.js";
+import { lastIndex, replicaOf, roleLabels, seconds, skinOf, termWords, worded } from "../core/store.js";
 
 /** A column's width in CSS pixels. The style sheet uses the same value. */
 const PITCH = 68;

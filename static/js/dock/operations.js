@@ -1,8 +1,8 @@
 // @ts-check
 /** The operations tab: client operations and their outcomes, newest first. */
-import { make, setText } from "../dom.js";
+import { make, setText } from "../core/dom.js";
 import { provenance } from "../panels/provenance.js";
-import { duration, operationWords, seconds } from "../store.js";
+import { duration, operationWords, seconds } from "../core/store.js";
 import { Rows } from "./rows.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 

@@ -3,7 +3,7 @@
  * A virtual table: only visible rows exist, so ten thousand cost as little as twenty. The focused row stays
  * in the document wherever the table is scrolled.
  */
-import { isShortcut, make } from "../dom.js";
+import { isShortcut, make } from "../core/dom.js";
 
 const SPARE = 6;
 

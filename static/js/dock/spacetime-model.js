@@ -6,7 +6,7 @@
  * Anything still going on ends at `Infinity`. Everything is stored with the time at which it became known,
  * so that any moment can be shown as it looked then.
  */
-import { isIdle, operationWords, termWords } from "../store.js";
+import { isIdle, operationWords, termWords } from "../core/store.js";
 
 /** @typedef {"commit" | "kill" | "restart" | "pause" | "resume" | "join" | "leave" | "election" | "leader" | "deposed" | "truncate" | "command"} SignKind */
 /** @typedef {{ from_us: number, to_us: number, role: Replica["role"], term: number, condition: NodeState["state"], isOld: boolean, beginsTerm: boolean }} Segment */

@@ -3,8 +3,8 @@
  * Draws the space-time diagram for a window of time, from the model alone. Here the present, the recorded
  * future and the selection get their different looks.
  */
-import { spelled } from "../phrases.js";
-import { operationWords, seconds, skinOf, termWords, worded } from "../store.js";
+import { spelled } from "../core/phrases.js";
+import { operationWords, seconds, skinOf, termWords, worded } from "../core/store.js";
 import { blank, MONO, Room, SANS, Strokes, termInk } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { ticks } from "./view.js";

@@ -3,9 +3,9 @@
  * The space-time tab: a canvas on which every item can be hovered, reached by keyboard and selected. It
  * draws at most once a frame, and only after a change.
  */
-import { isShortcut, make, makeButton, setText } from "../dom.js";
+import { isShortcut, make, makeButton, setText } from "../core/dom.js";
 import { provenance } from "../panels/provenance.js";
-import { hopAt, operationWords, seconds, termWords, worded } from "../store.js";
+import { hopAt, operationWords, seconds, termWords, worded } from "../core/store.js";
 import { coloursNow } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { AXIS_BOTTOM, AXIS_TOP, barOf, lineOf, paint, plotWidth, xOf, yOf } from "./spacetime-paint.js";

@@ -1,7 +1,7 @@
 // @ts-check
 /** Descriptions of events without narration, derived from the fields they changed. */
-import { counted } from "../phrases.js";
-import { seconds, worded } from "../store.js";
+import { counted } from "../core/phrases.js";
+import { seconds, worded } from "../core/store.js";
 
 /** @typedef {import("./spacetime-model.js").SpaceTime} SpaceTime */
 

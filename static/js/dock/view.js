@@ -3,7 +3,7 @@
  * The window of time on screen, shared by the space-time diagram and the charts. It follows the moment shown
  * until the user moves it.
  */
-import { makeButton } from "../dom.js";
+import { makeButton } from "../core/dom.js";
 
 const SPAN_US_MIN = 1000;
 const SPAN_US = 9_000_000;

@@ -3,7 +3,7 @@
  * The caption over the cluster while it plays a sentence of an interview answer: the sentence, its measured
  * result, and a button for the next one. On a phone, it saves going back to the question.
  */
-import { make, makeButton, setText } from "../dom.js";
+import { make, makeButton, setText } from "../core/dom.js";
 import { inTongue, told } from "./questions.js";
 
 export class Caption {

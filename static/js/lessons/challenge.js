@@ -1,7 +1,7 @@
 // @ts-check
 /** A challenge's extras, compared with a lesson step: the command count, par, and this browser's best score. */
-import { byId, setText } from "../dom.js";
-import { counted } from "../phrases.js";
+import { byId, setText } from "../core/dom.js";
+import { counted } from "../core/phrases.js";
 import { bestOf, load, score as remember, update } from "./progress.js";
 
 export class Challenge {

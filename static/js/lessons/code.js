@@ -1,7 +1,7 @@
 // @ts-check
 /** Transfers progress between devices: the server keeps it for some days under a code, which is typed in on the other device. */
-import { request } from "../connection.js";
-import { make } from "../dom.js";
+import { request } from "../core/connection.js";
+import { make } from "../core/dom.js";
 import { imported } from "./progress-file.js";
 import { NEWER_VERSION, fromNewerVersion, isEmpty, load } from "./progress.js";
 

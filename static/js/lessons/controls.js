@@ -1,7 +1,7 @@
 // @ts-check
 /** Hides the controls that a lesson step locks, and says so. The server refuses their commands too. */
 
-import { make } from "../dom.js";
+import { make } from "../core/dom.js";
 
 /** A control or group of controls, and its commands. It stays if at least one of them is available. @type {[string, string[]][]} */
 const CONTROLS = [

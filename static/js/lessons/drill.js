@@ -1,7 +1,7 @@
 // @ts-check
 /** The interview drill: one question, one minute to answer aloud or in writing, then the rubric. */
-import { address, request } from "../connection.js";
-import { make, makeButton } from "../dom.js";
+import { address, request } from "../core/connection.js";
+import { make, makeButton } from "../core/dom.js";
 import { load, update } from "./progress.js";
 import { words } from "./marks.js";
 import { Voice } from "./voice.js";

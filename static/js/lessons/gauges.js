@@ -1,8 +1,8 @@
 // @ts-check
 /** Draws a step's gauge: the leaders' leases, the parts of an outage, a stopwatch, or the hash ring. */
 import { clamp, Keyed, set, shape } from "../diagram/svg.js";
-import { make, setText } from "../dom.js";
-import { seconds } from "../store.js";
+import { make, setText } from "../core/dom.js";
+import { seconds } from "../core/store.js";
 import { hashRing } from "./ring.js";
 
 /** @typedef {Page["diagram"]} Diagram */

@@ -1,6 +1,6 @@
 // @ts-check
 /** The lists of lessons, interview questions and challenges, with this browser's progress and the exercises due. */
-import { make, saveFile } from "../dom.js";
+import { make, saveFile } from "../core/dom.js";
 import "./theme.js";
 import { offerCode } from "./code.js";
 import { inTongue } from "./questions.js";

@@ -3,11 +3,11 @@
  * The lesson panel beside the cluster. The server tracks progress and checks every answer; this panel
  * displays the result and turns clicks into requests. All steps are in the page from the start.
  */
-import { address } from "../connection.js";
-import { byId, isConfirmed, make, setText } from "../dom.js";
+import { address } from "../core/connection.js";
+import { byId, isConfirmed, make, setText } from "../core/dom.js";
 import { Panel as Controls } from "../panels/controls.js";
 import { Caption, drawMeasured } from "./caption.js";
-import { followFilms, nameClients } from "./film.js";
+import { followFilms, nameClients } from "./plain-mode.js";
 import { markAll, offerPointing, words } from "./marks.js";
 import { NEWER_VERSION, fromNewerVersion, learn, keyOf, stepRecord, update } from "./progress.js";
 import { Question, told, tongue, verdictOf } from "./questions.js";

@@ -1,7 +1,7 @@
 // @ts-check
 /** Tabs for the lesson, the cluster and the controls, for screens too narrow to show them side by side. */
 
-import { makeButton } from "../dom.js";
+import { makeButton } from "../core/dom.js";
 
 const KEYS = { ArrowRight: 1, ArrowLeft: -1 };
 

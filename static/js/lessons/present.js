@@ -3,8 +3,8 @@
  * The projector view of a lesson: large type, no buttons to press, controlled with a clicker. A second
  * window shows the presenter's notes. Both watch the same room, so they are always in the same step.
  */
-import { request } from "../connection.js";
-import { byId, isShortcut, make, makeButton } from "../dom.js";
+import { request } from "../core/connection.js";
+import { byId, isShortcut, make, makeButton } from "../core/dom.js";
 import { words } from "./marks.js";
 import { inTongue } from "./questions.js";
 import { Wall } from "./wall.js";

@@ -1,6 +1,6 @@
 // @ts-check
 /** The handout, with or without answers, and a button that prints it. */
-import { request } from "../connection.js";
+import { request } from "../core/connection.js";
 import "./theme.js";
 
 const sheet = /** @type {HTMLElement} */ (document.getElementById("main"));

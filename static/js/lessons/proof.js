@@ -3,9 +3,9 @@
  * Ties a lesson's words to the diagram: a line from a verdict to the place that proves it, and a replay of the
  * part of the run that refutes an answer.
  */
-import { byId } from "../dom.js";
+import { byId } from "../core/dom.js";
 import { clamp, shape } from "../diagram/svg.js";
-import { hopAt } from "../store.js";
+import { hopAt } from "../core/store.js";
 
 /** How long the end of a replay stays on screen, at least and at most. */
 const END_MS = { least: 1200, most: 3600 };

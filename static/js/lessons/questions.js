@@ -4,7 +4,7 @@
  * radio buttons, checkboxes, a number or an order. The correct answer comes from the server; this page never
  * contains it.
  */
-import { make, makeButton } from "../dom.js";
+import { make, makeButton } from "../core/dom.js";
 import { words } from "./marks.js";
 
 /** @typedef {(request: LessonRequest) => Promise<boolean>} Act */

@@ -1,6 +1,6 @@
 // @ts-check
 /** Works out which due quiz questions can be asked, and what the review box says about them. */
-import { counted } from "../phrases.js";
+import { counted } from "../core/phrases.js";
 
 /** @typedef {{ ask: string, options: { id: string, text: string, why: string | null }[], correct: string, language: string, english: string[] }} Quiz */
 /**

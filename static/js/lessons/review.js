@@ -1,7 +1,7 @@
 // @ts-check
 /** The review box: says which quiz questions are due, and asks them one after another, in today's wording. */
-import { address, request } from "../connection.js";
-import { byId, make, makeButton } from "../dom.js";
+import { address, request } from "../core/connection.js";
+import { byId, make, makeButton } from "../core/dom.js";
 import { due, forget, load, returning, review, update } from "./progress.js";
 import { told } from "./questions.js";
 import { dueWords, goneWords, sortDue, waitingWords } from "./review-words.js";

@@ -1,7 +1,7 @@
 // @ts-check
 /** Draws the ring of consistent hashing: each shard's points, the arcs that they own, and the keys. */
 import { clamp, Keyed, set, shape, write } from "../diagram/svg.js";
-import { counted } from "../phrases.js";
+import { counted } from "../core/phrases.js";
 
 const RADIUS = 88;
 const COLOURS = ["--follower", "--leader", "--ok", "--candidate", "--bad", "--ink-2"];

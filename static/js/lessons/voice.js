@@ -3,7 +3,7 @@
  * A spoken answer. The recording stays in this page's memory: it is never sent or saved, and it's gone with
  * the page or the next question.
  */
-import { make, makeButton } from "../dom.js";
+import { make, makeButton } from "../core/dom.js";
 
 /** Messages for each reason why recording isn't possible. @type {Record<string, string>} */
 const REFUSALS = {

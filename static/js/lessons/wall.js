@@ -4,7 +4,7 @@
  * experiment, a task, settings to try or a text), and each press goes to the next. Later moments stay hidden, so that nothing
  * gives an answer away.
  */
-import { byId, make } from "../dom.js";
+import { byId, make } from "../core/dom.js";
 
 /** @typedef {import("./lesson.js").Panel} Panel */
 /**

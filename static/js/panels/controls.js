@@ -3,10 +3,19 @@
  * The panel beside the diagram: the cluster's settings, the clients' operations and the selected node. Every
  * action here is a command, and everything shown is read back from the run.
  */
-import { request } from "../connection.js";
-import { byId, isConfirmed, make, makeButton, replaceKeepingFocus, setText } from "../dom.js";
-import { assignments, plural, quoted, spelled } from "../phrases.js";
-import { apart, duration, lastIndex, majority, replicaOf, roleLabels, skinOf, worded } from "../store.js";
+import { request } from "../core/connection.js";
+import { byId, isConfirmed, make, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
+import { assignments, plural, quoted, spelled } from "../core/phrases.js";
+import {
+  apart,
+  duration,
+  lastIndex,
+  majority,
+  replicaOf,
+  roleLabels,
+  skinOf,
+  worded,
+} from "../core/store.js";
 
 const field = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
 const list = (/** @type {string} */ id) => /** @type {HTMLSelectElement} */ (document.getElementById(id));
@@ -97,7 +106,7 @@ export class Panel {
     const { page } = this;
     byId("sharding").addEventListener(
       "toggle",
-      () => void import("../shards/controls.js").then(({ showSharding }) => showSharding(page)),
+      () => void import("./sharding.js").then(({ showSharding }) => showSharding(page)),
       { once: true },
     );
     byId("heal").addEventListener("click", () => void page.send("heal"));

@@ -3,7 +3,7 @@
  * The drawer below the transport bar shows one panel at a time without covering the diagram. Esc or *Close*
  * closes it and returns the focus to where it was.
  */
-import { byId, loadStyles, make, makeButton } from "../dom.js";
+import { byId, loadStyles, make, makeButton } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
 
 await loadStyles(new URL("../../css/drawer.css", import.meta.url));

@@ -3,10 +3,10 @@
  * The evidence against a guarantee: each violation in a sentence, with its operations in order as a
  * counterexample that is highlighted on the diagram.
  */
-import { make, makeButton, replaceKeepingFocus } from "../dom.js";
+import { make, makeButton, replaceKeepingFocus } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
-import { counted, spelled } from "../phrases.js";
-import { operationWords, seconds } from "../store.js";
+import { counted, spelled } from "../core/phrases.js";
+import { operationWords, seconds } from "../core/store.js";
 import { closeDrawer, openDrawer, shownName } from "./drawer.js";
 import { whyWrite } from "./why.js";
 

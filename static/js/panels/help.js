@@ -1,7 +1,7 @@
 // @ts-check
 /** Help: keys, diagram symbols, and the command language as the server describes it. */
-import { request } from "../connection.js";
-import { loadStyles, make, makeButton, showDialog } from "../dom.js";
+import { request } from "../core/connection.js";
+import { loadStyles, make, makeButton, showDialog } from "../core/dom.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
 

@@ -3,10 +3,10 @@
  * The ledger: one row per write, with its path and its outcome. Received, on disk, applied and committed are
  * separate from the client's answer, because they are different facts.
  */
-import { make, makeButton, setText } from "../dom.js";
+import { make, makeButton, setText } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
-import { counted } from "../phrases.js";
-import { seconds, termWords, worded } from "../store.js";
+import { counted } from "../core/phrases.js";
+import { seconds, termWords, worded } from "../core/store.js";
 import { closeDrawer, openDrawer, shownName } from "./drawer.js";
 import { trackWrite, whyWrite } from "./why.js";
 

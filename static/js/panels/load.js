@@ -1,8 +1,8 @@
 // @ts-check
 /** Controls for heavy traffic: its rates and keys, what the nodes can take, and where reads go. */
-import { byId, loadStyles, make, makeButton, setText } from "../dom.js";
-import { outsideData, ownWords } from "../phrases.js";
-import { KINDS, perSecond, samplesOf } from "../traffic.js";
+import { byId, loadStyles, make, makeButton, setText } from "../core/dom.js";
+import { outsideData, ownWords } from "../core/phrases.js";
+import { KINDS, perSecond, samplesOf } from "../core/traffic.js";
 import { fill, LOAD_KEY, READ_ROUTES } from "./controls.js";
 
 /** @typedef {"write" | "read"} Kind */

@@ -3,9 +3,9 @@
  * Context menus for nodes, links, messages and clients. Actions are data; choosing one sends its commands.
  * The run pauses while a message's menu is open, because the message would arrive in the meantime.
  */
-import { loadStyles, make } from "../dom.js";
-import { counted } from "../phrases.js";
-import { duration, roleLabels, seconds, skinOf, slowed, termWords, worded } from "../store.js";
+import { loadStyles, make } from "../core/dom.js";
+import { counted } from "../core/phrases.js";
+import { duration, roleLabels, seconds, skinOf, slowed, termWords, worded } from "../core/store.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
 

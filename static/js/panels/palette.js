@@ -4,7 +4,7 @@
  * faulty word underlined and alternatives below.
  */
 
-import { loadStyles, make, makeButton, showDialog } from "../dom.js";
+import { loadStyles, make, makeButton, showDialog } from "../core/dom.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
 

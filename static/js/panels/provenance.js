@@ -4,9 +4,9 @@
  * cell or a message). It appears on hover and focus, and is the focused element's description for screen
  * readers.
  */
-import { make } from "../dom.js";
-import { spelled } from "../phrases.js";
-import { awaited, duration, operationWords, seconds, skinOf, worded } from "../store.js";
+import { make } from "../core/dom.js";
+import { spelled } from "../core/phrases.js";
+import { awaited, duration, operationWords, seconds, skinOf, worded } from "../core/store.js";
 
 const SESSION_PROMISES = [
   "read_your_writes",

@@ -3,10 +3,10 @@
  * The share dialog: a link to the run, code to embed it, files to download, and a way to open a scenario
  * file.
  */
-import { makeCopyButton } from "../clipboard.js";
-import { address, request } from "../connection.js";
-import { loadStyles, make, makeButton, saveFile, showDialog } from "../dom.js";
-import { seconds } from "../store.js";
+import { makeCopyButton } from "../core/clipboard.js";
+import { address, request } from "../core/connection.js";
+import { loadStyles, make, makeButton, saveFile, showDialog } from "../core/dom.js";
+import { seconds } from "../core/store.js";
 
 await loadStyles(new URL("../../css/share.css", import.meta.url));
 

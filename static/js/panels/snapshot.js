@@ -4,7 +4,7 @@
  * so it needs no style sheet; the PNG is made from it.
  */
 import { fit } from "../diagram/svg.js";
-import { seconds } from "../store.js";
+import { seconds } from "../core/store.js";
 
 const SVG = "http://www.w3.org/2000/svg";
 /** The style properties to copy, with their default values. @type {Record<string, string>} */

@@ -3,9 +3,9 @@
  * The safety switches, each with the guarantee it protects, and the rules for reads. The list comes from the
  * server's table of settings, the current values from the run.
  */
-import { request } from "../connection.js";
-import { byId, make, makeButton } from "../dom.js";
-import { capital } from "../phrases.js";
+import { request } from "../core/connection.js";
+import { byId, make, makeButton } from "../core/dom.js";
+import { capital } from "../core/phrases.js";
 import { READ_ROUTES } from "./controls.js";
 
 /** @typedef {{ name: string, kind: string, says: string, defends: string, default: SettingValue }} SettingRow */

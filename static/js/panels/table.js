@@ -1,10 +1,10 @@
 // @ts-check
 /** The diagram as tables: the same facts, for people who prefer reading them. */
-import { byId, make } from "../dom.js";
-import { assignments, spelled } from "../phrases.js";
-import { rolesOf } from "../shards/words.js";
-import { apart, lastIndex, operationWords, replicaOf, roleLabels, seconds, skinOf } from "../store.js";
-import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../traffic.js";
+import { byId, make } from "../core/dom.js";
+import { assignments, spelled } from "../core/phrases.js";
+import { rolesOf } from "../diagram/shards/words.js";
+import { apart, lastIndex, operationWords, replicaOf, roleLabels, seconds, skinOf } from "../core/store.js";
+import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../core/traffic.js";
 
 const REFRESH_MS = 400;
 const OPERATIONS_SHOWN = 12;

@@ -3,8 +3,8 @@
  * The timeline: the moment shown, the leaders and the notable events. From here, the user can go to any
  * moment of the run and continue from there on a new branch.
  */
-import { byId, isDark } from "../dom.js";
-import { firstAfter, ofShard, replicaOf, seconds, termWords } from "../store.js";
+import { byId, isDark } from "../core/dom.js";
+import { firstAfter, ofShard, replicaOf, seconds, termWords } from "../core/store.js";
 
 /** @type {Record<MarkKind, string>} names of the marks */
 const NAMES = {

@@ -4,12 +4,12 @@
  * policy says OK. Time doesn't pass here: the arrow keys lead from stop to stop. A mark switches to the run with
  * that policy.
  */
-import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from "../dom.js";
+import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from "../core/dom.js";
 import { Diagram } from "../diagram/diagram.js";
 import { light } from "../diagram/spotlight.js";
 import { wording } from "../diagram/svg.js";
-import { capital } from "../phrases.js";
-import { applyPatch, firstAfter, ofShard, seconds } from "../store.js";
+import { capital } from "../core/phrases.js";
+import { applyPatch, firstAfter, ofShard, seconds } from "../core/store.js";
 
 /** How far to let messages travel after a stop, as a fraction of their way. At first, their sender hides them. */
 const ON_THE_WAY = 0.4;

@@ -4,8 +4,8 @@
  * course of a write. Each step is one sentence, plain or technical, and links to its moment. The item in
  * question is shown at the top.
  */
-import { make, makeButton } from "../dom.js";
-import { operationWords, seconds } from "../store.js";
+import { make, makeButton } from "../core/dom.js";
+import { operationWords, seconds } from "../core/store.js";
 import { openDrawer, shownName } from "./drawer.js";
 
 /** True to show indexes, terms and event names. Applies to every explanation. */

@@ -2,7 +2,7 @@
 /** A diagram that's small enough to stand beside three others. It shares the large diagram's styles. */
 import { cross, CROWN } from "../diagram/nodes.js";
 import { clamp, Keyed, MONO, set, shape, textWidth, write } from "../diagram/svg.js";
-import { frameAt, reducedMotion } from "./projector.js";
+import { frameAt, reducedMotion } from "./player.js";
 
 const BOX_HEIGHT = 42;
 const CELL_HEIGHT = 27;

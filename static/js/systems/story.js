@@ -1,8 +1,8 @@
 // @ts-check
 /** The page of a story: the same failure on several systems, in step. */
-import { makeCopyButton } from "../clipboard.js";
-import { byId, make, makeButton, offerTheme, setText } from "../dom.js";
-import { films, frameAt, Projector, showLabel } from "./projector.js";
+import { makeCopyButton } from "../core/clipboard.js";
+import { byId, make, makeButton, offerTheme, setText } from "../core/dom.js";
+import { films, frameAt, Projector, showLabel } from "./player.js";
 import { Sketch } from "./sketch.js";
 import { brief, StoryTimeline } from "./timeline.js";
 

@@ -1,7 +1,7 @@
 // @ts-check
 /** The timeline inside a story's table: an axis to drag, and a lane of bars for each system. */
-import { byId, make } from "../dom.js";
-import { showLabel } from "./projector.js";
+import { byId, make } from "../core/dom.js";
+import { showLabel } from "./player.js";
 
 const TICKS_MAX = 10;
 const TICKS_US = [200_000, 500_000, 1e6, 2e6, 5e6, 10e6, 60e6];
@@ -12,7 +12,7 @@ const LATE = 0.78;
 export const brief = (timeUs) => `${Number((timeUs / 1e6).toFixed(1))} s`;
 
 export class StoryTimeline {
-  /** @param {import("./projector.js").Projector} projector */
+  /** @param {import("./player.js").Projector} projector */
   constructor(projector) {
     const { panels, moments } = projector.film;
     const endUs = (this.endUs = projector.end.at_us);

@@ -1,7 +1,7 @@
 // @ts-check
 /** The vocabulary map. Each column is the run of one system, and each row is a moment of that run. */
-import { byId, offerTheme, setText } from "../dom.js";
-import { films, Projector } from "./projector.js";
+import { byId, offerTheme, setText } from "../core/dom.js";
+import { films, Projector } from "./player.js";
 import { Sketch } from "./sketch.js";
 
 const table = /** @type {HTMLTableElement} */ (document.querySelector(".names table"));

@@ -1,6 +1,6 @@
 // @ts-check
 /** The actions that a real system has, under its own names. */
-import { apart, operationWords, replicaOf, worded } from "../../store.js";
+import { apart, operationWords, replicaOf, worded } from "../../core/store.js";
 import { dialectOf } from "./dialects.js";
 
 /** @param {ClusterState} state @param {string} node @param {Action[]} usual @returns {Action[]} */

@@ -3,8 +3,8 @@
 import { makeLink, troubleBetween } from "../../diagram/lanes.js";
 import { laneY, pathOf } from "../../diagram/layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, write } from "../../diagram/svg.js";
-import { capital } from "../../phrases.js";
-import { seconds, worded } from "../../store.js";
+import { capital } from "../../core/phrases.js";
+import { seconds, worded } from "../../core/store.js";
 
 /** @typedef {import("../../diagram/layout.js").Layout} Layout */
 /** @typedef {{ says: string, isNeeded: boolean, marked?: string[] }} Report */

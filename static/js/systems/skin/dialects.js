@@ -1,6 +1,6 @@
 // @ts-check
 /** What each kind of system calls its positions, and what its own status command would show. */
-import { apart, lastIndex, replicaOf } from "../../store.js";
+import { apart, lastIndex, replicaOf } from "../../core/store.js";
 
 /** @param {ClusterState} state @param {string} node */
 const leads = (state, node) => replicaOf(state, node).role === "leader";

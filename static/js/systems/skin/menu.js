@@ -1,9 +1,9 @@
 // @ts-check
 /** The menu of systems, each with the evidence that the simulator behaves like it. */
-import { address, request } from "../../connection.js";
-import { loadStyles, make } from "../../dom.js";
+import { address, request } from "../../core/connection.js";
+import { loadStyles, make } from "../../core/dom.js";
 import { openMenu } from "../../panels/menus.js";
-import { capital } from "../../phrases.js";
+import { capital } from "../../core/phrases.js";
 
 await loadStyles(new URL("../../../css/skin.css", import.meta.url));
 

@@ -1,8 +1,8 @@
 // @ts-check
 /** The controls for a real system: its settings, its own view of the cluster, things to try, and the evidence. */
-import { byId, make, makeButton, replaceKeepingFocus } from "../../dom.js";
-import { capital } from "../../phrases.js";
-import { skinOf } from "../../store.js";
+import { byId, make, makeButton, replaceKeepingFocus } from "../../core/dom.js";
+import { capital } from "../../core/phrases.js";
+import { skinOf } from "../../core/store.js";
 import { nextActions } from "./actions.js";
 import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
 import { Parameters } from "./parameters.js";

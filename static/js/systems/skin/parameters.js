@@ -1,7 +1,7 @@
 // @ts-check
 /** A real system's settings by their real names, and the configuration files that they amount to. */
-import { makeCopyButton } from "../../clipboard.js";
-import { make, setText } from "../../dom.js";
+import { makeCopyButton } from "../../core/clipboard.js";
+import { make, setText } from "../../core/dom.js";
 
 /** How many parameters are always in view. A preset lists the most important ones first. */
 const MAIN_COUNT = 2;

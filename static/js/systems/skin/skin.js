@@ -1,7 +1,7 @@
 // @ts-check
 /** Gives every run of a real system its skin. Loaded for the first such run; from then on, `skinOf` finds it. */
-import { loadStyles } from "../../dom.js";
-import { offerSkins } from "../../store.js";
+import { loadStyles } from "../../core/dom.js";
+import { offerSkins } from "../../core/store.js";
 import { actorActions, cancelActions, nodeActions } from "./actions.js";
 import { actorPath } from "./actors.js";
 import { dialectOf } from "./dialects.js";

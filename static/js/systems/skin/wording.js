@@ -1,6 +1,6 @@
 // @ts-check
 /** Puts a system's own words into the page's labels, by the rules that `server/systems/wording.py` has for captions. */
-import { capital, outsideData } from "../../phrases.js";
+import { capital, outsideData } from "../../core/phrases.js";
 
 /**
  * @param {Record<string, string>} words by the textbook word that each replaces

@@ -1,0 +1,139 @@
+// @ts-check
+/**
+ * The only module that knows there is a server, and where. It turns server pushes into callbacks, and
+ * requests into promises of an `Answer`. A request that times out resolves to a refusal; it never throws.
+ */
+
+/** The server's base URL, under any path prefix: this file is in its `static` folder. */
+const ROOT = import.meta.url.replace(/static\/.*$/, "");
+
+/** Return the URL of one of the server's pages, files or data. @param {string} path without a slash in front */
+export const address = (path) => new URL(path, ROOT).href;
+
+/** Request data or a file from the server. @param {string} path @param {RequestInit} [options] */
+export const request = (path, options) => fetch(address(path), options);
+
+const ANSWER_WITHIN_MS = 8000;
+/** How often to ask a busy server for a replay before giving up. */
+const REPLAY_TRIES = 10;
+/** Answers to a request that came too early: the run is still loading, or the server is busy. */
+const ASK_AGAIN = [202, 429];
+
+/** @type {Refusal} */
+const NO_ANSWER = {
+  says: "The server didn’t answer, so this may or may not have happened. Check the diagram before you try again.",
+};
+
+/** @param {ConnectionListener} listener @param {string} [page] whose room to open @returns {Connection} */
+export function connect(listener, page = document.body.dataset.page) {
+  // In another site's frame there are no cookies, so the page comes with a room token.
+  const { room: token } = document.body.dataset;
+  // WebSocket first: it saves the round trips of polling on first load. Polling is the fallback.
+  const auth = token === undefined ? { page } : { room: token, page };
+  const options = {
+    auth,
+    path: new URL(address("socket.io/")).pathname,
+    transports: ["websocket", "polling"],
+    tryAllTransports: true,
+    reconnectionDelay: 500,
+    reconnectionDelayMax: 4000,
+  };
+  /** @type {ClientSocket | null} */
+  let socket = null;
+  let isClosed = false;
+  // Import by URL, so that the type checker uses `ClientSocket` instead of the client's minified code.
+  import(new URL("../../vendor/socket.io.esm.min.js", import.meta.url).href).then(
+    (client) => listen((socket = client.io(options))),
+    () => listener.status("lost", outageWords()),
+  );
+
+  /** @param {ClientSocket} socket */
+  function listen(socket) {
+    socket.on("connect", () => listener.status("open", ""));
+    socket.on("disconnect", (reason) => {
+      if (isClosed) return;
+      listener.status("lost", outageWords());
+      // The client library doesn't reconnect by itself after the server has disconnected it.
+      if (reason === "io server disconnect") setTimeout(() => socket.connect(), 1000);
+    });
+    socket.on("connect_error", () => listener.status("lost", outageWords()));
+    socket.on("keyframe", (keyframe) => listener.keyframe(keyframe));
+    socket.on("frame", (frame) => listener.frame(frame));
+    socket.on("room.closed", ({ says }) => {
+      isClosed = true;
+      socket.disconnect();
+      listener.status("closed", String(says));
+    });
+  }
+
+  /** @param {string} event @param {object} payload @returns {Promise<Answer>} */
+  async function ask(event, payload) {
+    if (!socket?.connected)
+      return {
+        ok: false,
+        error: { says: "You’re not connected to the server, so nothing was sent." },
+      };
+    try {
+      return /** @type {Answer} */ (await socket.timeout(ANSWER_WITHIN_MS).emitWithAck(event, payload));
+    } catch {
+      return { ok: false, error: NO_ANSWER };
+    }
+  }
+
+  /** Request data that the server has to replay the run for. Return null if it doesn't answer. @param {string} path */
+  async function replay(path) {
+    try {
+      const ask = () =>
+        request(`${path}page=${page}`, token === undefined ? {} : { headers: { "X-Room": token } });
+      let response = await ask();
+      for (let tries = 1; ASK_AGAIN.includes(response.status) && tries < REPLAY_TRIES; tries++) {
+        const seconds = Number(response.headers.get("Retry-After"));
+        await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+        response = await ask();
+      }
+      return ASK_AGAIN.includes(response.status) ? null : await response.json();
+    } catch {
+      return null;
+    }
+  }
+
+  return {
+    command: (text) => ask("command", { text }),
+    playback: (action, speed) => ask("playback", speed === undefined ? { action } : { action, speed }),
+    restart: (options) => ask("restart", options),
+    complete: (text) => ask("complete", { text }),
+    resync: () => void ask("resync", {}),
+    ledger: () => ask("ledger", {}),
+    evidence: (promise) => ask("evidence", { promise }),
+    why: (sequence, operation) =>
+      ask("why", {
+        ...(sequence === null ? {} : { sequence }),
+        ...(operation === undefined ? {} : { operation }),
+      }),
+    lesson: (request) => ask("lesson", request),
+    open: (link) => ask("open", { link }),
+    share: (look_us) => ask("share", look_us === undefined ? {} : { look_us }),
+    branch: (at_us, text) => ask("branch", text === undefined ? { at_us } : { at_us, text }),
+    enter: (branch) => ask("enter", { branch }),
+    async history() {
+      const history = await replay("history.json?");
+      return history?.ok === false ? null : history;
+    },
+    async track(operation) {
+      const track = await replay(`track.json?operation=${operation}&`);
+      if (track === null)
+        return {
+          ok: false,
+          error: { says: "The server is too busy to replay this write. Try again later." },
+        };
+      return track.ok === false ? track : { ok: true, track };
+    },
+  };
+}
+
+/** Tell whether the server or this device is offline, as far as the browser knows. */
+function outageWords() {
+  return navigator.onLine
+    ? "The server isn’t responding. Your own connection looks fine. Trying again…"
+    : "This device is offline. Your run is waiting on the server. Trying again…";
+}

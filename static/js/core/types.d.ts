@@ -1,0 +1,264 @@
+/**
+ * The shapes that cross the wire, and the few that this page's modules share.
+ *
+ * Times end in `_us`: whole microseconds of the run's virtual clock. Nodes are letters and clients are
+ * digits, so either works as an address. Everything in a `ClusterState` is read-only by convention: the
+ * store copies the objects that a patch changes and leaves older documents alone.
+ */
+
+type SettingValue = string | number | boolean;
+type LessonAnswer = string | string[] | number;
+type Tone = "info" | "good" | "bad" | "vote";
+
+type MessageKind = MessageState["kind"];
+
+/** Identifies an entry: two logs hold the same one if index and term match. */
+interface LogPlace {
+  index: number;
+  term: number;
+}
+
+type Path = (string | number)[];
+/** One change: set, delete, append, keep the first n, or drop the first n. */
+type Patch =
+  ["=", Path, unknown] | ["-", Path] | ["+", Path, unknown] | ["<", Path, number] | [">", Path, number];
+
+/** The events from before this page connected, and the document they start from. */
+interface RunHistory {
+  run: number;
+  state: ClusterState;
+  steps: Step[];
+}
+
+type MarkKind = "election" | "leader" | "crash" | "ok" | "loss" | "stale" | "violation";
+
+/** A timeline mark: a moment worth going to. */
+interface Mark {
+  kind: MarkKind;
+  at_us: number;
+  sequence: number;
+}
+
+/** One link in the causal chain behind an event. */
+interface Reason {
+  sequence: number;
+  at_us: number;
+  name: string;
+  plain: string;
+  precise: string;
+  /** True for the event that the user asked about. */
+  asked: boolean;
+}
+
+/** A broken guarantee, and the operations that show it. */
+interface Finding {
+  says: string;
+  operations: number[];
+}
+
+/** One node's copy of an entry. */
+interface EntryCopy {
+  received_us: number | null;
+  flushed_us: number | null;
+  applied_us: number | null;
+  gone_us: number | null;
+  gone_because: string | null;
+}
+
+/** The path of a write through the cluster, and its outcome. */
+interface LifeLine {
+  shard: number;
+  operation: number;
+  client: string;
+  label: string;
+  called_us: number;
+  returned_us: number | null;
+  outcome: Operation["outcome"];
+  /** The time OK was sent, and the node that sent it. */
+  confirmed_us: number | null;
+  confirmed_by: string | null;
+  /** The log entries it created: more than one if a retry wasn't recognised. */
+  entries: {
+    index: number;
+    term: number;
+    created_by: string;
+    created_us: number;
+    committed_us: number | null;
+    copies: Record<string, EntryCopy>;
+  }[];
+  /** True if the authoritative log contains it. */
+  is_present: boolean;
+  lost_because: string | null;
+  /** Evidence that an unanswered write took effect after all. */
+  surprise: string | null;
+}
+
+type ConnectionStatus = "connecting" | "open" | "lost" | "closed";
+
+/** `follow` slows down at key moments, `steady` doesn't; `skip` leaves out idle time, `dwell` doesn't. */
+type PlaybackAction = "play" | "pause" | "step" | "speed" | "skip" | "dwell" | "follow" | "steady";
+
+/** What the page does with the server's messages. */
+interface ConnectionListener {
+  keyframe(keyframe: RunKeyframe): void;
+  frame(frame: Frame): void;
+  status(status: ConnectionStatus, says: string): void;
+}
+
+/** The only way to talk to the server. */
+interface Connection {
+  command(text: string): Promise<Answer>;
+  playback(action: PlaybackAction, speed?: number): Promise<Answer>;
+  restart(options: StartOptions): Promise<Answer>;
+  complete(text: string): Promise<Answer>;
+  resync(): void;
+  ledger(): Promise<Answer>;
+  evidence(promise: string): Promise<Answer>;
+  why(sequence: number | null, operation?: number): Promise<Answer>;
+  /** An action of the learner in a lesson. */
+  lesson(request: LessonRequest): Promise<Answer>;
+  /** Start the run that a link describes. */
+  open(link: string): Promise<Answer>;
+  /** Ask for a link to the current run, or to a moment of it. */
+  share(look_us?: number): Promise<Answer>;
+  /** Continue from a past moment on a new branch, optionally with a command. */
+  branch(at_us: number, text?: string): Promise<Answer>;
+  /** Switch to another branch. */
+  enter(branch: number): Promise<Answer>;
+  history(): Promise<RunHistory | null>;
+  /** Replay a write under each replication policy. */
+  track(operation: number): Promise<Answer & { track?: WriteTrack }>;
+}
+
+/** Anything on the diagram that can be clicked. */
+type Target =
+  | { kind: "node"; id: string }
+  | { kind: "shard"; id: number }
+  | { kind: "client"; id: string }
+  | { kind: "actor"; id: string }
+  | { kind: "link"; source: string; target: string }
+  | { kind: "message"; id: number };
+
+/** A place on the diagram that a text can point at. */
+type Spot =
+  /** A node, or the entries of its log from `index` to `last`. */
+  | { node: string; index?: number; last?: number }
+  | { client: string }
+  /** A row in the overview of all shards. */
+  | { shard: number }
+  /** The lane of a leader or candidate; with `to`, the place on it where that node's copy or vote is ticked. */
+  | { lane: string; to?: string }
+  /** The frame around the writes that were lost after their OK. Only logs drawn as rows have it. */
+  | { lost: true };
+
+interface Point {
+  x: number;
+  y: number;
+}
+
+/** The interface between the page and its widgets. Widgets know the page but never each other. */
+interface Page {
+  /** Show a moment of the past, or the latest one for null. */
+  seek(us: number | null): void;
+  /** Go to the next or previous moment with narration. */
+  stepBy(direction: 1 | -1): void;
+  /** Load the events from before this page connected, if the server still has them. */
+  recall(): Promise<void>;
+  /** Play the latest key moment again, and return to what was shown before. */
+  replayMoment(): Promise<void>;
+  /** Play from the moment shown: first the recording, then live. */
+  play(): void;
+  pause(): void;
+  /** True while time advances, recorded or live. */
+  readonly isPlaying: boolean;
+  /** The item highlighted everywhere, or null. */
+  highlighted: Lit | null;
+  highlight(what: Lit | null): void;
+  /** Explain why an event happened, or what became of a write. */
+  why(sequence: number | null, operation?: number): void;
+  /** Shows where things are, so that a text can point at them. */
+  diagram: import("../diagram/diagram.js").Diagram;
+  /** Show a write step by step. */
+  track(operation: number): void;
+  store: import("./store.js").Store;
+  clock: import("./playback.js").Clock;
+  /** Send commands one after another. On a refusal, show it and stop. */
+  send(...texts: string[]): Promise<boolean>;
+  /** Send one command at the moment shown. The caller shows any refusal. */
+  command(text: string): Promise<Answer>;
+  playback(action: PlaybackAction, speed?: number): void;
+  restart(options: StartOptions): Promise<boolean>;
+  connection: Connection;
+  /** True if the diagram and the narrator hide lost writes: the home page asks about them first. */
+  keepsLosses: boolean;
+  /** True if only the diagram's marks for lost writes are held back. */
+  delaysLosses?: boolean;
+  /** Return the node that panels describe: the selected one, or else the leader. */
+  subject(): string | null;
+  /** The selected node. */
+  selected: string | null;
+  select(node: string | null): void;
+  say(sentence: string, tone?: Tone): void;
+  /** Show a refusal, if it is one. Return whether the request was accepted. */
+  report(answer: Answer): boolean;
+  /** Return whether this command is available. A lesson step may lock some. */
+  offers(text: string): boolean;
+  /** Return whether a command can help reach this step's goal. */
+  allows(text: string): boolean;
+  open(what: "palette" | "help" | "table" | "ledger"): void;
+  /** Show the evidence for or against a guarantee. */
+  judge(promise: string): void;
+  /** Return the actions available for a node in its current state. */
+  nodeActions(node: string): Action[];
+  /** Open a menu at an element or at a point in the window. */
+  menu(title: string, actions: Action[], at: Element | Point): void;
+}
+
+interface Scenario {
+  id: string;
+  title: string;
+  about: string;
+  /** How many checks its script contains. */
+  expects: number;
+  /** The safety switches that are off in it. */
+  off: string[];
+}
+
+/** An action for a menu or a button. */
+interface Action {
+  label: string;
+  /** The commands it sends. */
+  commands?: string[];
+  /** A submenu, instead of commands. */
+  more?: Action[];
+  /** A callback, instead of commands. */
+  run?(): void;
+  tone?: "danger";
+  /** A second line in smaller type. */
+  about?: string;
+}
+
+/** An item that is highlighted wherever it appears. */
+interface Lit {
+  operation?: number;
+  sequence?: number;
+  node?: string;
+}
+
+interface KeyHelp {
+  keys: string;
+  says: string;
+}
+
+/** The part of the Socket.IO client that this page uses. */
+interface ClientSocket {
+  on(event: "connect" | "connect_error", listener: () => void): this;
+  on(event: "disconnect", listener: (reason: string) => void): this;
+  on(event: "keyframe", listener: (keyframe: RunKeyframe) => void): this;
+  on(event: "frame", listener: (frame: Frame) => void): this;
+  on(event: "room.closed", listener: (closing: { says: string }) => void): this;
+  timeout(ms: number): { emitWithAck(event: string, payload: unknown): Promise<unknown> };
+  connect(): this;
+  disconnect(): this;
+  connected: boolean;
+}

@@ -1,0 +1,978 @@
+/** Made from the server's types by `tests/wire_types.py`. */
+
+/** One entry of a log. */
+interface Entry {
+  index: number;
+  term: number;
+  kind: "write" | "cas" | "delete" | "noop" | "members" | "import" | "evict";
+  key: string | null;
+  value: string | null;
+  expected: string | null;
+  operation: number | null;
+  /** The few characters that fit a log cell: `x=1`. */
+  label: string;
+}
+
+/** An entry that a replica has discarded. */
+interface DiscardedEntry {
+  index: number;
+  term: number;
+  kind: "write" | "cas" | "delete" | "noop" | "members" | "import" | "evict";
+  key: string | null;
+  value: string | null;
+  expected: string | null;
+  operation: number | null;
+  label: string;
+  reason: "conflict" | "crash" | "rewind" | "unapplied" | "rollback";
+}
+
+/** The value of a key, and the entry that set it. */
+interface StoredValue {
+  value: string;
+  index: number;
+  term: number;
+}
+
+/** A leader's view of one follower. */
+interface Progress {
+  /** The next entry to send. */
+  next: number;
+  /** The last entry up to which both logs are known to match. */
+  match: number;
+  /** The last entry that the leader knows this follower holds at the level that counts towards an OK. */
+  held: number;
+}
+
+/** The key in the coordination store. Both fields are `None` while it's free. */
+interface LeaderKeyState {
+  holder: string | null;
+  until_us: number | null;
+}
+
+/** A streaming primary's view of one connected standby, with log indexes as positions. */
+interface SenderState {
+  state: "catchup" | "streaming";
+  sync_state: "async" | "potential" | "sync" | "quorum";
+  sent: number;
+  write: number;
+  flush: number;
+  replay: number;
+}
+
+/** A node's global transaction IDs: sets such as `A:1-3,B:1`, or positions such as `0-2-4`. */
+interface GtidState {
+  /** The transactions in its log, applied or not. */
+  retrieved: string;
+  /** The transactions that it has applied, including errant ones. */
+  executed: string;
+}
+
+/** One node's replica of one shard. */
+interface Replica {
+  role: "leader" | "follower" | "candidate";
+  term: number;
+  leader: string | null;
+  /** True if the leader counts it towards majorities. */
+  voter: boolean;
+  /** True from the leader's decision to remove it until that's certain. */
+  leaving: boolean;
+  /** Its number as a follower, which it keeps. `None` for the first leader, and for one whose number went to the leader it replaced. */
+  follower_number: number | null;
+  /** Its place on the diagram while it addresses all others, as a leader or candidate: 0 above the row of nodes, 1 below it, 2 above the first, and so on. */
+  lane: number | null;
+  /** The votes it has counted in its term, its own included. */
+  votes: string[];
+  /** How each voter has answered its request for a vote, whether it has heard the answer or not. */
+  ballots: Record<string, boolean>;
+  handing_over_to: string | null;
+  /** When the election timer fires. `None` if it isn't running. */
+  election_at_us: number | null;
+  /** When the election timer was last set. The ring around a node runs from here to `election_at_us`. */
+  election_set_us: number | null;
+  /** The newest entries; the first one's index may be greater than 1. */
+  log: Entry[];
+  flushed_index: number;
+  commit_index: number;
+  applied_index: number;
+  store: Record<string, StoredValue>;
+  discarded: DiscardedEntry[];
+  /** This and the next two are only there in a run with `transaction-ids`. */
+  gtids?: GtidState;
+  /** The newest writes that it has applied outside its log. Their rows in `store` have index 0. */
+  errant?: Entry[];
+  /** The error that has stopped its applier (the first three) or its receiver. */
+  stopped?: "duplicate key" | "missing row" | "out of order" | "diverged" | "purged" | null;
+  /** The leader's view of each follower. */
+  progress: Record<string, Progress>;
+  /** The in-sync set as it last knew it while leading, if followers fetch. */
+  in_sync?: string[];
+  /** The standbys that are connected to it, once it has been a streaming primary. */
+  senders?: Record<string, SenderState>;
+  /** The followers that this leader's semi-sync waits for, unless its settings say it. */
+  semi_sync: ConditionState | null;
+}
+
+/** The followers of which some must have a write before its leader answers OK. */
+interface ConditionState {
+  /** How many of them. */
+  needed: number;
+  nodes: string[];
+}
+
+/** One machine. */
+interface NodeState {
+  state: "up" | "dead" | "paused";
+  /** True if nobody accepts its messages. */
+  fenced: boolean;
+  /** True if at least one of its replicas is a voter. */
+  voter: boolean;
+  /** Only the settings that differ from the cluster's. */
+  settings: Record<string, string | number | boolean>;
+  /** Messages that have arrived and wait because the machine is busy. */
+  queue: number;
+  /** How much of the last 2.5 s it was at work; 0 if its capacity has no limit. */
+  busy_percent: number;
+  /** The part of `busy_percent` that went into writes. The rest went into reads. */
+  write_percent: number;
+  /** Clients' requests in its queue when it was last measured. */
+  requests_waiting: number;
+  /** True if it's so busy that requests will soon have to wait long. */
+  strained: boolean;
+  /** Requests it has refused because too many were waiting. */
+  refused: number;
+  /** By shard; `None` for a shard that isn't placed on this machine. */
+  replicas: (Replica | null)[];
+}
+
+/** One direction between two addresses. */
+interface LinkState {
+  cut: boolean;
+  latency_us: number | null;
+  loss_percent: number;
+}
+
+/** Microseconds between two background operations; `None` while there are none. */
+interface Load {
+  write: number | null;
+  read: number | null;
+}
+
+/** One client. */
+interface ClientState {
+  /** By shard: the node it believes to be the leader. */
+  knows: (string | null)[];
+  /** By shard: how long it took to find the newest leader; `None` until it has. */
+  noticed_us: (number | null)[];
+  /** By shard: when its last lookup of the leader's name expires. */
+  cached_until_us: (number | null)[];
+  load: Load;
+  /** By kind: the command that last gave it steady background traffic. */
+  load_commands: Record<string, string>;
+  /** Its newest operation. */
+  last: number | null;
+}
+
+/** The followers that a write still waits for. */
+interface AwaitedFollowers {
+  /** How many of them; greater than the number of `nodes` if the OK can never come. */
+  more: number;
+  nodes: string[];
+}
+
+/** A client's write or read, and its outcome. */
+interface Operation {
+  id: number;
+  shard: number;
+  client: string;
+  kind: "write" | "read" | "cas" | "delete";
+  key: string;
+  value: string | null;
+  expected: string | null;
+  target: string;
+  attempts: number;
+  called_us: number;
+  returned_us: number | null;
+  outcome: "pending" | "ok" | "failed" | "unknown";
+  result: string | null;
+  version: number;
+  /** The node that answered. */
+  node: string | null;
+  index: number | null;
+  term: number | null;
+  /** When the OK was sent. It may never have reached the client. */
+  acknowledged_us: number | null;
+  lost: boolean;
+  lost_because: string | null;
+  stale: boolean | null;
+  staleness: string | null;
+  /** Its own acknowledge policy; `null` for the cluster's. */
+  replication: string | null;
+  /** True if it's background traffic and not the result of a single command. */
+  background: boolean;
+  /** The followers that keep its OK waiting; only set for a client's newest write. */
+  waits_for: AwaitedFollowers | null;
+}
+
+/** A message in flight, or just dropped. */
+interface MessageState {
+  id: number;
+  shard: number;
+  /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
+  lane: number | null;
+  kind:
+    | "append"
+    | "heartbeat"
+    | "reply"
+    | "vote-request"
+    | "vote"
+    | "hand-over"
+    | "read-index"
+    | "keys"
+    | "fetch"
+    | "records"
+    | "alter"
+    | "metadata"
+    | "connect"
+    | "close"
+    | "lease"
+    | "position"
+    | "write"
+    | "read"
+    | "cas"
+    | "delete"
+    | "cancel"
+    | "ok"
+    | "refused";
+  source: string;
+  target: string;
+  sent_us: number;
+  arrives_us: number;
+  label: string;
+  term: number | null;
+  /** How many entries it brings that its target neither has nor is about to get. For an answer: how many it's the first to confirm. */
+  count: number;
+  operation: number | null;
+  /** For a message that only one protocol knows: true if an idle cluster sends it, too. */
+  routine?: boolean;
+  success: boolean | null;
+  dropped_us: number | null;
+  reason: "loss" | "cut" | "dead" | "fenced" | "asked" | null;
+}
+
+/** Operations of one kind per second, as their clients saw them over the last 2.5 s. */
+interface OutcomeRates {
+  started: number;
+  answered: number;
+  refused: number;
+  /** Their clients gave up waiting. */
+  unanswered: number;
+  /** Half of the answered ones took at most this long; `None` if there were none. */
+  p50_us: number | null;
+  p99_us: number | null;
+  /** How many were answered since the sample before, by the lower edge of their band of waiting times in microseconds. There are five bands for each power of ten. */
+  bands: Record<string, number>;
+}
+
+/** The traffic at one moment. */
+interface TrafficSample {
+  at_us: number;
+  /** How many were running. */
+  nodes: number;
+  write: OutcomeRates;
+  read: OutcomeRates;
+  /** Stale reads per second. */
+  stale: number;
+  /** How far out of date the worst of them was. */
+  staleness_us: number;
+}
+
+/** Requests from a client to a node, retries included, or entries from a leader to a follower. */
+interface FlowState {
+  source: string;
+  target: string;
+  shard: number;
+  kind: "write" | "read";
+  /** Per second, over the last 2.5 s. */
+  rate: number;
+}
+
+/** A node's most frequent reason to refuse requests over the last 2.5 s, and how many per second. */
+interface RefusalState {
+  reason: string;
+  rate: number;
+}
+
+/** Measurements of all operations, however many there are. */
+interface TrafficState {
+  /** Two a second for the last 30 s, in no order: a new one takes the place of the oldest. */
+  samples: Record<string, TrafficSample>;
+  flows: FlowState[];
+  /** By node. */
+  refusals: Record<string, RefusalState>;
+}
+
+/** The judges' verdict on one promise. */
+interface Verdict {
+  /** False if it was broken; `None` if nothing has happened yet that could break it. */
+  held: boolean | null;
+  title: string;
+  says: string;
+  /** If broken: a version of `says` short enough to fit next to the title. */
+  brief: string;
+}
+
+/** The settings, in the terms of the system that the cluster imitates. */
+interface ConfigurationState {
+  /** By the parameter's real name. */
+  values: Record<string, string | null>;
+  /** The same as configuration files. */
+  text: string;
+}
+
+/** The identity of a run. */
+interface RunFacts {
+  system: string;
+  seed: number;
+  /** The safety switches that are off. */
+  modified: string[];
+  /** Under a preset: the system's name, as people write it. */
+  title?: string;
+  /** Under a preset: the system's words, by the textbook word that each replaces. */
+  words?: Record<string, string>;
+  /** Under a preset: false if the system doesn't number its leaders. */
+  has_terms?: boolean;
+  /** Under a preset: the commands that the system doesn't have. */
+  impossible?: string[];
+  /** Under a preset: for `all` nodes, and for each node that has settings of its own. */
+  configuration?: Record<string, ConfigurationState>;
+}
+
+/** A caption for one hop of a key moment, and how fast time passes during it. */
+interface MomentState {
+  /** The event that it began with. */
+  sequence: number;
+  /** The shard that it's about; `None` if it's about a whole machine. */
+  shard: number | null;
+  text: string;
+  tone: "info" | "good" | "bad" | "vote";
+  /** Nodes and clients: one for what happens there, two or more for the messages between them. */
+  place: string[];
+  from_us: number;
+  /** It's over then, even if nothing else happens. */
+  until_us: number;
+  /** Virtual seconds per real second, at normal speed. */
+  rate: number;
+  /** The hop that follows, if it's already known. */
+  then: MomentState | null;
+}
+
+/** A stretch of time that playback passes at one speed. */
+interface PaceState {
+  from_us: number;
+  until_us: number;
+  /** Virtual seconds per real second, at normal speed. */
+  rate: number;
+  then: PaceState | null;
+}
+
+/** A leader's lease, from its last renewal to its end. */
+interface LeaseState {
+  from_us: number;
+  until_us: number;
+}
+
+/** A shard's point on the ring of consistent hashing. */
+interface RingPointState {
+  /** From 0 to 1, clockwise. */
+  position: number;
+  shard: number;
+}
+
+/** A key on that ring, with the shard that logged it last. */
+interface RingKeyState {
+  position: number;
+  shard: number;
+  has_moved: boolean;
+}
+
+/** The measurements that only lessons draw. */
+interface GaugesState {
+  leases: Record<string, LeaseState>;
+  /** The first outage so far: the times of the crash, the election, the new leader and the next OK. */
+  outage_us: number[];
+  ring_points: RingPointState[];
+  ring_keys: Record<string, RingKeyState>;
+}
+
+/** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */
+interface ShardState {
+  rate: number;
+  /** The key that's asked for most. */
+  top_key: string | null;
+  top_rate: number;
+  /** True if it gets clearly more than its share. */
+  is_hot: boolean;
+  /** How many keys have a value here. */
+  keys: number;
+  /** How many keys came from other shards in the latest resharding. */
+  arrived: number;
+  /** The start of its range, if keys are sharded by range. */
+  first_key: string | null;
+}
+
+/** The latest change of the routing. */
+interface ReshardingState {
+  shards_before: number;
+  /** How many keys have arrived in another shard. */
+  moved: number;
+  /** How many keys there were when it ended; 0 until then. */
+  keys: number;
+  is_done: boolean;
+}
+
+/** A real server's view of the cluster. */
+interface BeliefState {
+  says: string;
+  /** The facts that it hasn't noticed; empty if it's right. */
+  truth: string;
+}
+
+/** The real servers behind a run, and how much their watcher can see. */
+interface RealState {
+  server: string;
+  /** True until the servers stop; false in a recording. */
+  is_live: boolean;
+  seen: string[];
+  inferred: string[];
+  unseen: string[];
+  beliefs: Record<string, BeliefState>;
+}
+
+/** One question that real servers and their simulated twin answer differently. */
+interface DifferenceState {
+  about: string;
+  real: string;
+  simulated: string;
+  actor: string | null;
+  expectation: string | null;
+}
+
+/** The controller's record of one shard. */
+interface AssignmentState {
+  leader: string | null;
+  term: number;
+  /** In the order in which elections try them. */
+  replicas: string[];
+  in_sync: string[];
+  /** Replicas that are out of sync but have every committed entry. */
+  eligible: string[];
+}
+
+/** The visible state at one moment. */
+interface ClusterState {
+  run: RunFacts;
+  real?: RealState;
+  /** In the twin of a real run, once there has been one. */
+  differences?: DifferenceState[];
+  settings: Record<string, string | number | boolean>;
+  nodes: Record<string, NodeState>;
+  leader_key?: LeaderKeyState;
+  /** The addresses of actors that are neither nodes nor clients, such as `controller`. */
+  others: string[];
+  /** By shard; empty if there's no controller. */
+  assignments: AssignmentState[];
+  /** The name of the next new node; `None` when all names are taken. No name is ever used twice. */
+  next_node: string | null;
+  /** By shard: the node that leads it. Another node with the role `leader` was replaced and hasn't noticed. */
+  leaders: (string | null)[];
+  /** By shard: the newest term that has had a leader, or 0. */
+  led_terms: number[];
+  /** The shards in use. Empty as long as the run has had only one. */
+  shards: ShardState[];
+  resharding: ReshardingState | null;
+  /** By direction, `A>B`; only those that differ from the settings. */
+  links: Record<string, LinkState>;
+  /** The groups of a partitioned network. */
+  groups: string[][] | null;
+  clients: Record<string, ClientState>;
+  operations: Record<string, Operation>;
+  messages: Record<string, MessageState>;
+  /** `None` until there has been heavy traffic. */
+  traffic: TrafficState | null;
+  verdicts: Record<string, Verdict>;
+  /** The last command. */
+  command: string | null;
+  /** Only in a lesson that has a gauge. */
+  gauges?: GaugesState;
+  /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
+  pace?: PaceState;
+  /** The newest key moment. It may already be over. */
+  moment: MomentState | null;
+}
+
+/** One event and its changes to the visible state. */
+interface Step {
+  sequence: number;
+  at_us: number;
+  name: string;
+  cause: number | null;
+  patches: Patch[];
+  text: string | null;
+  tone: Tone | null;
+  /** The shard it happened in, if the run has several. */
+  shard?: number;
+  /** The run it happened in, for a comparison. */
+  lane?: string;
+}
+
+/** One branch of the run. */
+interface Branch {
+  id: number;
+  name: string;
+  parent: number | null;
+  at_us: number;
+  now_us: number;
+}
+
+/** One event with a caption, without its changes. */
+interface Telling {
+  sequence: number;
+  at_us: number;
+  name: string;
+  text: string;
+  tone: Tone | null;
+}
+
+/** The seed, settings and scenario the run began with. */
+interface StartFrame {
+  seed: number;
+  settings: Record<string, string | number | boolean>;
+  scenario: string | null;
+  /** The settings of each run, for a comparison. */
+  lanes?: Record<string, string | number | boolean>[];
+}
+
+/** One line of the scenario being played. */
+interface ScriptLine {
+  text: string;
+  done: boolean;
+}
+
+/** The scenario being played. */
+interface Script {
+  title: string;
+  about: string;
+  lines: ScriptLine[];
+  /** The lines whose expectation failed, counted from 0. */
+  broken: number[];
+}
+
+/** The changes since the previous frame. */
+interface Frame {
+  number: number;
+  now_us: number;
+  playing: boolean;
+  speed: number;
+  /** Virtual seconds per real second right now: `speed`, unless a key moment slows time down. */
+  rate: number;
+  /** True if time slows down at key moments. */
+  follows: boolean;
+  steps: Step[];
+  /** A message to the visitor about the room, such as why it's paused. */
+  notice?: string;
+  /** How many lines of the scenario's script are done, once some are. */
+  script_done?: number;
+  /** The learner's progress in a lesson, when it changed. */
+  lesson?: LessonState | null;
+  /** The lines whose expectation failed, if any, counted from 0. */
+  script_broken?: number[];
+}
+
+/** The whole visible state, for a page that has just opened. */
+interface RunKeyframe {
+  number: number;
+  now_us: number;
+  playing: boolean;
+  speed: number;
+  /** Virtual seconds per real second right now: `speed`, unless a key moment slows time down. */
+  rate: number;
+  /** True if time slows down at key moments. */
+  follows: boolean;
+  sequence: number;
+  state: ClusterState;
+  recent: Telling[];
+  start: StartFrame;
+  script: Script | null;
+  /** The number of this run. It changes after a restart and on another branch. */
+  run: number;
+  branches: Branch[];
+  branch: number;
+  /** The learner's progress, when the room is in a lesson. */
+  lesson: LessonState | null;
+  notice?: string;
+}
+
+/** One moment of a write, at which its track stops. */
+interface TrackStop {
+  /** The last event that has happened by then. */
+  sequence: number;
+  at_us: number;
+  /** A few words for its label. The same step has the same name under each policy. */
+  name: string;
+  text: string;
+  /** True if the leader says OK here. */
+  is_ok: boolean;
+}
+
+/** One write under one replication policy. */
+interface PolicyTrack {
+  replication: string;
+  /** When OK comes, or why it doesn't. */
+  says: string;
+  stops: TrackStop[];
+  /** The stop on this track at which each policy says OK in its own run; `None` if it never does. */
+  marks: Record<string, number | null>;
+  /** The events since the client asked. */
+  steps: Step[];
+}
+
+/** One write, step by step. */
+interface WriteTrack {
+  /** Its name, such as `x=1`. */
+  write: string;
+  /** The policy that was in force when the client asked. */
+  replication: string;
+  /** How far the run itself has come. Anything later is what will happen if nobody interferes. */
+  now_us: number;
+  /** The visible state when the client asked. Until then, the runs are the same. */
+  state: ClusterState;
+  policies: PolicyTrack[];
+}
+
+/** One command of what is being played. */
+interface Line {
+  text: string;
+  done: boolean;
+}
+
+/** Commands that are being played for the learner. */
+interface LessonPlaying {
+  kind: "run" | "show" | "refute" | "sentence";
+  id: string;
+  lines: Line[];
+}
+
+/** One condition of a task's goal. */
+interface LessonClause {
+  id: string;
+  text: string;
+  held: boolean;
+  broken: boolean;
+  /** True if it's true from the start and only has to stay true. */
+  keeps: boolean;
+}
+
+/** The state of a task's goal. */
+interface LessonGoal {
+  clauses: LessonClause[];
+  held: number;
+  of: number;
+  reached: boolean;
+  reached_us: number | null;
+  late: boolean;
+  /** True if the solution was played. */
+  shown: boolean;
+}
+
+/** A hint for a typical wrong turn. */
+interface LessonNudge {
+  id: string;
+  says: string;
+  misconception: string | null;
+}
+
+/** One option of a question, once the truth is known. */
+interface LessonOption {
+  matched: boolean;
+  why: string | null;
+  misconception: string | null;
+  /** True if a run can show why it's wrong. */
+  show: boolean;
+}
+
+/** The verdict on an answer. */
+interface LessonResult {
+  /** True if a run decided it; false for a quiz. */
+  measured: boolean;
+  /** The outcome, in the words of the options; `None` for a quiz, and if the run fits no option. */
+  happened: string | null;
+  /** A sentence with the measured values, if they say more than the option does. */
+  detail: string | null;
+  right: boolean | null;
+  correct: string[];
+  /** Why the learner was wrong, or right. */
+  says: string | null;
+  options: Record<string, LessonOption>;
+  /** The misconception behind a wrong number. */
+  misconception?: string | null;
+}
+
+/** A part of the current run. */
+interface LessonReplay {
+  start_us: number;
+  end_us: number;
+}
+
+/** A question with the learner's answer. */
+interface LessonQuestion {
+  answer: LessonAnswer | null;
+  open: boolean;
+  result: LessonResult | null;
+  /** The place on the diagram that shows what happened; `None` if the diagram shows another run. */
+  proof: string | null;
+  /** The parts of the current run that show why an option is wrong, by option. */
+  replays: Record<string, LessonReplay>;
+}
+
+/** The result of playing a sentence. */
+interface LessonItem {
+  held: boolean;
+  /** A text with the measured values in `backticks`. */
+  says: string;
+  /** The conclusion; `None` for the sentences of an interview answer. */
+  why: string | null;
+  /** True for a setting that does what its step asks. */
+  solves: boolean;
+}
+
+/** The state of a challenge. */
+interface ChallengeState {
+  /** Commands used so far in this run. */
+  commands: number;
+  /** How many it took to reach the goal; `None` before that, and when the solution was played. */
+  score: number | null;
+  /** How many the author needed; `None` for a goal that can't be reached. */
+  par: number | null;
+  shown: boolean;
+}
+
+/** First words of commands: those that aren't offered, and the only ones that are. */
+interface LessonOffers {
+  lock: string[];
+  only: string[] | null;
+}
+
+/** A learner's progress in a lesson, an interview question or a challenge. */
+interface LessonState {
+  id: string;
+  kind: "lesson" | "interview" | "challenge";
+  revision: string;
+  step: string;
+  goal: LessonGoal | null;
+  nudge: LessonNudge | null;
+  hints: string[];
+  hints_left: number;
+  playing: LessonPlaying | null;
+  stopped: string | null;
+  /** The kind of run, if it isn't the step's own: `show:bet.none`, `run:crash`, `item:order`, `explore`. */
+  place: string | null;
+  challenge: ChallengeState | null;
+  /** The controls that the step shows; `None`: all of them. */
+  offers: LessonOffers | null;
+  /** Commands that the task refuses even though their controls are shown; `None` if it allows all. */
+  rules: LessonOffers | null;
+  runs: Record<string, "locked" | "later" | "ready" | "playing" | "done">;
+  questions: Record<string, LessonQuestion>;
+  explains: boolean[];
+  /** Sentences of an interview answer; `None` for one that wasn't played. */
+  items: Record<string, LessonItem | null>;
+  done: string[];
+  /** The language it's translated into. */
+  language: string | null;
+  /** The texts of a translated lesson that are still English. */
+  english: string[];
+}
+
+/** A few words, and the kind of news that they are. */
+interface FilmLabel {
+  text: string;
+  mood: "plain" | "good" | "bad" | "risky" | "waiting" | "refused" | "odd";
+}
+
+/** A write in a node's log. */
+interface FilmCell {
+  label: string;
+  term: number;
+  is_readable: boolean;
+  mark: "" | "lost" | "errant" | "removed";
+}
+
+/** A node, in its system's words. */
+interface FilmNode {
+  name: string;
+  look: "leader" | "follower" | "candidate" | "dead";
+  role: string;
+  term: string;
+  log: string;
+  cells: FilmCell[];
+}
+
+/** A client, or whoever chooses the leader. */
+interface FilmBox {
+  address: string;
+  name: string;
+  says: FilmLabel;
+  /** The node that it talks to. */
+  node: string | null;
+}
+
+/** A link between two nodes. It points the way that requests go. */
+interface FilmLink {
+  source: string;
+  target: string;
+  look: "push" | "pull" | "silent" | "cut";
+}
+
+/** A small diagram of a cluster. */
+interface FilmSketch {
+  nodes: FilmNode[];
+  boxes: FilmBox[];
+  links: FilmLink[];
+  /** The same in words. */
+  says: string;
+}
+
+/** One system, from a moment until its next frame. */
+interface FilmFrame {
+  at_us: number;
+  sketch: FilmSketch;
+  verdict: FilmLabel | null;
+  /** The run's answer to the story's question. */
+  answer: string;
+  /** The author's explanation. */
+  note: string;
+  /** Its cells in the table. */
+  row: (FilmLabel | null)[];
+}
+
+/** A message that brings news. */
+interface FilmFlight {
+  source: string;
+  target: string;
+  label: string;
+  kind: string;
+  from_us: number;
+  until_us: number;
+  is_dropped: boolean;
+}
+
+/** A stretch of the timeline. */
+interface FilmBar {
+  /** Its line within the system's row, counted from 0. */
+  line: number;
+  from_us: number;
+  until_us: number;
+  during: FilmLabel;
+  after: FilmLabel;
+}
+
+/** The run of one system. */
+interface FilmPanel {
+  system: string;
+  title: string;
+  /** The query that replays it in the playground. */
+  link: string;
+  frames: FilmFrame[];
+  flights: FilmFlight[];
+  bars: FilmBar[];
+}
+
+/** A moment that a visitor can jump to. */
+interface FilmMoment {
+  name: string;
+  note: string;
+  at_us: number;
+  from_ms: number;
+  /** The place to look at it: the messages that it caused have arrived. */
+  rest_ms: number;
+  /** True if the timeline marks it. */
+  is_turn: boolean;
+}
+
+/** Ties a time to a position. Between two beats, time passes evenly. */
+interface FilmBeat {
+  at_us: number;
+  position_ms: number;
+}
+
+/** All runs of a story, on one clock. */
+interface Film {
+  panels: FilmPanel[];
+  moments: FilmMoment[];
+  beats: FilmBeat[];
+}
+
+/** The reason a request was refused, and the invalid word if there is one. */
+interface Refusal {
+  says: string;
+  word?: string | null;
+  at?: number | null;
+  fits?: string[];
+}
+
+/** The acknowledgement of every request. */
+interface Answer {
+  ok: boolean;
+  error?: Refusal;
+  completions?: string[];
+  hint?: string;
+  /** The newest writes and their progress, newest first (`Ledger.line`). */
+  lines?: LifeLine[];
+  /** The query of a link to the run; absent if the run doesn't fit into one. */
+  link?: string;
+  /** A description of the link's contents, or the reason there's no link. */
+  says?: string;
+  /** Violations of one guarantee, each with `says` and `operations`. */
+  findings?: Finding[];
+  /** The causes of an event, from the command or timer behind it. `asked` marks the event itself. */
+  chain?: Reason[];
+}
+
+/** Something a learner wants to do in a lesson. */
+interface LessonRequest {
+  action:
+    | "open"
+    | "next"
+    | "answer"
+    | "run"
+    | "hint"
+    | "show"
+    | "refute"
+    | "sentence"
+    | "restore"
+    | "explore"
+    | "again"
+    | "leave";
+  lesson?: string | null;
+  step?: string | null;
+  question?: string | null;
+  answer?: string | string[] | number | null;
+  run?: string | null;
+  option?: string | null;
+  item?: string | null;
+  /** The language to open the lesson in; `None` for English. */
+  language?: string | null;
+  /** True if time stops in the step until the learner's next command. */
+  still?: boolean;
+}
+
+/** Start a new run in the same room. Defaults come from the scenario, if one is named. */
+interface StartOptions {
+  seed?: number | null;
+  settings?: Record<string, string | number | boolean> | null;
+  scenario?: string | null;
+  /** The settings of each run in a comparison. */
+  lanes?: Record<string, string | number | boolean>[] | null;
+  /** The moment at which the new run is paused, or None to play it from the start. */
+  look_us?: number | null;
+}

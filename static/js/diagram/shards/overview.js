@@ -1,0 +1,336 @@
+// @ts-check
+/**
+ * All shards in one picture: a column for each machine and a row for each shard. Every row is a leader and its
+ * followers seen from afar, and the crown is the only thing that moves.
+ */
+import { CROWN, cross, isLimited } from "../nodes.js";
+import {
+  clamp,
+  fit,
+  fitLabel,
+  Keyed,
+  makeGrip,
+  MONO,
+  SANS,
+  set,
+  shape,
+  show,
+  textWidth,
+  write,
+} from "../svg.js";
+import { drawLevel } from "../work.js";
+import { assignment, counted, isolated } from "../../core/phrases.js";
+import { operationWords } from "../../core/store.js";
+import { perSecond } from "../../core/traffic.js";
+import { headline, holdersOf, leadCount, rolesOf } from "./words.js";
+
+/** @typedef {ReturnType<typeof gridOf>} Grid */
+/** @typedef {ReturnType<typeof makeRow>} RowFigure */
+
+const ROW_MIN = 34;
+/** Where the page can't make room, such as above a question on a phone. */
+const ROW_SQUEEZED = 20;
+const ROW_MAX = 70;
+/** A column this wide has room for words below its machine. */
+const WORDS_FROM = 88;
+/** From this height, a row has room for a request above its replicas. */
+const PILL_ABOVE_FROM = 56;
+const PILL_FONT = `600 12px ${MONO}`;
+/** @type {Record<Operation["outcome"], string>} */
+const OUTCOMES = { pending: "…", ok: "OK", failed: "refused", unknown: "no answer" };
+
+export class Overview {
+  /** @type {Grid | null} */
+  #grid = null;
+
+  /** @param {HTMLElement} host */
+  constructor(host) {
+    this.host = host;
+    this.root = shape("svg", { class: "overview" }, host);
+    this.headline = shape("text", { class: "headline", x: 14 }, this.root);
+    this.ring = shape("rect", { class: "emphasis", rx: 10 }, this.root); // A request may reach across it.
+    const [machines, rows] = [shape("g", {}, this.root), shape("g", {}, this.root)];
+    this.machines = new Keyed(() => makeMachine(machines));
+    this.rows = new Keyed(() => makeRow(rows));
+  }
+
+  /** @param {ClusterState} state all shards @param {{ width: number, height: number }} size @param {Spot | null} spot */
+  draw(state, size, spot) {
+    const grid = (this.#grid = gridOf(state, size));
+    const { width, height, zoom } = grid;
+    set(this.root, { width: width * zoom, height: height * zoom, viewBox: `0 0 ${width} ${height}` });
+    this.root.classList.toggle("narrow", grid.isNarrow);
+    for (const name of ["--least", "--needs"]) this.host.style.setProperty(name, `${grid.least}px`);
+    set(this.headline, {
+      class: state.resharding ? "headline" : "headline idle",
+      y: grid.centre - grid.radius - 18,
+    });
+    write(this.headline, fit(headline(state), width - 28, `14px ${SANS}`));
+    this.machines.update(Object.keys(state.nodes), String, (figure, node) =>
+      drawMachine(figure, node, state, grid),
+    );
+    const asked = Object.values(state.operations)
+      .filter(({ background }) => !background)
+      .reverse();
+    this.rows.update(state.shards.keys(), String, (figure, shard) => {
+      drawRow(figure, shard, state, grid);
+      drawBar(figure, shard, state, grid);
+      drawPill(
+        figure,
+        asked.find((operation) => operation.shard === shard),
+        holdersOf(state, shard),
+        grid,
+      );
+    });
+    const box = spot && this.#boxOf(spot);
+    show(this.ring, box !== null);
+    if (box !== null) set(this.ring, box);
+  }
+
+  /** Return where the emphasised spot is in the window, or null. */
+  anchor() {
+    return this.ring.hasAttribute("display") ? null : this.ring.getBoundingClientRect();
+  }
+
+  /** @param {Spot} spot */
+  #boxOf(spot) {
+    const { x, top, row, column, width, height, centre, radius } = /** @type {Grid} */ (this.#grid);
+    if ("shard" in spot) return { x: 5, y: top + spot.shard * row, width: width - 10, height: row };
+    if (!("node" in spot) || !(spot.node in x)) return null;
+    const y = centre - radius - 6;
+    return { x: x[spot.node] - column / 2, y, width: column, height: height - 4 - y };
+  }
+}
+
+/** @param {ClusterState} state @param {{ width: number, height: number }} size */
+function gridOf(state, size) {
+  const [nodes, count] = [Object.keys(state.nodes), state.shards.length];
+  const zoom = clamp(1, Math.min(size.width / 860, size.height / (170 + 46 * count)), 1.8);
+  const width = size.width / zoom;
+  const isNarrow = width < 640;
+  const left = isNarrow ? 104 : 250;
+  const column = Math.min(190, (width - left - 6) / nodes.length);
+  const radius = clamp(12, 0.38 * column, clamp(20, (size.height / zoom - ROW_MIN * count) / 5, 36));
+  const spare = Math.max(0, size.height / zoom - 2 * radius - 90 - ROW_MAX * count);
+  const centre = 40 + radius + spare / 3;
+  const top = centre + radius + (column < WORDS_FROM ? 28 : 44);
+  const row = clamp(ROW_SQUEEZED, (size.height / zoom - top - 6) / count, ROW_MAX);
+  return {
+    zoom,
+    width,
+    isNarrow,
+    column,
+    radius,
+    centre,
+    top,
+    row,
+    height: top + count * row + 6,
+    least: 140 + count * (isNarrow ? 42 : ROW_MIN),
+    /** True if a row has its bar below its name. */
+    hasTwoLines: isNarrow && row >= ROW_MIN,
+    dot: Math.min(14, 0.3 * Math.min(row, column)),
+    x: Object.fromEntries(nodes.map((node, place) => [node, left + (place + 0.5) * column])),
+  };
+}
+
+// --- machines ------------------------------------------------------------------------------------
+
+/** @param {Element} layer */
+function makeMachine(layer) {
+  const root = shape("g", {}, layer);
+  return {
+    root,
+    post: shape("path", { class: "post" }, root),
+    body: shape("circle", { class: "body" }, root),
+    writes: shape("path", { class: "level writes" }, root),
+    reads: shape("path", { class: "level" }, root),
+    cross: shape("path", { class: "cross" }, root),
+    letter: shape("text", { class: "letter" }, root),
+    leads: shape("text", { class: "leads" }, root),
+    condition: shape("text", { class: "condition" }, root),
+    grip: makeGrip("circle", root, "node"),
+  };
+}
+
+/** @param {ReturnType<typeof makeMachine>} figure @param {string} name @param {ClusterState} state @param {Grid} grid */
+function drawMachine(figure, name, state, { x, centre, radius, column, top, height }) {
+  const node = state.nodes[name];
+  const isWorking = node.state === "up" && isLimited(state, name);
+  const [writes, busy] = isWorking ? [node.write_percent, node.busy_percent] : [0, 0];
+  const isStrained = isWorking && node.strained;
+  const side = (state.groups?.findIndex((group) => group.includes(name)) ?? -1) + 1;
+  const hasRoom = column >= WORDS_FROM;
+  const work = hasRoom ? `${isStrained ? "▲ " : ""}${busy}% busy` : `${busy}%`;
+  const condition = node.state !== "up" ? node.state : side > 0 ? `side ${side}` : isWorking ? work : "";
+  const leads = leadCount(state, name);
+  set(figure.root, {
+    class: `host ${node.state}${isStrained ? " strained" : ""}`,
+    transform: `translate(${x[name]},${centre})`,
+  });
+  set(figure.post, { d: `M0,${top - centre}V${height - centre - 6}` });
+  set(figure.body, { r: radius });
+  drawLevel(figure.writes, radius - 1, 0, writes);
+  drawLevel(figure.reads, radius - 1, writes, busy);
+  show(figure.cross, node.state === "dead");
+  set(figure.cross, { d: cross(0.68 * radius) });
+  const letterSize = Math.max(14, 0.72 * radius);
+  write(figure.letter, name);
+  set(figure.letter, { y: 0.36 * letterSize, "font-size": letterSize });
+  write(figure.condition, fit(condition, column, `600 10px ${SANS}`));
+  set(figure.condition, { y: radius + 18 });
+  const refusal = isWorking && hasRoom ? state.traffic?.refusals[name] : undefined;
+  write(
+    figure.leads,
+    refusal
+      ? `refuses ${perSecond(refusal.rate)}`
+      : column < WORDS_FROM || node.state === "dead"
+        ? ""
+        : `leads ${counted(leads, "shard")}`,
+  );
+  set(figure.leads, { y: radius + (condition === "" ? 18 : 35) });
+  const label = [`Node ${name}`, condition, `leads ${counted(leads, "shard")}`].filter(Boolean).join(", ");
+  set(figure.grip, { r: radius, "data-id": name, "aria-label": label });
+}
+
+// --- shards --------------------------------------------------------------------------------------
+
+/** @param {Element} layer */
+function makeRow(layer) {
+  const root = shape("g", {}, layer);
+  const band = shape("rect", { class: "band", rx: 10 }, root);
+  const tie = shape("path", { class: "tie" }, root);
+  const [replicas, crown, pill] = ["replicas", "crowned", "pill"].map((name) =>
+    shape("g", { class: name }, root),
+  );
+  const figure = {
+    root,
+    band,
+    tie,
+    crown,
+    pill,
+    replicas: new Keyed(() => makeReplica(replicas)),
+    disc: shape("circle", {}, crown),
+    points: shape("path", { d: CROWN }, crown),
+    box: shape("rect", { y: -11, height: 22, rx: 11 }, pill),
+    request: shape("text", { y: 4 }, pill),
+    name: shape("text", { class: "name", x: 14 }, root),
+    range: shape("text", { class: "range", x: 14, y: 14 }, root),
+    bar: shape("rect", { class: "amount", rx: 3 }, root),
+    part: shape("rect", { class: "part", rx: 3 }, root),
+    value: shape("text", { class: "value" }, root),
+    grip: makeGrip("rect", root, "shard"),
+  };
+  figure.grip.removeAttribute("aria-haspopup");
+  return figure;
+}
+
+/** @param {Element} layer */
+function makeReplica(layer) {
+  const root = shape("g", {}, layer);
+  return {
+    root,
+    body: shape("circle", {}, root),
+    sign: shape("path", {}, root),
+    doubt: shape("text", { y: 4.5 }, root),
+  };
+}
+
+/** @param {RowFigure} figure @param {number} shard @param {ClusterState} state @param {Grid} grid */
+function drawRow(figure, shard, state, { x, top, row, width, dot, isNarrow, hasTwoLines }) {
+  const [leader, holders] = [state.leaders[shard], holdersOf(state, shard)];
+  const { is_hot, first_key } = state.shards[shard];
+  const isStopped = leader === null || state.nodes[leader].state !== "up";
+  set(figure.root, {
+    class: `shard${isStopped ? " stopped" : ""}${is_hot ? " hot" : ""}`,
+    transform: `translate(0,${top + (shard + 0.5) * row})`,
+  });
+  const area = { x: 5, y: 1 - row / 2, width: width - 10, height: row - 2 };
+  set(figure.band, area);
+  set(figure.grip, {
+    ...area,
+    "data-id": shard,
+    "aria-label": `Shard ${shard}: ${rolesOf(state, shard)}${is_hot ? ", hot" : ""}`,
+  });
+  write(figure.name, `Shard ${shard}`);
+  set(figure.name, { y: hasTwoLines ? -3 : first_key === null || isNarrow ? 4.5 : -1 });
+  write(
+    figure.range,
+    first_key === null || isNarrow ? "" : fit(`from “${isolated(first_key)}”`, 70, `11px ${SANS}`),
+  );
+  set(figure.tie, { d: `M${x[holders[0]]},0H${x[holders[holders.length - 1]]}` });
+  figure.replicas.update(holders, String, ({ root, body, sign, doubt }, name) => {
+    const { state: condition, replicas } = state.nodes[name];
+    const { role, voter } = /** @type {Replica} */ (replicas[shard]);
+    const isDead = condition === "dead";
+    set(root, {
+      class: `replica ${isDead ? "dead" : role}${voter ? "" : " learner"}`,
+      transform: `translate(${x[name]},0)`,
+    });
+    set(body, { r: dot });
+    set(sign, { d: isDead ? cross(0.72 * dot) : condition === "paused" ? "M-3,-4V4M3,-4V4" : "" });
+    write(
+      doubt,
+      condition !== "up" || name === leader ? "" : { candidate: "?", leader: "!", follower: "" }[role],
+    );
+  });
+  // Without a leader, the crown fades where it was, and glides on from there.
+  set(figure.crown, { opacity: leader === null ? 0 : 1 });
+  if (leader !== null) set(figure.crown, { transform: `translate(${x[leader]},0)` });
+  set(figure.disc, { r: 1.42 * dot });
+  set(figure.points, { transform: `scale(${dot / 17}) translate(0,7)` });
+}
+
+/** Show a shard's requests, with its busiest key's part; without traffic, its keys, with those that moved there. @param {RowFigure} figure @param {number} shard @param {ClusterState} state @param {Grid} grid */
+function drawBar(
+  { bar, part, value },
+  shard,
+  { shards, leaders, resharding, clients },
+  { isNarrow, hasTwoLines },
+) {
+  const hasLoad = Object.values(clients).some(({ load }) => load.write !== null || load.read !== null);
+  const field = hasLoad && resharding?.is_done !== false ? "rate" : "keys";
+  const { [field]: amount, top_rate, arrived, is_hot } = shards[shard];
+  const marked = field === "keys" ? Math.min(arrived, amount) : is_hot ? top_rate : 0;
+  const scale = (hasTwoLines ? 26 : isNarrow ? 0 : 56) / Math.max(10, ...shards.map((each) => each[field]));
+  const place = hasTwoLines ? { x: 14, y: 5, height: 8 } : { x: isNarrow ? 66 : 94, y: -7, height: 14 };
+  set(bar, { ...place, width: amount * scale });
+  set(part, { ...place, width: marked * scale, class: `part ${field}` });
+  const rate = `${perSecond(amount < 1 ? amount : Math.round(amount))}${is_hot ? (isNarrow ? " ▲" : " ▲ hot") : ""}`;
+  const keys = marked > 0 && !isNarrow ? `${marked} moved here` : counted(amount, "key");
+  const hasKeys = shards.some((each) => each.keys > 0);
+  write(value, leaders[shard] === null ? "no leader" : field === "rate" ? rate : hasKeys ? keys : "");
+  set(value, { x: place.x + amount * scale + (amount * scale > 0 ? 6 : 0), y: hasTwoLines ? 13 : 4.5 });
+}
+
+/** Show the newest operation that somebody sent to a shard, beside its node if there's room. @param {RowFigure} figure @param {Operation | undefined} operation @param {string[]} holders @param {Grid} grid */
+function drawPill({ pill, box, request, replicas }, operation, holders, { x, dot, row, width, isNarrow }) {
+  const at = operation && x[operation.node ?? operation.target];
+  show(pill, at !== undefined);
+  if (operation === undefined || at === undefined) return;
+  const { kind, key, result, outcome, lost } = operation;
+  const isRead = kind === "read" && outcome === "ok";
+  const what = fitLabel(
+    isRead ? `read ${assignment(key, result)}` : operationWords(operation),
+    isNarrow ? 104 : 130,
+    PILL_FONT,
+  );
+  const words = isRead ? what : `${what} ${lost ? "lost" : OUTCOMES[outcome]}`;
+  const half = textWidth(words, PILL_FONT) / 2 + 9;
+  const reach = 1.42 * dot + 5 + half;
+  const taken = holders.map((node) => x[node]);
+  const places = [at, ...taken]
+    .flatMap((each) => [each + reach, each - reach])
+    .filter((place) => place - half > x[Object.keys(x)[0]] - 2 * dot && place + half < width);
+  const free = places.filter((place) => taken.every((each) => Math.abs(each - place) > half + dot));
+  // Between narrow columns, it would cover a replica or stand below the wrong machine.
+  const isAbove = isNarrow && row >= PILL_ABOVE_FROM;
+  const centre = isAbove ? Math.min(at, width - half - 6) : (free[0] ?? places[0] ?? at);
+  for (const [node, { doubt }] of replicas.used)
+    if (!isAbove && Math.abs(x[node] - centre) < half + 4) write(doubt, "");
+  set(pill, {
+    class: `pill ${lost ? "lost" : outcome}`,
+    transform: `translate(${centre},${isAbove ? -1.42 * dot - 8 : 0})`,
+  });
+  set(box, { x: -half, width: 2 * half });
+  write(request, words);
+}

@@ -1,0 +1,39 @@
+// @ts-check
+/** The shards in words, for the overview, its table and screen readers. */
+import { counted, plural, spelled } from "../../core/phrases.js";
+
+const listed = new Intl.ListFormat("en-GB");
+
+/** Return the nodes that have a replica of a shard. @param {ClusterState} state @param {number} shard */
+export const holdersOf = (state, shard) =>
+  Object.keys(state.nodes).filter((node) => state.nodes[node].replicas[shard]);
+
+/** Return how many shards a node leads. @param {ClusterState} state @param {string} node */
+export const leadCount = (state, node) =>
+  state.leaders.slice(0, state.shards.length).filter((leader) => leader === node).length;
+
+/** Describe a shard's nodes: `leader C, followers D and E (dead)`. @param {ClusterState} state @param {number} shard */
+export function rolesOf(state, shard) {
+  const leader = state.leaders[shard];
+  const named = (/** @type {string} */ node) =>
+    state.nodes[node].state === "up" ? node : `${node} (${state.nodes[node].state})`;
+  const others = holdersOf(state, shard)
+    .filter((node) => node !== leader)
+    .map(named);
+  if (leader === null) return `no leader among ${listed.format(others)}`;
+  if (others.length === 0) return `leader ${named(leader)}, no followers`;
+  return `leader ${named(leader)}, ${plural(others.length, "follower")} ${listed.format(others)}`;
+}
+
+/** Say what matters most about all shards: keys that move, a hot key, or else how to go on. @param {ClusterState} state */
+export function headline({ shards, resharding }) {
+  const sum = (/** @type {"keys" | "rate"} */ field) => shards.reduce((all, each) => all + each[field], 0);
+  const percent = (/** @type {number} */ share) => `${Math.round(100 * share)}%`;
+  if (resharding?.is_done === false) return `Moving keys: ${resharding.moved.toLocaleString("en")} so far.`;
+  const hottest = shards.reduce((one, other) => (other.top_rate > one.top_rate ? other : one));
+  if (hottest.is_hot && hottest.top_rate > hottest.rate / 4)
+    return `The key ${spelled(hottest.top_key ?? "")} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
+  if (resharding !== null && resharding.keys > 0)
+    return `${resharding.moved.toLocaleString("en")} of ${counted(resharding.keys, "key")} moved (${percent(resharding.moved / resharding.keys)}).`;
+  return "Select a shard to look inside.";
+}

@@ -1,0 +1,117 @@
+// @ts-check
+/** Keyboard shortcuts. */
+import { isShortcut } from "../core/dom.js";
+import { quoted } from "../core/phrases.js";
+
+const click = (/** @type {string} */ id) => () => document.getElementById(id)?.click();
+const focus = (/** @type {string} */ id) => () => {
+  const field = document.getElementById(id);
+  field?.focus();
+  if (field instanceof HTMLInputElement) field.select();
+};
+
+/** Return the shortcuts of a page. @param {Page} page @returns {(KeyHelp & { run: Record<string, (key: string) => void> })[]} */
+export const keysOf = (page) => [
+  { keys: "Space", says: "Play or pause the run", run: { " ": click("play") } },
+  { keys: ". or →", says: "Step to the next event", run: { ".": click("step"), ArrowRight: click("step") } },
+  {
+    keys: ", or ←",
+    says: "Step back to the previous event",
+    run: { ",": click("step-back"), ArrowLeft: click("step-back") },
+  },
+  {
+    keys: "[ and ]",
+    says: "Jump to the previous or next election, crash, loss…",
+    run: { "[": click("jump-back"), "]": click("jump-on") },
+  },
+  { keys: "r", says: "Replay this moment", run: { r: () => void page.replayMoment() } },
+  { keys: "0", says: "Return to the latest moment", run: { 0: () => page.seek(null) } },
+  { keys: "w", says: "Type a value to write", run: { w: focus("value") } },
+  {
+    keys: "g",
+    says: "Get the key’s value: read it",
+    run: { g: () => void page.send(`read ${quoted(readKey())}`) },
+  },
+  {
+    keys: "k",
+    says: "Kill the selected node, or the leader",
+    run: {
+      k: () =>
+        void page.send(
+          `kill ${page.selected ?? ((page.store.shard && page.store.state?.leaders[0]) || "leader")}`,
+        ),
+    },
+  },
+  {
+    keys: "1 – 9",
+    says: "Select a node",
+    run: Object.fromEntries([..."123456789"].map((digit) => [digit, () => choose(page, digit)])),
+  },
+  {
+    keys: "Esc",
+    says: "Leave a field, clear the selection or close a panel",
+    run: { Escape: () => page.select(null) },
+  },
+  { keys: "Ctrl K or /", says: "Type a command", run: { "/": () => page.open("palette") } },
+  { keys: "t", says: "Switch between diagram and table", run: { t: () => page.open("table") } },
+  { keys: "s", says: "Open the space-time diagram", run: { s: click("tab-space-time") } },
+  { keys: "e", says: "List the events", run: { e: click("tab-events") } },
+  { keys: "l", says: "Open the ledger: where every write went", run: { l: () => page.open("ledger") } },
+  { keys: "d", says: "Switch between dark and light", run: { d: click("switch-theme") } },
+  { keys: "?", says: "Show this help", run: { "?": () => page.open("help") } },
+];
+
+/** Keys that repeat while held down. */
+const REPEATED = [".", ",", "ArrowLeft", "ArrowRight", "[", "]"];
+
+/** @param {Page} page @param {string} digit */
+function choose(page, digit) {
+  const { store } = page;
+  const node = Object.keys((store.showsAll ? store.whole : store.state)?.nodes ?? {})[Number(digit) - 1];
+  if (node) page.select(node);
+}
+
+function readKey() {
+  const field = document.getElementById("key");
+  return field instanceof HTMLInputElement && field.value.trim() ? field.value.trim() : "x";
+}
+
+/** True if single-key shortcuts are on. Remembered, because they get in the way of some assistive technology. */
+export const keysAreOn = {
+  get() {
+    try {
+      return localStorage.getItem("keys") !== "off";
+    } catch {
+      return true; // In another site's frame, storage may be blocked.
+    }
+  },
+  set: (/** @type {boolean} */ isOn) => localStorage.setItem("keys", isOn ? "on" : "off"),
+};
+
+/** Run the shortcut for a key, unless a field or a widget needs that key. @param {Page} page @param {KeyboardEvent} event */
+export function pressKey(page, event) {
+  const target = event.target instanceof Element ? event.target : document.body;
+  if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
+    event.preventDefault();
+    page.open("palette");
+    return;
+  }
+  if (isShortcut(event) || (event.repeat && !REPEATED.includes(event.key)) || !keysAreOn.get()) return;
+  if (event.key === "Escape" && target instanceof HTMLInputElement && !target.closest("dialog"))
+    return target.blur();
+  if (document.querySelector("dialog:modal")) return;
+  if (target.closest("input:not([type=radio]), textarea, select, dialog, [popover], [contenteditable]"))
+    return;
+  // Widgets that use the arrow keys themselves keep them.
+  if (
+    event.key.startsWith("Arrow") &&
+    target.closest("input, [role=tab], [role=slider], [role=listbox], [role=grid], [tabindex]:not(main)")
+  )
+    return;
+  // A focused button or link keeps Space; a radio button keeps its own keys.
+  if (event.key === " " && target.closest("button, a, summary, [role=button], input")) return;
+  const run = keysOf(page).find((entry) => event.key in entry.run)?.run[event.key];
+  if (run === undefined) return;
+  event.preventDefault();
+  run(event.key);
+}

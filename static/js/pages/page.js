@@ -1,0 +1,398 @@
+// @ts-check
+/**
+ * The page: connects the run to the widgets and owns their shared state: the selected node, refusals, keys
+ * and the theme. Rarely used parts (menus, palette, help, table) load on first use or once the page is idle
+ * (`preload.js`).
+ */
+import { byId, isShortcut, make, makeButton, offerTheme } from "../core/dom.js";
+import { connect } from "../core/connection.js";
+import { Diagram, stillness } from "../diagram/diagram.js";
+import { Narrator } from "../panels/narrator.js";
+import { Promises } from "../panels/promises.js";
+import { Transport } from "../panels/transport.js";
+import { nodeActions } from "../panels/node-actions.js";
+import { keysAreOn, keysOf, pressKey } from "./keys.js";
+import { Clock, Playback } from "../core/playback.js";
+import { hopAt, ofShard, paceOf, skinOf, Store } from "../core/store.js";
+
+const TOAST_MS = 7000;
+/** How often the clock and the narrator are updated during playback: each change costs a layout. */
+const WORDS_EVERY_MS = 90;
+/** A caption that would be gone sooner than this isn't shown. */
+const CAPTION_MS_MIN = 700;
+/** How far into a hop its still is taken. */
+const STILL_PART = 0.55;
+/** How long to wait before loading the timeline: it has nothing to show any sooner. */
+const TIMELINE_AFTER_MS = 1000;
+/** How long to wait before preloading the rest: by then the page has everything it needs to start. */
+const LATER_AFTER_MS = 4000;
+
+const store = new Store();
+const clock = new Clock();
+/** @type {{ change(): void }[]} */
+const panels = [];
+let isPaintAsked = false;
+let wordsAtMs = 0;
+/** `changeDue` is set from sending a command until its first change arrives; `paintDue`, until that change is painted. */
+let changeDue = false;
+let paintDue = false;
+
+// --- what the page offers its widgets -------------------------------------------------------------
+
+/** @type {Page} */
+const page = {
+  get diagram() {
+    return diagram;
+  },
+  store,
+  clock,
+  selected: null,
+  connection: connect({
+    keyframe(keyframe) {
+      store.takeKeyframe(keyframe);
+    },
+    frame(frame) {
+      const heard = store.sequence;
+      if (!store.takeFrame(frame)) page.connection.resync();
+      // The run also changes by itself. The response to a command starts with its acceptance.
+      if (
+        changeDue &&
+        frame.steps.some((step) => step.sequence > heard && step.name === "command.accepted")
+      ) {
+        changeDue = false;
+        paintDue = true;
+      }
+    },
+    status: showStatus,
+  }),
+  async send(...texts) {
+    for (const text of texts) {
+      if (!report(await page.command(text))) return false;
+    }
+    return true;
+  },
+  command(text) {
+    changeDue = true;
+    document.dispatchEvent(new CustomEvent("page:act"));
+    // A command given in the past starts a branch, so that the original run stays as it was.
+    return store.viewUs === null ? page.connection.command(text) : page.connection.branch(store.viewUs, text);
+  },
+  seek: (us) => playback.seek(us),
+  stepBy: (direction) => playback.stepBy(direction),
+  recall: () => playback.recall(),
+  async replayMoment() {
+    if (!(await playback.replayMoment())) say("There’s nothing to replay yet: write a value first.");
+  },
+  play: () => playback.play(),
+  pause: () => playback.pause(),
+  get isPlaying() {
+    return playback.isPlaying;
+  },
+  highlighted: null,
+  keepsLosses: false,
+  highlight(what) {
+    page.highlighted = what;
+    const changed =
+      store.steps.find((step) => step.sequence === what?.sequence)?.patches.map(([, path]) => path) ?? [];
+    const named = (/** @type {string} */ kind) =>
+      changed.filter((path) => path[0] === kind && path.length > 1).map((path) => String(path[1]));
+    need(import("../diagram/spotlight.js"), ({ light }) =>
+      light(
+        store.state,
+        what?.operation === undefined ? [] : [what.operation],
+        named("messages"),
+        named("nodes"),
+      ),
+    );
+    if (what?.node !== undefined) page.selected = what.node;
+    refresh();
+  },
+  why(sequence, operation) {
+    need(import("../panels/why.js"), (module) => module.openWhy(page, sequence, operation));
+  },
+  track(operation) {
+    need(import("../panels/track.js"), (module) => module.openTrack(page, operation));
+  },
+  playback(action, speed) {
+    void page.connection.playback(action, speed).then(report);
+  },
+  async restart(options) {
+    page.select(null);
+    document.querySelector(".side")?.scrollTo({ top: 0 });
+    return report(await page.connection.restart(options));
+  },
+  subject() {
+    if (store.state === null) return null;
+    if (page.selected !== null && store.state.nodes[page.selected]) return page.selected;
+    return store.state.leaders[0] ?? Object.keys(store.state.nodes)[0] ?? null;
+  },
+  select(node) {
+    page.selected = node;
+    refresh();
+  },
+  say,
+  report,
+  offers: () => true,
+  allows: () => true,
+  open(what) {
+    if (what === "palette") openPalette();
+    else if (what === "help")
+      need(import("../panels/help.js"), (module) => module.openHelp(page, keysOf(page), keysAreOn));
+    else if (what === "ledger") need(import("../panels/ledger.js"), (module) => module.toggleLedger(page));
+    else need(import("../panels/table.js"), (module) => module.toggleTable(page));
+  },
+  judge(promise) {
+    need(import("../panels/evidence.js"), (module) => module.openEvidence(page, promise));
+  },
+  nodeActions(node) {
+    const { state } = store;
+    const usual = nodeActions(store, node);
+    return (state?.nodes[node] && skinOf(state)?.nodeActions(state, node, usual)) ?? usual;
+  },
+  menu(title, actions, at) {
+    need(import("../panels/menus.js"), (module) => module.openMenu(page, title, actions, at));
+  },
+};
+
+const playback = new Playback(store, clock, page.connection, report);
+const diagram = new Diagram(byId("diagram"), {
+  redraw,
+  choose(target, at, element) {
+    if (target.kind === "shard") return store.showShard(target.id);
+    if (target.kind === "node") page.select(target.id);
+    need(import("../panels/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
+  },
+});
+const transport = new Transport(page);
+const narrator = new Narrator(page);
+panels.push(transport, narrator, new Promises(page));
+
+/** @param {Answer} answer */
+function report(answer) {
+  if (!answer.ok) say(answer.error?.says ?? "The server refused this without giving a reason.", "bad");
+  return answer.ok;
+}
+
+/** Show a sentence for a few seconds. @param {string} sentence @param {Tone} [tone] */
+function say(sentence, tone = "info") {
+  const toasts = byId("toasts");
+  const same = [...toasts.children].find((toast) => toast.firstElementChild?.textContent === sentence);
+  same?.remove();
+  const toast = make("div", { "data-tone": tone }, make("p", {}, sentence));
+  toast.append(makeButton("×", () => toast.remove(), { className: "", "aria-label": "Dismiss" }));
+  toasts.append(toast);
+  while (toasts.childElementCount > 3) toasts.firstElementChild?.remove();
+  setTimeout(() => toast.remove(), TOAST_MS);
+}
+
+/** Use a part of the page once it has loaded. @template Part @param {Promise<Part>} part @param {(part: Part) => unknown} use */
+function need(part, use) {
+  const missing = () =>
+    say("Couldn’t load this panel: the server isn’t responding. Reload the page when it’s back.", "bad");
+  void part.then(use, missing);
+}
+
+let trouble = "";
+
+/** @param {ConnectionStatus} status @param {string} says */
+function showStatus(status, says) {
+  trouble = status === "open" ? "" : says;
+  document.body.dataset.connection = status;
+  showBanner();
+}
+
+/** Show the connection problem, or else the server's notice about the room. */
+function showBanner() {
+  const banner = byId("banner");
+  const says = trouble || store.notice;
+  banner.hidden = says === "";
+  banner.classList.toggle("notice", trouble === "");
+  if (banner.dataset.says === says) return;
+  banner.dataset.says = says;
+  banner.replaceChildren(says);
+  if (document.body.dataset.connection === "closed")
+    banner.append(
+      " ",
+      makeButton("Reload", () => location.reload()),
+    );
+}
+
+// --- painting -------------------------------------------------------------------------------------
+
+let run = store.run;
+let hasShards = false;
+let hasSkins = false;
+store.subscribe(() => {
+  if (store.newest?.run?.words && !hasSkins) {
+    hasSkins = true;
+    need(import("../systems/skin/skin.js"), refresh);
+  }
+  if (store.showsAll && !hasShards) {
+    hasShards = true;
+    need(import("../panels/shard-view.js"), ({ Shards }) => {
+      panels.push(new Shards(page));
+      refresh();
+    });
+  }
+  clock.follow(store, performance.now());
+  if (store.run !== run) {
+    run = store.run;
+    // The selection belongs to the previous run: the new one may not have that node.
+    if (page.highlighted !== null) page.highlight(null);
+  }
+  refresh();
+});
+
+/** Open the palette, with everything typed while it was loading. */
+function openPalette() {
+  let typed = "";
+  const keep = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key.length !== 1 || isShortcut(event)) return;
+    typed += event.key;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  addEventListener("keydown", keep, { capture: true });
+  const module = import("../panels/palette.js").finally(() =>
+    removeEventListener("keydown", keep, { capture: true }),
+  );
+  need(module, ({ openPalette: open }) => open(page, typed));
+}
+
+/** Update every panel now, and the diagram at the next paint. */
+function refresh() {
+  if (page.selected !== null && store.whole && !store.whole.nodes[page.selected]) page.selected = null;
+  for (const panel of panels) panel.change();
+  showBanner();
+  redraw();
+}
+
+function redraw() {
+  if (isPaintAsked) return;
+  isPaintAsked = true;
+  requestAnimationFrame(paint);
+}
+
+/** Return the state without its lost marks, as it looks before anyone notices the loss. @param {ClusterState} state @returns {ClusterState} */
+function withoutLosses(state) {
+  const operations = Object.entries(state.operations).map(([id, operation]) => [
+    id,
+    { ...operation, lost: false, lost_because: null },
+  ]);
+  return { ...state, operations: Object.fromEntries(operations) };
+}
+
+/** Return whether a hop passes too fast to read its caption. @param {MomentState} hop */
+function isBrief(hop) {
+  const lastsMs = (hop.until_us - hop.from_us) / 1000 / store.rateIn(hop);
+  return page.isPlaying && lastsMs < CAPTION_MS_MIN;
+}
+
+/** Return whether a hop happens in the shard that's shown. @param {MomentState} hop @param {ClusterState} state */
+const isHere = ({ shard, place }, state) =>
+  shard === null ? place[0] in state.nodes : shard === store.shard;
+
+/** Return the one picture that stands for a whole hop, for visitors who have turned animations off. @param {ClusterState} state @param {MomentState} hop */
+function stillOf(state, hop) {
+  const timeUs = hop.from_us + STILL_PART * (hop.until_us - hop.from_us);
+  const later = store.stateAt(timeUs);
+  // Another key moment may begin before that.
+  return { state: later?.moment === state.moment ? ofShard(later, store.shard) : state, timeUs };
+}
+
+/** @param {number} atMs */
+function paint(atMs) {
+  isPaintAsked = false;
+  if (store.newest === null) return;
+  const timeUs = playback.read(atMs);
+  const state = /** @type {ClusterState} */ (store.state);
+  const hop = hopAt(state.moment, timeUs);
+  const told =
+    hop === null || isBrief(hop) || !isHere(hop, state) || (page.keepsLosses && hop.tone === "bad")
+      ? null
+      : hop;
+  const shown = told !== null && stillness.matches ? stillOf(state, told) : { state, timeUs };
+  if (store.showsAll) diagram.drawOverview(/** @type {ClusterState} */ (store.whole));
+  else
+    diagram.draw(
+      page.keepsLosses || page.delaysLosses ? withoutLosses(shown.state) : shown.state,
+      page.selected,
+      shown.timeUs,
+      told,
+    );
+  if (!page.isPlaying || atMs - wordsAtMs >= WORDS_EVERY_MS) {
+    wordsAtMs = atMs;
+    const rate = store.rateIn(hopAt(paceOf(state), timeUs));
+    transport.tick(timeUs, rate);
+    narrator.tick(timeUs, atMs, rate, diagram.told?.text);
+  }
+  if (paintDue) {
+    paintDue = false;
+    performance.mark("painted");
+  }
+  if (page.isPlaying) redraw();
+}
+
+// --- header and theme -----------------------------------------------------------------------------
+
+// Repaint everything that was painted in the old theme's colours, even while the past is shown.
+offerTheme(refresh);
+document.addEventListener("keydown", (event) => pressKey(page, event));
+document.getElementById("open-help")?.addEventListener("click", () => page.open("help"));
+document.getElementById("open-palette")?.addEventListener("click", () => page.open("palette"));
+document
+  .getElementById("open-share")
+  ?.addEventListener("click", () => need(import("../panels/share.js"), (module) => module.openShare(page)));
+if (location.search !== "" && document.body.dataset.page === "play")
+  need(import("./opening.js"), (module) => module.openAddress(page));
+
+// Load the timeline and the legend once the cluster is on screen.
+setTimeout(() => {
+  need(import("../panels/timeline.js"), (module) => panels.push(new module.Timeline(page)));
+  const legend = /** @type {HTMLElement | null} */ (document.querySelector(".legend"));
+  if (legend !== null) need(import("../diagram/legend.js"), ({ explainMarks }) => explainMarks(legend, page));
+}, TIMELINE_AFTER_MS);
+
+// Load the dock when one of its tabs is focused.
+const dockTabs = byId("dock-tabs");
+/** @type {import("../dock/dock.js").Dock | null} */
+let dock = null;
+const theDock = () =>
+  import("../dock/dock.js").then(({ Dock }) => {
+    if (dock === null) panels.push((dock = new Dock(page, dockTabs, byId("dock"))));
+    return dock;
+  });
+dockTabs?.addEventListener("focusin", () => need(theDock(), () => {}), { once: true });
+dockTabs?.addEventListener("click", (event) => {
+  const name =
+    event.target instanceof Element ? event.target.closest("[role=tab]")?.getAttribute("data-tab") : null;
+  if (name && dockTabs.checkVisibility()) need(theDock(), (made) => made.toggle(name));
+});
+
+// Load the explanations of operations on the first hover, touch or focus.
+for (const kind of ["pointerover", "focusin"]) {
+  document.addEventListener(
+    kind,
+    () => need(import("../panels/provenance.js"), (module) => module.explain(page)),
+    { once: true },
+  );
+}
+
+// --- what this page has besides -------------------------------------------------------------------
+
+/** @type {Record<string, () => Promise<{ Panel: new (page: Page) => { change(): void } }>>} */
+const PANELS = {
+  home: () => import("./home.js"),
+  lesson: () => import("../lessons/lesson.js"),
+  real: () => import("./real/real.js"),
+  embed: () => import("./embed.js"),
+  replay: () => import("./replay.js"),
+};
+const { Panel } = await (
+  PANELS[document.body.dataset.page ?? ""] ?? (() => import("../panels/controls.js"))
+)();
+panels.push(new Panel(page));
+refresh();
+// A recording already contains everything.
+if (document.body.dataset.page !== "replay")
+  setTimeout(() => need(import("./preload.js"), () => {}), LATER_AFTER_MS);

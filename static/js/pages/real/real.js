@@ -1,0 +1,129 @@
+// @ts-check
+/** The page of real servers: the playground's controls, with commands that go to the servers themselves. */
+import { request } from "../../core/connection.js";
+import { byId, make, setText } from "../../core/dom.js";
+import { Panel as Controls } from "../../panels/controls.js";
+import { Twin } from "./twin.js";
+
+/** Commands that menus don't offer here, because only the simulator has them. */
+const SIMULATED = /^(add|remove|cas|loss|drop|delay|duplicate|deliver|set (flush|apply|clock)) /;
+
+export class Panel {
+  /** The request that the servers are working on, in words. */
+  #doing = "";
+  /** @type {RealState | undefined} */
+  #shown;
+  #run = -1;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    page.offers = (text) => this.#isLive && !SIMULATED.test(text);
+    page.command = (text) => this.#command(text);
+    const { restart } = page;
+    page.restart = async (options) =>
+      options.scenario
+        ? restart(options)
+        : page.report({ ok: false, error: { says: "Only the simulator can change that setting." } });
+    this.controls = new Controls(page);
+    this.twin = new Twin(page);
+    const save = async (/** @type {string} */ name, /** @type {string} */ room) =>
+      (await import("../../panels/share.js"))
+        .download(name, room)
+        .catch(({ message }) => page.say(message, "bad"));
+    const actions = {
+      "start-servers": () => this.#start(),
+      "stop-servers": () => this.#ask("stop", "", "stopping…").then(page.report),
+      "play-recording": () => page.restart({ scenario: byId("servers").dataset.recording }),
+      "save-recording": () => save("recording.jsonl", "real"),
+      "save-case": () => save("case.yaml", "twin"),
+    };
+    for (const [id, act] of Object.entries(actions))
+      document.getElementById(id)?.addEventListener("click", act);
+    const wanted = location.hash.slice(1).replace("raft", "etcd");
+    for (const option of byId("servers").querySelectorAll("option"))
+      option.selected ||= option.value === wanted;
+  }
+
+  get #isLive() {
+    return this.page.store.newest?.real?.is_live ?? false;
+  }
+
+  /** @param {string} action @param {string} body @param {string} doing @returns {Promise<Answer & { scenario?: string }>} */
+  async #ask(action, body, doing) {
+    this.#doing = doing;
+    this.change();
+    try {
+      return await (await request(`real/${action}`, { method: "POST", body })).json();
+    } catch {
+      return {
+        ok: false,
+        error: { says: "The server didn’t answer, so this may or may not have happened." },
+      };
+    } finally {
+      this.#doing = "";
+      this.change();
+    }
+  }
+
+  async #start() {
+    if (this.#doing.startsWith("starting")) return;
+    const [{ value, text }] = /** @type {HTMLSelectElement} */ (byId("real-system")).selectedOptions;
+    const { error, scenario } = await this.#ask("start", value, `starting ${text}…`);
+    setText(byId("real-problem"), error?.says ?? "");
+    if (scenario) await this.page.restart({ scenario });
+  }
+
+  /** @param {string} text */
+  #command(text) {
+    const { page } = this;
+    if (!this.#isLive) return page.connection.command(text); // The room says why it refuses.
+    // Real servers have only a present.
+    page.seek(null);
+    page.play();
+    return this.#ask("command", text, `${text}…`);
+  }
+
+  change() {
+    const { store } = this.page;
+    const [real, isLive] = [store.state?.real, this.#isLive];
+    if (store.newest === null) return;
+    if (store.run !== this.#run) this.#begin();
+    if (isLive) store.follows = store.viewUs !== null; // Only the past can be shown in slow motion.
+    document.body.classList.toggle("is-live", isLive);
+    setText(byId("real-status"), this.#doing || (isLive ? "running on this machine" : "a recording"));
+    setText(
+      byId("beliefs-title"),
+      isLive ? "What each server believes" : "What each server believed while it ran",
+    );
+    const start = document.getElementById("start-servers");
+    start?.classList.toggle("primary", !isLive);
+    if (start) setText(start, isLive ? "Start over" : "Start");
+    if (real !== undefined && real !== this.#shown) show(real, Object.keys(store.newest.nodes));
+    this.#shown = real;
+    this.controls.change();
+    this.twin.change();
+  }
+
+  #begin() {
+    const { page } = this;
+    this.#run = page.store.run;
+    // After a restart of the server, the room can come back with a simulated run.
+    if (!page.store.newest?.real) return byId("play-recording").click();
+    page.playback(this.#isLive ? "steady" : "follow");
+    /** @type {HTMLDetailsElement} */ (byId("sight")).open = !this.#isLive;
+  }
+}
+
+/** @param {RealState} real @param {string[]} nodes */
+function show(real, nodes) {
+  setText(byId("real-title"), `Real ${real.server}`);
+  for (const name of /** @type {const} */ (["seen", "inferred", "unseen"]))
+    byId(`sight-${name}`).replaceChildren(...real[name].map((sentence) => make("li", {}, sentence)));
+  byId("belief-list").replaceChildren(
+    ...nodes.map((node) => {
+      const { says = `${node}: no answer`, truth = "" } = real.beliefs[node] ?? {};
+      return make("li", {}, says, " ", truth && make("mark", {}, `In fact: ${truth}`));
+    }),
+  );
+}

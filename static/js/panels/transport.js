@@ -1,0 +1,79 @@
+// @ts-check
+/** The playback bar: play and pause, the clock and the speed. */
+import { byId, setText } from "../core/dom.js";
+import { seconds } from "../core/store.js";
+import { set } from "../diagram/svg.js";
+
+/** The most switches to name in the label of a modified run. */
+const NAMED_MAX = 3;
+const PLAY_SIGN = "M2,0.5L11,6L2,11.5z";
+const PAUSE_SIGN = "M2,0.5h3v11h-3zM7.5,0.5h3v11h-3z";
+
+export class Transport {
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    byId("play").addEventListener("click", () => (page.isPlaying ? page.pause() : page.play()));
+    byId("step").addEventListener("click", () => page.stepBy(1));
+    byId("step-back").addEventListener("click", () => page.stepBy(-1));
+    const follow = byId("follow");
+    follow.addEventListener("click", () => page.playback(page.store.follows ? "steady" : "follow"));
+    const speed = /** @type {HTMLSelectElement} */ (byId("speed"));
+    speed.addEventListener("change", () => page.playback("speed", Number(speed.value)));
+    byId("show-table").addEventListener("click", () => page.open("table"));
+    document.getElementById("show-ledger")?.addEventListener("click", () => page.open("ledger"));
+  }
+
+  /** Update after every change of the run. */
+  change() {
+    const { store, isPlaying } = this.page;
+    showTransport(store, isPlaying);
+    setText(byId("seed"), `seed ${store.start.seed}`);
+    const title = document.getElementById("system-title");
+    setText(title, store.state?.run.title ?? title?.dataset.otherwise ?? "");
+    if (store.viewUs !== null || !isPlaying) setText(byId("time"), seconds(store.shownUs));
+    if (store.state) showModified(store.state.run.modified);
+  }
+
+  /** Update the clock. @param {number} timeUs @param {number} rate virtual seconds per real second */
+  tick(timeUs, rate) {
+    const { store, isPlaying } = this.page;
+    setText(byId("time"), seconds(timeUs));
+    showPace(store, isPlaying ? rate : store.speed);
+  }
+}
+
+/** Show the state of playback in the transport bar. @param {import("../core/store.js").Store} store @param {boolean} isPlaying */
+export function showTransport(store, isPlaying) {
+  setText(byId("play-words"), isPlaying ? "Pause" : "Play");
+  set(byId("play"), { "aria-label": isPlaying ? "Pause playback" : "Play" });
+  set(byId("play-sign"), { d: isPlaying ? PAUSE_SIGN : PLAY_SIGN });
+  byId("follow").setAttribute("aria-pressed", String(store.follows));
+  setText(byId("count"), `${(store.sequence + 1).toLocaleString("en")} events`);
+  const select = /** @type {HTMLSelectElement} */ (byId("speed"));
+  const value = String(store.speed);
+  if (select.value === value) return;
+  if (![...select.options].some((option) => option.value === value))
+    select.add(new Option(`${value}×`, value));
+  select.value = value;
+}
+
+/** Say beside the clock when playback leaves its usual speed. @param {import("../core/store.js").Store} store @param {number} rate virtual seconds per real second */
+export function showPace({ speed, isRealTime }, rate) {
+  const times = (/** @type {number} */ factor) =>
+    `${factor.toLocaleString("en", { maximumSignificantDigits: 2 })}×`;
+  const slowed = rate < speed ? `${rate.toPrecision(rate < 0.1 ? 1 : 2)}×` : "";
+  const real = rate < 1 ? `${times(1 / rate)} slower` : rate > 1 ? `${times(rate)} faster` : "real time";
+  byId("pace").classList.toggle("real", isRealTime);
+  setText(byId("pace"), isRealTime ? real : slowed);
+}
+
+/** Warn on every page that safety switches are off. @param {string[]} modified the safety switches that are off */
+function showModified(modified) {
+  const badge = document.getElementById("modified");
+  if (badge === null) return;
+  badge.hidden = modified.length === 0;
+  const named = modified.slice(0, modified.length > NAMED_MAX ? NAMED_MAX - 1 : NAMED_MAX);
+  const more = modified.length - named.length;
+  setText(badge, `⚠ Modified: ${named.join(", ")}${more > 0 ? ` and ${more} more` : ""} off`);
+}
