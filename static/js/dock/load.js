@@ -152,6 +152,7 @@ const latencyChart = (kind) => ({
     p50_us === null
       ? [["", "none answered"]]
       : [
+          ["heat", `few to many ${kind}s`],
           ["p50", wording.of(`50% ≤ ${roughly(p50_us)}`)],
           ["p99", wording.of(`99% ≤ ${roughly(p99_us)}`)],
         ],
