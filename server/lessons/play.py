@@ -58,6 +58,7 @@ class LessonPlay(Run):
         self._digests = digests_of(library.scenes, lesson)
         blocks = (block for each in lesson.steps for block in each.blocks)
         self._has_gauges = any(isinstance(block, Focus) and block.gauge != "none" for block in blocks)
+        self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
         super().__init__(scenario=self.opening.scenario, scenario_id=self.opening.scene)
         self.before = self._play_before(lesson, step)
         """Plays everything that leads up to the step, yielding after each event."""
@@ -75,6 +76,9 @@ class LessonPlay(Run):
             before = self.state.get("gauges")
             if (gauges := read_gauges(before, event, self.simulation)) != before:
                 self._steps[-1]["patches"].append(self.picture.amend(["gauges"], gauges))
+
+    def _first_names(self) -> dict[str, str]:
+        return self._names
 
     def _captions(self, event: Event) -> Hop | None:
         if self._subtitles is None or self.session.act is None:

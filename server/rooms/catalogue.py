@@ -14,10 +14,11 @@ from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.requests import LessonRequest, Plan, plan
+from server.run.calm import calm_scenario
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
 from server.run.scenario import Scenario, check_seed
-from server.run.start import OWN, Start
+from server.run.start import CALM, OWN, Start
 from server.run.twin import TWIN, Twin
 from server.sharing.exchange import own_scenario
 from server.systems import SYSTEMS, TEXTBOOK, system_named
@@ -66,6 +67,8 @@ class Catalogue:
     def _scenario(self, start: Start) -> Scenario:
         if start.scenario is None:
             return Scenario(version=start.version)
+        if start.scenario == CALM:
+            return calm_scenario(start.version)
         if start.scenario == OWN:
             if start.file is None:
                 raise CommandRefused("This run wasn't started from your own scenario file.")

@@ -157,6 +157,7 @@ class Rooms:
         start = first_start or self.first_start
         room = Room(key, start, self.catalogue.start_run(start), self.limits, wall=wall, seen_at=wall)
         room.number, room.notice, room.is_stand_in = self._take_number(), problem, problem is not None
+        room.skip_opening()
         if problem is None:
             self.keeper.keep(room, lambda: self.store.begin(room.stored()))
         return room
@@ -353,6 +354,7 @@ class Rooms:
         room.number = room.asked = self._take_number()
         room.speed, room.skips_idle, room.follows = old.speed, old.skips_idle, old.follows
         room.tabs = old.tabs
+        room.skip_opening()
         for tab in room.tabs.values():
             tab.start_anew()
             self._watching[tab.connection] = room

@@ -19,11 +19,13 @@ from server.rooms.rate_limit import Bucket, Pace
 from server.rooms.slices import Slice
 from server.rooms.storage import StoredRoom
 from server.run.branches import Branches, TimedCommand
+from server.run.calm import settle
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import BranchFrame, Frame, Keyframe, Narrated, StepFrame
 from server.run.hops import Hop, hop_at, pace
 from server.run.replay import play_again
-from server.run.start import Start
+from server.run.run import Run
+from server.run.start import CALM, Start
 
 MICROSECONDS = 1_000_000
 """In one second."""
@@ -224,6 +226,12 @@ class Room:
         self.checkpoints = Checkpoints(spacing, self.limits.events_kept + spacing)
 
     # --- time ---
+
+    def skip_opening(self) -> None:
+        """Take a new run to where it's first shown. A calm start has already done its write by then."""
+        if self.start.scenario == CALM and isinstance(self.run, Run):
+            settle(self.run)
+            self.told_at_us = self.run.now_us
 
     def owe(self, wall: float) -> None:
         """Set how far the run should get by `wall`. A limit keeps the run from jumping after a server

@@ -367,6 +367,8 @@ class RunFacts(TypedDict):
     seed: int
     modified: list[str]
     """The safety switches that are off."""
+    names: NotRequired[dict[str, str]]
+    """What to call the clients that have a name: `Ann`, `the shop`, or `you` for the only one in use."""
     title: NotRequired[str]
     """Under a preset: the system's name, as people write it."""
     words: NotRequired[dict[str, str]]
@@ -387,6 +389,8 @@ class MomentState(TypedDict):
     shard: int | None
     """The shard that it's about; `None` if it's about a whole machine."""
     text: str
+    named: NotRequired[str]
+    """The same with the clients' names instead of their numbers, if that differs."""
     tone: Literal["info", "good", "bad", "vote"]
     place: list[str]
     """Nodes and clients: one for what happens there, two or more for the messages between them."""

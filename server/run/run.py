@@ -40,6 +40,7 @@ from server.language.facts import Facts
 from server.narration import Narrator, Telling, course, describe
 from server.narration.words import joined
 from server.run.branches import TimedCommand
+from server.run.calm import begins_calmly
 from server.run.document import ConfigurationState
 from server.run.feed import Feed
 from server.run.fetching import FetchPicture
@@ -48,6 +49,7 @@ from server.run.hops import Hop
 from server.run.meter import Meter
 from server.run.moments import Moments
 from server.run.moments.fetching import FetchMoments
+from server.run.moments.names import YOU, involves_other_client
 from server.run.moments.streaming import StreamingMoments
 from server.run.pacing import Pacer, slowest
 from server.run.scenario import Scenario, ScriptPlayer
@@ -486,6 +488,8 @@ class Run:
         if type(event) in _LASTING:
             self._lasting[event.sequence] = event
         patches = self.picture.observe(event)
+        if event.sequence == 0 and (names := self._first_names()):
+            patches = [*patches, self.picture.amend(["run", "names"], names)]
         telling = self.narrator.tell(event)  # Reads the judges' model as it was before the event.
         if self.feed is not None:
             patches = patches + self.feed.amend(self.picture, event)
@@ -526,6 +530,11 @@ class Run:
         if self.picture.state["shards"] and hasattr(event, "shard"):
             self._steps[-1]["shard"] = event.shard
 
+    def _first_names(self) -> dict[str, str]:
+        """Return the names that clients have when the run begins."""
+        is_alone = self.simulation.settings.clients == 1 or begins_calmly(self.scenario, self.scenario_id)
+        return {"1": YOU} if is_alone else {}
+
     def _captions(self, event: Event) -> Hop | None:
         """Return the captions to show after an event."""
         return self.moments.hop
@@ -534,7 +543,7 @@ class Run:
         """Return a key moment in the system's words."""
         return hop and {
             **hop,
-            "text": self.system.wording.say(hop["text"]),
+            **{field: self.system.wording.say(hop[field]) for field in ("text", "named") if field in hop},
             "then": self._reworded(hop["then"]),
         }
 
@@ -556,6 +565,8 @@ class Run:
         patches = []
         if isinstance(event, CommandAccepted):
             patches.append(self.picture.amend(["command"], print_command(event.command)))
+            if self.state["run"].get("names") == {"1": YOU} and involves_other_client(event.command):
+                patches.append(self.picture.amend(["run", "names"], {}))
             if isinstance(load := event.command, StartLoad) and load.burst_us is None:
                 path = ["clients", load.client, "load_commands", load.operation_kind]
                 patches.append(self.picture.amend(path, print_command(load)))

@@ -9,6 +9,8 @@ from server.systems.versions import VERSION
 
 OWN = "own"
 """The value of `Start.scenario` for a scenario that the visitor supplied."""
+CALM = "calm-start"
+"""The value of `Start.scenario` for a cluster with x=1 on every node, under any settings: see `calm.py`."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,7 +22,7 @@ from server.rooms.catalogue import Catalogue, describe_language
 from server.rooms.registry import Rooms
 from server.rooms.room import StillLoading
 from server.rooms.storage import Storage
-from server.run.start import Start
+from server.run.start import CALM, Start
 from server.run.track import TrackFrame
 from server.web import experiments, lessons, pages, progress, real, reviews, sharing, static_files, systems
 from server.web.gate import Gate
@@ -45,8 +45,8 @@ COMPRESSED = [
     "text/javascript",
     "text/markdown",
 ]
-FIRST_SCENARIO = "living-cluster"
-"""The run that new visitors see: a running cluster with light traffic."""
+FIRST_SCENARIO = CALM
+"""The run that new visitors see."""
 
 
 def open_rooms(storage: Storage, catalogue: Catalogue) -> Rooms:

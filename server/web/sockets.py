@@ -20,7 +20,7 @@ from server.rooms.room import Delivery
 from server.web import lessons, protocol
 from server.web.gate import is_from_here
 from server.web.turns import share_sockets
-from server.web.visitors import COOKIE, OWN_ROOMS, UNKNOWN_ROOM, Visitors
+from server.web.visitors import COOKIE, FIRST_STARTS, UNKNOWN_ROOM, Visitors
 
 log = logging.getLogger(__name__)
 
@@ -114,7 +114,7 @@ class Sockets:
             key = self.visitors.key(cookie, page)
             if key is None:
                 raise CommandRefused(UNKNOWN_ROOM)
-            first_start = OWN_ROOMS.get(page) if isinstance(page, str) else None
+            first_start = FIRST_STARTS.get(page) if isinstance(page, str) else None
             self.deliver(self.rooms.open(key, connection, first_start))
         except CommandRefused as problem:
             says = {"says": str(problem)}

@@ -35,6 +35,8 @@ OWN_ROOMS: dict[str, Start | None] = {
 }
 """Pages that get their own room, so that they leave the visitor's main run alone, and the run that each
 starts with. `None` is the run that new visitors see."""
+FIRST_STARTS = {**OWN_ROOMS, "embed": Start(scenario="living-cluster")}
+"""The same for all pages. An embed gets its room from its token, and has traffic because nobody drives it."""
 UNKNOWN_ROOM = "The server doesn't know this room. Reload the page to get a new one."
 
 

@@ -15,6 +15,7 @@ from server.guarantees import Finding
 from server.narration.fetching import ERRORS, decision
 from server.narration.words import entry_text, listed
 from server.run.moments import Moments
+from server.run.moments.names import Sentence
 from server.run.moments.operations import CONFIRMING, COPYING, SAVING
 from server.run.moments.teller import CRASH_US
 
@@ -82,7 +83,7 @@ class FetchMoments(Moments):
             place, until_us = [event.leader or CONTROLLER], event.at_us + self._scaled(CRASH_US)
             self._show(event, telling.plain, place, until_us, tone=telling.tone, is_about_cluster=True)
 
-    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
+    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> Sentence:
         if message.outcome in ERRORS:
             return f"{node} answers {ERRORS[message.outcome]}."
         if message.outcome == "ok" and operation["kind"] == "read":

@@ -18,8 +18,9 @@ from server.cluster.phrases import assignment, mention
 from server.language.facts import replicas_of
 from server.narration.standbys import ANSWERS
 from server.run.hops import Hop
+from server.run.moments.names import Naming, Sentence
 from server.run.moments.teller import HOLD_US, LOSS_US, Teller
-from server.run.moments.words import ending, noun_of, request_of, some, verb_for, writes_of
+from server.run.moments.words import ending, noun_of, request_of, some, unanswered, verb_for, writes_of
 
 BURST_US = 300_000
 """Operations of the same kind that start closer together than this pass at normal speed."""
@@ -34,8 +35,11 @@ ASKING, SAVING, COPYING, CONFIRMING, ANSWERING = range(1, 6)
 
 
 _ASKS_AGAIN = {
-    "names": ("asks {} again, because that address is cached", "looks the leader up again, and finds {}"),
-    "proxy": ("asks {} again, through its proxy", "asks {}, through its proxy"),
+    "names": (
+        "{asks} {node} again, because that address is cached",
+        "{looks} the leader up again, and {finds} {node}",
+    ),
+    "proxy": ("{asks} {node} again, through {its} proxy", "{asks} {node}, through {its} proxy"),
 }
 """Another attempt at the same node and at a different one, for each `discovery` that has only one address."""
 
@@ -147,10 +151,16 @@ class OperationMoments(Teller):
     def _on_read_deferred(self, event: events.ReadDeferred) -> None:
         if (operation := self._followed(event.operation)) is None:
             return
-        node, reader = event.node, f"client {operation['client']}"
-        because = {
+        node = event.node
+
+        def for_session(name: Naming) -> str:
+            reader = name(operation["client"])
+            knows = f"{reader.name} {reader.verb('know')}"
+            return f"{node} is missing a write that {knows} about, so the read waits."
+
+        because: dict[str, Sentence] = {
             "proof": f"{node} first checks with a majority that it still leads.",
-            "session": f"{node} is missing a write that {reader} knows about, so the read waits.",
+            "session": for_session,
             "leader": f"{node} checks with the leader before it answers.",
             "staleness": f"{node} isn't sure its data is fresh enough, so it waits.",
             "commit": f"{node} waits until what it would show is committed.",
@@ -170,19 +180,20 @@ class OperationMoments(Teller):
         if operation["returned_us"] == operation["called_us"]:
             self.hop = None  # It only prepared the scene.
             return
-        who = f"Client {event.client}"
         is_ok = event.outcome == "ok"
-        text, tone = ending(who, operation), "good" if is_ok else "bad"
         late = self._lacking(operation) if is_ok and operation["index"] is not None else []
-        if late:
+        because = "too few replicas are in sync" if self._too_few_for == event.operation else ""
+
+        def sentence(name: Naming) -> str:
+            who = name(event.client)
+            if not late:
+                return ending(who, operation, because)
             # The caption is still read when they get it, so it must stay true.
-            have = verb_for("have", late)
-            text = f"{who} gets its OK before {some(late, 'some nodes')} {have} {noun_of(operation)}."
-        elif operation["stale"]:
-            tone = "bad"
-        elif event.outcome == "failed" and self._too_few_for == event.operation:
-            text = f"{text.removesuffix('.')}: too few replicas are in sync."
-        self._show(event, text, [event.client], event.at_us + self._scaled(HOLD_US), tone=tone)
+            others = f"{some(late, 'some nodes')} {verb_for('have', late)}"
+            return f"{who.does('get')} {who.its} OK before {others} {noun_of(operation)}."
+
+        tone = "good" if is_ok and not operation["stale"] else "bad"
+        self._show(event, sentence, [event.client], event.at_us + self._scaled(HOLD_US), tone=tone)
 
     # --- messages -----------------------------------------------------------------------------------
 
@@ -198,7 +209,7 @@ class OperationMoments(Teller):
             case ClientRequest(operation=number):
                 operation = self._followed(number)
                 if operation is not None and not self._keeps_retrying(operation):
-                    text = f"Client {event.source} {self._asking(event.target, operation)}."
+                    text = self._asking(event.target, operation)
                     self._phase, self._asked, self._asked_us = ASKING, event.target, event.at_us
                     self._show(event, text, [event.source, event.target], event.arrives_at_us)
             case ClientReply() as message:
@@ -211,12 +222,19 @@ class OperationMoments(Teller):
             case _:
                 pass
 
-    def _asking(self, node: str, operation: Mapping[str, Any]) -> str:
-        if operation["attempts"] == 1:
-            return f"asks {node} {request_of(operation)}"
-        usual = ("asks {} again", "asks {} instead")
+    def _asking(self, node: str, operation: Mapping[str, Any]) -> Sentence:
+        usual = ("{asks} {node} again", "{asks} {node} instead")
         same, other = _ASKS_AGAIN.get(self._state["settings"]["discovery"], usual)
-        return (same if node == self._asked else other).format(node)
+        again = same if node == self._asked else other
+
+        def sentence(name: Naming) -> str:
+            who = name(operation["client"])
+            if operation["attempts"] == 1:
+                return f"{who.does('ask')} {node} {request_of(operation)}."
+            verbs = {"asks": who.does("ask"), "looks": who.does("look"), "finds": who.verb("find")}
+            return f"{again.format(node=node, its=who.its, **verbs)}."
+
+        return sentence
 
     def _on_copy_sent(self, event: events.MessageSent, message: AppendEntries) -> None:
         operation = self._followed(self._operation)
@@ -297,8 +315,9 @@ class OperationMoments(Teller):
             voters = self._voters
             more = len(voters) // 2 if policy == "quorum" else len(voters) - 1
             awaited = {"nodes": [name for name in voters if name != node], "more": more}
+        text: Sentence
         if message is not None and message["operation"] == operation["id"]:
-            text = f"{event.target} is dead, so nobody answers client {operation['client']}."
+            text = unanswered(event.target, operation["client"])
             place = [event.target]
         elif awaited is not None:
             place = [name for name in awaited["nodes"] if not self._reaches(node, name)]
@@ -319,7 +338,7 @@ class OperationMoments(Teller):
         own = self._state["nodes"].get(leader, {}).get("settings", {})
         return policy_and_level({**self._state["settings"], **own}, operation["replication"])
 
-    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
+    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> Sentence:
         """Say what a node answers, and which rule allows it to."""
         noun, key = noun_of(operation), operation["key"]
         if message.outcome == "refused":
@@ -327,7 +346,8 @@ class OperationMoments(Teller):
                 return f"{node} isn't the leader and doesn't know who is."
             if self._state["settings"]["discovery"] in _ASKS_AGAIN:
                 return f"{node} isn't the leader, so it refuses."
-            return f"{node} isn't the leader. It tells client {operation['client']} to ask {message.leader}."
+            client, leader = operation["client"], message.leader
+            return lambda name: f"{node} isn't the leader. It tells {name(client).name} to ask {leader}."
         if message.outcome in ANSWERS:
             return ANSWERS[message.outcome].format(node=node, noun=noun)
         if message.outcome == "moved":

@@ -12,6 +12,7 @@ from server.cluster.phrases import mention
 from server.guarantees import Finding
 from server.narration.agents import DEMOTIONS, key_sentence
 from server.run.moments import Moments
+from server.run.moments.names import Sentence
 from server.run.moments.operations import ANSWERING
 from server.run.moments.teller import CRASH_US
 
@@ -25,8 +26,11 @@ class StreamingMoments(Moments):
         match event:
             case events.MessageSent(message=CancelRequest(operation=number)):
                 self._operation, self._phase = number, ANSWERING
-                text = f"Client {event.source} asks {event.target} to cancel the write."
-                self._show(event, text, [event.source, event.target], event.arrives_at_us)
+                client, node = event.source, event.target
+                self._show(
+                    event, lambda name: f"{name(client).does('ask')} {node} to cancel the write.",
+                    [client, node], event.arrives_at_us,
+                )  # fmt: skip
             case events.WriteBlocked(locked_by=int()) if operation := self._followed(event.operation):
                 text = f"An earlier commit has locked {mention(operation['key'])}, so this write waits."
                 self._wait(event, operation, text, [event.node])
@@ -55,7 +59,7 @@ class StreamingMoments(Moments):
             return
         super()._on_confirmation_sent(event, message)
 
-    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> str:
+    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> Sentence:
         is_written = message.outcome == "ok" and operation["kind"] != "read"
         if is_written and message.version > self._replica(node)["flushed_index"]:
             return f"{node} says OK before the write is even on its own disk."

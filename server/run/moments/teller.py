@@ -8,6 +8,7 @@ from typing import Any
 from server.cluster.events import Event
 from server.language.facts import replicas_of
 from server.run.hops import Hop, chained, end_us, make_hop, remaining
+from server.run.moments.names import Sentence, spellings
 
 HOLD_US = 220_000
 """How long the last hop of a chain lasts, in virtual time."""
@@ -42,7 +43,7 @@ class Teller:
     def _show(
         self,
         event: Event,
-        text: str,
+        sentence: Sentence,
         place: Iterable[str],
         until_us: int,
         *,
@@ -55,7 +56,9 @@ class Teller:
         if is_busy and not is_about_cluster:
             return
         self._is_about_cluster = is_about_cluster and not is_quiet
-        self.hop = make_hop(event.sequence, self._shard, text, place, event.at_us, until_us, tone, is_quiet)
+        texts = spellings(sentence, self._state["run"].get("names", {}))
+        times = event.at_us, until_us
+        self.hop = make_hop(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
 
     def _then(
         self, text: str, place: Iterable[str], until_us: int, *, tone: str = "info", is_quiet: bool = False

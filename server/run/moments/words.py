@@ -7,6 +7,7 @@ from typing import Any
 
 from server.cluster.phrases import assignment, conjugated, counted, entry_label, mention
 from server.narration.words import listed, spoken
+from server.run.moments.names import ClientName, Sentence
 
 NAMES_MAX = 3
 """A list longer than this is summed up."""
@@ -28,21 +29,30 @@ def request_of(operation: Mapping[str, Any]) -> str:
     return asked.get(kind, f"to {kind} {key}")
 
 
-def ending(who: str, operation: Mapping[str, Any]) -> str:
-    """Say how an operation ended for its client."""
+def ending(who: ClientName | str, operation: Mapping[str, Any], because: str = "") -> str:
+    """Say how an operation ended for its client, and why it failed if that's known."""
+    client = ClientName(who, "its") if isinstance(who, str) else who
     noun, key, value = noun_of(operation), operation["key"], operation["result"]
     outcome = operation["outcome"]
     if operation["kind"] == "read":
         if outcome != "ok":
-            return f"{who} gets no answer."
+            return f"{client.does('get')} no answer."
         if value is None:
-            return f"{who} gets an empty result."
-        return f"{who} reads {assignment(key, value)}{', an old value' if operation['stale'] else ''}."
+            return f"{client.does('get')} an empty result."
+        return (
+            f"{client.does('read')} {assignment(key, value)}{', an old value' if operation['stale'] else ''}."
+        )
     if outcome == "unknown":
-        return f"{who} gives up, with no way to tell if the write went through."
+        return f"{client.does('give')} up, with no way to tell if the write went through."
     if outcome == "failed":
-        return f"{who} learns that {noun} didn't happen."
-    return f"{who} gets its OK after {spoken(operation['returned_us'] - operation['called_us'])}."
+        return f"{client.does('learn')} that {noun} didn't happen{because and f': {because}'}."
+    waited = spoken(operation["returned_us"] - operation["called_us"])
+    return f"{client.does('get')} {client.its} OK after {waited}."
+
+
+def unanswered(node: str, client: str) -> Sentence:
+    """Say that a request went to a dead node."""
+    return lambda name: f"{node} is dead, so nobody answers {name(client).name}."
 
 
 def some(names: Sequence[str], sum_up: str) -> str:

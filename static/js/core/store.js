@@ -7,6 +7,9 @@
  */
 import { assignment, isolated, quoted, spelled } from "./phrases.js";
 
+/** The scenario of a calm cluster: one client, x=1 on every node, and no load. It works with any settings. */
+export const CALM = "calm-start";
+
 /** Steps between two saved documents. Rebuilding any moment applies fewer than this many. */
 const STEPS_PER_KEYFRAME = 250;
 /** Steps to keep before the oldest are dropped. */

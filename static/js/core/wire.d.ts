@@ -335,6 +335,8 @@ interface RunFacts {
   seed: number;
   /** The safety switches that are off. */
   modified: string[];
+  /** What to call the clients that have a name: `Ann`, `the shop`, or `you` for the only one in use. */
+  names?: Record<string, string>;
   /** Under a preset: the system's name, as people write it. */
   title?: string;
   /** Under a preset: the system's words, by the textbook word that each replaces. */
@@ -354,6 +356,8 @@ interface MomentState {
   /** The shard that it's about; `None` if it's about a whole machine. */
   shard: number | null;
   text: string;
+  /** The same with the clients' names instead of their numbers, if that differs. */
+  named?: string;
   tone: "info" | "good" | "bad" | "vote";
   /** Nodes and clients: one for what happens there, two or more for the messages between them. */
   place: string[];

@@ -5,6 +5,7 @@ import { awaited, isFlow, operationWords, seconds, worded } from "../core/store.
 import { makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
+import { clientLabel, clientsShown } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
@@ -26,12 +27,12 @@ export class Clients {
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
     this.links.update(
-      Object.keys(state.clients).flatMap((client) => linkOf(state, layout, client) ?? []),
+      clientsShown(state).flatMap((client) => linkOf(state, layout, client) ?? []),
       ({ client }) => client,
       (figure, link) => drawLink(figure, link, layout),
     );
     this.boxes.update(
-      Object.keys(state.clients),
+      clientsShown(state),
       (id) => id,
       (figure, id) => drawClient(figure, id, state, layout),
     );
@@ -155,9 +156,9 @@ function drawClient(figure, id, state, layout) {
     ...size,
     "data-id": id,
     "data-operation": last ?? "",
-    "aria-label": `${wording.of(`Client ${id}`)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
+    "aria-label": `${clientLabel(state, id)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
   });
-  write(figure.name, layout.isNarrow && width < 62 ? `Cl. ${id}` : wording.of(`Client ${id}`));
+  write(figure.name, layout.isNarrow && width < 62 ? `Cl. ${id}` : clientLabel(state, id));
   set(figure.name, { y: -height * 0.06, "font-size": 13 });
   write(figure.last, wording.of(text));
   set(figure.last, { y: height * 0.31, "font-size": 11 });

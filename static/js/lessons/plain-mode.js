@@ -2,6 +2,7 @@
 /** Makes the diagram tell a plain lesson's story: clients get their names, and captions become subtitles. */
 import { withoutDetails } from "../diagram/clients.js";
 import { wording } from "../diagram/svg.js";
+import { wording as labels } from "../diagram/wording.js";
 import { byId, make, setText } from "../core/dom.js";
 import { capital, outsideData } from "../core/phrases.js";
 import { hopAt } from "../core/store.js";
@@ -26,6 +27,7 @@ export function withNames(text, names) {
  * @param {string[]} names
  */
 export function nameClients(names) {
+  Object.defineProperty(labels, "hasNames", { get: () => document.body.hasAttribute("data-plain") });
   wording.of = (text) => (document.body.hasAttribute("data-plain") ? forStory(text, names) : text);
 }
 

@@ -4,6 +4,7 @@ import { address, request } from "../../core/connection.js";
 import { loadStyles, make } from "../../core/dom.js";
 import { openMenu } from "../../panels/menus.js";
 import { capital } from "../../core/phrases.js";
+import { CALM } from "../../core/store.js";
 
 await loadStyles(new URL("../../../css/skin.css", import.meta.url));
 
@@ -48,9 +49,10 @@ export async function chooseSystem(page, button) {
     label: title,
     about,
     run: () =>
-      void page.restart(
-        parameters.length > 0 ? { settings: { system: name, ...(tool && { [tool]: "on" }) } } : {},
-      ),
+      void page.restart({
+        scenario: CALM,
+        settings: parameters.length > 0 ? { system: name, ...(tool && { [tool]: "on" }) } : {},
+      }),
   }));
   actions.push(
     {
