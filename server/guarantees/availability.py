@@ -31,6 +31,8 @@ class Availability:
     """Start and end of the last period without a leader."""
     leaderless_count: int = 0
     unanswered_count: int = 0
+    _symptom: str = ""
+    """What became of the `unanswered` operation, in a few words."""
 
     def leaders_changed(self, at_us: int) -> None:
         """Update the leaders after a role or machine changed."""
@@ -60,6 +62,11 @@ class Availability:
         if self.unanswered is None:
             what = "was refused" if life.outcome == "failed" else "timed out"
             self.unanswered = f"{life.label} {what} at {seconds(life.returned_us or 0)}"
+            self._symptom = _symptom(life)
+
+    def trouble(self) -> str:
+        """Return in a few words why the cluster isn't available, such as `Writes are waiting`."""
+        return "No leader" if None in self.leaders.values() else self._symptom
 
     def verdict(self) -> Verdict:
         """Return the verdict, with the time since when it holds, so the sentence doesn't change as time
@@ -90,3 +97,12 @@ class Availability:
         if self.unanswered_count:
             parts.append(f"{counted(self.unanswered_count, 'request')} unanswered or refused")
         return f" Earlier: {', '.join(parts)}." if parts else ""
+
+
+def _symptom(life: Life) -> str:
+    """Return what becomes of operations like one that wasn't answered."""
+    kind = "Writes" if life.is_mutation else "Reads"
+    if life.outcome == "failed":
+        return f"{kind} are refused"
+    # The client has given up, but a write that's in the leader's log still waits for the followers.
+    return f"{kind} are waiting" if life.present else f"{kind} time out"

@@ -349,6 +349,10 @@ class VerdictState(TypedDict):
     says: str
     brief: str
     """If broken: a version of `says` short enough to fit next to the title."""
+    label: str
+    """The promise in plain words, such as `Reads are fresh`."""
+    headline: str
+    """If broken, and always for `durable`: a few words that stand alone, such as `1 write lost`."""
 
 
 class ConfigurationState(TypedDict):

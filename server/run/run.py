@@ -27,7 +27,7 @@ from server.cluster.events import (
     ReplicaAdded,
     SettingChanged,
 )
-from server.guarantees import Finding, Judges, Verdict
+from server.guarantees import Finding, Judges, Verdict, labels
 from server.language import (
     Directive,
     Expression,
@@ -601,16 +601,16 @@ class Run:
     def _changed_verdicts(self) -> list[Patch]:
         shown, self._verdicts = self._verdicts, self.judges.verdicts()
         return [
-            self.picture.amend(["verdicts", name], self._reworded_verdict(verdict))
+            self.picture.amend(["verdicts", name], self._reworded_verdict(name, verdict))
             for name, verdict in self._verdicts.items()
             if verdict != shown.get(name)
         ]
 
-    def _reworded_verdict(self, verdict: Verdict) -> dict[str, Any]:
+    def _reworded_verdict(self, promise: str, verdict: Verdict) -> dict[str, Any]:
         say = self.system.wording.say
-        return {
-            name: say(each) if isinstance(each, str) else each for name, each in verdict._asdict().items()
-        }
+        plain = {"label": labels.label(promise), "headline": labels.headline(self.judges, promise)}
+        fields = verdict._asdict() | plain
+        return {name: say(each) if isinstance(each, str) else each for name, each in fields.items()}
 
 
 def _broken(findings: list[Finding], lost_count: int) -> str:

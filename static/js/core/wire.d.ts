@@ -319,6 +319,10 @@ interface Verdict {
   says: string;
   /** If broken: a version of `says` short enough to fit next to the title. */
   brief: string;
+  /** The promise in plain words, such as `Reads are fresh`. */
+  label: string;
+  /** If broken, and always for `durable`: a few words that stand alone, such as `1 write lost`. */
+  headline: string;
 }
 
 /** The settings, in the terms of the system that the cluster imitates. */

@@ -1,0 +1,44 @@
+"""The plain words that sum up a run's promises."""
+
+from __future__ import annotations
+
+import pytest
+
+from server.run.run import Run
+from server.run.scenario import Scenario
+
+SECOND_US = 1_000_000
+
+
+def headlines(replication: str, *lines: str | int) -> list[str]:
+    """Play commands, and numbers as seconds to wait. Return the headlines of the broken promises."""
+    run = Run(scenario=Scenario(settings={"replication": replication}))
+    for line in (3, "write x 1", 3, *lines):
+        if isinstance(line, int):
+            run.advance(run.now_us + line * SECOND_US)
+        else:
+            run.command(line)
+    verdicts = run.state["verdicts"].values()
+    assert all(verdict["label"] for verdict in verdicts)
+    return [verdict["headline"] for verdict in verdicts if verdict["held"] is False]
+
+
+@pytest.mark.parametrize(
+    ("replication", "lines", "broken"),
+    [
+        ("async", (), []),
+        ("async", ("kill A",), ["No leader"]),
+        ("async", ("partition A | B C", "write x 2", 1, "kill A", 20), ["1 write lost"]),
+        (
+            "async",
+            ("partition C | A B", "write x 2", 1, "read x from C", 1),
+            ["Stale read", "Own write missing"],
+        ),
+        ("sync", ("kill C", "write x 2", 30), ["Writes are waiting"]),
+    ],
+)
+def test_a_broken_promise_has_a_headline(
+    replication: str, lines: tuple[str | int, ...], broken: list[str]
+) -> None:
+    """The headline names what a client would notice."""
+    assert headlines(replication, *lines) == broken
