@@ -108,7 +108,7 @@ def add_headers(response: flask.Response) -> flask.Response:
     is_drill = flask.request.endpoint == DRILL
     headers["X-Content-Type-Options"] = "nosniff"
     headers["Cross-Origin-Resource-Policy"] = "cross-origin" if is_for_frames else "same-origin"
-    if response.mimetype in ("text/javascript", "text/css"):
+    if response.mimetype in ("text/javascript", "text/css", "font/woff2"):
         return response  # The other headers only matter for documents, and a page loads many of these files.
     headers["Content-Security-Policy"] = _content_policy(flask.request.host, is_for_frames, is_drill)
     headers["Referrer-Policy"] = "same-origin"

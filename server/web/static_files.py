@@ -21,6 +21,7 @@ _DOCUMENTATION = re.compile(rb"^[ \t]*/\*\*.*?\*/", re.DOTALL | re.MULTILINE)
 
 def add_routes(app: flask.Flask) -> None:
     """Serve the static folder, and add its version to the address of every static file."""
+    mimetypes.add_type("font/woff2", ".woff2")  # Not every system knows it.
     files = StaticFiles(paths.folder("static"))
     app.add_url_rule("/static/<path:filename>", "static", files.response)
 

@@ -2,8 +2,7 @@
 /** Canvas helpers: screen resolution, and the theme's colours and fonts. */
 import { isDark } from "../core/dom.js";
 
-export const SANS = '"Inter", "Noto Sans", system-ui, sans-serif';
-export const MONO = '"JetBrains Mono", "DejaVu Sans Mono", ui-monospace, monospace';
+export { MONO, SANS } from "../core/fonts.js";
 
 const NAMES = /** @type {const} */ ([
   "paper",

@@ -187,7 +187,7 @@ function downloadSection(page, fault) {
   add("Picture (SVG)", "the same, but you can scale and edit it", async () =>
     saveFile(
       "diagram.svg",
-      new Blob([(await import("./snapshot.js")).svgText(page)], { type: "image/svg+xml" }),
+      new Blob([await (await import("./snapshot.js")).svgText(page)], { type: "image/svg+xml" }),
     ),
   );
   for (const { name, label, about } of FILES) add(label, about, () => download(name));

@@ -3,6 +3,7 @@
  * Exports the diagram as a standalone picture. The SVG contains every colour and font of the current theme,
  * so it needs no style sheet; the PNG is made from it.
  */
+import { request } from "../core/connection.js";
 import { fit } from "../diagram/svg.js";
 import { seconds } from "../core/store.js";
 
@@ -147,10 +148,26 @@ function make(name, attributes, text = "") {
   return element;
 }
 
-/** Return the picture as SVG text. @param {Page} page */
-export function svgText(page) {
-  return new XMLSerializer().serializeToString(drawing(page));
+/** Return a typeface as a rule that contains its file, or "" if it can't be loaded. @param {string} family */
+async function embedded(family) {
+  const file = `static/vendor/${family.toLowerCase().replace(" ", "-")}.woff2`;
+  const response = await request(file).catch(() => null);
+  if (!response?.ok) return "";
+  const bytes = Array.from(new Uint8Array(await response.arrayBuffer()), (byte) => String.fromCharCode(byte));
+  const source = `data:font/woff2;base64,${btoa(bytes.join(""))}`;
+  return `@font-face { font-family: "${family}"; font-weight: 400 700; src: url(${source}) }`;
 }
+
+/** Return a picture as text, with the typefaces that it was laid out for. @param {SVGElement} picture */
+async function serialized(picture) {
+  const families = [...document.fonts].map(({ family }) => family.replaceAll('"', ""));
+  const rules = await Promise.all(families.map(embedded));
+  picture.append(make("style", {}, rules.join("")));
+  return new XMLSerializer().serializeToString(picture);
+}
+
+/** Return the picture as SVG text. @param {Page} page */
+export const svgText = (page) => serialized(drawing(page));
 
 /** Return the picture as a PNG. @param {Page} page */
 export const pngBlob = (page) => rasterize(drawing(page));
@@ -158,7 +175,7 @@ export const pngBlob = (page) => rasterize(drawing(page));
 /** Turn a standalone picture into a PNG, at twice the screen's resolution. @param {SVGElement} picture @returns {Promise<Blob>} */
 export async function rasterize(picture) {
   const image = new Image();
-  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(new XMLSerializer().serializeToString(picture))}`;
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(await serialized(picture))}`;
   await image.decode();
   const canvas = document.createElement("canvas");
   canvas.width = image.naturalWidth * PNG_SCALE;
