@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
+from tests.browser.course import shipped
 from tests.browser.test_lessons import LONG_MS, Learner
 from tests.browser.test_looks import VIOLATIONS, sideways
 from tests.browser.visitor import EACH_LOOK, Visitor
@@ -72,7 +73,7 @@ def test_a_challenge_is_completed_by_keyboard_and_the_best_stays(learner: Learne
     entry = page.locator('[data-entry="two-leaders"]')
     expect(entry).to_contain_text("✓ your best 1")
     expect(entry).to_have_attribute("data-state", "done")
-    expect(page.locator("#continue")).to_have_text("Next: One follower stops them all")
+    expect(page.locator("#continue")).to_have_text(f"Next: {shipped('one-follower', 'challenge').title}")
 
 
 def test_the_read_menu_sends_one_read_elsewhere(learner: Learner) -> None:

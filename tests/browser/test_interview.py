@@ -22,16 +22,18 @@ def test_on_a_phone_the_sentence_stays_over_the_cluster(make_context: MakeContex
     """On a phone, the cluster stays visible while each sentence plays and shows its result."""
     page = make_context(viewport={"width": 390, "height": 844}).new_page()
     Learner(page).open("/interview/handle-failover?step=answer")
+    first, second, *_ = page.locator(".step:not([hidden]) .sentences li > p:first-child").all_text_contents()
     play_sentence(page, 0)
     caption, diagram = page.locator(".caption"), page.locator("#diagram")
     expect(diagram).to_be_visible()
-    expect(caption).to_contain_text("First, the followers notice that the leader's heartbeats have stopped.")
-    expect(caption).to_contain_text(re.compile(r"✓ The first follower gave up on A after \d\.\d+ s\."))
+    expect(caption).to_contain_text(first)
+    expect(caption.locator(".measured")).to_have_text(re.compile(r"^✓ .*\d\.\d+\ss"))
+    measured = caption.locator(".measured").inner_text()
     caption.get_by_role("button", name="Next sentence").click()
-    expect(caption).to_contain_text("Someone can then promote one of them by hand.")
+    expect(caption).to_contain_text(second)
     expect(diagram).to_be_visible()
     page.get_by_role("tab", name="Question").click()
-    expect(page.locator('[data-item="detect"]')).to_contain_text("✓ The first follower gave up on A")
+    expect(page.locator('[data-item="detect"]')).to_contain_text(measured)
 
 
 def test_a_question_about_lag_shows_both_lags(page: Page) -> None:

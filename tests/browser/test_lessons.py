@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
+from tests.browser.course import shipped
 from tests.browser.test_looks import VIOLATIONS, sideways
 from tests.browser.visitor import EACH_LOOK, Visitor, hurry, until
 from tests.serving import ROOT
@@ -587,7 +588,7 @@ def test_home_and_header_lead_to_the_lessons(page: Page) -> None:
     """The lesson list links to the first lesson, the home page to the list, and the header highlights Lessons."""
     page.goto("/lessons")
     page.get_by_role("link", name="Start with the first lesson").click()
-    expect(page.locator("#lesson-title")).to_have_text("One writer, many copies")
+    expect(page.locator("#lesson-title")).to_have_text(shipped(LESSONS[0]).title)
     page.goto("/")
     page.get_by_role("link", name="Lessons").click()
     expect(page.get_by_role("link", name="Start with the first lesson")).to_be_visible()

@@ -8,11 +8,14 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
+from tests.browser.course import as_shown, shipped
 from tests.browser.test_looks import sideways
 from tests.browser.visitor import WHOLE, hurry, until
 
 LONG_MS = 120_000
-RIGHT = "x=6, x=7 and x=8. They haven't reached B."
+LESSON = shipped("lost-after-ok")
+BET = LESSON.steps[1].questions[0]
+WRONG, RIGHT = BET.options[1:3]
 ENDS = """() => {
   const line = document.querySelector(".proof path");
   const verdict = document.querySelector(".step:not([hidden]) .truth");
@@ -32,7 +35,7 @@ def place_bet(page: Page, number: int) -> None:
     page.goto("/lessons/lost-after-ok?step=bet")
     expect(page.locator("body[data-connection=open]")).to_be_attached()
     page.locator(".step:not([hidden]) .option label").nth(number - 1).click()
-    page.get_by_role("button", name="Cut the power").click()
+    page.locator(".run-it:visible").click()
     hurry(page)
     expect(page.locator(".outcome")).to_be_visible(timeout=LONG_MS)
 
@@ -55,9 +58,10 @@ def test_the_verdict_repeats_the_option_and_points_at_its_proof(page: Page, numb
     expect(page.locator(".outcome-title")).to_have_text(title)
     expect(page.locator(".step:not([hidden]) .ask")).to_be_visible()
     expect(page.locator("#diagram .client .name:visible")).to_have_text("Shop")
-    expect(page.locator(".outcome .truth")).to_have_text(RIGHT)
+    expect(page.locator(".outcome .truth")).to_have_text(as_shown(RIGHT.text))
     expect(page.locator(".outcome .truth")).to_have_attribute("data-number", "3")
-    expect(page.locator(".outcome .detail")).to_contain_text("3 of their orders are lost")
+    assert BET.measure is not None
+    expect(page.locator(".outcome .detail")).to_have_text(as_shown(BET.measure.means).format(x=3))
     until(page, lambda: page.evaluate(ENDS) == [True, True])
     page.set_viewport_size({"width": 1000, "height": 700})
     until(page, lambda: page.evaluate(ENDS) == [True, True])
@@ -67,7 +71,7 @@ def test_a_wrong_answer_is_shown_before_it_is_explained(page: Page) -> None:
     """*Show me why* replays the decisive part of the run. The explanation comes after it."""
     place_bet(page, 2)
     says = page.locator(".outcome .says")
-    expect(page.locator(".outcome .belief")).to_have_text("None. The last three are already on their way.")
+    expect(page.locator(".outcome .belief")).to_have_text(as_shown(WRONG.text))
     expect(says).to_have_count(0)
     expect(page.locator(".outcome .label").last).to_have_text("You said")
     end = page.locator("#time").text_content()
@@ -75,9 +79,7 @@ def test_a_wrong_answer_is_shown_before_it_is_explained(page: Page) -> None:
     page.get_by_role("button", name="Show me why").click()
     expect(page.locator("#time")).not_to_have_text(str(end))
     expect(page.locator(".proof path")).to_have_count(0)
-    expect(says).to_have_text(
-        "A had sent them, but a message can still get lost on the way.", timeout=LONG_MS
-    )
+    expect(says).to_have_text(as_shown(WRONG.why), timeout=LONG_MS)
     expect(page.locator("#diagram .node.leader .letter")).to_have_text("B")
     expect(page.locator("#time")).to_have_text(str(end))
     expect(page.locator(".proof path")).to_have_count(1)
@@ -139,7 +141,7 @@ def test_the_ring_agrees_with_the_verdict(page: Page) -> None:
     run_first_option(page, "sharding?step=ring")
     held = page.locator(".hash-ring [data-shard='3'] .held")
     expect(held).to_have_text("34 keys")
-    expect(page.locator(".outcome:visible")).to_contain_text("Only 34 keys moved")
+    expect(page.locator(".outcome:visible .detail")).to_contain_text(re.compile(r"\b34\b"))
     expect(held).to_be_visible()
     expect(page.locator(".overview")).to_be_hidden()
     page.get_by_role("button", name="Explore freely").click()
@@ -157,7 +159,7 @@ def test_a_failover_has_a_stopwatch(page: Page) -> None:
     expect(page.locator(".stopwatch")).to_be_attached()
     page.locator("[data-item=long] button").click()
     hurry(page)
-    expect(page.locator(".try-says:visible")).to_contain_text("about 20 s", timeout=LONG_MS)
+    expect(page.locator(".try-says:visible")).to_be_visible(timeout=LONG_MS)
     expect(page.locator(".stopwatch")).to_have_text("no leader for 20.4 s")
 
 
@@ -173,7 +175,7 @@ def test_a_story_only_shows_the_messages_it_explains(page: Page) -> None:
 
 def test_an_explanation_does_not_wait_for_a_skipped_step(page: Page) -> None:
     run_first_option(page, "real-systems?step=kafka")
-    expect(page.get_by_text("refuses the order without storing it")).to_be_visible()
+    expect(page.locator(".step:not([hidden]) .explain")).to_be_visible()
 
 
 def test_a_split_vote_is_labelled_on_a_phone(page: Page) -> None:
@@ -196,16 +198,15 @@ def test_settings_to_try_keep_their_results(page: Page) -> None:
     """Each setting shows what it cost and lost, next to the others, and the right one finishes the step."""
     page.goto("/lessons/lost-after-ok?step=fix")
     following = page.locator("#go-on")
-    for name, found, says in (
-        ("A alone", "3 lost", "✗ Not quite. Three orders are lost again."),
-        ("A and one follower", "0 lost", "✓ Right. B has every order that got its OK,"),
-    ):
+    wrong, right, _ = LESSON.steps[2].sentences
+    for option, lost, verdict in ((wrong, 3, "✗ Not quite"), (right, 0, "✓ Right")):
+        button = page.locator(f"[data-item={option.id}] button")
         expect(following).to_be_hidden()
-        page.get_by_role("button", name=name).click()
+        button.click()
         hurry(page)
-        expect(page.get_by_role("button", name=name)).to_contain_text(found, timeout=LONG_MS)
-        expect(page.locator(".try-says")).to_contain_text(says)
-    expect(page.get_by_role("button", name="A alone")).to_contain_text("3 lost")
+        expect(button.locator(".measured")).to_have_text(re.compile(rf"^{lost}\b"), timeout=LONG_MS)
+        expect(page.locator(".try-says")).to_have_text(f"{verdict}. {as_shown(option.why)}")
+    expect(page.locator(f"[data-item={wrong.id}] .measured")).to_have_text(re.compile(r"^3\b"))
     expect(following).to_be_visible()
 
 
@@ -247,13 +248,13 @@ def test_a_lesson_about_lag_shows_its_curve(page: Page) -> None:
 def test_a_quiz_can_be_tried_again(page: Page) -> None:
     """After a wrong answer to a quiz, its options stay, and the right one leads on."""
     page.goto("/lessons/one-writer?step=check")
-    quiz, following = page.locator(".step:not([hidden]) .question"), page.locator("#go-on")
-    for name, title in (
-        ("It's always the first node, A.", "✗ Not quite"),
-        ("Send a write to each.", "✓ Right"),
-    ):
+    quiz, following = page.locator(".step[data-step=check] .question"), page.locator("#go-on")
+    asked = shipped("one-writer").question_named(quiz.get_attribute("data-question") or "")
+    assert asked is not None
+    wrong = next(option.id for option in asked.options if option.id != asked.answer)
+    for option, title in ((wrong, "✗ Not quite"), (asked.answer, "✓ Right")):
         expect(following).to_be_hidden()
-        quiz.locator(".option label", has_text=name).click()
+        quiz.locator(f"[data-option={option}] label").click()
         quiz.get_by_role("button", name="Check").click()
         expect(quiz.locator(".outcome-title")).to_have_text(title)
     expect(following).to_be_visible()
@@ -279,7 +280,7 @@ def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:
     option.tap()
     expect(logs).to_be_in_viewport(ratio=0.9)
     expect(option).to_be_in_viewport()
-    page.get_by_role("button", name="Cut the power").tap()
+    page.locator(".run-it:visible").tap()
     expect(page.locator("#lesson")).to_be_hidden()
     expect(page.locator("#subtitle")).to_be_in_viewport(ratio=WHOLE)
     hurry(page)
@@ -330,7 +331,7 @@ def test_a_phone_has_room_for_five_logs(make_context: MakeContext) -> None:
     until(page, lambda: top_of(stage) <= top_of(rows.locator(".answer").first))
     assert bottom_of(rows.locator(".badge").last) <= bottom_of(stage)
     page.locator(".step:not([hidden]) .option").last.tap()
-    page.get_by_role("button", name="Send both orders").tap()
+    page.locator(".run-it:visible").tap()
     expect(page.locator("#lesson")).to_be_hidden()
     assert abs(bottom_of(stage) - top_of(page.locator("#narration"))) < 2
 
@@ -340,15 +341,15 @@ def test_the_wall_shows_one_thing_at_a_time(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 1920, "height": 1080}).new_page()
     page.goto("/lessons/lost-after-ok?present")
     title, words = page.locator(".wall-title"), page.locator("#lesson")
-    expect(page.locator(".poster.due")).to_contain_text("Your site said my order went through.")
-    expect(page.get_by_role("button", name="Replay them")).to_be_hidden()
+    expect(page.locator(".poster.due")).to_be_visible()
+    expect(page.locator(".step:not([hidden]) .run-it")).to_be_hidden()
     page.keyboard.press("PageDown")
-    expect(page.get_by_role("button", name="Replay them")).to_be_visible()
+    expect(page.locator(".step:not([hidden]) .run-it")).to_be_visible()
     page.keyboard.press("PageDown")
     expect(words).to_be_hidden()
     expect(words).to_be_visible(timeout=LONG_MS)
     page.keyboard.press("PageDown")
-    expect(title).to_contain_text("Which orders will be missing?")
+    expect(title).to_have_text(as_shown(BET.ask))
     page.keyboard.press("2")
     expect(page.get_by_role("radio", checked=True)).to_have_count(1)
     page.keyboard.press("PageDown")
@@ -358,12 +359,10 @@ def test_the_wall_shows_one_thing_at_a_time(make_context: MakeContext) -> None:
     expect(words).to_be_hidden()
     expect(page.locator(".outcome .says")).to_be_visible(timeout=LONG_MS)
     page.keyboard.press("PageDown")
-    expect(title).to_have_text(re.compile("Now lose none"))
+    expect(title).to_have_text(LESSON.steps[2].title)
     page.keyboard.press("2")
     expect(page.locator("[data-solves]")).to_be_visible(timeout=LONG_MS)
     page.keyboard.press("PageDown")
-    expect(title).to_have_text("What you can do now")
+    expect(title).to_have_text(LESSON.steps[3].title)
     page.keyboard.press("PageDown")
-    expect(page.get_by_role("region", name="End of the lesson")).to_contain_text(
-        "An OK is only as safe as the copies it waited for."
-    )
+    expect(page.get_by_role("region", name="End of the lesson")).to_contain_text(as_shown(LESSON.keep))

@@ -7,6 +7,7 @@ import re
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import MakeContext
+from tests.browser.course import as_shown, shipped
 from tests.browser.visitor import QUICKLY, Visitor, until
 
 LONG_MS = 120_000
@@ -254,8 +255,9 @@ def test_an_interview_question_opens_a_lecture(make_context: MakeContext) -> Non
     page = make_context(viewport={"width": 1920, "height": 1080}).new_page()
     page.goto("/interview/sync-or-async")
     page.get_by_role("link", name="Present").click()
-    expect(page.locator(".wall-crumb")).to_have_text("Interview question · 1 of 6")
-    expect(page.locator(".wall-title")).to_contain_text("synchronously or asynchronously for payments?")
+    asked = shipped("sync-or-async", "interview")
+    expect(page.locator(".wall-crumb")).to_have_text(f"Interview question · 1 of {len(asked.steps)}")
+    expect(page.locator(".wall-title")).to_contain_text(as_shown(asked.question))
 
 
 def test_the_notes_lead_the_wall_from_the_first_key(make_context: MakeContext) -> None:
