@@ -81,7 +81,7 @@ class Visitor:
         """Wait until the cluster is drawn and the keyboard shortcuts work."""
         expect(self.page.locator("body[data-connection=open]")).to_be_attached()
         expect(self.page.locator("#diagram .node").first).to_be_attached()
-        expect(self.page.locator("#add-node, #next:not(:empty)").first).not_to_have_text("Add a node")
+        expect(self.page.locator(":is(#node-count, #next):not(:empty)").first).to_be_attached()
         return self
 
     def say(self, *lines: str) -> None:
@@ -106,7 +106,9 @@ class Visitor:
         """Start a new run without background load, paused at the beginning."""
         self.hold()
         seed = self.seed()
+        self.settings()
         self.press("New seed")
+        self.press("More settings")
         expect(self.page.locator("#seed")).to_have_text(f"seed {seed + 1}")
         self.hold()
 
@@ -144,16 +146,41 @@ class Visitor:
         self.page.get_by_role("combobox", name="speed", exact=True).select_option(speed)
 
     def write(self, key: str, value: str) -> None:
-        """Fill in the form and press Write."""
-        self.page.get_by_label("Key", exact=True).fill(key)
-        self.page.get_by_label("Value", exact=True).fill(value)
+        """Write a value through the options behind Write."""
+        options = self.options("write")
+        options.get_by_label("Key", exact=True).fill(key)
+        options.get_by_label("Value", exact=True).fill(value)
         self.press("Write")
+        expect(options).to_be_hidden()
+
+    def do(self, verb: str) -> None:
+        """Press one of the verbs below the picture: `write`, `read`, `kill`, `restart`, `heal`…"""
+        self.verb(verb).click()
+        self.see()
+
+    def options(self, verb: str) -> Locator:
+        """Open the options behind `write` or `read`, and return them."""
+        self.page.locator(f"#{verb}-options").click()
+        expect(self.page.locator("#operations")).to_be_visible()
+        return self.page.locator("#operations")
+
+    def settings(self) -> Locator:
+        """Open the drawer behind More settings, and return it."""
+        drawer = self.page.locator("#settings")
+        if not drawer.is_visible():
+            self.page.locator("#more-settings").click()
+        expect(drawer).to_be_visible()
+        return drawer
 
     # --- page contents ---
 
     def button(self, name: str) -> Locator:
         """Return the button with this exact name."""
         return self.page.get_by_role("button", name=name, exact=True)
+
+    def verb(self, name: str) -> Locator:
+        """Return one of the verbs below the picture."""
+        return self.page.locator(f"[data-verb={name}]")
 
     def radio(self, group: str, name: str) -> Locator:
         """Return one option of a radio group."""

@@ -120,3 +120,57 @@ export function isConfirmed(press, question) {
   }, SURE_MS);
   return false;
 }
+
+/** The reason for a control that a challenge forbids. */
+export const LOCKED = "Locked: solve this one without it.";
+
+/**
+ * Disable a control and say why on press, hover and focus, or enable it again with "". It stays focusable, so that
+ * keyboards and screen readers get the reason too.
+ * @param {Element} control @param {string} why
+ */
+export function block(control, why) {
+  if ((control.getAttribute("aria-description") ?? "") === why) return;
+  control.ariaDisabled = why ? "true" : null;
+  if (why) control.setAttribute("aria-description", why);
+  else control.removeAttribute("aria-description");
+  control.toggleAttribute("data-locked", why === LOCKED);
+  if (control === explained) showReason(control);
+  for (const kind of ["click", "pointerover", "focusin", "focusout"])
+    addEventListener(kind, explainBlock, true);
+}
+
+/** The blocked control whose reason is shown. @type {Element | null} */
+let explained = null;
+
+/** @param {Event} event */
+function explainBlock(event) {
+  const { target, type } = event;
+  const control = target instanceof Element ? target.closest("[aria-disabled][aria-description]") : null;
+  if (control && type === "click") {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  }
+  if (control || explained) showReason(type === "focusout" ? null : control);
+}
+
+/** @param {Element | null} control */
+function showReason(control) {
+  document.getElementById("reason")?.remove();
+  const why = control?.getAttribute("aria-description");
+  explained = why ? control : null;
+  if (!control || !why) return;
+  const tip = make("p", { id: "reason", popover: "manual", role: "status" }, why);
+  (control.closest("main, dialog") ?? document.body).append(tip);
+  tip.showPopover();
+  placeBeside(tip, control);
+}
+
+/** Put a popover above an element, or below it if there's no room, and keep it in the window. @param {HTMLElement} popover @param {Element} anchor */
+export function placeBeside(popover, anchor) {
+  const { left, width, top, bottom } = anchor.getBoundingClientRect();
+  const { offsetWidth, offsetHeight } = popover;
+  const centred = left + (width - offsetWidth) / 2;
+  popover.style.left = `${Math.max(8, Math.min(centred, innerWidth - offsetWidth - 8))}px`;
+  popover.style.top = `${top > offsetHeight + 60 ? top - offsetHeight - 8 : bottom + 8}px`;
+}

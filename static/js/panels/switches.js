@@ -6,7 +6,7 @@
 import { request } from "../core/connection.js";
 import { byId, make, makeButton } from "../core/dom.js";
 import { capital } from "../core/phrases.js";
-import { READ_ROUTES } from "./controls.js";
+import { READ_ROUTES } from "./fields.js";
 
 /** @typedef {{ name: string, kind: string, says: string, defends: string, default: SettingValue }} SettingRow */
 

@@ -26,6 +26,7 @@ export class Panel {
         ? restart(options)
         : page.report({ ok: false, error: { says: "Only the simulator can change that setting." } });
     this.controls = new Controls(page);
+    void this.controls.showSettings(true); // The servers are started there.
     this.twin = new Twin(page);
     const save = async (/** @type {string} */ name, /** @type {string} */ room) =>
       (await import("../../panels/share.js"))
@@ -90,6 +91,7 @@ export class Panel {
     if (store.newest === null) return;
     if (store.run !== this.#run) this.#begin();
     if (isLive) store.follows = store.viewUs !== null; // Only the past can be shown in slow motion.
+    if (document.body.classList.contains("is-live") !== isLive) this.controls.redraw();
     document.body.classList.toggle("is-live", isLive);
     setText(byId("real-status"), this.#doing || (isLive ? "running on this machine" : "a recording"));
     setText(

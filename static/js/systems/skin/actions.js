@@ -50,28 +50,6 @@ export function actorActions(state, actor) {
   });
 }
 
-/** Return the few actions that move the story on: break something, or repair it. @param {Page} page @param {ClusterState} state @returns {Action[]} */
-export function nextActions(page, state) {
-  const of = (/** @type {string[]} */ ...labels) =>
-    Object.keys(state.nodes).flatMap((node) =>
-      page
-        .nodeActions(node)
-        .filter(({ label }) => labels.includes(label))
-        .map((action) => ({ ...action, label: `${action.label} ${node}` })),
-    );
-  const isYours = state.leaders[0] === null && state.others.length === 0;
-  const isCut = Object.values(state.links).some(({ cut }) => cut);
-  return [
-    of("Kill", "Restart"),
-    isCut
-      ? { label: "Heal links", commands: ["heal"], about: "repairs the whole network" }
-      : of("Isolate").filter(({ label }) => label === `Isolate ${state.leaders[0]}`),
-    isYours ? of("Promote") : [],
-    of("Rewind and restart", "Rewind", "Rejoin"),
-    cancelActions(state),
-  ].flat();
-}
-
 /** Return the action that cancels the oldest waiting write, of one client or of any. @param {ClusterState} state @param {string} [only] @returns {Action[]} */
 export function cancelActions(state, only) {
   const about = dialectOf(state).actions.Cancel;

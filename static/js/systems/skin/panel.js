@@ -1,9 +1,8 @@
 // @ts-check
-/** The controls for a real system: its settings, its own view of the cluster, things to try, and the evidence. */
-import { byId, make, makeButton, replaceKeepingFocus } from "../../core/dom.js";
+/** The controls for a real system: its settings, its own view of the cluster, and the evidence. */
+import { byId, make, replaceKeepingFocus } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { skinOf } from "../../core/store.js";
-import { nextActions } from "./actions.js";
 import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
 import { Parameters } from "./parameters.js";
 import "./skin.js";
@@ -19,7 +18,6 @@ export class SystemPanel {
   /** @type {HTMLElement[]} */
   #groups = [];
   #view = make("div", { className: "group status-view" });
-  #actions = make("div", { className: "row wrap" });
 
   /** @param {Page} page @param {Preset[]} presets */
   constructor(page, presets) {
@@ -38,57 +36,20 @@ export class SystemPanel {
     this.#parameters?.change();
     const view = skin.view(state);
     redraw(this.#view, view, () => makeView(view));
-    const actions = nextActions(page, state);
-    redraw(this.#actions, actions, () =>
-      actions.map(({ label, about = "", tone, commands = [] }) =>
-        makeButton(label, () => page.send(...commands), {
-          className: tone ? "button kill" : "button",
-          title: about,
-        }),
-      ),
-    );
   }
 
   /** @param {Preset | undefined} preset @param {ClusterState} state */
   #build(preset, state) {
     for (const group of this.#groups) group.remove();
+    byId("main-parameters").replaceChildren();
     this.#preset = preset;
     delete document.body.dataset.family;
     if (preset === undefined) return;
     document.body.dataset.family = String(state.settings.protocol);
     this.#parameters = new Parameters(this.page, preset);
-    // A lesson says itself what to try, and starting a case would end it.
-    const tries = ["play", "real"].includes(document.body.dataset.page ?? "")
-      ? [this.#makeTries(preset)]
-      : [];
-    const below = [...tries, this.#view, makeSources(preset)];
-    this.#groups = [this.#parameters.element, ...below];
-    byId("script").after(this.#parameters.element);
-    byId("operations").after(...below);
-  }
-
-  /** @param {Preset} preset */
-  #makeTries({ title, cases, recordings }) {
-    const { page } = this;
-    const actions = [...recordings, ...cases].map(({ id, title: label }) => ({
-      label,
-      run: () => void page.restart({ scenario: id }),
-    }));
-    const button = makeButton(
-      `${cases.length} scenarios…`,
-      () => page.menu(`Watch ${title}`, actions, button),
-      {
-        className: "tab",
-        "aria-haspopup": "menu",
-      },
-    );
-    const heading = make("div", { className: "heading" }, make("h2", {}, "Try it"), button);
-    return make(
-      "div",
-      { className: "group try-it", role: "group", "aria-label": "Try it" },
-      heading,
-      this.#actions,
-    );
+    this.#groups = [this.#parameters.element, this.#view, makeSources(preset)];
+    byId("cluster-hints").before(this.#parameters.element, this.#view);
+    byId("settings").append(this.#groups[2]);
   }
 }
 

@@ -1,9 +1,9 @@
 // @ts-check
 /** A real system's settings by their real names, and the configuration files that they amount to. */
 import { makeCopyButton } from "../../core/clipboard.js";
-import { make, setText } from "../../core/dom.js";
+import { block, byId, LOCKED, make, setText } from "../../core/dom.js";
 
-/** How many parameters are always in view. A preset lists the most important ones first. */
+/** How many parameters stand in the setup row. A preset lists the most important ones first. */
 const MAIN_COUNT = 2;
 
 /** @param {string} value */
@@ -18,15 +18,13 @@ export class Parameters {
     this.scope = make("select", { "aria-label": "Nodes to configure", onchange: () => this.change() });
     this.scope.hidden = !preset.parameters.some(({ per_node }) => per_node);
     this.fields = preset.parameters.map((parameter) => this.#makeField(parameter));
-    this.main = make("div");
     this.summary = make("summary");
     this.more = make("details", {}, this.summary);
     this.text = make("pre", { tabIndex: 0, role: "group", "aria-label": "Configuration" });
     this.element = make(
       "div",
       { className: "group parameters" },
-      make("div", { className: "heading" }, make("h2", {}, "Settings"), this.scope),
-      this.main,
+      make("div", { className: "heading" }, make("h2", {}, preset.title), this.scope),
       this.more,
     );
     this.more.append(
@@ -51,7 +49,7 @@ export class Parameters {
     const element = make(
       "div",
       { className: "parameter" },
-      make("label", { htmlFor: id, title: source }, name),
+      make("label", { htmlFor: id, title: `${says} (${source})` }, name),
       make("div", {}, input, make("small", {}, usual)),
       exceptions,
       make("p", { id: `${id}-says` }, says, is_fixed ? " Changing it starts a new run." : ""),
@@ -79,6 +77,8 @@ export class Parameters {
   change() {
     const { page, scope } = this;
     const { whole: state, lesson } = page.store;
+    // The setup row has no room to say that it configures one node only.
+    if (byId("settings").hidden) scope.value = "all";
     const all = state?.run.configuration;
     if (!state || !all) return;
     const offered = this.fields.filter(
@@ -103,6 +103,7 @@ export class Parameters {
         input.add(new Option(shown(value), value));
       if (value !== field.value) input.value = field.value = value;
       input.disabled = scope.value !== "all" && !parameter.per_node;
+      block(input, page.allows(`set ${parameter.name} ${value}`) ? "" : LOCKED);
       field.element.classList.toggle("changed", value !== parameter.initial);
       const others = Object.entries(scope.value === "all" ? all : {}).flatMap(([node, own]) =>
         own.values[parameter.name] === value ? [] : `On ${node}: ${shown(own.values[parameter.name] ?? "")}`,
@@ -110,10 +111,10 @@ export class Parameters {
       setText(field.exceptions, others.join(" · "));
     }
     const rest = offered.slice(MAIN_COUNT);
-    arrange(this.main, offered.slice(0, MAIN_COUNT));
+    arrange(byId("main-parameters"), offered.slice(0, MAIN_COUNT));
     arrange(this.more.children[1], rest);
     const changed = rest.filter(({ value, parameter }) => value !== parameter.initial).length;
-    const more = `${rest.length} more${changed > 0 ? ` (${changed} changed)` : ""}, and the config file`;
+    const more = `${rest.length} more settings${changed > 0 ? ` (${changed} changed)` : ""}, and the config file`;
     setText(this.summary, rest.length > 0 ? more : "The config file");
     setText(this.text, text);
   }

@@ -48,7 +48,7 @@ interface Skin extends Dialect {
   say(text: string): string;
   /** Return a node's actions, given those of the textbook cluster. */
   nodeActions(state: ClusterState, node: string, usual: Action[]): Action[];
-  cancelActions(state: ClusterState, client: string): Action[];
+  cancelActions(state: ClusterState, client?: string): Action[];
   actorActions(state: ClusterState, actor: string): Action[];
   /** Return the path from an actor that's neither node nor client to a node. */
   actorPath(layout: import("../../diagram/layout.js").Layout, actor: string, node: string): Point[];

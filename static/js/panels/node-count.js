@@ -1,0 +1,80 @@
+// @ts-check
+/** The number of nodes. A cluster changes by one node at a time, so quick presses wait their turn. */
+import { byId, setText } from "../core/dom.js";
+import { skinOf, worded } from "../core/store.js";
+import { offer } from "./fields.js";
+
+const NODES_MIN = 2;
+const LAST_NODE = "I";
+
+export class NodeCount {
+  /** How many nodes are still to be added, or removed if it's negative. */
+  #due = 0;
+  #isSending = false;
+  #run = -1;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    byId("add-node").addEventListener("click", () => this.#press(1));
+    byId("remove-node").addEventListener("click", () => this.#press(-1));
+  }
+
+  /** @param {1 | -1} change */
+  #press(change) {
+    const { page } = this;
+    this.#due += change;
+    const waitsFor = changing(/** @type {ClusterState} */ (page.store.whole));
+    if (waitsFor && this.#due !== 0)
+      page.say(worded(`Nodes come and go one at a time. The next one waits for ${waitsFor}.`));
+    this.draw();
+  }
+
+  /** @param {string} command */
+  async #send(command) {
+    const change = Math.sign(this.#due);
+    this.#isSending = true;
+    const isAccepted = await this.page.send(command);
+    this.#isSending = false;
+    this.#due = isAccepted ? this.#due - change : 0;
+    this.#run = this.page.store.run;
+    this.draw();
+  }
+
+  draw() {
+    const { page } = this;
+    const { whole: state, run } = page.store;
+    if (state === null || this.#isSending) return;
+    if (run !== this.#run) [this.#run, this.#due] = [run, 0];
+    const staying = Object.keys(state.nodes).filter((node) => !isLeaving(state, node));
+    const last = staying.findLast((node) => !state.leaders.includes(node)) ?? staying.at(-1);
+    const [add, remove] = [`add ${state.next_node ?? LAST_NODE}`, `remove ${last}`];
+    const count = staying.length + this.#due;
+    const namesLeft = state.next_node ? LAST_NODE.charCodeAt(0) - state.next_node.charCodeAt(0) + 1 : 0;
+    const fixed = skinOf(state)?.fetches
+      ? `Changing the number of nodes isn’t modelled for ${state.run.title}.`
+      : "";
+    const full =
+      namesLeft > this.#due ? "" : `The names A to ${LAST_NODE} are all used. Start over to free them.`;
+    offer(page, byId("add-node"), add, worded(fixed) || full);
+    offer(
+      page,
+      byId("remove-node"),
+      remove,
+      worded(fixed || (count > NODES_MIN ? "" : "A cluster needs two nodes.")),
+    );
+    byId("node-stepper").hidden = !page.offers(add) && !page.offers(remove);
+    setText(byId("nodes-title"), worded("Nodes"));
+    setText(byId("node-count"), String(count));
+    if (this.#due !== 0 && !changing(state)) void this.#send(this.#due > 0 ? add : remove);
+  }
+}
+
+/** @param {ClusterState} state @param {string} node */
+const isLeaving = (state, node) => state.nodes[node].replicas.some((replica) => replica?.leaving);
+
+/** Return the node that's still joining or leaving, if there's one. @param {ClusterState} state */
+const changing = (state) =>
+  Object.keys(state.nodes).find((node) =>
+    state.nodes[node].replicas.some((replica) => replica !== null && (replica.leaving || !replica.voter)),
+  );

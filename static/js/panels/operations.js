@@ -1,0 +1,149 @@
+// @ts-check
+/** *Write* and *Read*, and the options behind their arrows: key, value, client and node. */
+import { byId, placeBeside, setText } from "../core/dom.js";
+import { quoted, spelled } from "../core/phrases.js";
+import { worded } from "../core/store.js";
+import { field, fill, list, offer, READ_ROUTES } from "./fields.js";
+
+/** A value that *Write* can count on from. */
+const NUMBER = /^\d{1,8}$/;
+
+/** @param {string} verb */
+const buttonOf = (verb) => /** @type {HTMLElement} */ (document.querySelector(`[data-verb=${verb}]`));
+/** @param {string} id */
+const typed = (id) => field(id).value.trim();
+
+export class Operations {
+  /** True once the person has typed a value. Until then, it's the next unused number. */
+  #hasOwnValue = false;
+  #run = -1;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    const form = byId("operations");
+    for (const verb of ["write", "read"]) {
+      buttonOf(verb).addEventListener("click", () => this.#send(verb));
+      byId(`${verb}-options`).addEventListener("click", () => this.#showOptionsOf(verb));
+    }
+    form.addEventListener("toggle", () => {
+      if (form.matches(":popover-open")) placeBeside(form, buttonOf(form.dataset.shows ?? "write"));
+    });
+    form.addEventListener("submit", (event) => {
+      event.preventDefault();
+      void this.#send(form.dataset.shows ?? "write");
+    });
+    form.addEventListener("input", ({ target }) => {
+      if (target === field("value")) this.#hasOwnValue = true;
+      this.draw();
+    });
+    byId("delete").addEventListener("click", () => this.#send("delete"));
+    document.addEventListener("verbs:aim", (event) => this.#aim(/** @type {CustomEvent} */ (event).detail));
+    document.addEventListener("lesson:step", () => this.#reset());
+  }
+
+  /** @param {string} verb */
+  #showOptionsOf(verb) {
+    byId("operations").dataset.shows = verb;
+    this.draw();
+  }
+
+  /** Choose options for the person. @param {{ verb: string, key?: string, client?: string, node?: string }} options */
+  #aim({ verb, key, client, node }) {
+    this.draw(); // A new run resets the options, so let it do that first.
+    if (key !== undefined) field("key").value = key;
+    if (client !== undefined) list("clients").value = client;
+    if (node !== undefined) list(verb === "read" ? "reads" : "write-to").value = node;
+    this.draw();
+  }
+
+  #reset() {
+    this.#hasOwnValue = false;
+    field("key").value = field("key").defaultValue;
+    field("expected").value = list("reads").value = list("write-to").value = "";
+    list("clients").selectedIndex = 0;
+    this.draw();
+  }
+
+  /** Return the command for `write`, `read` or `delete`, with the chosen options. @param {string} verb */
+  #command(verb) {
+    const [key, value, expected] = ["key", "value", "expected"].map(typed);
+    const node = list(verb === "read" ? "reads" : "write-to").value;
+    const route = `by ${list("clients").value}${node && ` ${verb === "read" ? "from" : "to"} ${node}`}`;
+    if (verb !== "write") return `${verb} ${quoted(key)} ${route}`;
+    if (expected === "") return `write ${quoted(key)} ${quoted(value)} ${route}`;
+    return `cas ${quoted(key)} ${/^none$/i.test(expected) ? "none" : quoted(expected)} ${quoted(value)} ${route}`;
+  }
+
+  /** @param {string} verb */
+  async #send(verb) {
+    const value = typed("value");
+    if (!(await this.page.send(this.#command(verb)))) return;
+    byId("operations").hidePopover();
+    if (verb !== "write") return;
+    field("expected").value = "";
+    if (this.#hasOwnValue && NUMBER.test(value)) field("value").value = String(Number(value) + 1);
+    this.draw();
+  }
+
+  draw() {
+    const { page } = this;
+    const { whole: state, run } = page.store;
+    if (state === null) return;
+    if (run !== this.#run) {
+      this.#run = run;
+      return this.#reset();
+    }
+    fillRoutes(state);
+    if (!this.#hasOwnValue) field("value").value = String(nextValue(state, typed("key")));
+    const [key, value, expected] = ["key", "value", "expected"].map((id) => typed(id) && spelled(typed(id)));
+    const [clients, to, from] = [list("clients"), list("write-to").value, list("reads").value];
+    const by = clients.selectedIndex > 0 ? ` as client ${clients.value}` : "";
+    setText(
+      buttonOf("write"),
+      `Write ${key}=${value}${expected && ` if ${expected}`}${to && ` to ${to}`}${by}`,
+    );
+    setText(buttonOf("read"), `Read ${key}${from && ` from ${worded(READ_ROUTES[from] ?? from)}`}${by}`);
+    const shown = byId("operations").dataset.shows ?? "write";
+    setText(byId("send-operation"), shown === "read" ? "Read" : "Write");
+    setText(byId("delete"), `Delete ${key}`);
+    for (const [verb, button] of /** @type {const} */ ([
+      ["write", buttonOf("write")],
+      ["read", buttonOf("read")],
+      ["delete", byId("delete")],
+      [shown, byId("send-operation")],
+    ])) {
+      const missing = key === "" ? "key" : verb === "write" && value === "" ? "value" : "";
+      offer(page, button, this.#command(verb), missing && `Type a ${missing} first.`);
+    }
+    byId("cas-form").hidden = !page.offers("cas x 1 2");
+  }
+}
+
+/** Return the number after the highest one that's been written to a key. @param {ClusterState} state @param {string} key */
+function nextValue({ operations, nodes }, key) {
+  const asked = Object.values(operations).filter((each) => each.key === key && !each.background);
+  const stored = Object.values(nodes).flatMap(({ replicas }) => replicas.map((each) => each?.store[key]));
+  const numbers = [...asked, ...stored].map((each) => each?.value ?? "").filter((text) => NUMBER.test(text));
+  return Math.max(0, ...numbers.map(Number)) + 1;
+}
+
+/** Offer the run's clients and nodes. A choice that's gone gives way to the first one. @param {ClusterState} state */
+function fillRoutes({ clients, nodes, settings }) {
+  const names = Object.keys(nodes).map((node) => [node, node]);
+  const usual = String(settings.reads);
+  const others = ["leader", "any"].filter((route) => route !== usual);
+  const options = {
+    clients: Object.keys(clients).map((client) => [client, `Client ${client}`]),
+    "write-to": [["", worded("the leader it knows")], ...names],
+    reads: [
+      ["", worded(READ_ROUTES[usual] ?? usual)],
+      ...others.map((route) => [route, worded(READ_ROUTES[route])]),
+      ...names,
+    ],
+  };
+  for (const [id, all] of Object.entries(options)) {
+    const chosen = list(id).value;
+    fill(list(id), all, all.some(([value]) => value === chosen) ? chosen : all[0][0]);
+  }
+}

@@ -1,0 +1,109 @@
+// @ts-check
+/** The drawer behind *More settings*. Every control sends a command, and shows what the run then has. */
+import { byId, setText } from "../core/dom.js";
+import { duration, majority } from "../core/store.js";
+import { fill, list, onChange } from "./fields.js";
+import { showNode } from "./inspector.js";
+import { loadCommands, showLoadLevel } from "./load-level.js";
+
+const LATENCIES_US = [20_000, 100_000, 300_000, 600_000, 1_500_000];
+/** For a run in real time: within a data centre, between zones, across a continent, between two, and worse. */
+const REAL_LATENCIES_US = [300, 1000, 30_000, 100_000, 1_000_000];
+const LOSSES = [0, 5, 20, 50];
+/** Clock speeds of a node, in percent of real time. */
+const CLOCKS = [50, 80, 100, 125];
+
+export class Settings {
+  /** @param {Page} page @param {(...commands: string[]) => void} set sends a control's commands */
+  constructor(page, set) {
+    this.page = page;
+    const { store } = page;
+    onChange("load", (level) => store.state && set(...loadCommands(store.state, level)));
+    onChange("latency", (us) => set(`set latency ${Number(us) / 1000}ms`));
+    onChange("loss", (percent) => set(`loss all ${percent}%`));
+    onChange("clock", (percent) => set(`set clock ${percent} on ${page.subject()}`));
+    byId("heal").addEventListener("click", () => void page.send("heal"));
+    document.getElementById("new-seed")?.addEventListener("click", () => {
+      void page.restart({ seed: store.start.seed + 1, settings: store.start.settings });
+    });
+    document.getElementById("reset")?.addEventListener("click", () => {
+      const { scenario, seed, settings } = store.start;
+      void page.restart(scenario ? { scenario } : { seed, settings });
+    });
+    whenOpened("load-more", async () => (await import("./load.js")).showLoad(page));
+    whenOpened("sharding", async () => (await import("./sharding.js")).showSharding(page));
+    for (const id of ["switches", "read-rules"])
+      whenOpened(id, async () => (await import("./switches.js")).showSwitches(page));
+  }
+
+  /** @param {ClusterState} state */
+  draw(state) {
+    setText(byId("replication-hint"), replicationHint(state));
+    setText(byId("failover-hint"), failoverHint(state));
+    showLoadLevel(state);
+    drawNetwork(state);
+    const node = this.page.subject();
+    showNode(this.page, state, node);
+    const clock = Number(state.nodes[node ?? ""]?.settings.clock ?? state.settings.clock);
+    fillNumbers("clock", CLOCKS, clock, (percent) => `${percent} %`);
+  }
+}
+
+/** Fill a section the first time that it's open. @param {string} id @param {() => unknown} fillSection */
+function whenOpened(id, fillSection) {
+  if (byId(id).hasAttribute("open")) fillSection();
+  else byId(id).addEventListener("toggle", fillSection, { once: true });
+}
+
+/** Offer the usual values of a setting, and its current one. @param {string} id @param {number[]} usual @param {number} current @param {(value: number) => string} words */
+function fillNumbers(id, usual, current, words) {
+  const values = [...new Set([...usual, current])].sort((a, b) => a - b);
+  fill(
+    list(id),
+    values.map((value) => [String(value), words(value)]),
+    String(current),
+  );
+}
+
+/** @param {ClusterState} state */
+function drawNetwork(state) {
+  fillNumbers(
+    "latency",
+    state.pace ? REAL_LATENCIES_US : LATENCIES_US,
+    Number(state.settings.latency),
+    duration,
+  );
+  const loss = Math.max(0, ...Object.values(state.links).map((link) => link.loss_percent));
+  fillNumbers("loss", LOSSES, loss, (percent) => (percent === 0 ? "none" : `${percent} %`));
+}
+
+/** @param {ClusterState} state */
+function replicationHint(state) {
+  const { settings } = state;
+  const done =
+    { received: "has received the write", applied: "has applied the write" }[String(settings.level)] ??
+    "has the write on disk";
+  const followers = Number(settings["semi-sync-followers"]);
+  const nodes = String(settings["semi-sync-nodes"]);
+  const of = nodes === "all" ? "" : ` of ${nodes.replaceAll(",", ", ")}`;
+  const { needed, voters } = majority(state);
+  switch (settings.replication) {
+    case "semi-sync":
+      return `The leader answers OK once ${followers === 1 ? "one follower" : `${followers} followers`}${of} ${followers === 1 ? done : done.replace("has", "have")}.`;
+    case "quorum":
+      return `The leader answers OK once a majority, ${needed} of ${voters}, ${done}.`;
+    case "sync":
+      return `The leader answers OK once every follower ${done}: one dead follower blocks all writes.`;
+    default:
+      return "The leader answers OK before any follower has the write.";
+  }
+}
+
+/** @param {ClusterState} state */
+function failoverHint({ settings }) {
+  if (settings.failover === "manual")
+    return "When the leader dies, nobody takes over until you promote a node.";
+  const shortest = Number(settings["election-timeout-min"]) / 1e6;
+  const longest = Number(settings["election-timeout-max"]) / 1e6;
+  return `Followers hold an election after ${shortest === longest ? shortest : `${shortest}–${longest}`} s without a heartbeat.`;
+}

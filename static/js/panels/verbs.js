@@ -1,0 +1,143 @@
+// @ts-check
+/** The verbs that break a cluster, and those that repair it. */
+import { byId, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
+import { lastIndex, replicaOf, skinOf, worded } from "../core/store.js";
+import { offer } from "./fields.js";
+
+/** The node actions that become verbs when a node needs them, with their `data-verb`. */
+const REPAIRS = {
+  Restart: "restart",
+  Resume: "resume",
+  "Rewind and restart": "rewind",
+  Rewind: "rewind",
+  Rejoin: "rejoin",
+};
+
+/** @typedef {Action & { verb: string }} Repair */
+
+export class Verbs {
+  #kill = /** @type {HTMLElement} */ (document.querySelector("[data-verb=kill]"));
+  /** @type {Repair[]} */
+  #repairs = [];
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    this.#kill.addEventListener("click", () => {
+      const kills = leadersOf(page).map((node) => ({ label: `Kill ${node}`, commands: [`kill ${node}`] }));
+      this.#act(
+        kills.length > 1 ? { label: worded("Kill which leader?"), more: kills } : kills[0],
+        this.#kill,
+      );
+    });
+    const split = byId("split");
+    split.addEventListener("click", () => {
+      if (split.dataset.verb === "heal") return void page.send("heal");
+      const [first, ...rest] = Object.keys(page.store.whole?.nodes ?? {});
+      void page.send(`partition ${first} | ${rest.join(" ")}`);
+    });
+  }
+
+  /** @param {Action} action @param {HTMLElement} button */
+  #act({ label, commands = [], more }, button) {
+    if (more) this.page.menu(label, more, button);
+    else void this.page.send(...commands);
+  }
+
+  /** @param {ClusterState} state */
+  draw(state) {
+    const { page } = this;
+    const [leader] = leadersOf(page);
+    setText(this.#kill, worded("Kill leader"));
+    offer(
+      page,
+      this.#kill,
+      `kill ${leader ?? "leader"}`,
+      leader ? "" : worded("There’s no leader right now."),
+    );
+    const isCut = state.groups !== null || Object.values(state.links).some(({ cut }) => cut);
+    const split = byId("split");
+    split.dataset.verb = isCut ? "heal" : "split";
+    setText(split, isCut ? "Heal" : "Split network");
+    offer(page, split, isCut ? "heal" : "partition A | B");
+    this.#drawRepairs(state);
+  }
+
+  /** @param {ClusterState} state */
+  #drawRepairs(state) {
+    const { page } = this;
+    const host = byId("repairs");
+    this.#repairs = [...promotions(page, state), ...repairs(page, state)];
+    const labels = this.#repairs.map(({ label }) => label).join();
+    if (host.dataset.for !== labels) {
+      host.dataset.for = labels;
+      const buttons = this.#repairs.map(({ label, verb, about = "" }, place) => {
+        // Look the action up when it's pressed: its commands depend on the cluster's current state.
+        const act = () => this.#act(this.#repairs[place], button);
+        const button = makeButton(label, act, { "data-verb": verb, title: about });
+        return button;
+      });
+      const hadFocus = host.contains(document.activeElement);
+      replaceKeepingFocus(host, buttons);
+      if (hadFocus && buttons.length === 0) byId("split").focus();
+    }
+    this.#repairs.forEach(({ commands, more }, place) => {
+      const [command] = commands ?? more?.[0].commands ?? [];
+      offer(page, /** @type {HTMLElement} */ (host.children[place]), command);
+    });
+  }
+}
+
+/** Return the nodes that lead what the picture shows: one shard, or all. @param {Page} page */
+function leadersOf({ store }) {
+  const leaders = (store.showsAll ? store.whole : store.state)?.leaders ?? [];
+  return [...new Set(leaders.filter((node) => node !== null))].sort();
+}
+
+/** Return a promotion if only a person can give the cluster a working leader. @param {Page} page @param {ClusterState} state @returns {Repair[]} */
+function promotions(page, state) {
+  if (state.settings.failover !== "manual" || state.others.length > 0) return [];
+  const [leader] = state.leaders;
+  const sideOf = (/** @type {string} */ node) => state.groups?.findIndex((group) => group.includes(node));
+  const isLeaderless = (/** @type {string} */ node) =>
+    leader === null || state.nodes[leader].state !== "up" || sideOf(node) !== sideOf(leader);
+  const [best, ...others] = Object.keys(state.nodes)
+    .filter((node) => state.nodes[node].state === "up" && replicaOf(state, node).role !== "leader")
+    .filter(isLeaderless)
+    .sort((a, b) => lastIndex(replicaOf(state, b)) - lastIndex(replicaOf(state, a)));
+  if (best === undefined) return [];
+  const { shard } = page.store;
+  // A real system's replicas don't find the new leader by themselves.
+  const followers = skinOf(state) ? others.filter((node) => sideOf(node) === sideOf(best)) : [];
+  return [
+    {
+      verb: "promote",
+      label: `Promote ${best}`,
+      about: `No candidate has a longer log.${followers.length > 0 ? ` Also points ${followers.join(", ")} at it.` : ""}`,
+      commands: [
+        `promote ${best}${shard ? ` for ${shard}` : ""}`,
+        ...followers.map((node) => `rejoin ${node}`),
+      ],
+    },
+  ];
+}
+
+/** Return one verb for each kind of repair. If several nodes need it, it opens a menu. @param {Page} page @param {ClusterState} state @returns {Repair[]} */
+function repairs(page, state) {
+  const actions = Object.keys(page.store.whole?.nodes ?? {}).flatMap((node) =>
+    page.nodeActions(node).map((action) => ({ node, action })),
+  );
+  const needed = Object.entries(REPAIRS).flatMap(([kind, verb]) => {
+    // A textbook leader that was replaced finds out by itself.
+    if (kind === "Rejoin" && !skinOf(state)) return [];
+    const each = actions
+      .filter(({ action }) => action.label === kind)
+      .map(({ node, action }) => ({ ...action, verb, label: `${kind} ${node}` }));
+    if (each.length < 2) return each;
+    const all = { label: `${kind} all`, commands: each.flatMap(({ commands = [] }) => commands) };
+    return [{ verb, label: `${kind}…`, more: [...each, all] }];
+  });
+  const isStuck = state.verdicts.available?.held === false;
+  const cancels = isStuck ? (skinOf(state)?.cancelActions(state) ?? []) : [];
+  return [...needed, ...cancels.map((action) => ({ ...action, verb: "cancel" }))];
+}
