@@ -8,6 +8,8 @@ leader:
 follower:
   says: A node that copies the leader's log and can answer reads. It doesn't accept writes itself.
   aliases: { postgresql: standby, mysql: "replica (once: slave)", mariadb: "replica or slave", kafka: follower replica, mongodb: secondary, redis: replica, raft: follower }
+replica:
+  says: Any node that holds a copy of the data, the leader included. MySQL, MariaDB and Redis use the word for followers only.
 candidate:
   says: A node that wants to become the leader and asks the others for their votes.
   aliases: { raft: candidate }
@@ -91,7 +93,7 @@ idempotency key:
 
 # --- reading ---
 replication lag:
-  says: How far a replica is behind the leader, in entries or in time. If you measure it as the age of the last applied write, it also grows while the leader is idle.
+  says: How far a follower is behind the leader, in entries or in time. If you measure it as the age of the last applied write, it also grows while the leader is idle.
   aliases: { postgresql: write_lag flush_lag replay_lag, mysql: Seconds_Behind_Source }
 stale read:
   says: A read that returns an old value, even though a newer one was acknowledged before the read began.

@@ -2,7 +2,7 @@ title: A partition leaves two leaders, but only one can commit
 about: >-
   The old leader is in the minority, together with client 1. The majority elects a new one. Client 1's
   write is never acknowledged. When the network heals, that write is discarded, and nothing acknowledged
-  is lost. The quorum check is off, so the old leader doesn't step down by itself.
+  is lost. Here, a leader never steps down by itself.
 seed: 8
 settings: { nodes: 5, replication: quorum, quorum-check: off }
 script:

@@ -1,8 +1,8 @@
 title: A leader that keeps an expired lease returns old values
 about: >-
   A was cut off, together with client 1. The others elected a new leader, which acknowledged x=2. A's
-  lease has expired, but A still relies on it and answers x=1. The quorum check is off, too, so A never
-  steps down.
+  lease has expired, but A still relies on it and answers x=1. Here, a leader never steps down by
+  itself.
 seed: 1
 settings: { replication: quorum, leader-reads: lease, lease-step-down: off, quorum-check: off }
 script:

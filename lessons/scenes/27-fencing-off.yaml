@@ -2,7 +2,7 @@ title: Without fencing, two leaders overwrite each other
 about: >-
   A was cut off and replaced by a new leader in term 2. The network heals, but the nodes ignore terms. So
   A doesn't step down, the followers accept entries from both leaders, and each leader erases what the
-  other has committed. The quorum check is off, too, so A kept leading while it was cut off.
+  other has committed. Here, a leader never steps down by itself, so A kept leading while it was cut off.
 seed: 1
 settings: { replication: quorum, fencing: off, quorum-check: off }
 script:

@@ -1,7 +1,7 @@
 title: Two servers in Oslo, three in Rome, and no cable between them
 about: >-
   A and B are in Oslo with client 1, and C, D and E are in Rome with client 2. The network between the
-  cities is cut. Rome has elected C. The quorum check is off, so A still leads in Oslo.
+  cities is cut. Rome has elected C. Nobody can tell A, so it still leads in Oslo.
   Before the cut, client 1 placed one order.
 seed: 2
 settings: { nodes: 5, replication: quorum, jitter: 0, operation-timeout: 3s, election-timeout-min: 5s, quorum-check: off }

@@ -2,7 +2,7 @@ title: The only synchronous copy dies
 about: >-
   A and B both hold the data, and clients get an OK only when both have the write. **After 3 seconds, B dies.**
   One system waits, one falls back, one refuses.
-footnote: In Kafka, a crashed B can only take over in an unclean election. Clients don't retry here.
+footnote: Kafka only lets a crashed B take over if you accept that it may be missing records. Clients don't retry here.
 ends: 20s
 settings: { nodes: 2, jitter: 0 }
 script:
@@ -10,7 +10,7 @@ script:
   - { at: 3s, do: [kill B], moment: B dies, turn: true }
   - { at: 4s, do: [write x 2] }
   - { at: 16s, do: [write y 1 by 2], moment: Next write }
-table: If A is lost now and B takes over
+table: What's left on B's disk if A is lost now
 columns:
   - { title: x=1, operation: 1 }
   - { title: x=2, operation: 2 }
