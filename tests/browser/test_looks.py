@@ -22,6 +22,8 @@ DOCK = ["Space-time", "Operations", "Logs", "Charts", "Load", "Events"]
 
 SURFACES: dict[str, Callable[[Visitor], object]] = {
     "playground": lambda visitor: None,
+    "settings": Visitor.settings,
+    "options": partial(Visitor.options, verb="write"),
     "palette": lambda visitor: type_nonsense(visitor),
     "help": lambda visitor: visitor.page.keyboard.press("?"),
     "menu": lambda visitor: visitor.press("Scenarios…"),
@@ -109,20 +111,11 @@ def test_everything_is_within_reach_on_a_phone(make_context: MakeContext, size: 
     page = visitor.page
     assert page.evaluate(NOT_THERE) == []
     visitor.open()
-    page.get_by_text("More operations").tap()
     visitor.hold()
-    for name in (
-        "Write",
-        "Read",
-        "Kill A",
-        "Pause",
-        "Play",
-        "Step",
-        "Table",
-        "Scenarios…",
-        "Heal all",
-    ):
-        expect(visitor.button(name)).to_be_visible()
+    for verb in ("write", "read", "kill", "split"):
+        expect(visitor.verb(verb)).to_be_in_viewport(ratio=0.99)
+    assert page.evaluate(NOT_THERE) == []
+    visitor.settings()
     assert page.evaluate(NOT_THERE) == []
     visitor.node("B").locator(".grip").tap()
     menu = page.get_by_role("menu")
@@ -130,7 +123,7 @@ def test_everything_is_within_reach_on_a_phone(make_context: MakeContext, size: 
     assert page.evaluate(NOT_THERE.replace("document.q", "document.querySelector('[role=menu]').q")) == []
     menu.get_by_role("menuitem", name="Kill").tap()
     expect(visitor.node("B")).to_have_class(re.compile(r"\bdead\b"))
-    visitor.button("Restart").tap()
+    visitor.verb("restart").tap()
     expect(visitor.node("B")).not_to_have_class(re.compile(r"\bdead\b"))
 
 

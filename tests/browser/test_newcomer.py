@@ -242,6 +242,7 @@ def test_background_load_is_somebody_elses(quiet: Visitor) -> None:
     """Background load has its own client and key, and the control that starts it also stops it."""
     quiet.go_at("5")
     quiet.play()
+    quiet.settings()
     quiet.radio("Background load", "Busy").check()
     expect(quiet.page.locator("#load-hint")).to_contain_text("Client 2")
     expect(quiet.log("C")).to_contain_text(re.compile(r"y=\d"))
@@ -254,7 +255,7 @@ def test_background_load_is_somebody_elses(quiet: Visitor) -> None:
 def test_every_followers_lag_is_told(quiet: Visitor) -> None:
     """The inspector shows the lag of every follower, including a dead one."""
     quiet.say("kill C", "write k 1")
-    facts = quiet.page.locator("#inspector-facts")
+    facts = quiet.settings().locator("#inspector-facts")
     expect(facts).to_contain_text("lag of B")
     expect(facts).to_contain_text("lag of C (dead)")
 
@@ -295,21 +296,20 @@ def test_on_a_phone_what_is_done_and_what_happens_share_the_screen(make_context:
     visitor = Visitor(context.new_page()).open()
     page = visitor.page
     fits = "parts => parts.map(part => part.getBoundingClientRect().bottom <= document.querySelector('.dock').getBoundingClientRect().top)"
-    parts = page.locator("#diagram, #narration, #verdicts, #write-form")
+    parts = page.locator("#diagram, #narration, #setup, #verbs")
     until(page, lambda: parts.evaluate_all(fits) == [True] * 4)
 
 
 def test_a_write_can_be_handed_to_a_named_node(quiet: Visitor) -> None:
     """A write can be sent to a chosen node, and a follower redirects the client to the leader."""
     page = quiet.page
-    page.locator("#operations summary").click()
-    page.get_by_label("send writes to").select_option("B")
-    page.get_by_role("button", name="Write to B", exact=True).click()
+    quiet.options("write").get_by_label("Send to").select_option("B")
+    quiet.press("Write x=1 to B")
     quiet.play()
     expect(page.locator(".node.leader")).to_have_count(1)
-    expect(quiet.cell("B", "x=2")).to_be_visible()
-    page.get_by_label("send writes to").select_option("")
-    expect(page.get_by_role("button", name="Write", exact=True)).to_be_visible()
+    expect(quiet.cell("B", "x=1")).to_be_visible()
+    quiet.options("write").get_by_label("Send to").select_option("")
+    expect(quiet.verb("write")).to_have_text("Write x=2")
     assert quiet.state()["operations"]["1"]["attempts"] == 2
 
 
@@ -325,7 +325,7 @@ def test_a_client_can_be_isolated_with_its_leader(quiet: Visitor) -> None:
 def test_a_switch_leads_to_a_run_without_it(visitor: Visitor) -> None:
     """The fencing switch links to a scenario that runs without fencing."""
     page = visitor.page
-    page.get_by_role("heading", name="Safety switches").click()
+    visitor.settings().get_by_role("heading", name="Safety switches").click()
     fencing = page.locator(".switch", has_text="Fencing")
     fencing.get_by_role("button", name="Watch a run without it").click()
     expect(page.locator("#script-title")).to_have_text("Without fencing, two leaders overwrite each other")
@@ -393,7 +393,7 @@ def test_another_run_begins_with_nothing_of_the_last(visitor: Visitor) -> None:
     visitor.play()
     expect(visitor.client("1")).to_contain_text("OK")
     visitor.hold()
-    visitor.press("Kill A")
+    visitor.do("kill")
     expect(page.locator("#narration")).to_have_attribute("data-tone", "bad")
     expect(page.locator('.link[data-id="1-A"]:not([display="none"])')).to_have_count(1)
     visitor.begin_quietly()

@@ -13,20 +13,22 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     visitor.press("Behaves like Textbook")
     page.get_by_role("menuitem", name="PostgreSQL").first.click()
     page.get_by_label("synchronous_standby_names").select_option("FIRST 1 (b)")
+    visitor.settings()
     expect(page.get_by_role("row", name="sync_state sync async")).to_be_visible()
     expect(page.locator(".parameters pre")).to_contain_text("synchronous_standby_names = 'FIRST 1 (b)'")
     expect(visitor.radio("Replication", "Async")).to_be_hidden()
 
     page.locator("#follow").click()  # Without slow motion, a write takes a millisecond.
-    visitor.press("Kill B")
-    visitor.write("x", "1")
-    expect(visitor.log("C")).to_contain_text("readers see x=1")
-    expect(visitor.log("A").locator(".unreadable:visible")).to_have_text("x=1")
-    visitor.press("Cancel x=1")
-    expect(visitor.log("A")).to_contain_text("readers see x=1")
+    visitor.say("kill B")
+    visitor.write("x", "2")
+    expect(visitor.log("C")).to_contain_text("readers see x=2")
+    expect(visitor.log("A").locator(".unreadable:visible")).to_have_text("x=2")
+    visitor.press("Cancel x=2")
+    expect(visitor.log("A")).to_contain_text("readers see x=2")
 
-    for label in ("Isolate A", "Kill A", "Promote C", "Heal links", "Rewind and restart A", "Rejoin A"):
-        page.locator(".try-it").get_by_role("button", name=label, exact=True).click()
+    visitor.say("partition A | B C")
+    for label in ("Kill primary", "Promote C", "Heal", "Rewind and restart A", "Rejoin A"):
+        visitor.press(label)
     expect(visitor.node("A")).to_contain_text("Standby")
 
     visitor.press("Behaves like PostgreSQL")

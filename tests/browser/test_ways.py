@@ -155,11 +155,12 @@ def test_on_a_phone_everything_is_within_reach(make_context: MakeContext, size: 
     expect(page.locator(".node.dead")).to_have_count(1)
     visitor.open("/play")
     assert sideways(page) <= 0
+    page.locator("#write-options").tap()
     page.get_by_label("Key", exact=True).fill("k")
     page.get_by_label("Value", exact=True).fill("7")
     visitor.button("Write").tap()
     expect(visitor.client("1")).to_contain_text("k=7")
-    for name in ("Write", "Read", "Step"):
+    for name in ("Write k=8", "Read k", "Kill leader"):
         box = visitor.button(name).bounding_box()
         assert box is not None
         assert min(box["width"], box["height"]) >= 24
