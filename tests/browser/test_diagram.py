@@ -199,6 +199,6 @@ def step(visitor: Visitor) -> None:
     """Go to the next event and wait until it's drawn."""
     count = visitor.page.locator("#count")
     before = count.text_content() or ""
-    visitor.press("Step")
+    visitor.tool("Step")
     expect(count).not_to_have_text(before)
     visitor.see()

@@ -114,7 +114,7 @@ def test_a_row_of_the_ledger_keeps_the_focus_while_it_changes(visitor: Visitor) 
     page = visitor.open().page
     visitor.begin_quietly()
     visitor.write("x", "7")
-    visitor.press("Ledger")
+    visitor.dock("Ledger")
     row = page.get_by_role("table", name="Ledger of writes").locator("tbody tr")
     expect(row).to_contain_text("on its way")
     steps = visitor.button("Step by step: x=7")

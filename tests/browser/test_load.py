@@ -37,7 +37,7 @@ def test_an_overload_is_seen_on_the_diagram_in_the_charts_and_in_the_tables(page
     expect(page.get_by_label("room in its queue")).to_have_value("10")
     page.evaluate(axe)
     assert page.evaluate(VIOLATIONS) == []
-    visitor.press("Table")
+    visitor.tool("Table")
     work = page.get_by_role("table", name="Work over the last 2.5 s")
     expect(work.get_by_role("row").nth(2)).to_contain_text(refused.replace(" refused", ": Queue is full"))
 

@@ -28,7 +28,7 @@ SURFACES: dict[str, Callable[[Visitor], object]] = {
     "help": lambda visitor: visitor.page.keyboard.press("?"),
     "menu": lambda visitor: visitor.press("Scenarios…"),
     "evidence": lambda visitor: visitor.page.locator(".verdicts .broken").first.click(),
-    "ledger": lambda visitor: visitor.press("Ledger"),
+    "ledger": lambda visitor: visitor.dock("Ledger"),
     **{name: partial(Visitor.dock, name=name) for name in DOCK},
     "table": lambda visitor: visitor.page.keyboard.press("t"),
 }
@@ -140,16 +140,16 @@ def test_the_bar_keeps_to_one_line(quiet: Visitor) -> None:
     """The toolbar fits on one line in windows from 1000 pixels wide, whatever it shows."""
     page = quiet.page
     quiet.write("k", "1")
-    quiet.press("Step")
+    quiet.tool("Step")
     expect(page.locator("#count")).not_to_have_text("1 events")
     for when in ("live", "past", "branch"):
         if when == "past":
-            quiet.press("Step back")
+            quiet.tool("Step back")
             expect(quiet.button("Back to now")).to_be_visible()
         if when == "branch":
-            quiet.press("Branch from here")
+            quiet.tool("Branch from here")
             expect(page.get_by_label("Branch", exact=True)).to_be_visible()
-            quiet.press("Step back")
+            quiet.tool("Step back")
             expect(quiet.button("Back to now")).to_be_visible()
         for width in (1000, 1100, 1280, 1440, 1920):
             page.set_viewport_size({"width": width, "height": 800})
@@ -238,7 +238,7 @@ def test_where_motion_is_unwanted_nothing_moves(make_context: MakeContext) -> No
         if copies.count() == 2:
             break
         before = page.locator("#count").text_content() or ""
-        visitor.press("Step")
+        visitor.tool("Step")
         expect(page.locator("#count")).not_to_have_text(before)
         visitor.see()  # The text updates immediately, the diagram with the next paint.
     expect(copies).to_have_text([re.compile(r"^\d+ k=1 →$")] * 2)

@@ -336,8 +336,8 @@ def test_a_tree_of_branches_is_not_dropped_by_one_click(quiet: Visitor) -> None:
     """Reset asks for confirmation before it deletes branches."""
     page = quiet.page
     quiet.write("x", "1")
-    quiet.press("Step back")
-    quiet.press("Branch from here")
+    quiet.tool("Step back")
+    quiet.tool("Branch from here")
     expect(page.locator(".branches")).to_be_visible()
     quiet.press("Reset")
     asked = page.get_by_role("button", name="Delete all branches?")

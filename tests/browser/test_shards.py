@@ -27,7 +27,7 @@ def test_the_overview_leads_into_one_shard_and_back(page: Page, axe: str) -> Non
     expect(row).to_be_focused()
 
     row.click()
-    visitor.press("Ledger")
+    visitor.dock("Ledger")
     steps = page.get_by_role("button", name="Step by step")
     expect(steps).to_have_count(1)
     steps.click()

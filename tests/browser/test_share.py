@@ -101,9 +101,8 @@ def test_a_moment_is_shown_to_somebody_else(quiet: Visitor, make_context: MakeCo
     quiet.press("Kill A")
     expect(quiet.node("A")).to_have_class(re.compile("dead"))
     quiet.hold()
-    page.get_by_label("Go to", exact=True).last.select_option("crash")
-    quiet.press("Go to the previous one")
-    quiet.press("Step back")
+    quiet.jump_back("crash")
+    quiet.tool("Step back")
     expect(quiet.node("A")).not_to_have_class(re.compile("dead"))
     moment = page.locator("#time").text_content() or ""
     shown = dialog(quiet)
@@ -118,7 +117,7 @@ def test_a_moment_is_shown_to_somebody_else(quiet: Visitor, make_context: MakeCo
     expect(other.button("Play")).to_be_visible()
     expect(other.page.locator("#time")).to_have_text(moment)
     expect(other.node("A")).not_to_have_class(re.compile("dead"))
-    other.press("Step back")
+    other.tool("Step back")
     expect(other.button("Back to now")).to_be_visible()
     other.press("Back to now")
     other.go_at(QUICKLY)  # On a slow machine, a lot of virtual time has passed before the kill.

@@ -56,5 +56,5 @@ def test_kafka_shows_its_high_watermark_and_its_controller(page: Page) -> None:
     for name in ("Space-time", "Logs", "Events"):
         visitor.dock(name)
         visitor.see()
-    visitor.press("Table")
+    visitor.tool("Table")
     expect(page.locator("#table").get_by_role("row", name="A A,B,C A,B,C")).to_be_visible()

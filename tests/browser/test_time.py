@@ -33,14 +33,13 @@ def seconds(visitor: Visitor) -> float:
 def test_jumping_back_shows_the_crash_and_playing_on_comes_back(quiet: Visitor) -> None:
     """Jumping back shows the crash, and playing from there continues into the present."""
     end = crashed(quiet)
-    quiet.page.get_by_label("Go to", exact=True).last.select_option("crash")
-    quiet.press("Go to the previous one")
+    quiet.jump_back("crash")
     expect(quiet.page.locator("#narration")).to_contain_text("A is dead")
     until(quiet.page, lambda: seconds(quiet) < end)
     expect(quiet.button("Back to now")).to_be_visible()
-    quiet.press("Step back")
+    quiet.tool("Step back")
     expect(quiet.page.locator(".node.dead")).to_have_count(0)
-    quiet.press("Step")
+    quiet.tool("Step")
     expect(quiet.page.locator(".node.dead")).to_have_count(1)
     quiet.play()
     expect(quiet.button("Back to now")).to_be_hidden()
@@ -59,10 +58,9 @@ def test_another_branch_tells_its_own_story(quiet: Visitor) -> None:
     says = page.locator(".events .dock-says")
     expect(says).to_contain_text("A is dead")
     expect(page.locator("#spoken")).not_to_be_empty()
-    page.get_by_label("Go to", exact=True).last.select_option("crash")
-    quiet.press("Go to the previous one")
+    quiet.jump_back("crash")
     expect(page.locator("#spoken")).to_contain_text("A loses power")
-    quiet.press("Step back")
+    quiet.tool("Step back")
     expect(page.locator(".node.dead")).to_have_count(0)
     quiet.write("y", "2")
     expect(quiet.button("Back to now")).to_be_hidden()
@@ -98,9 +96,8 @@ def test_scrubbing_by_keyboard(quiet: Visitor) -> None:
 def test_acting_in_the_past_makes_a_branch(quiet: Visitor) -> None:
     """A command given in the past starts a new branch and leaves the original one unchanged."""
     crashed(quiet)
-    quiet.page.get_by_label("Go to", exact=True).last.select_option("crash")
-    quiet.press("Go to the previous one")
-    quiet.press("Step back")
+    quiet.jump_back("crash")
+    quiet.tool("Step back")
     quiet.write("y", "7")
     branches = quiet.page.get_by_label("Branch", exact=True)
     expect(branches.locator("option")).to_have_count(2)
@@ -124,7 +121,7 @@ def test_a_page_that_came_late_goes_back_to_the_beginning(quiet: Visitor) -> Non
     expect(quiet.page.locator("body")).not_to_have_class("past")
     slider = quiet.page.get_by_role("slider", name="Moment shown")
     expect(slider).to_have_attribute("aria-valuetext", re.compile("^now"))
-    quiet.press("Step back")
+    quiet.tool("Step back")
     slider.focus()
     expect(slider).to_have_attribute("min", "0")
     slider.press("Home")
@@ -164,10 +161,9 @@ def test_after_a_reload_the_line_of_time_has_its_past(quiet: Visitor) -> None:
     page.evaluate(COUNT_TO, 100)
     for route in held:
         route.continue_()
-    page.get_by_label("Go to", exact=True).last.select_option("crash")
     # The timeline is drawn a moment after the page loads. Its left end shows term 1.
     until(page, lambda: page.evaluate(LEFT_END) == page.evaluate(TERM_1))
-    quiet.press("Go to the previous one")
+    quiet.jump_back("crash")
     expect(page.locator("#narration")).to_contain_text("A is dead")
 
 
@@ -186,9 +182,8 @@ def test_a_busy_server_is_asked_again_for_the_past(quiet: Visitor) -> None:
     page.add_init_script(BUSY_AT_FIRST)
     page.reload()
     quiet.wait()
-    page.get_by_label("Go to", exact=True).last.select_option("crash")
     until(page, lambda: page.evaluate(LEFT_END) == page.evaluate(TERM_1))
-    quiet.press("Go to the previous one")
+    quiet.jump_back("crash")
     expect(page.locator("#narration")).to_contain_text("A is dead")
     assert page.evaluate("asked") == 2
 
@@ -196,7 +191,7 @@ def test_a_busy_server_is_asked_again_for_the_past(quiet: Visitor) -> None:
 def test_a_refused_act_in_the_past_changes_nothing(quiet: Visitor) -> None:
     """A refused command in the past creates no branch and doesn't change the moment shown."""
     crashed(quiet)
-    quiet.press("Step back")
+    quiet.tool("Step back")
     moment = seconds(quiet)
     field = quiet.palette()
     field.fill("kill Q")
@@ -213,7 +208,7 @@ def test_phone_has_the_line_of_time(make_context: Any) -> None:
     page: Page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     visitor = Visitor(page).open()
     expect(page.get_by_role("slider", name="Moment shown")).to_be_visible()
-    visitor.press("Step back")
+    visitor.tool("Step back")
     expect(visitor.button("Back to now")).to_be_visible()
     box = page.locator("#step-back").bounding_box()
     assert box is not None
@@ -249,7 +244,7 @@ def test_a_message_of_the_past_is_dropped_on_a_branch(quiet: Visitor) -> None:
         if message.count():
             break
         before = time.text_content() or ""
-        quiet.press("Step back")
+        quiet.tool("Step back")
         # The time and the diagram change in the same paint.
         expect(time).not_to_have_text(before)
     message.first.focus()

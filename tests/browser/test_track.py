@@ -23,7 +23,7 @@ def test_the_arrow_keys_lead_through_a_write(visitor: Visitor, axe: str) -> None
     visitor.begin_quietly()
     visitor.write("x", "7")
     visitor.play()
-    visitor.button("Ledger").click()
+    visitor.dock("Ledger")
     opener = visitor.button("Step by step: x=7")
     opener.click()
     dialog = track(visitor)
@@ -60,7 +60,7 @@ def test_why_and_the_logs_lead_to_the_track(visitor: Visitor) -> None:
     page = visitor.open().page
     visitor.begin_quietly()
     visitor.write("x", "7")
-    visitor.press("Step")
+    visitor.tool("Step")
     page.get_by_role("button", name="Why did this happen?").click()
     page.get_by_role("region", name="Why?").get_by_role("button", name="Step by step: x=7").click()
     track(visitor).get_by_role("button", name="Close").click()

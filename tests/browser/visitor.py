@@ -143,7 +143,25 @@ class Visitor:
 
     def go_at(self, speed: str) -> None:
         """Set the playback speed."""
-        self.page.get_by_role("combobox", name="speed", exact=True).select_option(speed)
+        hurry(self.page, speed)
+
+    def inspect(self) -> None:
+        """Open Inspect if it's closed."""
+        if self.page.locator("#inspect").get_attribute("aria-expanded") != "true":
+            self.press("Inspect")
+        expect(self.page.locator("#step")).to_be_visible()
+
+    def tool(self, name: str) -> None:
+        """Press a button or switch among the tools of Inspect, such as `Step`."""
+        self.inspect()
+        self.button(name).or_(self.page.get_by_role("switch", name=name, exact=True)).click()
+        self.see()
+
+    def jump_back(self, kind: str) -> None:
+        """Go to the previous event of a kind, such as `crash`."""
+        self.inspect()
+        self.page.get_by_label("Go to", exact=True).select_option(kind)
+        self.press("Go to the previous one")
 
     def write(self, key: str, value: str) -> None:
         """Write a value through the options behind Write."""
@@ -203,20 +221,21 @@ class Visitor:
         return self.log(letter).locator(".cell:visible", has_text=re.compile(f"^{re.escape(label)}$"))
 
     def tab(self, name: str) -> Locator:
-        """Return a tab of the dock."""
+        """Return a tab of Inspect."""
         return self.page.get_by_role("tab", name=name, exact=True)
 
     def dock(self, name: str) -> Locator:
-        """Open a tab of the dock and return the panel."""
+        """Open a tab of Inspect and return the panel."""
         panel = self.page.locator("#dock")
-        if self.tab(name).get_attribute("aria-selected") != "true" or not panel.is_visible():
-            self.tab(name).click()
+        self.inspect()
+        self.tab(name).click()
+        expect(self.tab(name)).to_have_attribute("aria-selected", "true")
         expect(panel).to_be_visible()
         return panel
 
     def events(self, about: str = "") -> Locator:
-        """Search the Events tab and return the matching events."""
-        self.dock("Events")
+        """Search the narration and return the matching events."""
+        self.dock("Narration")
         search = self.page.get_by_role("searchbox", name="Search the events")
         search.fill(about)
         search.blur()

@@ -1,31 +1,50 @@
 // @ts-check
 /**
- * The dock below the transport bar: the run over time, as a diagram, tables, logs, charts and events. One
- * tab is open at a time. Only that one is drawn, at most once a frame.
+ * The dock that *Inspect* opens: views of the run in tabs, beside the tools for moving through time. One view is
+ * open at a time. Only that one is drawn, at most once a frame.
  */
-import { isShortcut, loadStyles, make } from "../core/dom.js";
+import { byId, isShortcut, loadStyles, make } from "../core/dom.js";
 import { skinOf } from "../core/store.js";
-import { closeDrawer } from "../panels/drawer.js";
+import { storage } from "../panels/inspect.js";
+import { explanation } from "../panels/why.js";
 import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";
+import { PromisesTab } from "./evidence.js";
 import { Feed } from "./feed.js";
+import { LedgerTab } from "./ledger.js";
 import { LoadTab } from "./load.js";
 import { LogsTab } from "./logs.js";
 import { OperationsTab } from "./operations.js";
 import { SpaceTimeTab } from "./spacetime.js";
 import { TimeView } from "./view.js";
 
-/** @typedef {{ element: HTMLElement, says?: HTMLElement, frame(moment: { timeUs: number, atMs: number }): void }} DockTab */
+/**
+ * @typedef {object} DockTab
+ * @property {HTMLElement} element
+ * @property {HTMLElement} [says] describes the selection
+ * @property {(moment: { timeUs: number, atMs: number }) => unknown} frame
+ * @property {(subject?: string) => void} [enter]
+ * @property {() => void} [leave]
+ */
 
+/** The tabs that are drawn from single events. */
+const FED = ["narration", "space-time", "operations", "logs", "charts", "events"];
 const HEIGHT_MIN = 150;
 const HEIGHT_STEP = 24;
 const KEY = "dock-height";
 
-await loadStyles(new URL("../../css/dock.css", import.meta.url));
+await Promise.all([
+  loadStyles(new URL("../../css/dock.css", import.meta.url)),
+  loadStyles(new URL("../../css/reports.css", import.meta.url)),
+]);
 
 export class Dock {
-  /** The open tab. @type {string | null} */
-  shown = null;
+  /** The tab that's open, or was last. */
+  #name = "narration";
+  /** The view that's drawn: that tab, or an explanation in its place. @type {DockTab | null} */
+  #shown = null;
+  /** What to return to after an explanation. @type {{ wasOpen: boolean, origin: Element | null } | null} */
+  #before = null;
   #isAsked = false;
   /** The run that was drawn last. */
   #run = -1;
@@ -34,12 +53,14 @@ export class Dock {
   /** @type {Map<string, DockTab>} */
   #made = new Map();
 
-  /** @param {Page} page @param {HTMLElement} list of tabs @param {HTMLElement} host */
-  constructor(page, list, host) {
+  /** @param {Page} page @param {(tab: string | null) => void} remember is told the open tab, or null */
+  constructor(page, remember) {
     this.page = page;
-    this.list = list;
-    this.host = host;
-    this.tabs = /** @type {HTMLElement[]} */ ([...list.querySelectorAll("[role=tab]")]);
+    this.remember = remember;
+    this.instruments = byId("instruments");
+    this.host = byId("dock");
+    this.tabs = /** @type {HTMLElement[]} */ ([...byId("dock-tabs").children]);
+    this.#system = this.#currentSystem;
     this.feed = new Feed(page);
     this.view = new TimeView();
     this.view.moved = () => this.change();
@@ -48,52 +69,89 @@ export class Dock {
       tabIndex: 0,
       role: "separator",
       "aria-orientation": "horizontal",
-      "aria-label": "Height of the dock",
+      "aria-label": "Height of Inspect",
       "aria-valuemin": HEIGHT_MIN,
     });
     this.body = make("div", { className: "dock-body" });
-    host.append(this.handle, this.body);
+    this.host.append(this.handle, this.body);
     this.#makeHandle();
-    list.addEventListener("keydown", (event) => this.#keyInTabs(event));
+    byId("dock-tabs").addEventListener("keydown", (event) => this.#keyInTabs(event));
     document.addEventListener("keydown", (event) => this.#keyAnywhere(event));
     new ResizeObserver(() => this.change()).observe(this.body);
     addEventListener("resize", () => this.#setHeight(this.#wishedHeight()));
   }
 
-  /** Open a tab, or close the dock if that tab is already open. @param {string} name */
-  toggle(name) {
-    // A drawer may be covering the open tab.
-    if (this.shown === name && !this.host.hidden) this.close();
-    else this.open(name);
+  get #currentSystem() {
+    return skinOf() && this.page.store.newest?.run?.system;
   }
 
-  /** @param {string} name */
-  open(name) {
-    closeDrawer();
-    const wasOpen = this.shown !== null;
-    this.shown = name;
-    let tab = this.#made.get(name);
-    if (tab === undefined) this.#made.set(name, (tab = this.#make(name)));
-    this.body.replaceChildren(tab.element);
-    this.host.hidden = false;
-    this.host.setAttribute("aria-labelledby", `tab-${name}`);
-    this.#markTabs();
-    this.#setHeight(this.#wishedHeight());
-    this.change();
-    if (!wasOpen && this.host.getBoundingClientRect().bottom > innerHeight)
-      this.host.scrollIntoView({ block: "end" });
+  get #isOpen() {
+    return !this.instruments.hidden;
+  }
+
+  /** Open a tab, or close the dock if that tab is open. Without a name, open or close the dock. @param {string} [name] */
+  toggle(name) {
+    if (this.#isOpen && (name === undefined || (name === this.#name && this.#before === null))) this.close();
+    else this.open(name ?? this.#name);
+  }
+
+  /** @param {string} name @param {string} [subject] what the tab should show */
+  open(name, subject) {
+    if (this.tabs.length === 0) return this.#show(null, true);
+    if (this.tabs.some((tab) => tab.dataset.tab === name)) this.#name = name;
+    const tab = this.#made.get(this.#name) ?? this.#make(this.#name);
+    this.#made.set(this.#name, tab);
+    this.#before = null;
+    this.#show(tab, true);
+    this.remember(this.#name);
+    tab.enter?.(subject);
+    // In a narrow bar, the chip that opened the tab has made way.
+    if (document.activeElement?.checkVisibility() === false) byId(`tab-${this.#name}`).focus();
   }
 
   close() {
-    const hadFocus = this.host.contains(document.activeElement);
-    const tab = this.tabs.find((each) => each.dataset.tab === this.shown);
-    this.shown = null;
-    this.host.hidden = true;
-    this.body.replaceChildren();
-    this.#markTabs();
+    const hadFocus = [this.host, this.instruments].some((part) => part.contains(document.activeElement));
+    this.#before = null;
+    this.#show(null, false);
+    this.remember(null);
     // Without the selected row in view, nothing would explain why the rest is dimmed.
-    if (this.page.highlighted !== null) this.page.highlight(null);
-    if (hadFocus) tab?.focus({ preventScroll: true });
+    if (this.page.highlighted) this.page.highlight(null);
+    if (hadFocus) byId("inspect").focus({ preventScroll: true });
+  }
+
+  /** Explain an event or a write, in place of the open tab. @param {number | null} sequence @param {number} [operation] */
+  async explain(sequence, operation) {
+    const before = this.#before ?? { wasOpen: this.#isOpen, origin: document.activeElement };
+    const view = await explanation(this.page, () => this.#goBack(), sequence, operation);
+    if (view === null) return;
+    this.#before = before;
+    this.#show(view, true);
+    view.enter?.();
+  }
+
+  /** Leave an explanation for what was shown before it, or else close the dock. */
+  #goBack() {
+    const { wasOpen = false, origin = null } = this.#before ?? {};
+    const hadFocus = this.host.contains(document.activeElement);
+    if (wasOpen) this.open(this.#name);
+    else this.close();
+    if (!hadFocus || !(origin instanceof HTMLElement)) return;
+    const tab = this.tabs.find((each) => each.ariaSelected === "true");
+    (origin.checkVisibility() ? origin : tab)?.focus({ preventScroll: true });
+  }
+
+  /** @param {DockTab | null} view @param {boolean} isOpen */
+  #show(view, isOpen) {
+    if (view !== this.#shown) {
+      this.#shown?.leave?.();
+      this.#shown = view;
+      this.body.replaceChildren(view?.element ?? "");
+    }
+    this.host.hidden = view === null;
+    this.instruments.hidden = !isOpen;
+    byId("inspect").ariaExpanded = String(isOpen);
+    this.#markTabs(view === null || this.#before !== null ? null : this.#name);
+    this.#setHeight(this.#wishedHeight());
   }
 
   /** Redraw after the run, the moment shown or the highlight has changed. */
@@ -106,23 +164,22 @@ export class Dock {
   /** @param {number} atMs */
   #frame(atMs) {
     this.#isAsked = false;
-    const { page, shown } = this;
-    if (shown === null || this.host.hidden || page.store.newest === null) return;
-    const system = skinOf() && page.store.newest.run.system;
-    if (system !== this.#system) {
-      this.#system = system;
+    const { page } = this;
+    if (this.#shown === null || page.store.newest === null) return;
+    if (this.#currentSystem !== this.#system) {
+      this.#system = this.#currentSystem;
       this.#made.clear();
-      return this.open(shown);
+      if (this.#before === null) return this.open(this.#name);
     }
-    if (shown !== "space-time") this.view.adapt(1);
+    if (this.#name !== "space-time") this.view.adapt(1);
     if (page.store.run !== this.#run) {
       this.#run = page.store.run;
       // Descriptions of a selection don't apply to another run or branch.
       for (const { says } of this.#made.values()) says?.replaceChildren();
     }
-    const isUpToDate = shown === "load" || this.feed.update(); // The load tab needs no single events.
+    const isUpToDate = !FED.includes(this.#name) || this.feed.update();
     const timeUs = page.store.viewUs === null ? page.clock.read(atMs) : page.store.shownUs;
-    this.#made.get(shown)?.frame({ timeUs, atMs });
+    this.#shown.frame({ timeUs, atMs });
     if (page.isPlaying || !isUpToDate) this.change();
   }
 
@@ -139,8 +196,13 @@ export class Dock {
         return new ChartsTab(page, feed, view, redraw);
       case "load":
         return new LoadTab(page, redraw);
+      case "promises":
+        return new PromisesTab(page, redraw);
+      case "ledger":
+        return new LedgerTab(page, redraw);
+      case "narration":
       case "events":
-        return new EventsTab(page, feed, redraw);
+        return new EventsTab(page, feed, redraw, name === "narration");
       default:
         return new SpaceTimeTab(page, feed, view, redraw);
     }
@@ -148,21 +210,18 @@ export class Dock {
 
   // --- tabs ------------------------------------------------------------------------------------------
 
-  #markTabs() {
-    const { activeElement } = document;
+  /** @param {string | null} shown */
+  #markTabs(shown) {
     // Under load, the circles need the room, and nobody can read the logs. A lesson decides for itself.
     if (document.body.dataset.page === "play")
-      void this.page.diagram.showLogs(this.shown === "load" ? "none" : "columns");
+      void this.page.diagram.showLogs(shown === "load" ? "none" : "columns");
+    byId("verdicts").ariaExpanded = String(shown === "promises");
+    this.host.setAttribute("aria-labelledby", shown === null ? "inspect" : `tab-${shown}`);
     for (const tab of this.tabs) {
-      const isShown = tab.dataset.tab === this.shown;
-      tab.setAttribute("aria-selected", String(isShown));
-      tab.tabIndex =
-        isShown || (this.shown === null && tab === this.tabs[0]) || tab === activeElement ? 0 : -1;
+      tab.ariaSelected = String(tab.dataset.tab === shown);
+      tab.tabIndex = tab.dataset.tab === this.#name ? 0 : -1;
       // The tab list may be too narrow for all its tabs.
-      if (isShown)
-        this.list.scrollLeft +=
-          Math.max(0, tab.getBoundingClientRect().right - this.list.getBoundingClientRect().right) -
-          Math.max(0, this.list.getBoundingClientRect().left - tab.getBoundingClientRect().left);
+      if (tab.dataset.tab === shown) tab.scrollIntoView({ block: "nearest", inline: "nearest" });
     }
   }
 
@@ -177,20 +236,19 @@ export class Dock {
     event.preventDefault();
     event.stopPropagation();
     const tab = tabs[(next + tabs.length) % tabs.length];
-    tab.tabIndex = 0;
     tab.focus();
-    if (this.shown !== null) this.open(/** @type {string} */ (tab.dataset.tab));
+    this.open(/** @type {string} */ (tab.dataset.tab));
   }
 
   /** @param {KeyboardEvent} event */
   #keyAnywhere(event) {
-    if (event.key !== "Escape" || this.host.hidden) return;
+    if (event.key !== "Escape" || !this.#isOpen) return;
     if (
       document.querySelector("dialog[open], [popover]:popover-open") ||
       (event.target instanceof HTMLInputElement && event.target.value !== "")
     )
       return;
-    this.close();
+    this.#goBack();
   }
 
   // --- height ----------------------------------------------------------------------------------------
@@ -208,7 +266,7 @@ export class Dock {
     for (const kind of ["pointerup", "pointercancel"])
       handle.addEventListener(kind, () => handle.removeEventListener("pointermove", drag));
     handle.addEventListener("dblclick", () => {
-      localStorage.removeItem(KEY);
+      storage()?.removeItem(KEY);
       this.#setHeight(this.#wishedHeight());
     });
     handle.addEventListener("keydown", (event) => {
@@ -229,10 +287,8 @@ export class Dock {
 
   #wishedHeight() {
     return (
-      Number(localStorage.getItem(KEY)) ||
-      (innerWidth > 900
-        ? Math.max(204, Math.min(340, innerHeight * 0.25))
-        : Math.max(280, Math.min(360, innerHeight * 0.4)))
+      Number(storage()?.getItem(KEY)) ||
+      Math.max(180, Math.min(340, innerHeight * (innerWidth > 900 ? 0.26 : 0.22)))
     );
   }
 
@@ -246,7 +302,7 @@ export class Dock {
     this.host.style.height = `${fitting}px`;
     this.handle.setAttribute("aria-valuenow", String(fitting));
     this.handle.setAttribute("aria-valuemax", String(this.#mostHeight));
-    if (isKept) localStorage.setItem(KEY, String(fitting));
+    if (isKept) storage()?.setItem(KEY, String(fitting));
     this.change();
   }
 }

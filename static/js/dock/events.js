@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The events tab: everything that happened, newest first. By default it lists narrated events; the filters
- * show the rest, by name.
+ * The narration and events tabs: what happened, newest first. The narration has every sentence that was told;
+ * the events include the rest, by kind.
  */
 import { make, makeButton, setText } from "../core/dom.js";
 import { provenance } from "../panels/provenance.js";
@@ -15,13 +15,12 @@ import { untold } from "./untold.js";
 
 const REFRESH_MS = 120;
 const KINDS = [
-  ["told", "Main events"],
+  ["all", "Everything"],
   ["elections", "Elections"],
   ["faults", "Faults"],
   ["writes", "Writes"],
   ["reads", "Reads"],
   ["network", "Network"],
-  ["all", "Everything"],
 ];
 /** @type {Record<string, string>} the kind of an event by the first word of its name */
 const KIND_OF = {
@@ -57,11 +56,12 @@ export class EventsTab {
   #lit = null;
   #shownUs = 0;
 
-  /** @param {Page} page @param {import("./feed.js").Feed} feed @param {() => void} redraw */
-  constructor(page, feed, redraw) {
+  /** @param {Page} page @param {import("./feed.js").Feed} feed @param {() => void} redraw @param {boolean} isNarration */
+  constructor(page, feed, redraw, isNarration) {
     this.page = page;
     this.feed = feed;
-    this.kind = select("Kind of event", KINDS, redraw);
+    this.kind = select("Kind of event", isNarration ? [["told", "Narration"]] : KINDS, redraw);
+    this.kind.hidden = isNarration;
     this.search = make("input", {
       type: "search",
       placeholder: "Search",

@@ -15,7 +15,7 @@ export function point(focus, diagram) {
     );
   const targets = (focus?.getAttribute("data-focus") ?? "")
     .split(" ")
-    .filter((target) => /^(node|log|client|link|panel):[\w-]+$/.test(target));
+    .filter((target) => /^(node|log|client|link):[\w-]+$/.test(target));
   const named = (/** @type {string} */ kind) =>
     targets.filter((target) => target.startsWith(`${kind}:`)).map((target) => target.slice(kind.length + 1));
   const links = named("link").flatMap((link) => link.split("-"));
@@ -41,7 +41,6 @@ export function point(focus, diagram) {
     rules.push(
       `.diagram .client:has(> .grip[data-id="${id}"]) .box { filter: drop-shadow(0 0 5px var(--candidate)); }`,
     );
-  for (const id of named("panel")) rules.push(`#show-${id} { outline: 2px solid var(--candidate); }`);
   const charts = focus?.getAttribute("data-focus")?.match(/(?:^| )chart:([\w-]+)/)?.[1];
   if (charts === undefined) delete document.body.dataset.charts;
   else document.body.dataset.charts = charts;
@@ -57,7 +56,7 @@ function openCharts() {
   );
   if (
     document.body.dataset.charts !== undefined &&
-    tab?.checkVisibility() &&
+    tab?.closest(".dock")?.checkVisibility() &&
     tab.getAttribute("aria-selected") !== "true"
   )
     tab.click();

@@ -54,9 +54,15 @@ export const keysOf = (page) => [
   },
   { keys: "Ctrl K or /", says: "Type a command", run: { "/": () => page.open("palette") } },
   { keys: "t", says: "Switch between diagram and table", run: { t: () => page.open("table") } },
-  { keys: "s", says: "Open the space-time diagram", run: { s: click("tab-space-time") } },
-  { keys: "e", says: "List the events", run: { e: click("tab-events") } },
-  { keys: "l", says: "Open the ledger: where every write went", run: { l: () => page.open("ledger") } },
+  { keys: "i", says: "Open or close Inspect", run: { i: () => page.toggleInspect() } },
+  { keys: "n", says: "Read the full narration", run: { n: () => page.toggleInspect("narration") } },
+  { keys: "s", says: "Open the space-time diagram", run: { s: () => page.toggleInspect("space-time") } },
+  { keys: "e", says: "List the events", run: { e: () => page.toggleInspect("events") } },
+  {
+    keys: "l",
+    says: "Open the ledger: where every write went",
+    run: { l: () => page.toggleInspect("ledger") },
+  },
   { keys: "d", says: "Switch between dark and light", run: { d: click("switch-theme") } },
   { keys: "?", says: "Show this help", run: { "?": () => page.open("help") } },
 ];

@@ -8,6 +8,7 @@ import { byId, isShortcut, make, makeButton, offerTheme } from "../core/dom.js";
 import "../core/fonts.js";
 import { connect } from "../core/connection.js";
 import { Diagram, stillness } from "../diagram/diagram.js";
+import { Inspect } from "../panels/inspect.js";
 import { Narrator } from "../panels/narrator.js";
 import { Promises } from "../panels/promises.js";
 import { Transport } from "../panels/transport.js";
@@ -108,9 +109,7 @@ const page = {
     if (what?.node !== undefined) page.selected = what.node;
     refresh();
   },
-  why(sequence, operation) {
-    need(import("../panels/why.js"), (module) => module.openWhy(page, sequence, operation));
-  },
+  why: (sequence, operation) => inspect.use((dock) => dock.explain(sequence, operation)),
   track(operation) {
     need(import("../panels/track.js"), (module) => module.openTrack(page, operation));
   },
@@ -139,12 +138,13 @@ const page = {
     if (what === "palette") openPalette();
     else if (what === "help")
       need(import("../panels/help.js"), (module) => module.openHelp(page, keysOf(page), keysAreOn));
-    else if (what === "ledger") need(import("../panels/ledger.js"), (module) => module.toggleLedger(page));
     else need(import("../panels/table.js"), (module) => module.toggleTable(page));
   },
-  judge(promise) {
-    need(import("../panels/evidence.js"), (module) => module.openEvidence(page, promise));
+  toggleInspect(tab) {
+    if (byId("inspect").checkVisibility()) inspect.use((dock) => dock.toggle(tab));
   },
+  inspect: (tab) => inspect.use((dock) => dock.open(tab)),
+  judge: (promise) => inspect.use((dock) => dock.open("promises", promise)),
   nodeActions(node) {
     const { state } = store;
     const usual = nodeActions(store, node);
@@ -164,9 +164,10 @@ const diagram = new Diagram(byId("diagram"), {
     need(import("../panels/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
   },
 });
+const inspect = new Inspect(page);
 const transport = new Transport(page);
 const narrator = new Narrator(page);
-panels.push(transport, narrator, new Promises(page));
+panels.push(transport, narrator, new Promises(page), inspect);
 
 /** @param {Answer} answer */
 function report(answer) {
@@ -353,22 +354,6 @@ setTimeout(() => {
   const legend = /** @type {HTMLElement | null} */ (document.querySelector(".legend"));
   if (legend !== null) need(import("../diagram/legend.js"), ({ explainMarks }) => explainMarks(legend, page));
 }, TIMELINE_AFTER_MS);
-
-// Load the dock when one of its tabs is focused.
-const dockTabs = byId("dock-tabs");
-/** @type {import("../dock/dock.js").Dock | null} */
-let dock = null;
-const theDock = () =>
-  import("../dock/dock.js").then(({ Dock }) => {
-    if (dock === null) panels.push((dock = new Dock(page, dockTabs, byId("dock"))));
-    return dock;
-  });
-dockTabs?.addEventListener("focusin", () => need(theDock(), () => {}), { once: true });
-dockTabs?.addEventListener("click", (event) => {
-  const name =
-    event.target instanceof Element ? event.target.closest("[role=tab]")?.getAttribute("data-tab") : null;
-  if (name && dockTabs.checkVisibility()) need(theDock(), (made) => made.toggle(name));
-});
 
 // Load the explanations of operations on the first hover, touch or focus.
 for (const kind of ["pointerover", "focusin"]) {

@@ -126,7 +126,7 @@ class Provenance {
     const subject = target.closest("[data-operation]");
     // The ledger and the evidence already explain their operations.
     const isTold =
-      subject === null || subject.closest(".drawer") !== null || this.#operation(subject) === undefined;
+      subject === null || subject.closest(".report") !== null || this.#operation(subject) === undefined;
     if (isFocus && !isTold) return this.#show(subject);
     this.#later(isTold ? null : subject, isTold ? HIDE_AFTER_MS : SHOW_AFTER_MS);
   }
@@ -136,7 +136,7 @@ class Provenance {
     clearTimeout(this.#timer);
     // When the pointer leaves, go back to explaining the focused element.
     const next = () =>
-      subject ?? document.activeElement?.closest("[data-operation]:focus-visible:not(.drawer *)") ?? null;
+      subject ?? document.activeElement?.closest("[data-operation]:focus-visible:not(.report *)") ?? null;
     this.#timer = setTimeout(() => this.#show(next()), afterMs);
   }
 

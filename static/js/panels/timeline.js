@@ -55,7 +55,10 @@ export class Timeline {
       page.pause();
       page.seek(Number(scrub.value) > Number(scrub.max) - Number(scrub.step) ? null : Number(scrub.value));
     });
-    scrub.addEventListener("change", () => (this.#isDragged = false));
+    scrub.addEventListener("change", () => {
+      this.#isDragged = false;
+      this.change();
+    });
     scrub.addEventListener("keydown", (event) => {
       const direction = { ArrowRight: 1, ArrowLeft: -1, ArrowUp: 1, ArrowDown: -1 }[event.key];
       if (direction === undefined) return;
@@ -68,7 +71,7 @@ export class Timeline {
     byId("branch-here").addEventListener("click", () => void this.#branch());
     byId("skip-idle").addEventListener("click", () => {
       page.store.skipsIdle = !page.store.skipsIdle;
-      byId("skip-idle").setAttribute("aria-pressed", String(page.store.skipsIdle));
+      byId("skip-idle").setAttribute("aria-checked", String(page.store.skipsIdle));
       void page.connection.playback(page.store.skipsIdle ? "skip" : "dwell");
     });
     const branches = /** @type {HTMLSelectElement} */ (byId("branches"));
@@ -100,7 +103,8 @@ export class Timeline {
       viewUs === null ? `now, ${seconds(store.nowUs)}` : `${seconds(shownUs)} of ${seconds(store.nowUs)}`,
     );
     document.body.classList.toggle("past", viewUs !== null);
-    byId("live").hidden = byId("branch-here").hidden = viewUs === null;
+    // A button that appeared now would move the timeline under the pointer.
+    if (!this.#isDragged) byId("live").hidden = byId("branch-here").hidden = viewUs === null;
     this.#listBranches();
     this.#paint(shownUs);
   }
@@ -210,21 +214,21 @@ export class Timeline {
     // Align the picture with the middle of the slider's thumb.
     const x = (/** @type {number} */ us) => 8 + ((us - from) / span) * (width - 16);
     const middle = height / 2;
-    context.fillStyle = colour("--line");
-    context.fillRect(8, middle - 2, width - 16, 4);
+    const hasManyTerms = this.#bands.filter(({ term }) => term > 0).length > 1;
     this.#bands.forEach(({ from: since, term }, position) => {
       if (term === 0) return;
       const until = this.#bands[position + 1]?.from ?? store.nowUs;
       context.fillStyle = colour(`--t${((term - 1) % TERM_COLOURS) + 1}`);
       context.fillRect(x(since), middle - 2, Math.max(1, x(until) - x(since)), 4);
-      if (x(until) - x(since) > 7.4 * termWords(term).length && term > 0) {
+      // A lone term needs no name, and a newcomer hasn't met the word yet.
+      if (hasManyTerms && x(until) - x(since) > 7.4 * termWords(term).length) {
         context.font = "10px Inter, system-ui, sans-serif";
         context.fillStyle = colour("--ink-3");
         context.fillText(termWords(term), x(since) + 3, height - 2);
       }
     });
     for (const [kind, name] of PAINTED) this.#paintMarks(context, kind, colour(name), x, middle);
-    context.fillStyle = colour("--paper");
+    context.fillStyle = colour("--panel");
     context.globalAlpha = 0.6;
     context.fillRect(x(shownUs) + 1, 0, Math.max(0, width - x(shownUs)), height);
   }

@@ -6,6 +6,8 @@ import { set } from "../diagram/svg.js";
 
 /** The most switches to name in the label of a modified run. */
 const NAMED_MAX = 3;
+/** Below this rate, “9,100× slower” is easier to read than a fraction. */
+const SLOWER_BELOW = 0.05;
 const PLAY_SIGN = "M2,0.5L11,6L2,11.5z";
 const PAUSE_SIGN = "M2,0.5h3v11h-3zM7.5,0.5h3v11h-3z";
 
@@ -21,7 +23,6 @@ export class Transport {
     const speed = /** @type {HTMLSelectElement} */ (byId("speed"));
     speed.addEventListener("change", () => page.playback("speed", Number(speed.value)));
     byId("show-table").addEventListener("click", () => page.open("table"));
-    document.getElementById("show-ledger")?.addEventListener("click", () => page.open("ledger"));
   }
 
   /** Update after every change of the run. */
@@ -45,10 +46,11 @@ export class Transport {
 
 /** Show the state of playback in the transport bar. @param {import("../core/store.js").Store} store @param {boolean} isPlaying */
 export function showTransport(store, isPlaying) {
-  setText(byId("play-words"), isPlaying ? "Pause" : "Play");
   set(byId("play"), { "aria-label": isPlaying ? "Pause playback" : "Play" });
-  set(byId("play-sign"), { d: isPlaying ? PAUSE_SIGN : PLAY_SIGN });
-  byId("follow").setAttribute("aria-pressed", String(store.follows));
+  set(/** @type {SVGElement} */ (byId("play").querySelector("path")), {
+    d: isPlaying ? PAUSE_SIGN : PLAY_SIGN,
+  });
+  set(byId("follow"), { "aria-checked": String(store.follows) });
   setText(byId("count"), `${(store.sequence + 1).toLocaleString("en")} events`);
   const select = /** @type {HTMLSelectElement} */ (byId("speed"));
   const value = String(store.speed);
@@ -58,14 +60,12 @@ export function showTransport(store, isPlaying) {
   select.value = value;
 }
 
-/** Say beside the clock when playback leaves its usual speed. @param {import("../core/store.js").Store} store @param {number} rate virtual seconds per real second */
-export function showPace({ speed, isRealTime }, rate) {
+/** Show the one speed: how fast time passes now, whatever was chosen. @param {import("../core/store.js").Store} store @param {number} rate virtual seconds per real second */
+export function showPace({ isRealTime }, rate) {
   const times = (/** @type {number} */ factor) =>
     `${factor.toLocaleString("en", { maximumSignificantDigits: 2 })}×`;
-  const slowed = rate < speed ? `${rate.toPrecision(rate < 0.1 ? 1 : 2)}×` : "";
-  const real = rate < 1 ? `${times(1 / rate)} slower` : rate > 1 ? `${times(rate)} faster` : "real time";
   byId("pace").classList.toggle("real", isRealTime);
-  setText(byId("pace"), isRealTime ? real : slowed);
+  setText(byId("pace"), isRealTime && rate < SLOWER_BELOW ? `${times(1 / rate)} slower` : times(rate));
 }
 
 /** Warn on every page that safety switches are off. @param {string[]} modified the safety switches that are off */

@@ -6,7 +6,6 @@
  */
 import { make, makeButton } from "../core/dom.js";
 import { operationWords, seconds } from "../core/store.js";
-import { openDrawer, shownName } from "./drawer.js";
 
 /** True to show indexes, terms and event names. Applies to every explanation. */
 let isPrecise = false;
@@ -35,32 +34,48 @@ export function trackWrite(page, operation, label, className = "loss-why") {
   });
 }
 
-/** @param {Page} page @param {number | null} sequence the event that is asked about @param {number} [operation] the write, instead */
-export async function openWhy(page, sequence, operation) {
-  const origin = document.activeElement;
-  const opener =
-    shownName() === "ledger" ? "#show-ledger" : `[data-verdict="${shownName()?.split(" ")[1] ?? ""}"]`;
+/**
+ * Return the explanation as a view for the dock, or null if the server has none.
+ * @param {Page} page @param {() => void} close
+ * @param {number | null} sequence the event that is asked about @param {number} [operation] the write, instead
+ * @returns {Promise<import("../dock/dock.js").DockTab | null>}
+ */
+export async function explanation(page, close, sequence, operation) {
   const { run } = page.store;
   const answer = await page.connection.why(sequence, operation);
-  if (!page.report(answer)) return;
+  if (!page.report(answer)) return null;
   const { chain = [] } = answer;
-  const drawer = openDrawer(page, "why", "Why?", {
-    refresh: () => page.store.run !== run && drawer.close(),
-    origin: () => (origin?.isConnected ? origin : document.querySelector(opener)),
-    closed: () => page.highlight(null),
-  });
-  const toggle = makeButton("Technical details", () => {
+  const small = { className: "button small" };
+  const turn = () => {
     isPrecise = !isPrecise;
     draw();
-  });
+  };
+  const toggle = makeButton("Technical details", turn, small);
   const write = writeOf(page, sequence, operation);
-  drawer.title.after(...(write ? [trackWrite(page, write.id, operationWords(write), "button")] : []), toggle);
   const asked = make("p", { className: "why-asked", hidden: chain.length < 2 });
   const list = make("ol", { className: "chain" });
-  drawer.element.insertBefore(asked, drawer.body);
-  drawer.body.append(list);
+  const head = make(
+    "div",
+    { className: "dock-tools" },
+    make("h2", {}, "Why?"),
+    ...(write ? [trackWrite(page, write.id, operationWords(write), small.className)] : []),
+    toggle,
+    make("span", { className: "spring" }),
+    makeButton("Close", close, small),
+  );
   draw();
-  list.querySelector("button")?.focus({ preventScroll: true });
+  return {
+    element: make(
+      "section",
+      { className: "dock-tab report why", ariaLabel: "Why?" },
+      head,
+      asked,
+      make("div", { className: "report-body" }, list),
+    ),
+    enter: () => list.querySelector("button")?.focus({ preventScroll: true }),
+    frame: () => page.store.run !== run && close(),
+    leave: () => page.highlight(null),
+  };
 
   function draw() {
     toggle.setAttribute("aria-pressed", String(isPrecise));

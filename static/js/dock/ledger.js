@@ -7,23 +7,16 @@ import { make, makeButton, setText } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
 import { counted } from "../core/phrases.js";
 import { seconds, termWords, worded } from "../core/store.js";
-import { closeDrawer, openDrawer, shownName } from "./drawer.js";
-import { trackWrite, whyWrite } from "./why.js";
+import { trackWrite, whyWrite } from "../panels/why.js";
+import { whenChanged } from "./report.js";
 
 const STAGES = /** @type {const} */ ([
   ["received_us", "received"],
   ["flushed_us", "on disk"],
   ["applied_us", "applied"],
 ]);
-const button = () => document.getElementById("show-ledger");
 
-/** Open or close the ledger. @param {Page} page */
-export function toggleLedger(page) {
-  if (shownName() === "ledger") closeDrawer();
-  else new Ledger(page);
-}
-
-class Ledger {
+export class LedgerTab {
   /** @type {LifeLine[]} */
   #lines = [];
   /** @type {number | null} the write that is lit */
@@ -34,19 +27,13 @@ class Ledger {
   /** The filter: `all` or `lost`. */
   #kind = "all";
 
-  /** @param {Page} page */
-  constructor(page) {
+  /** @param {Page} page @param {() => void} redraw */
+  constructor(page, redraw) {
     this.page = page;
     this.table = document.createElement("table");
     this.head = this.table.createTHead();
     this.rows = this.table.createTBody();
-    this.drawer = openDrawer(page, "ledger", "Ledger of writes", {
-      refresh: () => void this.#ask(),
-      origin: button,
-      closed: () => button()?.setAttribute("aria-expanded", "false"),
-    });
-    button()?.setAttribute("aria-expanded", "true");
-    this.table.setAttribute("aria-labelledby", "drawer-title");
+    this.table.ariaLabel = "Ledger of writes";
     this.says = make("p", { className: "hint" }, "Loading the ledger…");
     this.kinds = make(
       "div",
@@ -56,20 +43,31 @@ class Ledger {
           this.#kind = kind;
           this.#draw();
         };
-        return makeButton(kind === "all" ? "All" : "Lost", choose, { className: "chip", "data-kind": kind });
+        return makeButton(kind === "all" ? "All" : "Lost", choose, {
+          className: "button small",
+          "data-kind": kind,
+        });
       }),
     );
-    this.drawer.title.after(this.kinds, this.says);
-    const { body } = this.drawer;
-    body.append(this.table);
-    Object.assign(body, { tabIndex: 0, role: "region", ariaLabel: "Writes, newest first" });
-    body.focus({ preventScroll: true });
-    void this.#ask();
+    this.element = make(
+      "div",
+      { className: "dock-tab report ledger" },
+      make("div", { className: "dock-tools" }, this.kinds, this.says),
+      make(
+        "div",
+        { className: "report-body", tabIndex: 0, role: "region", ariaLabel: "Writes, newest first" },
+        this.table,
+      ),
+    );
+    this.frame = whenChanged(page, () => this.#ask(), redraw);
+  }
+
+  leave() {
+    if (this.#chosen !== null) this.#choose(this.#chosen);
   }
 
   async #ask() {
     const answer = await this.page.connection.ledger();
-    if (!this.drawer.element.isConnected) return;
     if (!answer.ok) return void (this.says.textContent = answer.error?.says ?? "Couldn’t load the ledger.");
     this.#lines = answer.lines ?? [];
     this.#draw();

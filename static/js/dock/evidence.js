@@ -1,78 +1,127 @@
 // @ts-check
 /**
- * The evidence against a guarantee: each violation in a sentence, with its operations in order as a
- * counterexample that is highlighted on the diagram.
+ * The promises tab: every promise with its verdict, broken ones first. One of those shows its evidence: each
+ * violation in a sentence, with its operations in order, highlighted on the diagram.
  */
-import { make, makeButton, replaceKeepingFocus } from "../core/dom.js";
+import { make, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
 import { counted, spelled } from "../core/phrases.js";
 import { operationWords, seconds } from "../core/store.js";
-import { closeDrawer, openDrawer, shownName } from "./drawer.js";
-import { whyWrite } from "./why.js";
+import { whyWrite } from "../panels/why.js";
+import { whenChanged } from "./report.js";
 
-/** @param {Page} page @param {string} promise */
-export function openEvidence(page, promise) {
-  const name = `evidence ${promise}`;
-  if (shownName() === name) return closeDrawer();
-  new Evidence(page, promise, name);
-}
+export class PromisesTab {
+  /** The promise whose evidence was asked for. It's shown while it's broken. */
+  #wanted = "";
+  /** @type {Map<string, PromiseRow>} */
+  #rows = new Map();
+  /** @type {Evidence | null} */
+  #evidence = null;
 
-class Evidence {
-  /** @type {Finding[] | null} */
-  #findings = null;
-  #chosen = 0;
-  #drawn = "";
-  #sequence = -1;
-  /** @type {Map<number, Operation>} operations seen so far: the run drops old ones, but the user may still be reading about them */
-  #known = new Map();
-
-  /** @param {Page} page @param {string} promise @param {string} name */
-  constructor(page, promise, name) {
+  /** @param {Page} page @param {() => void} redraw */
+  constructor(page, redraw) {
     this.page = page;
-    this.promise = promise;
-    const chip = (this.chip = () => document.querySelector(`[data-verdict="${CSS.escape(promise)}"]`));
-    this.drawer = openDrawer(page, name, "", {
-      refresh: () => void this.#ask(),
-      origin: chip,
-      closed: () => chip()?.setAttribute("aria-expanded", "false"),
-    });
-    this.says = make("p", { className: "drawer-says" });
-    this.list = make("div", { className: "findings", role: "group", "aria-label": "Findings" });
-    this.story = make("div", { className: "counterexample" });
-    this.drawer.body.append(this.says, make("div", { className: "evidence-columns" }, this.list, this.story));
-    this.drawer.title.tabIndex = -1;
-    this.#draw();
-    this.drawer.title.focus({ preventScroll: true });
-    void this.#ask();
+    this.list = make("ul", { className: "promises", ariaLabel: "Promises of this run" });
+    this.element = make(
+      "div",
+      { className: "dock-tab report" },
+      make(
+        "div",
+        { className: "report-body", tabIndex: 0, role: "region", ariaLabel: "Promises" },
+        this.list,
+      ),
+    );
+    this.frame = whenChanged(page, () => this.#draw(), redraw);
   }
 
-  async #ask() {
-    if (this.page.store.sequence < this.#sequence) this.#known.clear(); // A new run counts its operations from 1 again.
-    this.#sequence = this.page.store.sequence;
-    const answer = await this.page.connection.evidence(this.promise);
-    if (!answer.ok) return void (this.says.textContent = answer.error?.says ?? "Couldn’t load the evidence.");
-    this.#findings = answer.findings ?? [];
-    if (this.drawer.element.isConnected) this.#draw();
+  /** Show the evidence against a promise, or against the gravest broken one. @param {string} [promise] */
+  enter(promise = "") {
+    this.#wanted = promise;
+    this.#draw();
+    this.#evidence?.element.parentElement?.scrollIntoView({ block: "nearest" });
+  }
+
+  leave() {
+    this.#evidence?.element.remove();
+    this.#evidence = null;
+    light(null, []);
   }
 
   #draw() {
-    const verdict = this.page.store.state?.verdicts[this.promise];
-    if (!verdict) return;
-    const sign = verdict.held === null ? "–" : verdict.held ? "✓" : "✗";
-    const findings = this.#findings ?? [];
+    const verdicts = this.page.store.state?.verdicts ?? {};
+    const rank = (/** @type {string} */ key) => [false, true, null].indexOf(verdicts[key].held);
+    const keys = Object.keys(verdicts).sort((a, b) => rank(a) - rank(b));
+    const broken = keys.filter((key) => verdicts[key].held === false);
+    const shown = broken.includes(this.#wanted) ? this.#wanted : broken[0];
+    const rows = keys.map((key) => this.#drawRow(key, verdicts[key], key === shown));
+    if (rows.some((row, position) => row !== this.list.children[position]))
+      this.list.replaceChildren(...rows);
+    if (this.#evidence?.promise !== shown || this.#evidence?.run !== this.page.store.run) {
+      this.leave();
+      if (shown === undefined) return;
+      this.#evidence = new Evidence(this.page, shown);
+      rows[keys.indexOf(shown)].append(this.#evidence.element);
+    }
+    void this.#evidence?.ask();
+  }
+
+  /** @param {string} key @param {Verdict} verdict @param {boolean} isShown true if its evidence is */
+  #drawRow(key, { held, label, title, says }, isShown) {
+    const row = this.#rows.get(key) ?? makeRow(key, () => this.enter(key));
+    this.#rows.set(key, row);
+    row.element.className = held === null ? "open" : held ? "held" : "broken";
+    setText(row.sign, held === null ? "–" : held ? "✓" : "✗");
+    row.sign.ariaLabel = held === null ? "Not judged yet:" : held ? "Holds:" : "Broken:";
+    setText(row.label, label);
+    setText(row.term, title);
+    setText(row.says, says);
+    row.show.hidden = held !== false;
+    row.show.ariaExpanded = String(isShown);
+    return row.element;
+  }
+}
+
+/** @typedef {ReturnType<typeof makeRow>} PromiseRow */
+
+/** @param {string} key @param {() => void} choose */
+function makeRow(key, choose) {
+  const [sign, label, term, says] = [make("i", { role: "img" }), make("b"), make("small"), make("p")];
+  const show = makeButton("Evidence", choose, { className: "button small" });
+  const head = make("div", { className: "promise-name" }, sign, label, term, show);
+  return { element: make("li", { "data-promise": key }, head, says), sign, label, term, says, show };
+}
+
+class Evidence {
+  /** @type {Finding[]} */
+  #findings = [];
+  #chosen = 0;
+  #drawn = "";
+  /** @type {Map<number, Operation>} operations seen so far: the run drops old ones, but the user may still be reading about them */
+  #known = new Map();
+
+  /** @param {Page} page @param {string} promise */
+  constructor(page, promise) {
+    this.page = page;
+    this.promise = promise;
+    this.run = page.store.run;
+    this.list = make("div", { className: "findings", role: "group", "aria-label": "Findings" });
+    this.story = make("div", { className: "counterexample" });
+    this.element = make("div", { className: "evidence" }, this.list, this.story);
+  }
+
+  async ask() {
+    const answer = await this.page.connection.evidence(this.promise);
+    if (!answer.ok) return setText(this.story, answer.error?.says ?? "Couldn’t load the evidence.");
+    this.#findings = answer.findings ?? [];
+    if (this.element.isConnected) this.#draw();
+  }
+
+  #draw() {
+    const findings = this.#findings;
     const operations = findings[this.#chosen]?.operations ?? [];
-    const signature = JSON.stringify([
-      verdict,
-      findings,
-      this.#chosen,
-      operations.map((id) => this.#operation(id)),
-    ]);
-    this.chip()?.setAttribute("aria-expanded", "true"); // Rebuild the chips when new findings arrive.
+    const signature = JSON.stringify([findings, this.#chosen, operations.map((id) => this.#operation(id))]);
     if (signature === this.#drawn) return;
     this.#drawn = signature;
-    this.drawer.element.dataset.held = String(verdict.held);
-    this.drawer.title.textContent = `${sign} ${verdict.title}`;
-    this.says.textContent = sentence(verdict, this.#findings);
     this.#drawFindings(findings);
     this.#drawStory(operations);
     light(this.page.store.state, operations);
@@ -81,10 +130,8 @@ class Evidence {
   /** @param {Finding[]} findings */
   #drawFindings(findings) {
     // Don't repeat a single finding that the verdict has already described.
-    this.list.hidden =
-      findings.length === 0 ||
-      (findings.length === 1 && this.says.textContent?.includes(findings[0].says) === true);
-    this.drawer.element.classList.toggle("single", this.list.hidden);
+    const told = this.page.store.state?.verdicts[this.promise]?.says ?? "";
+    this.list.hidden = findings.length < 2 && findings.every(({ says }) => told.includes(says));
     if (this.list.hidden) return;
     const buttons = [...this.list.children];
     if (
@@ -139,15 +186,6 @@ class Evidence {
         ),
       );
   }
-}
-
-/** @param {Verdict} verdict @param {Finding[] | null} findings */
-function sentence({ held, says }, findings) {
-  if (held === null) return says || "Not judged yet.";
-  const start = says === "" ? "" : `${says}${/[.!)]$/.test(says) ? "" : "."} `;
-  return findings !== null && findings.length > 1
-    ? `${start}${findings.length} findings; choose one to see it on the diagram.`
-    : start.trim();
 }
 
 /** @param {Page} page @param {Operation} operation @param {number} from start, as a fraction of the time shown @param {number} length */

@@ -1,0 +1,11 @@
+/** What the page offers for Inspect. */
+
+type DockTabName =
+  "narration" | "promises" | "ledger" | "space-time" | "operations" | "logs" | "charts" | "load" | "events";
+
+interface Page {
+  /** Show a tab of Inspect. */
+  inspect(tab: DockTabName): void;
+  /** Show a tab, or close Inspect if it's shown. Without a tab, open or close Inspect. */
+  toggleInspect(tab?: DockTabName): void;
+}

@@ -1,0 +1,59 @@
+// @ts-check
+/** The *Inspect* button. What it opens, the dock, loads on first use. */
+import { byId } from "../core/dom.js";
+
+/** @typedef {import("../dock/dock.js").Dock} Dock */
+
+/** True on the pages that open Inspect again after a reload. A lesson decides for itself. */
+const isRemembered = ["play", "real"].includes(document.body.dataset.page ?? "");
+const KEY = `inspect-${document.body.dataset.page}`;
+
+export class Inspect {
+  /** @type {Dock | null} */
+  #dock = null;
+
+  /** @param {Page} page @param {{ hasViews?: boolean }} [options] without views, it has only the tools for moving through time */
+  constructor(page, { hasViews = true } = {}) {
+    this.page = page;
+    if (!hasViews) byId("dock-tabs").replaceChildren();
+    byId("dock-tabs").hidden = !hasViews;
+    byId("inspect").addEventListener("click", () => this.use((dock) => dock.toggle()));
+    byId("dock-tabs").addEventListener("click", ({ target }) => {
+      const name = target instanceof HTMLElement && target.dataset.tab;
+      if (name) this.use((dock) => dock.open(name));
+    });
+    const tab = isRemembered && storage()?.getItem(KEY);
+    if (tab) this.use((dock) => dock.open(tab));
+  }
+
+  /** Do something with the dock once it has loaded. @param {(dock: Dock) => unknown} act */
+  use(act) {
+    void import("../dock/dock.js").then(
+      ({ Dock }) => act((this.#dock ??= new Dock(this.page, remember))),
+      () =>
+        this.page.say(
+          "Couldn’t load Inspect: the server isn’t responding. Reload the page when it’s back.",
+          "bad",
+        ),
+    );
+  }
+
+  change() {
+    this.#dock?.change();
+  }
+}
+
+/** @param {string | null} tab the open tab, or null if Inspect is closed */
+function remember(tab) {
+  if (tab === null || !isRemembered) storage()?.removeItem(KEY);
+  else storage()?.setItem(KEY, tab);
+}
+
+/** Return the browser's storage, or null where it's blocked, as in another site's frame. */
+export function storage() {
+  try {
+    return localStorage;
+  } catch {
+    return null;
+  }
+}
