@@ -51,6 +51,7 @@ EXAMPLES: dict[type[Command], tuple[Sequence[Command], Command, str]] = {
     commands.Promote: ((), commands.Promote("freshest"), "leader.started"),
     commands.Switchover: ((), commands.Switchover("B"), "handover.started"),
     commands.MoveShard: ((), commands.MoveShard(0, "B"), "handover.started"),
+    commands.AddShard: ((), commands.AddShard(), "replica.added"),
     commands.Rebalance: (
         (commands.SetSetting("shards", 2), commands.Promote("B")), commands.Rebalance(), "handover.started",
     ),

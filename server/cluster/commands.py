@@ -232,6 +232,11 @@ class MoveShard(Command):
 
 
 @dataclass(frozen=True, slots=True)
+class AddShard(Command):
+    """`add shard`: add a shard, and new nodes to hold it."""
+
+
+@dataclass(frozen=True, slots=True)
 class Rebalance(Command):
     """`rebalance`: hand over leaderships until the running nodes lead about equally many shards."""
 

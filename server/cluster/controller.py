@@ -524,7 +524,41 @@ class Controller:
         if command.node is not None and not (row.per_node and row.per_node_in in ("", protocol)):
             refuse(f"{command.setting} applies to the whole cluster: set it without naming a node.")
 
-    def _refuse_if_keys_cannot_move(self, settings: Settings) -> None:
+    def add_shard(self, command: commands.AddShard) -> None:
+        """Add a shard, and as many machines as it needs to have its own."""
+        simulation = self.simulation
+        changes, names = self.plan_shard()
+        simulation.accept(command)
+        after = simulation.settings.with_values(changes)
+        # The replication factor comes first: without it, a new machine would copy every shard.
+        first = {name: value for name, value in changes.items() if name != "shards"}
+        self._use_settings(simulation.settings.with_values(first), list(first))
+        for name in names:
+            simulation.add_node(name)
+        self._use_settings(after, ["shards"])
+
+    def plan_shard(self) -> tuple[dict[str, str | int | bool], str]:
+        """Return the settings that `add shard` would change, and the letters of the machines it would add.
+
+        Raises `CommandRefused`."""
+        simulation, settings = self.simulation, self.simulation.settings
+        if settings.shards == LIMITS.shards_max:
+            refuse(f"A cluster has at most {LIMITS.shards_max} shards.")
+        factor = settings.replication_factor or min(len(simulation.nodes), settings.nodes)
+        wanted: dict[str, str | int | bool] = {
+            "replication-factor": factor, "placement": "even", "shards": settings.shards + 1,
+        }  # fmt: skip
+        after, names = settings.with_values(wanted), ""
+        if after.shards > len(simulation.placements):  # Otherwise, a shard that was given up opens again.
+            idle = sum(node.state == "up" and not node.replicas for node in simulation.nodes.values())
+            unused = "".join(name for name in NODE_LETTERS if name not in simulation.names_used)
+            names = unused[: max(0, factor - idle)]
+            if not names and not idle:
+                refuse(f"There's no room for the new shard's nodes: a run can use at most {LIMITS.nodes_max}.")
+        self._refuse_if_keys_cannot_move(after, len(names))
+        return {name: value for name, value in wanted.items() if value != settings.value(name)}, names
+
+    def _refuse_if_keys_cannot_move(self, settings: Settings, added_count: int = 0) -> None:
         simulation = self.simulation
         if settings.routing == simulation.router.routing:
             return
@@ -533,7 +567,7 @@ class Controller:
         if settings.shards > len(simulation.placements):
             self._refuse_if_changing(simulation.nodes.values())
             needed = settings.replication_factor or len(simulation.nodes)
-            if sum(node.state == "up" for node in simulation.nodes.values()) < needed:
+            if sum(node.state == "up" for node in simulation.nodes.values()) + added_count < needed:
                 refuse(f"A new shard needs {needed} of the nodes to be running: restart or resume one first.")
 
     def _use_settings(self, after: Settings, names: list[str]) -> None:
@@ -713,6 +747,7 @@ _ACTIONS: dict[type[Command], str] = {
     commands.Promote: "promote",
     commands.Switchover: "switchover",
     commands.MoveShard: "move_shard",
+    commands.AddShard: "add_shard",
     commands.Rebalance: "rebalance",
     commands.Rejoin: "rejoin",
     commands.Fence: "fence",

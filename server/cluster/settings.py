@@ -146,6 +146,7 @@ class Settings:
     strict_order: bool = False
     # New settings go last, because a program may give these by position.
     empty_entry: str = "always"
+    placement: str = "staggered"
 
     @property
     def routing(self) -> Routing:
@@ -287,6 +288,10 @@ _TABLE = (
             minimum=1, maximum=LIMITS.shards_max),
     Setting("replication-factor", "replication_factor", "number", "How many nodes hold each shard.",
             minimum=1, maximum=LIMITS.nodes_max, zero="all", is_fixed=True),
+    Setting("placement", "placement", "choice",
+            "Which nodes a new shard gets: each shard begins one node further, which can leave some idle "
+            "(staggered), or those with the fewest replicas (even). With even, rebalance moves replicas, too.",
+            choices=("staggered", "even")),
     Setting("sharding", "sharding", "choice",
             "How a key finds its shard: its hash modulo the number of shards (hash), its hash's place on a "
             "ring (consistent), or its place in the alphabet (range).",

@@ -34,7 +34,7 @@ from server.cluster.replica import Replica
 from server.cluster.settings import NODE_LETTERS, Settings
 from server.cluster.shards.placement import Placement
 from server.cluster.shards.resharding import Router
-from server.cluster.shards.spreading import first_replicas, more_replicas
+from server.cluster.shards.spreading import even_replicas, first_replicas, more_replicas
 
 
 class Due(Protocol):
@@ -119,7 +119,8 @@ class Simulation(Chronicle):
         self.record_settings()
         settings = self.settings
         names = NODE_LETTERS[: settings.nodes]
-        placed = first_replicas(settings.shards, names, settings.replication_factor or settings.nodes)
+        place = even_replicas if settings.placement == "even" else first_replicas
+        placed = place(settings.shards, names, settings.replication_factor or settings.nodes)
         self.placements = [Placement(self, shard, nodes) for shard, nodes in enumerate(placed)]
         for name in names:
             self._power_on(name, is_voter=True)
@@ -249,7 +250,8 @@ class Simulation(Chronicle):
         placed = [each.nodes for each in self.placements]
         leaders = [self.leadership.leader(each.shard) for each in self.placements]
         factor = self.settings.replication_factor or len(running)
-        for nodes in more_replicas(self.settings.shards, running, factor, placed, leaders):
+        place = even_replicas if self.settings.placement == "even" else more_replicas
+        for nodes in place(self.settings.shards, running, factor, placed, leaders):
             placement = Placement(self, len(self.placements), nodes)
             self.placements.append(placement)
             for name in placement.nodes:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from server.cluster import events
+from server.cluster import commands, events
 from server.cluster.events import Event
 from server.cluster.phrases import counted, mention, plural
 from server.narration.memory import Memory
@@ -29,6 +29,8 @@ def _silent(memory: Memory, event: events.NodeKilled | events.NodePaused) -> Tel
 def _added(memory: Memory, event: events.NodeAdded) -> Telling | None:
     if event.cause is None:
         return None
+    if isinstance(memory.command, commands.AddShard):
+        return info(f"{event.node} joins to hold the new shard.")
     if event.shards:
         return info(
             f"{event.node} joins and copies every shard. It gets a vote in each once it has caught up."

@@ -40,6 +40,30 @@ def more_replicas(
     return added
 
 
+def even_replicas(
+    shards: int,
+    nodes: Sequence[NodeId],
+    factor: int,
+    placed: Sequence[Iterable[NodeId]] = (),
+    leaders: Iterable[NodeId | None] = (),
+) -> list[tuple[NodeId, ...]]:
+    """Like `more_replicas`, but give each shard the machines with the fewest replicas."""
+    known = {shard: leader for shard, leader in enumerate(leaders) if leader is not None}
+    leads, holds = Counter(known.values()), Counter(node for each in placed for node in each)
+    added: dict[int, list[NodeId]] = {}
+    chosen = dict(known)
+    for shard in range(len(placed), shards):
+        # Each round begins one machine further, so that a dead machine's shards go to different ones.
+        order = _beginning_at(nodes, shard * factor // len(nodes))
+        added[shard] = sorted(order, key=holds.__getitem__)[:factor]
+        chosen[shard] = min(added[shard], key=leads.__getitem__)
+        holds.update(added[shard])
+        leads[chosen[shard]] += 1
+    able = {shard: added[shard] if shard and shard in added else [each] for shard, each in chosen.items()}
+    chosen = even_leaders(chosen, able)
+    return [_beginning_at(each, each.index(chosen[shard])) for shard, each in added.items()]
+
+
 def _beginning_at(nodes: Sequence[NodeId], place: int) -> tuple[NodeId, ...]:
     place %= len(nodes)
     return (*nodes[place:], *nodes[:place])

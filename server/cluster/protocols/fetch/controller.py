@@ -33,6 +33,7 @@ _REASSIGNMENT = "Reassigning replicas isn't modelled here. Start a new run with 
 _REFUSALS: dict[type[Command], str] = {
     commands.CompareAndSet: "This log has no compare-and-set: a client can only append to it.",
     commands.AddNode: _REASSIGNMENT,
+    commands.AddShard: "Adding shards to a running cluster isn't modelled here. Start a new run with more.",
     commands.RemoveNode: _REASSIGNMENT,
     commands.Rejoin: "A node rejoins by itself as soon as it hears from the controller.",
     commands.Rewind: "A follower truncates its log by itself as soon as it fetches from the leader.",
