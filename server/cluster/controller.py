@@ -554,7 +554,9 @@ class Controller:
             unused = "".join(name for name in NODE_LETTERS if name not in simulation.names_used)
             names = unused[: max(0, factor - idle)]
             if not names and not idle:
-                refuse(f"There's no room for the new shard's nodes: a run can use at most {LIMITS.nodes_max}.")
+                refuse(
+                    f"There's no room for the new shard's nodes: a run can use at most {LIMITS.nodes_max}."
+                )
         self._refuse_if_keys_cannot_move(after, len(names))
         return {name: value for name, value in wanted.items() if value != settings.value(name)}, names
 

@@ -290,7 +290,8 @@ _TABLE = (
             minimum=1, maximum=LIMITS.nodes_max, zero="all", is_fixed=True),
     Setting("placement", "placement", "choice",
             "Which nodes a new shard gets: each shard begins one node further, which can leave some idle "
-            "(staggered), or those with the fewest replicas (even). With even, rebalance moves replicas, too.",
+            "(staggered), or those with the fewest replicas (even). "
+            "With even, rebalance also moves replicas.",
             choices=("staggered", "even")),
     Setting("sharding", "sharding", "choice",
             "How a key finds its shard: its hash modulo the number of shards (hash), its hash's place on a "

@@ -183,7 +183,7 @@ ROWS = (
         "Discard what the leader's log doesn't have, so that the node can follow it. Only needed with the "
         "protocol primary.", ("rewind A",)),
     Row("shards", commands.AddShard, "add shard",
-        "Add a shard on nodes of its own. From then on, the replication factor is fixed and placement is even.",
+        "Add a shard on nodes of its own. This fixes the replication factor and sets placement to even.",
         ("add shard",)),
     Row("shards", commands.MoveShard, "move shard <shard> to <node>",
         "Hand over the leadership of one shard to another of its replicas.", ("move shard 2 to C",)),

@@ -330,6 +330,34 @@ class RefusalState(TypedDict):
     rate: float
 
 
+class OfferState(TypedDict):
+    """A button that changes the cluster or its traffic."""
+
+    label: str
+    commands: list[str]
+    settings: dict[str, Setting] | None
+    """The settings of a new run, if one has to start before the commands."""
+    refusal: str
+    """Why it can't be done now; empty if it can."""
+
+
+class DemandState(TypedDict):
+    """The background traffic that the clients were asked to send, and how much of it gets through."""
+
+    offered: float
+    """Requests a second."""
+    served: float | None
+    """Answers a second; equal to `offered` if the rate is reached, and `None` just after a change."""
+    has_hot_key: bool
+    """True if most of some client's traffic is meant for one key."""
+    cause: str | None
+    """Why the rate isn't reached, such as `capacity`, `hot-key`, `clients-wait` or `no-leader`."""
+    says: str
+    remedy: OfferState | None
+    offers: list[OfferState]
+    """Other things to try: one more shard, and other keys."""
+
+
 class TrafficState(TypedDict):
     """Measurements of all operations, however many there are."""
 
@@ -338,6 +366,8 @@ class TrafficState(TypedDict):
     flows: list[FlowState]
     refusals: dict[str, RefusalState]
     """By node."""
+    demand: DemandState | None
+    """`None` while there's no background traffic."""
 
 
 class VerdictState(TypedDict):

@@ -18,8 +18,10 @@ from server.cluster.inbox import AVERAGE_US
 from server.cluster.messages import ClientRequest, entries_of
 from server.cluster.settings import SECOND
 from server.guarantees import Judges
-from server.run.document import FlowState, OutcomeRates, RefusalState, TrafficSample
+from server.run.demand import Demand
+from server.run.document import FlowState, OutcomeRates, RefusalState, TrafficSample, TrafficState
 from server.run.state import Patch, Picture
+from server.systems import TEXTBOOK
 
 SAMPLE_US = SECOND // 2
 SAMPLES_SHOWN = 60
@@ -41,6 +43,8 @@ class Counts:
     """By node and reason."""
     operations: Counter[tuple[str, str]] = field(default_factory=Counter)
     """By kind and outcome, or `started`."""
+    keys: Counter[str] = field(default_factory=Counter)
+    """Operations that were started, by key."""
     waits_us: dict[str, list[int]] = field(default_factory=lambda: {"write": [], "read": []})
     staleness_us: list[int] = field(default_factory=list)
     """One for each stale read."""
@@ -49,7 +53,8 @@ class Counts:
 class Meter:
     """Keeps `traffic` of the visible state up to date. It sees each event after the judges."""
 
-    def __init__(self, picture: Picture, judges: Judges) -> None:
+    def __init__(self, picture: Picture, judges: Judges, demand: Demand | None = None) -> None:
+        self._demand = demand or Demand(picture.state, None, TEXTBOOK)
         self._picture = picture
         self._judges = judges
         self._due_us: int | None = None
@@ -59,16 +64,27 @@ class Meter:
 
     def observe(self, event: events.Event) -> list[Patch]:
         """Count one event, and return what changed in the visible state."""
+        is_change = self._demand.observe(event)
         if self._due_us is None:
             if type(event) not in _SIGNS or not _is_heavy(event):
                 return []
             self._due_us = event.at_us + SAMPLE_US
-            return [self._picture.amend(["traffic"], {"samples": {}, "flows": [], "refusals": {}})]
+            demand = self._demand.describe(None, Counter())
+            traffic: TrafficState = {"samples": {}, "flows": [], "refusals": {}, "demand": demand}
+            return [self._picture.amend(["traffic"], traffic)]
         patches = self._take_samples(self._due_us, event.at_us) if event.at_us >= self._due_us else []
         count = _COUNTERS.get(type(event))
         if count is not None:
             count(self, event, self._recent[-1])
-        return patches
+        return patches + self._show_demand(None) if is_change else patches
+
+    def _show_demand(self, sample: TrafficSample | None) -> list[Patch]:
+        keys: Counter[str] = sum((each.keys for each in self._recent), Counter())
+        shown, demand = self._picture.state["traffic"]["demand"], self._demand.describe(sample, keys)
+        if shown is None or demand is None:
+            return [] if shown is demand else [self._picture.amend(["traffic", "demand"], demand)]
+        changed = ((name, value) for name, value in demand.items() if value != shown[name])
+        return [self._picture.amend(["traffic", "demand", name], value) for name, value in changed]
 
     # --- counting -----------------------------------------------------------------------------------
 
@@ -85,6 +101,7 @@ class Meter:
 
     def _on_started(self, event: events.OperationStarted, counts: Counts) -> None:
         counts.operations[_kind(event.operation_kind), "started"] += 1
+        counts.keys[event.key] += 1
 
     def _on_ended(self, event: events.OperationEnded, counts: Counts) -> None:
         life = self._judges.life(event.operation)
@@ -106,10 +123,13 @@ class Meter:
         times_us = range(due_us, now_us + 1, SAMPLE_US)
         for at_us in times_us[-SAMPLES_SHOWN - AVERAGE_US // SAMPLE_US :]:
             place = str(at_us // SAMPLE_US % SAMPLES_SHOWN)
-            patches.append(amend(["traffic", "samples", place], self._sample(at_us)))
+            sample = self._sample(at_us)
+            patches.append(amend(["traffic", "samples", place], sample))
             for name, value in (("flows", self._flows()), ("refusals", self._refusals())):
                 if value != self._picture.state["traffic"][name]:
                     patches.append(amend(["traffic", name], value))
+            if at_us == times_us[-1]:
+                patches += self._show_demand(sample)
             self._recent.append(Counts())
         self._due_us = times_us[-1] + SAMPLE_US
         return patches

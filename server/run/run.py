@@ -41,6 +41,7 @@ from server.narration import Narrator, Telling, course, describe
 from server.narration.words import joined
 from server.run.branches import TimedCommand
 from server.run.calm import begins_calmly
+from server.run.demand import Demand
 from server.run.document import ConfigurationState
 from server.run.feed import Feed
 from server.run.fetching import FetchPicture
@@ -125,7 +126,8 @@ class Run:
         self.moments = moments(self.picture.state, self.pacer is not None)
         self._moment: Hop | None = None
         self.judges = Judges()
-        self.meter = Meter(self.picture, self.judges)
+        simulated = self.simulation if isinstance(self.simulation, Simulation) else None
+        self.meter = Meter(self.picture, self.judges, Demand(self.picture.state, simulated, self.system))
         self.narrator = Narrator(self.judges)
         self.narrator.memory.is_real = self.feed is not None
         self.commands: list[TimedCommand] = []

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from collections.abc import Mapping
+from math import inf
 from typing import Any
 
 from server.cluster import events
@@ -17,9 +18,9 @@ MEASURE_US = 500 * MILLISECOND
 MEASURES = 5
 """Rates are the average of this many measures: 2.5 s."""
 HOT_FACTOR = 1.3
-"""A shard is hot if it gets this many times the average …"""
-HOT_DEVIATIONS = 4
-"""… and is this many standard deviations above it, so that chance doesn't make it hot."""
+"""A hot shard gets this many times the requests of any shard that isn't hot …"""
+HOT_DEVIATIONS = 3
+"""… and is this many standard deviations ahead, so that chance doesn't make it hot."""
 
 
 class ShardSurvey:
@@ -68,8 +69,7 @@ class ShardSurvey:
         for measure in self._requests:
             for (shard, key), times in measure.items():
                 requests[shard][key] += times
-        mean = sum(each.total() for each in requests) / count
-        hot_from = max(HOT_FACTOR * mean, mean + HOT_DEVIATIONS * mean**0.5)
+        hot_from = _hot_from([each.total() for each in requests[:count]])
         return [self._shard(shard, requests[shard], hot_from) for shard in range(count)]
 
     def _shard(self, shard: int, requests: Counter[str], hot_from: float) -> ShardState:
@@ -81,11 +81,23 @@ class ShardSurvey:
             "rate": requests.total() / seconds,
             "top_key": top_key,
             "top_rate": top_count / seconds,
-            "is_hot": requests.total() > hot_from,
+            "is_hot": requests.total() >= hot_from,
             "keys": key_count(self._state, shard),
             "arrived": self._arrived[shard],
             "first_key": starts[shard] if shard < len(starts) else None,
         }
+
+
+def _hot_from(counts: list[int]) -> float:
+    """Return the fewest requests of a hot shard. Hot shards are a minority, and clearly ahead of the rest."""
+    ranked = sorted(counts, reverse=True)
+    for place in range(len(ranked) // 2):
+        busy, behind = ranked[place : place + 2]
+        # If there are fewer keys than shards, some get nothing. That doesn't make all the others hot.
+        is_ahead = busy > HOT_FACTOR * behind and (behind > 0 or place == 0)
+        if is_ahead and busy - behind > HOT_DEVIATIONS * (busy + behind) ** 0.5:
+            return busy
+    return inf
 
 
 _SHOWN_AT_ONCE = frozenset(

@@ -219,30 +219,7 @@ interface MessageState {
   shard: number;
   /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
   lane: number | null;
-  kind:
-    | "append"
-    | "heartbeat"
-    | "reply"
-    | "vote-request"
-    | "vote"
-    | "hand-over"
-    | "read-index"
-    | "keys"
-    | "fetch"
-    | "records"
-    | "alter"
-    | "metadata"
-    | "connect"
-    | "close"
-    | "lease"
-    | "position"
-    | "write"
-    | "read"
-    | "cas"
-    | "delete"
-    | "cancel"
-    | "ok"
-    | "refused";
+  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "read-index" | "keys" | "fetch" | "records" | "alter" | "metadata" | "connect" | "close" | "lease" | "position" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
   source: string;
   target: string;
   sent_us: number;
@@ -302,6 +279,32 @@ interface RefusalState {
   rate: number;
 }
 
+/** A button that changes the cluster or its traffic. */
+interface OfferState {
+  label: string;
+  commands: string[];
+  /** The settings of a new run, if one has to start before the commands. */
+  settings: Record<string, string | number | boolean> | null;
+  /** Why it can't be done now; empty if it can. */
+  refusal: string;
+}
+
+/** The background traffic that the clients were asked to send, and how much of it gets through. */
+interface DemandState {
+  /** Requests a second. */
+  offered: number;
+  /** Answers a second; equal to `offered` if the rate is reached, and `None` just after a change. */
+  served: number | null;
+  /** True if most of some client's traffic is meant for one key. */
+  has_hot_key: boolean;
+  /** Why the rate isn't reached, such as `capacity`, `hot-key`, `clients-wait` or `no-leader`. */
+  cause: string | null;
+  says: string;
+  remedy: OfferState | null;
+  /** Other things to try: one more shard, and other keys. */
+  offers: OfferState[];
+}
+
 /** Measurements of all operations, however many there are. */
 interface TrafficState {
   /** Two a second for the last 30 s, in no order: a new one takes the place of the oldest. */
@@ -309,6 +312,8 @@ interface TrafficState {
   flows: FlowState[];
   /** By node. */
   refusals: Record<string, RefusalState>;
+  /** `None` while there's no background traffic. */
+  demand: DemandState | null;
 }
 
 /** The judges' verdict on one promise. */
@@ -557,7 +562,7 @@ interface StartFrame {
   settings: Record<string, string | number | boolean>;
   scenario: string | null;
   /** The settings of each run, for a comparison. */
-  lanes?: Record<string, string | number | boolean>[];
+  lanes?: (Record<string, string | number | boolean>)[];
 }
 
 /** One line of the scenario being played. */
@@ -948,19 +953,7 @@ interface Answer {
 
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
-  action:
-    | "open"
-    | "next"
-    | "answer"
-    | "run"
-    | "hint"
-    | "show"
-    | "refute"
-    | "sentence"
-    | "restore"
-    | "explore"
-    | "again"
-    | "leave";
+  action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";
   lesson?: string | null;
   step?: string | null;
   question?: string | null;
@@ -980,7 +973,7 @@ interface StartOptions {
   settings?: Record<string, string | number | boolean> | null;
   scenario?: string | null;
   /** The settings of each run in a comparison. */
-  lanes?: Record<string, string | number | boolean>[] | null;
+  lanes?: (Record<string, string | number | boolean>)[] | null;
   /** The moment at which the new run is paused, or None to play it from the start. */
   look_us?: number | null;
 }

@@ -1,0 +1,165 @@
+"""Compares the background traffic that was asked for with what gets through, and says what to try next."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from server.cluster import Simulation, events
+from server.cluster.commands import AddShard, CommandRefused, StartLoad
+from server.cluster.inbox import AVERAGE_US
+from server.cluster.load import FIRST_KEYS
+from server.cluster.phrases import counted
+from server.cluster.settings import SECOND, Settings
+from server.language import print_command
+from server.run.document import DemandState, OfferState, TrafficSample
+from server.run.shortfalls import HOT_SHARE, Measures, Shortfall, explain, no_leader, offer
+from server.systems import System
+
+SETTLING_US = AVERAGE_US + 3 * SECOND // 2
+"""How long after a change the rates are trusted: they're averages, and queues need a moment to fill."""
+FAILED_SHARE = 0.02
+"""A rate isn't reached if more than this share of it fails …"""
+DEVIATIONS = 4
+"""… or if the answers fall short by this many standard deviations, so that chance doesn't explain it."""
+MANY_KEYS = 300
+HOT_PERCENT = 90
+
+CHANGES = frozenset({
+    events.LoadChanged, events.SettingChanged, events.ReshardingStarted, events.ReshardingEnded,
+    events.LeaderStarted, events.NodeKilled, events.NodePaused, events.NodeRestarted, events.NodeResumed,
+    events.LinkCut, events.LinkHealed, events.NodeAdmitted,
+})  # fmt: skip
+"""Events after which earlier measurements no longer describe the cluster."""
+
+
+class Demand:
+    """Works out `traffic.demand` of the visible state."""
+
+    def __init__(self, state: Mapping[str, Any], simulation: Simulation | None, system: System) -> None:
+        self._state = state
+        self._simulation = simulation
+        """None if the nodes are real servers."""
+        self._system = system
+        self._loads: dict[tuple[str, str], StartLoad] = {}
+        """The steady traffic that was last asked for, by client and kind."""
+        self._settled_from_us = 0
+
+    def observe(self, event: events.Event) -> bool:
+        """Take in an event. Return whether it's one of the `CHANGES`."""
+        if type(event) in CHANGES:
+            self._settled_from_us = event.at_us + SETTLING_US
+            return True
+        load = event.command if type(event) is events.CommandAccepted else None
+        if isinstance(load, StartLoad) and load.burst_us is None:
+            self._loads[load.client, load.operation_kind] = load
+        return False
+
+    def describe(self, sample: TrafficSample | None, keys: Counter[str]) -> DemandState | None:
+        """Return the demand, given the newest sample and its requests by key. None without any traffic."""
+        rates = {
+            kind: sum(SECOND / us for each in self._state["clients"].values() if (us := each["load"][kind]))
+            for kind in ("write", "read")
+        }
+        if not (offered := float(f"{sum(rates.values()):.3g}")):
+            return None
+        noun = "requests" if all(rates.values()) else "writes" if rates["write"] else "reads"
+        asked = f"{_number(offered)} {noun} a second"
+        loads = [load for (client, kind), load in self._loads.items() if self._is_running(client, kind)]
+        top_key, top_count = keys.most_common(1)[0] if keys else ("", 0)
+        is_hot = any(load.key or load.hot_percent > 100 * HOT_SHARE for load in loads)
+        add_shard, spread = self._add_shard(loads), self._spread_keys(loads)
+        served, shortfall = None, no_leader(self._state)
+        if sample is not None and sample["at_us"] >= self._settled_from_us and not self._is_moving:
+            share = top_count / (keys.total() or 1)
+            measures = Measures(self._state, sample, offered, top_key, share, len(keys), add_shard, spread)
+            served = self._served(measures)
+            shortfall = None if served == offered else shortfall or explain(measures)
+        demand: DemandState = {
+            "offered": offered, "served": served, "has_hot_key": is_hot,
+            "cause": shortfall.cause if shortfall else None,
+            "says": self._system.wording.say(self._sentence(asked, served, shortfall)),
+            "remedy": shortfall.remedy if shortfall else None,
+            "offers": [add_shard, spread if is_hot else self._heat_key(loads)],
+        }  # fmt: skip
+        for each in filter(None, (demand["remedy"], *demand["offers"])):
+            each["label"] = self._system.wording.say(each["label"])
+        return demand
+
+    def _is_running(self, client: str, kind: str) -> bool:
+        return self._state["clients"][client]["load"][kind] is not None
+
+    @property
+    def _is_moving(self) -> bool:
+        resharding = self._state["resharding"]
+        return resharding is not None and not resharding["is_done"]
+
+    def _served(self, measures: Measures) -> float:
+        """Return the requests a second that were answered, or all that were offered if that's as close as
+        chance allows."""
+        offered, answered = measures.offered, measures.rate("answered")
+        failed = measures.rate("refused") + measures.rate("unanswered")
+        # The gaps between even arrivals are uniform, so their variance is a twelfth of Poisson's.
+        variance = (
+            offered * SECOND / AVERAGE_US / (1 if self._state["settings"]["arrivals"] == "poisson" else 12)
+        )
+        if failed <= FAILED_SHARE * offered and answered >= offered - DEVIATIONS * variance**0.5:
+            return offered
+        return answered if answered < offered else round(max(0, offered - failed), 1)
+
+    def _sentence(self, asked: str, served: float | None, shortfall: Shortfall | None) -> str:
+        if shortfall is not None:
+            some = "Not all" if served is None else f"Only {_number(served)} of" if served else "None of the"
+            return f"{some} {asked} get through: {shortfall.because}"
+        if self._is_moving:
+            return "Keys are moving to their new shards. Writes to those keys wait until they've arrived."
+        if served is None:
+            return f"The load is {asked}. Measuring how many get through…"
+        return f"All {asked} get through."
+
+    # --- what to try next ---------------------------------------------------------------------------
+
+    def _add_shard(self, loads: list[StartLoad]) -> OfferState:
+        simulation = self._simulation
+        try:
+            self._system.check(AddShard())
+            if simulation is None:
+                raise CommandRefused("These real servers can't have shards.")
+            _, names = simulation.controller.plan_shard()
+        except CommandRefused as problem:
+            return offer("Add a shard", refusal=str(problem))
+        label = f"Add a shard and {counted(len(names), 'node')}" if names else "Add a shard"
+        if simulation.settings.protocol != "fetch":
+            return offer(label, print_command(AddShard()))
+        # Its keys never move, so it takes a new run.
+        settings = simulation.settings
+        grown: dict[str, Any] = {
+            "nodes": settings.nodes + len(names), "shards": settings.shards + 1, "placement": "even",
+            "replication-factor": settings.replication_factor or settings.nodes,
+        }  # fmt: skip
+        return {**offer(label, *map(print_command, loads)), "settings": {**self._chosen(settings), **grown}}
+
+    def _chosen(self, settings: Settings) -> dict[str, Any]:
+        """Return the system and the settings that differ from its defaults."""
+        defaults = self._system.defaults
+        names = (*settings.differences(), *defaults.differences())
+        chosen = {
+            name: settings.value(name) for name in names if settings.value(name) != defaults.value(name)
+        }
+        return {"system": self._system.name, **chosen}
+
+    def _spread_keys(self, loads: list[StartLoad]) -> OfferState:
+        more = [f"set keys {MANY_KEYS}"] if self._state["settings"]["keys"] < MANY_KEYS else []
+        spread = (replace(load, key=None, hot_key=None, hot_percent=0, is_skewed=False) for load in loads)
+        return offer("Spread over many keys", *more, *map(print_command, spread))
+
+    def _heat_key(self, loads: list[StartLoad]) -> OfferState:
+        hot = (replace(load, hot_key=FIRST_KEYS[0], hot_percent=HOT_PERCENT) for load in loads)
+        refusal = "" if loads else "This burst will be over in a moment. Start steady traffic first."
+        return offer("Make one key hot", *map(print_command, hot), refusal=refusal)
+
+
+def _number(rate: float) -> str:
+    return f"{rate:,.0f}" if rate >= 10 else f"{round(rate, 1):g}"
