@@ -78,6 +78,18 @@ def test_every_caption_can_be_read(lesson: Lesson) -> None:
             ).keys(), act.name
 
 
+def test_a_brief_guess_only_tells_what_sets_it_apart() -> None:
+    """Told in full, each of these five guesses would take 11 to 18 s."""
+    lesson = ours().library.lessons["real-systems"]
+    step = lesson.step("levels")
+    assert step is not None
+    for act, place in films(step):
+        played = list(stretches(Player(ours().library, lesson).open(step, lesson.seeds[0], place), act, 1))
+        assert sum(ms for _, ms in played) < 10_000, act.name
+        answer, *_ = dict.fromkeys(text for text, _ in played if text)
+        assert "says OK" in answer
+
+
 def test_the_entries_that_fill_a_gap_are_news() -> None:
     """A later entry that's on its way will be refused, so it mustn't hide the message that fills the gap."""
     play, act = first_film("lost-after-ok", "bet")

@@ -16,6 +16,7 @@ from server.cluster.commands import CommandRefused, SetSetting
 from server.cluster.events import Event
 from server.language import Wait, WaitUntil, parse, print_command
 from server.lessons.blocks.focus import Focus
+from server.lessons.blocks.tries import Tries
 from server.lessons.carry_over import carried_over, digests_of
 from server.lessons.fields import Commands
 from server.lessons.gauges import read_gauges
@@ -224,7 +225,10 @@ class LessonPlay(Run):
         self.session.begin(act, self.facts())
         self.script = ScriptPlayer(self, act.lines)
         is_film = self.session.lesson.is_plain and act.kind != "setup"
-        self._subtitles = Subtitles(self.pacer is not None) if is_film else None
+        is_brief = act.kind == "sentence" and any(
+            isinstance(block, Tries) and block.is_brief for block in self.session.step.blocks
+        )
+        self._subtitles = Subtitles(self.pacer is not None, is_brief=is_brief) if is_film else None
         self._play_script(self.now_us)
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:

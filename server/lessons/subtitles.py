@@ -6,7 +6,9 @@ click did. In a lesson, playback slows almost to a stop until the sentence has b
 
 from __future__ import annotations
 
+from server.cluster import events
 from server.cluster.events import Event
+from server.cluster.messages import AppendEntries, AppendEntriesReply, ClientRequest
 from server.language import Wait
 from server.run.hops import Hop, chained, make_hop, reading_ms, remaining
 from server.run.pacing import WAITING_RATE
@@ -26,13 +28,16 @@ GAP_US_MAX = 250_000
 class Subtitles:
     """The captions of one film, from its first line to its last."""
 
-    def __init__(self, is_real_time: bool) -> None:
+    def __init__(self, is_real_time: bool, *, is_brief: bool = False) -> None:
+        """With `is_brief`, leave out the steps that every operation takes."""
         self._is_real_time = is_real_time
+        self._is_brief = is_brief
         self._shown: Hop | None = None
         self._at_us = -1
         self._before: list[Hop] = []
         """The captions as they were before anything happened at that moment."""
         self._told: Hop | None = None
+        self._left_out: Hop | None = None
         self._line: ScriptLine | None = None
         """The last wait that had a caption."""
         self._authored = ""
@@ -42,6 +47,9 @@ class Subtitles:
         """Return the captions after an event: the same object unless they've changed.
 
         `told` has the run's own, and `wait` is the line that the script waits on next."""
+        if self._is_brief and told is not None and _is_routine(told, event):
+            self._left_out = told
+        told = None if told is self._left_out else told
         line = wait if wait is not None and wait.caption else self._line
         if told is self._told and line is self._line:
             return self._shown
@@ -84,6 +92,22 @@ class Subtitles:
             for hop, start, end in spans
         ]
         return [*moved, *hops[1:]]
+
+
+def _is_routine(hop: Hop, event: Event) -> bool:
+    """Return whether a hop is new, and only tells of a step that every operation takes."""
+    if hop["sequence"] != event.sequence or hop["tone"] == "bad":
+        return False
+    match event:
+        case events.EntryAppended() | events.EntryReceived() | events.OperationEnded(outcome="ok"):
+            return True
+        case events.MessageSent(message=AppendEntries(entries=entries)):
+            return any(entry.operation is not None for entry in entries)
+        case events.MessageSent(message=AppendEntriesReply(success=success)):
+            return success
+        case events.MessageSent(message=ClientRequest(attempt=attempt)):
+            return attempt == 1
+    return False
 
 
 def _within(hop: Hop, wait: ScriptLine | None) -> Hop:

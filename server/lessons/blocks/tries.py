@@ -26,6 +26,8 @@ class Tries(Sentences):
     """The experiments that each try plays first, one after another in a new run of the step's scene."""
     script: Commands
     """Commands that each try plays after them."""
+    is_brief: bool = False
+    """True if the captions leave out the steps that every operation takes."""
 
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
@@ -36,7 +38,7 @@ class Tries(Sentences):
         repeats, script = fields.words("repeat"), fields.commands("do")
         if not repeats and not script and not all(each.script for each in tries):
             raise fields.error("repeat", "list the experiments that each try plays, or its commands in `do`.")
-        return cls(tries, fields.text("ask"), repeats, script)
+        return cls(tries, fields.text("ask"), repeats, script, fields.flag("brief", False))
 
     def linked(self, lesson: Lesson, step: Step) -> Block:
         """Fill in where each try begins, and what it plays: the experiments without what they claim."""
