@@ -146,13 +146,13 @@ def test_what_is_chosen_in_one_is_lit_in_all(lost: Visitor) -> None:
     expect(lost.cell("A", "x=3")).to_have_css("opacity", "1")
     lost.dock("Logs")
     expect(page.locator(".log-grid .log-cell.lit .log-value")).to_have_text("x=3")
-    lost.dock("Events")
+    lost.dock("Narration")
     expect(page.locator(".event.lit").first).to_contain_text("x=3")
     chosen = field(lost)
     chosen.focus()
     page.keyboard.press("Escape")
     expect(lost.cell("B", "x=1")).to_have_css("opacity", "1")
-    lost.dock("Events")
+    lost.dock("Narration")
     expect(page.locator(".event.lit")).to_have_count(0)
 
 
@@ -224,14 +224,14 @@ def test_logs_that_differ_are_marked(quiet: Visitor) -> None:
 
 
 def test_events_can_be_searched_and_asked_why(lost: Visitor) -> None:
-    """Events can be filtered by text and kind, and *Why?* replaces the dock until it's closed."""
+    """Events can be filtered by text and kind, and *Why?* replaces the tab until it's closed."""
     page = lost.page
     all_told = lost.events().count()
     assert all_told > 5
     found = lost.events("acknowledged write is lost")
     expect(found).to_have_count(1)
     expect(found).to_contain_text("x=3")
-    lost.events()
+    lost.dock("Events")
     kind = page.get_by_label("Kind of event")
     kind.select_option("elections")
     page.get_by_role("searchbox").fill("for")
@@ -243,15 +243,14 @@ def test_events_can_be_searched_and_asked_why(lost: Visitor) -> None:
     kind.select_option("all")
     page.get_by_role("searchbox").fill("timer.set")
     expect(page.locator(".event").first).to_contain_text("fires at")
-    kind.select_option("told")
     lost.events("becomes leader").first.get_by_role("button", name=re.compile("^Why")).click()
     drawer = page.get_by_role("region", name="Why?")
     expect(drawer.get_by_role("listitem").last).to_contain_text("becomes leader")
-    expect(page.locator("#dock")).to_be_hidden()
+    expect(page.locator(".event")).to_have_count(0)
     page.keyboard.press("Escape")
     expect(drawer).to_have_count(0)
     expect(page.locator("#dock")).to_be_visible()
-    expect(lost.tab("Events")).to_have_attribute("aria-selected", "true")
+    expect(lost.tab("Narration")).to_have_attribute("aria-selected", "true")
 
 
 def test_why_of_a_loss_begins_with_the_write(lost: Visitor) -> None:
@@ -287,7 +286,7 @@ TEXTS = "() => [...document.querySelectorAll('.event-text')].map((text) => text.
 def test_what_is_not_told_is_put_into_words_all_the_same(lost: Visitor) -> None:
     """Every election event is described in a full sentence, even if the captions leave it out."""
     page = lost.page
-    lost.events()
+    lost.dock("Events")
     page.get_by_label("Kind of event").select_option("elections")
     expect(page.locator("#scrub")).to_have_attribute("min", "0")  # The run's past has loaded.
     rows = page.locator(".event")
@@ -342,16 +341,13 @@ def move_on(slider: Locator, words: str) -> None:
 
 
 def test_the_dock_by_keyboard_alone(lost: Visitor) -> None:
-    """The dock can be operated by keyboard alone and keeps its height after a reload."""
+    """The dock can be operated by keyboard alone and keeps its tab and height after a reload."""
     page = lost.page
-    tab = lost.tab("Space-time")
-    tab.focus()
-    expect(page.locator(".dock-handle")).to_be_attached()
+    page.keyboard.press("s")
+    expect(lost.tab("Space-time")).to_have_attribute("aria-selected", "true")
+    lost.tab("Space-time").focus()
     page.keyboard.press("ArrowRight")
     expect(lost.tab("Operations")).to_be_focused()
-    expect(page.locator("#dock")).to_be_hidden()
-    page.keyboard.press("Enter")
-    expect(page.locator("#dock")).to_be_visible()
     page.locator(".operation-rows [role=row][tabindex='0']").focus()
     page.keyboard.press("ArrowDown")
     page.keyboard.press("Enter")
@@ -370,17 +366,20 @@ def test_the_dock_by_keyboard_alone(lost: Visitor) -> None:
     page.keyboard.press("Enter")
     expect(page.locator("#time")).not_to_have_text(end)
     page.keyboard.press("Escape")
-    handle = page.get_by_role("separator", name="Height of the dock")
+    handle = page.get_by_role("separator", name="Height of Inspect")
     handle.focus()
     height = int(handle.get_attribute("aria-valuenow") or 0)
     page.keyboard.press("ArrowUp")
     expect(handle).to_have_attribute("aria-valuenow", str(height + 24))
     page.keyboard.press("Escape")
     expect(page.locator("#dock")).to_be_hidden()
-    expect(lost.tab("Space-time")).to_be_focused()
+    expect(lost.button("Inspect")).to_be_focused()
     page.reload()
     lost.wait()
+    expect(page.locator("#dock")).to_be_hidden()
     lost.dock("Events")
+    page.reload()
+    expect(lost.tab("Events")).to_have_attribute("aria-selected", "true")
     expect(handle).to_have_attribute("aria-valuenow", str(height + 24))
 
 
@@ -397,7 +396,6 @@ def test_a_long_run_makes_no_long_page(visitor: Visitor) -> None:
         lambda: int((page.locator("#count").text_content() or "0 e").split()[0].replace(",", "")) > 10_000,
     )
     visitor.hold()
-    page.get_by_label("Kind of event").select_option("all")
     grid = page.get_by_role("grid", name="Events, newest first")
     until(page, lambda: int(grid.get_attribute("aria-rowcount") or 0) > 10_000)
     assert page.locator(".event").count() < 40
@@ -441,6 +439,7 @@ def test_the_dock_on_a_phone(make_context: MakeContext) -> None:
     visitor = Visitor(make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()).open()
     page = visitor.page
     visitor.hold()
+    visitor.button("Inspect").tap()
     for name in ("Space-time", "Operations", "Logs", "Charts", "Events"):
         visitor.tab(name).tap()
         panel = page.locator("#dock")
@@ -452,4 +451,5 @@ def test_the_dock_on_a_phone(make_context: MakeContext) -> None:
         assert (box["x"], box["width"]) == (0, 390)
         assert box["y"] >= diagram["y"] + diagram["height"]
         assert page.evaluate("document.scrollingElement.scrollWidth") == 390
-        expect(panel).to_be_in_viewport(ratio=0.95)
+        for part in (panel, page.locator("#diagram"), page.locator("#verbs")):
+            expect(part).to_be_in_viewport(ratio=0.95)

@@ -27,11 +27,14 @@ def watch(visitor: Visitor, title: str) -> None:
     visitor.hold()
 
 
-def chip(visitor: Visitor, title: str) -> Locator:
-    """Return the button that shows the verdict on a guarantee."""
-    return visitor.page.get_by_role("group", name="Guarantees of this run").get_by_role(
-        "button", name=re.compile(f"^{title}")
-    )
+def chip(visitor: Visitor) -> Locator:
+    """Return the button that sums up the promises."""
+    return visitor.page.get_by_role("button", name=re.compile("^Promises: "))
+
+
+def promise(visitor: Visitor, key: str) -> Locator:
+    """Return a promise in the full list."""
+    return visitor.page.locator(f'[data-promise="{key}"]')
 
 
 def cell(visitor: Visitor, node: str, label: str) -> Locator:
@@ -43,8 +46,9 @@ def cell(visitor: Visitor, node: str, label: str) -> Locator:
 def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
     """Selecting a broken guarantee highlights the lost entry; Escape clears it and restores the focus."""
     watch(visitor, LOSS)
-    chip(visitor, "Durable").click()
-    drawer = visitor.page.get_by_role("region", name="✗ Durable")
+    expect(chip(visitor)).to_contain_text("✗ 1 write lost")
+    chip(visitor).click()
+    drawer = promise(visitor, "durable")
     expect(drawer).to_contain_text("x=3 was acknowledged")
     steps = drawer.get_by_role("list", name="Operations, oldest first").get_by_role("listitem")
     expect(steps).to_have_count(1)
@@ -53,7 +57,7 @@ def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
     expect(cell(visitor, "A", "x=3")).to_have_css("opacity", "1")
     visitor.page.keyboard.press("Escape")
     expect(drawer).to_have_count(0)
-    expect(chip(visitor, "Durable")).to_be_focused()
+    expect(chip(visitor)).to_be_focused()
     expect(cell(visitor, "B", "x=1")).to_have_css("opacity", "1")
     expect(visitor.events("x=3").filter(has_text="LOST").first).to_have_class(re.compile(r"\blost\b"))
 
@@ -63,9 +67,9 @@ def test_why_is_offered_where_a_loss_is_met(visitor: Visitor) -> None:
     page = visitor.page
     watch(visitor, LOSS)
     drawer = page.get_by_role("region", name="Why?")
-    for opener in (chip(visitor, "Durable"), visitor.button("Ledger")):
+    for tab in ("Promises", "Ledger"):
+        opener = visitor.dock(tab).get_by_role("button", name="Why? What became of x=3")
         opener.click()
-        visitor.button("Why? What became of x=3").click()
         expect(drawer.locator(".why-asked")).to_contain_text("x=3 was acknowledged at")
         expect(drawer.get_by_role("listitem").filter(has_text="from A to B doesn't arrive")).to_have_count(1)
         page.keyboard.press("Escape")
@@ -87,7 +91,11 @@ def test_why_is_offered_where_a_loss_is_met(visitor: Visitor) -> None:
 def test_a_counterexample_can_be_followed(visitor: Visitor) -> None:
     """A linearizability violation lists the four operations that prove it, oldest first."""
     watch(visitor, RETRY)
-    chip(visitor, "Linearizable").click()
+    chip(visitor).click()
+    expect(visitor.page.locator("[data-promise]")).to_have_count(14)
+    expect(promise(visitor, "durable").get_by_role("button")).to_have_count(0)  # It holds.
+    expect(promise(visitor, "linearizable")).to_contain_text(re.compile("^✗Reads are freshLinearizable"))
+    promise(visitor, "linearizable").get_by_role("button", name="Evidence").click()
     steps = visitor.page.get_by_role("list", name="Operations, oldest first").get_by_role("listitem")
     expect(steps).to_have_count(4)
     for step, words in enumerate(["x=1", "found x = 1", "x=2", "found x = 1"]):
@@ -105,8 +113,9 @@ def test_the_ledger_says_where_every_write_went(visitor: Visitor) -> None:
     expect(rows.last.get_by_role("cell", name=re.compile("received .* on disk .* applied"))).to_have_count(3)
     rows.first.get_by_role("button", name=re.compile("^x=3")).click()
     expect(cell(visitor, "A", "x=2")).to_have_css("opacity", "0.28")
-    visitor.press("Close")
-    expect(visitor.button("Ledger")).to_be_focused()
+    visitor.page.keyboard.press("Escape")
+    expect(visitor.button("Inspect")).to_be_focused()
+    expect(cell(visitor, "A", "x=2")).to_have_css("opacity", "1")
 
 
 def test_a_row_of_the_ledger_keeps_the_focus_while_it_changes(visitor: Visitor) -> None:
@@ -189,7 +198,7 @@ def test_everybody_can_read_it(visitor: Visitor, axe: str, title: str, scheme: s
     visitor.page.get_by_text("Safety switches").click()
     expect(visitor.page.get_by_role("switch").first).to_be_attached()
     visitor.page.evaluate(axe)
-    for opener in (chip(visitor, "Durable"), visitor.button("Ledger"), visitor.tab("Events")):
+    for opener in (chip(visitor), visitor.tab("Ledger"), visitor.tab("Narration")):
         opener.click()
         visitor.page.wait_for_timeout(200)
         assert visitor.page.evaluate(VIOLATIONS) == []

@@ -18,7 +18,7 @@ VIOLATIONS = """async () => {
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target} ${node.failureSummary}`));
 }"""
 
-DOCK = ["Space-time", "Operations", "Logs", "Charts", "Load", "Events"]
+DOCK = ["Narration", "Space-time", "Operations", "Logs", "Charts", "Load", "Events"]
 
 SURFACES: dict[str, Callable[[Visitor], object]] = {
     "playground": lambda visitor: None,
@@ -27,7 +27,7 @@ SURFACES: dict[str, Callable[[Visitor], object]] = {
     "palette": lambda visitor: type_nonsense(visitor),
     "help": lambda visitor: visitor.page.keyboard.press("?"),
     "menu": lambda visitor: visitor.press("Scenarios…"),
-    "evidence": lambda visitor: visitor.page.locator(".verdicts .broken").first.click(),
+    "evidence": lambda visitor: visitor.page.locator("#verdicts.broken").click(),
     "ledger": lambda visitor: visitor.dock("Ledger"),
     **{name: partial(Visitor.dock, name=name) for name in DOCK},
     "table": lambda visitor: visitor.page.keyboard.press("t"),
@@ -38,8 +38,8 @@ OPENED = {
     "palette": ".fault",
     "help": ".command-row",
     "menu": "[role=menuitem]",
-    "evidence": ".drawer",
-    "ledger": ".drawer",
+    "evidence": ".counterexample li",
+    "ledger": ".ledger tbody tr",
     **dict.fromkeys(DOCK, "#dock .dock-body > *"),
     "table": "#table tr",
 }
@@ -137,32 +137,17 @@ BAR = """() => {
 
 
 def test_the_bar_keeps_to_one_line(quiet: Visitor) -> None:
-    """The toolbar fits on one line in windows from 1000 pixels wide, whatever it shows."""
+    """The bar fits on one line in every window, now and in the past, with Inspect open or closed."""
     page = quiet.page
     quiet.write("k", "1")
     quiet.tool("Step")
-    expect(page.locator("#count")).not_to_have_text("1 events")
-    for when in ("live", "past", "branch"):
-        if when == "past":
-            quiet.tool("Step back")
-            expect(quiet.button("Back to now")).to_be_visible()
-        if when == "branch":
-            quiet.tool("Branch from here")
-            expect(page.get_by_label("Branch", exact=True)).to_be_visible()
-            quiet.tool("Step back")
-            expect(quiet.button("Back to now")).to_be_visible()
-        for width in (1000, 1100, 1280, 1440, 1920):
+    for key in ("i", ",", "i"):
+        page.keyboard.press(key)
+        for width in (360, 700, 1000, 1440):
             page.set_viewport_size({"width": width, "height": 800})
-            assert page.evaluate(BAR) == "", when
-            if when == "branch" and width >= 1280:
-                assert (
-                    page.locator("#branch-here .word").evaluate("(word) => getComputedStyle(word).position")
-                    == "static"
-                )
-    page.set_viewport_size({"width": 1000, "height": 800})
-    quiet.dock("Events")
-    expect(quiet.tab("Events")).to_be_in_viewport()
-    assert page.evaluate(BAR) == ""
+            quiet.see()
+            assert page.evaluate(BAR) == "", key
+    expect(quiet.button("Back to now")).to_be_visible()
 
 
 LOW = """() => {
@@ -188,7 +173,7 @@ def test_a_partition_is_seen_whole(page: Page, nodes: int) -> None:
             visitor.hold()
             assert page.evaluate(LOW) == [], (width, is_open)
             expect(page.locator("#narration")).to_be_in_viewport(ratio=0.9)
-        visitor.tab("Logs").click()
+        visitor.press("Inspect")
         expect(page.locator("#dock")).to_be_hidden()
 
 

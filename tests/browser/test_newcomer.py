@@ -332,21 +332,6 @@ def test_a_switch_leads_to_a_run_without_it(visitor: Visitor) -> None:
     expect(page.locator("#modified")).to_contain_text("fencing")
 
 
-def test_a_tree_of_branches_is_not_dropped_by_one_click(quiet: Visitor) -> None:
-    """Reset asks for confirmation before it deletes branches."""
-    page = quiet.page
-    quiet.write("x", "1")
-    quiet.tool("Step back")
-    quiet.tool("Branch from here")
-    expect(page.locator(".branches")).to_be_visible()
-    quiet.press("Reset")
-    asked = page.get_by_role("button", name="Delete all branches?")
-    expect(asked).to_be_visible()
-    expect(page.locator(".branches")).to_be_visible()
-    asked.click()
-    expect(page.locator(".branches")).to_be_hidden()
-
-
 def test_the_palette_knows_the_run(quiet: Visitor) -> None:
     """The command palette offers the run's own nodes, suggests corrections and shows each error once."""
     field = quiet.palette()
@@ -361,27 +346,6 @@ def test_the_palette_knows_the_run(quiet: Visitor) -> None:
     expect(fault.get_by_role("button").first).to_have_text("leader")
     quiet.page.wait_for_timeout(300)  # The reply to the typed text arrives after the command's.
     expect(quiet.page.get_by_role("dialog").get_by_text("Did you mean leader?")).to_have_count(1)
-
-
-def test_verdicts_stay_in_sight(visitor: Visitor) -> None:
-    """All broken verdicts stay visible in the row, and one click shows the others."""
-    page = visitor.page
-    page.set_viewport_size({"width": 1440, "height": 900})
-    visitor.go_at(QUICKLY)
-    visitor.scenario("The operator promotes the wrong node")
-    expect(page.locator("#script-lines li:not(.done)")).to_have_count(0)
-    visitor.hold()
-    row = page.locator("#verdicts")
-    assert row.evaluate("(row) => row.scrollWidth <= row.clientWidth")
-    expect(row).not_to_contain_text("Not linearizable")
-    broken = row.locator(".broken").count()
-    assert broken > 1
-    expect(row.locator(".broken:visible")).to_have_count(broken)
-    shown = row.locator("[data-verdict]:visible").count()
-    expect(row.locator(".more")).to_have_text(f"+{14 - shown} more")
-    row.locator(".more").click()
-    expect(row.locator("[data-verdict]:visible")).to_have_count(14)
-    assert row.evaluate("(row) => row.scrollWidth <= row.clientWidth")
 
 
 def test_another_run_begins_with_nothing_of_the_last(visitor: Visitor) -> None:

@@ -326,7 +326,7 @@ def test_a_recording_plays_from_a_disk(visitor: Visitor, offline: BrowserContext
     replay.press("Play")
     expect(replay.node("A")).to_have_class(re.compile("dead"))
     expect(replay.button("Play")).to_be_visible()
-    page.get_by_role("tab", name="Space-time").click()
+    replay.dock("Space-time")
     expect(page.get_by_role("tabpanel").first).to_be_visible()
     page.keyboard.press("?")
     expect(page.get_by_role("dialog")).to_contain_text("Play or pause the run")
@@ -430,6 +430,7 @@ def test_a_frame_plays_in_a_page_of_another_site(
     first.get_by_role("button", name="Pause playback").click()
     expect(first.get_by_role("button", name="Play", exact=True)).to_be_visible()
     expect(second.get_by_role("button", name="Pause playback")).to_be_visible()
+    first.get_by_role("button", name="Inspect").click()
     for _ in range(12):  # How far the frame has played depends on the machine.
         if first.locator("#diagram .node.leader").count():
             break

@@ -18,7 +18,7 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     expect(page.locator(".parameters pre")).to_contain_text("synchronous_standby_names = 'FIRST 1 (b)'")
     expect(visitor.radio("Replication", "Async")).to_be_hidden()
 
-    page.locator("#follow").click()  # Without slow motion, a write takes a millisecond.
+    visitor.tool("Slow down at key moments")  # Without slow motion, a write takes a millisecond.
     visitor.say("kill B")
     visitor.write("x", "2")
     expect(visitor.log("C")).to_contain_text("readers see x=2")
