@@ -10,6 +10,7 @@ from server.lessons import shown
 from server.lessons.requests import LessonRequest
 from server.lessons.shown import LessonState
 from server.lessons.stories import film
+from server.playground import cures
 from server.rooms import desk
 from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
@@ -35,12 +36,13 @@ CALLED = {
     "StopFrame": "TrackStop",
     "PolicyFrame": "PolicyTrack",
     "TrackFrame": "WriteTrack",
+    "CureFrame": "Cure",
     "RestartRequest": "StartOptions",
 }
 """Types with a different name in the page, because the browser already uses some of the names."""
 KINDS = {
     CALLED.get(name, name): kind
-    for module in (document, frames, stops, track, shown, film, desk)
+    for module in (document, frames, stops, track, shown, film, desk, cures)
     for name, kind in vars(module).items()
     if is_typeddict(kind) and kind.__module__ == module.__name__
 } | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest}

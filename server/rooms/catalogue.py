@@ -14,6 +14,8 @@ from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.requests import LessonRequest, Plan, plan
+from server.playground.play import PlaygroundRun, RecipeRun
+from server.playground.recipes import VARIANTS
 from server.run.calm import calm_scenario
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
@@ -49,9 +51,7 @@ class Catalogue:
         name = start.scenario or ""
         real = self.live.get(name.removesuffix(TWIN)) or self.scenarios.get(name.removesuffix(TWIN))
         if real is not None and real.tape is not None:
-            return (
-                Twin(real, real.tape, name) if name.endswith(TWIN) else Run(scenario=real, scenario_id=name)
-            )
+            return Twin(real, real.tape, name) if name.endswith(TWIN) else PlaygroundRun(real, name)
         if name.startswith(LIVE) and name not in self.scenarios:
             raise CommandRefused("The real servers that you were watching have stopped.")
         scenario = self._scenario(start)
@@ -60,7 +60,8 @@ class Catalogue:
         scenario = replace(
             scenario, seed=seed, settings={**scenario.settings, **start.settings}, version=version
         )
-        run = Run(scenario=scenario, scenario_id=start.scenario)
+        variant = VARIANTS.get(name)
+        run = PlaygroundRun(scenario, start.scenario) if variant is None else RecipeRun(scenario, variant)
         run.play_opening()
         return run
 
@@ -69,6 +70,8 @@ class Catalogue:
             return Scenario(version=start.version)
         if start.scenario == CALM:
             return calm_scenario(start.version)
+        if start.scenario in VARIANTS:
+            return VARIANTS[start.scenario].scenario
         if start.scenario == OWN:
             if start.file is None:
                 raise CommandRefused("This run wasn't started from your own scenario file.")

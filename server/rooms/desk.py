@@ -93,6 +93,8 @@ class Desk:
                 deliveries = yield from rooms.branch(connection, request)
             case requests.EnterRequest():
                 deliveries = yield from rooms.enter(connection, request)
+            case requests.RetryRequest():
+                deliveries = rooms.retry(connection, request.result)
             case requests.OpenRequest():
                 check = exchange.check_link(request.link, rooms.limits.replayed_events_max)
                 deliveries = rooms.begin(connection, *exchange.open_link(request.link), check)

@@ -16,6 +16,7 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.lessons.requests import LessonRequest, Plan
+from server.playground.cures import CureFrame, find_cure, find_result
 from server.rooms import resuming
 from server.rooms.catalogue import Catalogue
 from server.rooms.checkpoints import Asleep, Checkpoint, RunCopy, still_to_give
@@ -238,7 +239,7 @@ class Rooms:
             room = self._caught_up(connection)
             match request.action:
                 case "play":
-                    room.play()
+                    room.release()
                 case "pause":
                     room.pause()
                 case "step":
@@ -265,15 +266,22 @@ class Rooms:
             return self._urgent(self._begin(old, start))
 
     def begin(
-        self, connection: str, start: Start, look_us: int | None = None, check: Check | None = None
+        self,
+        connection: str,
+        start: Start,
+        look_us: int | None = None,
+        check: Check | None = None,
+        *,
+        plays: bool = False,
     ) -> list[Delivery]:
-        """Start a run from `start`. If `look_us` is given, pause at that moment. Raises `CommandRefused`."""
+        """Start a run from `start`. If `look_us` is given, go to that moment, and pause there unless it
+        `plays`. Raises `CommandRefused`."""
         with self._lock:
             room = self._begin(self.room_for(connection), start)
             room.check = check
             self._check_safely(room, self._longer_slice())  # This is enough for a short run.
             if look_us is not None:
-                room.replay, room.playing = Replay(play_again(room.run, (), look_us), playing=False), False
+                room.replay, room.playing = Replay(play_again(room.run, (), look_us), playing=plays), False
                 room.branches.present.now_us = look_us  # If the room is restored, it returns to this moment.
                 self.keeper.keep(room, lambda: self.store.note(room.stored()))
                 self._work_safely(room)
@@ -490,6 +498,31 @@ class Rooms:
             commands = still_to_give(room.commands(), checkpoint)
         work = track(write, self._beginning(room, checkpoint), commands)
         return (yield from self.slices.cut(self._while_watched(room, work)))
+
+    def cure(self, key: str, result_id: int) -> Generator[None, None, CureFrame | None]:
+        """Return the setting that prevents a result of a room's run, as replays have measured it.
+
+        Return None if there's no such room. Raises `CommandRefused` if there's no such result."""
+        with self._lock:
+            room = self._rooms.get(key)
+            if room is None:
+                return None
+            if room.replay is not None:
+                raise StillLoading
+            run, result = find_result(room.run, result_id)
+        if result_id not in run.cures:
+            work = self._while_watched(room, find_cure(run, result))
+            run.cures[result_id] = yield from self.slices.cut(work)
+        return run.cures[result_id].frame()
+
+    def retry(self, connection: str, result_id: int) -> list[Delivery]:
+        """Play the run's commands again under the setting that `cure` has found. Raises `CommandRefused`."""
+        with self._lock:
+            run, result = find_result(self.room_for(connection).run, result_id)
+            cure = run.cures.get(result_id)
+            if cure is None or cure.start is None:
+                raise CommandRefused("No setting has been found that prevents this.")
+            return self.begin(connection, cure.start, max(0, result.from_us - 1), plays=True)
 
     def _played(
         self,

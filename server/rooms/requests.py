@@ -123,6 +123,13 @@ class ShareRequest:
     look_us: Whole | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class RetryRequest:
+    """Play the run's commands again, under the setting that prevents one of its results."""
+
+    result: Whole
+
+
 Request = (
     CommandRequest
     | PlaybackRequest
@@ -137,6 +144,7 @@ Request = (
     | BranchRequest
     | EnterRequest
     | LessonRequest
+    | RetryRequest
 )
 
 REQUESTS: dict[str, type[Request]] = {
@@ -153,5 +161,6 @@ REQUESTS: dict[str, type[Request]] = {
     "branch": BranchRequest,
     "enter": EnterRequest,
     "lesson": LessonRequest,
+    "retry": RetryRequest,
 }
 """Every message a browser can send, by its event name."""

@@ -14,6 +14,7 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import LIMITS as RUN_LIMITS
+from server.playground.play import RecipeRun
 from server.rooms.checkpoints import Checkpoints
 from server.rooms.rate_limit import Bucket, Pace
 from server.rooms.slices import Slice
@@ -232,6 +233,9 @@ class Room:
         if self.start.scenario == CALM and isinstance(self.run, Run):
             settle(self.run)
             self.told_at_us = self.run.now_us
+        elif isinstance(self.run, RecipeRun):
+            self.run.set_up()
+            self.told_at_us = self.run.now_us
 
     def owe(self, wall: float) -> None:
         """Set how far the run should get by `wall`. A limit keeps the run from jumping after a server
@@ -423,6 +427,8 @@ class Room:
                 f"This run has reached the limit of {self.limits.commands_max:,} commands. Start a new run "
                 "to continue."
             )
+        if isinstance(self.run, RecipeRun):
+            self.run.catch_up(text, time_slice.is_over)
         self._finish_moment(time_slice)
         at_us, moment = self.run.now_us, self._pace
         self.run.command(text)
@@ -457,6 +463,12 @@ class Room:
         """Start or resume the run."""
         self.check_ready()
         self.playing, self.is_held, self.notice = True, False, None
+
+    def release(self) -> None:
+        """Resume the run, even if a recipe has made it wait for a press."""
+        if self.is_held and isinstance(self.run, RecipeRun):
+            self.run.release()
+        self.play()
 
     def pause(self) -> None:
         """Pause the run."""

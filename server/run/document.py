@@ -548,6 +548,42 @@ class AssignmentState(TypedDict):
     """Replicas that are out of sync but have every committed entry."""
 
 
+class ResultState(TypedDict):
+    """A broken promise or a near miss, as the playground's card shows it."""
+
+    id: int
+    """The event at which it happened."""
+    kind: str
+    title: str
+    says: str
+    is_broken: bool
+    from_us: int
+    """When its story begins."""
+    at_us: int
+    lesson: str
+    recipe: str | None
+    """After a near miss: the recipe that doesn't miss."""
+
+
+class RecipeState(TypedDict):
+    """The present step of an item under *Try this*."""
+
+    id: str
+    title: str
+    step: int
+    """Counted from 1."""
+    steps: int
+    says: str
+    press: str | None
+    """The verb whose button is to be pressed now."""
+    aim: dict[str, str] | None
+    """The verb, client and node of the next press."""
+    holds: bool
+    """True if time stands still until the press."""
+    is_missed: bool
+    """True if the cluster is no longer set up for this step."""
+
+
 class ClusterState(TypedDict):
     """The visible state at one moment."""
 
@@ -584,6 +620,8 @@ class ClusterState(TypedDict):
     verdicts: dict[str, VerdictState]
     command: str | None
     """The last command."""
+    result: NotRequired[ResultState | None]
+    recipe: NotRequired[RecipeState | None]
     gauges: NotRequired[GaugesState]
     """Only in a lesson that has a gauge."""
     pace: NotRequired[PaceState]

@@ -18,6 +18,9 @@ from werkzeug.exceptions import HTTPException
 from server import paths
 from server.cluster import phrases
 from server.cluster.commands import CommandRefused
+from server.lessons.records import Lesson
+from server.playground import promises, recipes
+from server.playground.cures import CureFrame
 from server.rooms.catalogue import Catalogue, describe_language
 from server.rooms.registry import Rooms
 from server.rooms.room import StillLoading
@@ -104,6 +107,14 @@ def _add_data(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, visitors: Vi
     def find_track(key: str) -> Generator[None, None, TrackFrame | None]:
         return rooms.track(key, flask.request.args.get("operation", 0, int))
 
+    def find_cure(key: str) -> Generator[None, None, CureFrame | None]:
+        return rooms.cure(key, flask.request.args.get("result", -1, int))
+
+    def card_lessons() -> list[Lesson]:
+        return [each for each in catalogue.library.lessons.values() if each.id in promises.LESSONS.values()]
+
+    app.jinja_env.globals.update(recipes=recipes.RECIPES, card_lessons=card_lessons)
+    app.add_url_rule("/cure.json", "cure", lambda: _replayed(visitors, find_cure))
     app.add_url_rule("/scenarios.json", "scenarios", lambda: pages.data(catalogue.list_scenarios()))
     app.add_url_rule("/systems.json", "presets", lambda: pages.data(catalogue.list_systems()))
     app.add_url_rule("/language.json", "language", lambda: pages.data(describe_language()))

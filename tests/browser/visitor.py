@@ -112,9 +112,23 @@ class Visitor:
         expect(self.page.locator("#seed")).to_have_text(f"seed {seed + 1}")
         self.hold()
 
+    def scenarios(self) -> None:
+        """Open the menu of scenarios, from wherever the card is."""
+        page = self.page
+        tries, leave = page.locator("#tries"), page.locator("#end-script, #end-recipe, #dismiss-result")
+        while tries.is_hidden():
+            shown = leave.locator("visible=true").first.element_handle()
+            shown.click()
+            shown.wait_for_element_state("hidden")
+        if page.locator("#more-tries").is_visible():
+            page.locator("#more-tries").click()
+            page.get_by_role("menuitem", name="All scenarios…").click()
+        else:
+            self.press("All scenarios…")
+
     def scenario(self, title: str) -> None:
         """Choose a scenario by part of its title."""
-        self.press("Scenarios…")
+        self.scenarios()
         disasters = self.page.get_by_role("menuitem", name="One rule switched off")
         expect(disasters).to_be_visible()
         if self.page.get_by_role("menuitem", name=title).count() == 0:

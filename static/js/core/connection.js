@@ -119,6 +119,8 @@ export function connect(listener, page = document.body.dataset.page) {
       const history = await replay("history.json?");
       return history?.ok === false ? null : history;
     },
+    cure: (result) => replay(`cure.json?result=${result}&`),
+    retry: (result) => ask("retry", { result }),
     async track(operation) {
       const track = await replay(`track.json?operation=${operation}&`);
       if (track === null)

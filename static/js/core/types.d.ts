@@ -126,6 +126,10 @@ interface Connection {
   /** Switch to another branch. */
   enter(branch: number): Promise<Answer>;
   history(): Promise<RunHistory | null>;
+  /** Find the setting that prevents a result. Return null if the server doesn't answer. A recording can't. */
+  cure?(result: number): Promise<Cure | { error: Refusal } | null>;
+  /** Play the run's commands again under that setting. */
+  retry?(result: number): Promise<Answer>;
   /** Replay a write under each replication policy. */
   track(operation: number): Promise<Answer & { track?: WriteTrack }>;
 }
@@ -201,6 +205,8 @@ interface Page {
   say(sentence: string, tone?: Tone): void;
   /** Show a refusal, if it is one. Return whether the request was accepted. */
   report(answer: Answer): boolean;
+  /** Use a part of the page once it has loaded, or say that it couldn't be. */
+  need<Part>(part: Promise<Part>, use: (part: Part) => unknown): void;
   /** Return whether this command is available. A lesson step may lock some. */
   offers(text: string): boolean;
   /** Return whether a command can help reach this step's goal. */

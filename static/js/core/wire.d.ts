@@ -481,6 +481,40 @@ interface AssignmentState {
   eligible: string[];
 }
 
+/** A broken promise or a near miss, as the playground's card shows it. */
+interface ResultState {
+  /** The event at which it happened. */
+  id: number;
+  kind: string;
+  title: string;
+  says: string;
+  is_broken: boolean;
+  /** When its story begins. */
+  from_us: number;
+  at_us: number;
+  lesson: string;
+  /** After a near miss: the recipe that doesn't miss. */
+  recipe: string | null;
+}
+
+/** The present step of an item under *Try this*. */
+interface RecipeState {
+  id: string;
+  title: string;
+  /** Counted from 1. */
+  step: number;
+  steps: number;
+  says: string;
+  /** The verb whose button is to be pressed now. */
+  press: string | null;
+  /** The verb, client and node of the next press. */
+  aim: Record<string, string> | null;
+  /** True if time stands still until the press. */
+  holds: boolean;
+  /** True if the cluster is no longer set up for this step. */
+  is_missed: boolean;
+}
+
 /** The visible state at one moment. */
 interface ClusterState {
   run: RunFacts;
@@ -515,6 +549,8 @@ interface ClusterState {
   verdicts: Record<string, Verdict>;
   /** The last command. */
   command: string | null;
+  result?: ResultState | null;
+  recipe?: RecipeState | null;
   /** Only in a lesson that has a gauge. */
   gauges?: GaugesState;
   /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
@@ -949,6 +985,13 @@ interface Answer {
   findings?: Finding[];
   /** The causes of an event, from the command or timer behind it. `asked` marks the event itself. */
   chain?: Reason[];
+}
+
+/** What replaying a result under other settings has shown. */
+interface Cure {
+  /** The setting that prevents it, or `None` if none was found. */
+  label: string | null;
+  says: string;
 }
 
 /** Something a learner wants to do in a lesson. */

@@ -132,6 +132,7 @@ const page = {
   },
   say,
   report,
+  need,
   offers: () => true,
   allows: () => true,
   open(what) {
@@ -374,10 +375,13 @@ const PANELS = {
   embed: () => import("./embed.js"),
   replay: () => import("./replay.js"),
 };
+const card = document.body.dataset.page === "play" ? import("../panels/card.js") : null;
 const { Panel } = await (
   PANELS[document.body.dataset.page ?? ""] ?? (() => import("../panels/controls.js"))
 )();
 panels.push(new Panel(page));
+// After the controls, because it points at their buttons.
+if (card !== null) panels.push(new (await card).Card(page));
 refresh();
 // A recording already contains everything.
 if (document.body.dataset.page !== "replay")

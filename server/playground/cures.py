@@ -1,0 +1,190 @@
+"""Finds the setting that prevents a result, by replaying the run's commands under each candidate."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from itertools import chain
+from typing import TypedDict
+
+from server.cluster import events
+from server.cluster.commands import CommandRefused, SetSetting
+from server.cluster.settings import SAFETY_SWITCHES
+from server.guarantees import Finding, Life
+from server.language import Wait, parse, print_command
+from server.narration.words import listed
+from server.playground import sentences
+from server.playground.play import PlaygroundRun
+from server.playground.promises import OUTAGES, Candidate, candidates
+from server.playground.results import Result
+from server.run.branches import TimedCommand
+from server.run.comparison import AnyRun
+from server.run.replay import give
+from server.run.scenario import LINES_MAX, Scenario, ScriptLine, write_scenario
+from server.run.start import OWN, Start
+from server.run.state import Patch
+
+EVENTS_MAX = 20_000
+"""The most events that may come before a result: they're replayed for each candidate."""
+EVENTS_AFTER_MAX = 10_000
+"""The most events that a replay goes on for after it."""
+SETTLED_US = 60_000_000
+"""How long a replay goes on after the result, so that a setting which only delays it doesn't count."""
+TOO_LONG = "This run is too long to replay under other settings. Start over to try one."
+
+
+class CureFrame(TypedDict):
+    """What replaying a result under other settings has shown."""
+
+    label: str | None
+    """The setting that prevents it, or `None` if none was found."""
+    says: str
+
+
+@dataclass(frozen=True, slots=True)
+class Cure:
+    """The outcome of the search, and the run that shows it, if a setting helped."""
+
+    says: str
+    label: str | None = None
+    start: Start | None = None
+
+    def frame(self) -> CureFrame:
+        """Return what a page shows."""
+        return {"label": self.label, "says": self.says}
+
+
+def find_result(run: AnyRun, sequence: int) -> tuple[PlaygroundRun, Result]:
+    """Return a run with one of its broken promises. Raises `CommandRefused` if it has no such result."""
+    result = run.card.kept.get(sequence) if isinstance(run, PlaygroundRun) else None
+    if not isinstance(run, PlaygroundRun) or result is None or not result.is_broken:
+        raise CommandRefused("That result is no longer part of this run, so it can't be replayed.")
+    return run, result
+
+
+def find_cure(run: PlaygroundRun, result: Result) -> Generator[None, None, Cure]:
+    """Replay a run up to a result under each candidate, pausing after every event."""
+    commands = [each for each in run.commands if each.at_us <= result.at_us]
+    if run.feed is not None:
+        return Cure("This is a recording of real servers, so it can't be replayed under other settings.")
+    if result.sequence > EVENTS_MAX or len(commands) >= LINES_MAX - 2:
+        return Cure(TOO_LONG)
+    tried = []
+    for candidate in _candidates(run, result, commands):
+        with suppress(CommandRefused):  # The system can't be set up that way.
+            trial = _Trial(run, result, candidate, commands)
+            if not (yield from trial.play()):
+                return Cure(TOO_LONG)
+            if trial.is_cured():
+                return trial.cure()
+            tried.append(candidate.label)
+    if not tried:
+        return Cure("We know of no setting here that prevents this.")
+    return Cure(f"We replayed your commands with other settings, and none of them helps: {'; '.join(tried)}.")
+
+
+def _candidates(run: PlaygroundRun, result: Result, commands: list[TimedCommand]) -> Iterator[Candidate]:
+    """Yield the candidates that would change something, beginning with safety switches that are off."""
+    first, changes = run.scenario.first_settings, [parse(each.text, run.system) for each in commands]
+    changed = {each.setting for each in changes if isinstance(each, SetSetting)}
+    off = [name for name in SAFETY_SWITCHES if name in changed or not first.value(name)]
+    switches = [Candidate(f"{listed(off)} on", dict.fromkeys(off, True))] if off else []
+    for candidate in (*switches, *candidates(run.scenario.system, result.kind)):
+        with suppress(CommandRefused):
+            if changed & candidate.settings.keys() or _under(run.scenario, candidate).first_settings != first:
+                yield candidate
+
+
+def _under(scenario: Scenario, candidate: Candidate) -> Scenario:
+    """Return a scenario's cluster under a candidate, without its script."""
+    others = {name: value for name, value in scenario.settings.items() if name not in candidate.settings}
+    return replace(scenario, settings={**others, **candidate.settings}, script=())
+
+
+class _Trial(PlaygroundRun):
+    """A run's commands under one candidate."""
+
+    def __init__(
+        self, run: PlaygroundRun, result: Result, candidate: Candidate, commands: list[TimedCommand]
+    ) -> None:
+        self.result, self.candidate = result, candidate
+        self.given = [each for each in commands if not _sets(each, candidate, run)]
+        self.broken: set[str] = set()
+        """The kinds of promise that have broken since the result's story began."""
+        super().__init__(_under(run.scenario, candidate))
+
+    def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
+        if findings and event.at_us >= self.result.from_us:
+            self.broken |= {each.kind for each in self.card.breaches(event, findings)}
+        return []
+
+    def play(self) -> Generator[None, None, bool]:
+        """Play the commands and what follows. Return False if there are too many events to get that far."""
+        for _ in chain(give(self, self.given, may_differ=True), self._settle()):
+            self.take_steps()
+            if self.event_count > self.result.sequence + EVENTS_AFTER_MAX:
+                return self.now_us > self.result.at_us and not self._is_pending()
+            yield
+        return True
+
+    def _settle(self) -> Iterator[None]:
+        while (next_us := self.next_at_us()) is not None and next_us <= self.result.at_us + SETTLED_US:
+            self.step()
+            yield
+
+    def _own(self, operation: Life) -> Life | None:
+        """Return this run's counterpart of an operation. Its number may differ, but not its call."""
+        call = (operation.called_us, operation.client, operation.label)
+        lives = self.judges.ledger.lives.values()
+        return next((each for each in lives if (each.called_us, each.client, each.label) == call), None)
+
+    def _subject(self) -> Life | None:
+        """Return the operation that the result happened to, if this run has it too."""
+        return self._own(self.result.operations[-1]) if self.result.operations else None
+
+    def _is_pending(self) -> bool:
+        subject = self._subject()
+        return subject is not None and subject.outcome == "pending"
+
+    def is_cured(self) -> bool:
+        """Return whether the result didn't happen here, and no write was lost instead."""
+        if self.broken & {self.result.kind, "lost", "two_leaders"}:
+            return False
+        if self.result.kind not in OUTAGES:
+            return True
+        if (subject := self._subject()) is not None:
+            return subject.is_acknowledged
+        later = (each for each in self.judges.ledger.lives.values() if each.called_us >= self.result.from_us)
+        return all(each.outcome in ("ok", "pending") for each in later if each.is_mutation)
+
+    def cure(self) -> Cure:
+        """Return what happened instead, and the start of a run that shows it."""
+        label, subject, operations = self.candidate.label, self._subject(), self.result.operations
+        clause = "the same commands don't break this promise"
+        if subject is not None and self.result.is_plain:
+            is_after_write = not subject.is_mutation and operations[0].is_mutation
+            missed = self._own(operations[0]) if is_after_write else None
+            clause = sentences.instead(self.judges, subject, missed)
+        says = self.system.wording.say(f"With {label}, {clause}.")
+        last_us = self.commands[-1].at_us if self.commands else 0
+        end_us = max(self.result.at_us, (subject and subject.returned_us) or 0, last_us)
+        lines = [(each.text, each.at_us) for each in self.commands] + [
+            (print_command(Wait(end_us - last_us)), None)
+        ]
+        script = tuple(
+            ScriptLine(text, parse(text, self.system), number, at_us)
+            for number, (text, at_us) in enumerate([*lines, (self._check(), None)], 1)
+        )
+        scenario = replace(self.scenario, title=f"Again, with {label}", about=says, script=script)
+        return Cure(says, label, Start(scenario=OWN, file=write_scenario(scenario)))
+
+    def _check(self) -> str:
+        """Return the line with which the replay checks itself."""
+        return f"expect lost <= {self.judges.lost_count}" if self.judges.lost_count else "expect lost == 0"
+
+
+def _sets(command: TimedCommand, candidate: Candidate, run: PlaygroundRun) -> bool:
+    """Return whether a command changes one of a candidate's settings."""
+    action = parse(command.text, run.system)
+    return isinstance(action, SetSetting) and action.setting in candidate.settings

@@ -1,0 +1,187 @@
+"""The playground's runs. They add what the card shows to the visible state, so it follows every replay."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cache
+from typing import TYPE_CHECKING
+
+from server.cluster import events
+from server.cluster.commands import CommandRefused
+from server.guarantees import Finding
+from server.language import Expect, Expression, compile_condition, parse
+from server.playground.recipes import VERBS, Step, Variant
+from server.playground.results import WATCHED, Results
+from server.run.calm import SETTLING_EVENTS_MAX
+from server.run.document import RecipeState
+from server.run.frames import ScriptFrame
+from server.run.moments.names import YOU
+from server.run.run import Run
+from server.run.scenario import Scenario
+from server.run.state import Patch
+
+if TYPE_CHECKING:
+    from server.playground.cures import Cure
+
+PATIENCE_US = 30_000_000
+"""How long a step of a recipe may take, once its button has been pressed."""
+MISSED = "That didn't go as planned: the cluster is no longer set up for the next step."
+
+
+class PlaygroundRun(Run):
+    """A run with the result that its card shows."""
+
+    def __init__(self, scenario: Scenario, scenario_id: str | None = None) -> None:
+        self.card = Results(self, is_story=any(isinstance(line.action, Expect) for line in scenario.script))
+        self.cures: dict[int, Cure] = {}
+        """What replaying each result under other settings has shown."""
+        self._findings: list[Finding] = []
+        super().__init__(scenario=scenario, scenario_id=scenario_id)
+
+    def _amendments(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
+        self._findings = findings
+        return super()._amendments(event, findings)
+
+    def _watch_event(self, event: events.Event) -> None:
+        super()._watch_event(event)
+        findings, self._findings = self._findings, []
+        self._steps[-1]["patches"] += self._additions(event, findings)
+
+    def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
+        """Update the card after an event, and return the changes."""
+        if not findings and type(event) not in WATCHED:
+            return []
+        before = self.card.shown
+        self.card.observe(event, findings)
+        return [] if self.card.shown is before else [self.picture.amend(["result"], self.card.frame())]
+
+
+@cache
+def _condition(text: str) -> Expression:
+    return compile_condition(text)
+
+
+class RecipeRun(PlaygroundRun):
+    """A run that a recipe has set up, in which a person presses the buttons."""
+
+    def __init__(self, scenario: Scenario, variant: Variant) -> None:
+        self.variant = variant
+        self._number = 0
+        """The present step, counted from 0."""
+        self._pressed_us: int | None = None
+        """When its button was pressed."""
+        self._is_over = self._is_missed = self._is_released = False
+        super().__init__(scenario, variant.name)
+
+    def _first_names(self) -> dict[str, str]:
+        return {"1": YOU}
+
+    @property
+    def script_frame(self) -> ScriptFrame | None:
+        """None, because the setup isn't a story to follow."""
+        return None
+
+    @property
+    def _step(self) -> Step | None:
+        """The present step, while the recipe is being followed."""
+        return None if self._is_over or self._is_missed else self.variant.steps[self._number]
+
+    @property
+    def _next(self) -> Step | None:
+        """The step whose button is to be pressed next."""
+        number = self._number + (self._pressed_us is not None)
+        return self.variant.steps[number] if self._step and number < len(self.variant.steps) else None
+
+    # --- time ---
+
+    def set_up(self) -> None:
+        """Play the whole setup, so that the first step can be taken at once."""
+        while not self.script.is_done and self.event_count < SETTLING_EVENTS_MAX:
+            self.step()
+
+    @property
+    def awaits_delivery(self) -> bool:
+        """True if time should stand still until a person delivers a message, or takes the present step."""
+        step = self._step
+        if step is None or not step.holds or self._pressed_us is not None or self._is_released:
+            return super().awaits_delivery
+        operations = self.state["operations"].values()
+        return self.script.is_done and all(
+            each["outcome"] != "pending" or each["background"] for each in operations
+        )
+
+    def release(self) -> None:
+        """Let time go on in this step, because the person has asked for that."""
+        self._is_released = self.awaits_delivery
+
+    def catch_up(self, text: str, is_out_of_time: Callable[[], bool]) -> None:
+        """Skip to the end of the present step, if a command is meant for the next one."""
+        try:
+            command = parse(text, self.system)
+        except CommandRefused:
+            return
+        while self._pressed_us is not None and self._next and isinstance(command, VERBS[self._next.press]):
+            next_us = self.next_at_us()
+            if next_us is None or next_us > self._pressed_us + PATIENCE_US or is_out_of_time():
+                return
+            self.step()
+
+    # --- steps ---
+
+    def _additions(self, event: events.Event, findings: list[Finding]) -> list[Patch]:
+        patches = super()._additions(event, findings)
+        if self._is_over:
+            return patches
+        shown = self.card.shown
+        if self.commands and self.script.is_done:
+            self._follow(event)
+        if self.card.shown is not shown:
+            patches.append(self.picture.amend(["result"], self.card.frame()))
+        if (frame := self._frame()) != self.state.get("recipe"):
+            patches.append(self.picture.amend(["recipe"], frame))
+        return patches
+
+    def _follow(self, event: events.Event) -> None:
+        step, shown = self._step, self.card.shown
+        if shown is not None and (shown.is_plain or (step is None and shown.sequence == event.sequence)):
+            self._is_over = True
+        elif step is None:
+            return
+        elif self._pressed_us is None:
+            if isinstance(event, events.CommandAccepted) and isinstance(event.command, VERBS[step.press]):
+                self._pressed_us, self._is_released = event.at_us, False
+            else:
+                self._is_missed = not self.holds(_condition(step.needs))
+        elif not self.holds(_condition(step.until)):
+            self._is_missed = event.at_us > self._pressed_us + PATIENCE_US
+        elif self._next is not None:
+            self._number, self._pressed_us = self._number + 1, None
+        elif self.variant.ending:
+            self.card.show(self.card.make(self.variant.result, self.variant.ending, event))
+            self._is_over = True
+        else:
+            self._is_over = shown is not None and shown.sequence == event.sequence
+            self._is_missed = not self._is_over
+
+    def _aim(self) -> dict[str, str] | None:
+        """Return the options for the next press. They come early if they can, for people who don't wait."""
+        step = self._next
+        if step is None or not step.aim:
+            return None
+        if step.aim.get("node") != "leader":
+            return {"verb": step.press, **step.aim}
+        leader = self.state["leaders"][0]
+        return {"verb": step.press, **step.aim, "node": leader} if leader and step is self._step else None
+
+    def _frame(self) -> RecipeState | None:
+        if self._is_over:
+            return None
+        step, is_pressed = self._step, self._pressed_us is not None
+        says = MISSED if step is None else (is_pressed and step.meanwhile) or step.says
+        return {
+            "id": self.variant.recipe, "title": self.variant.title, "step": self._number + 1,
+            "steps": len(self.variant.steps), "says": self.system.wording.say(says),
+            "press": None if step is None or is_pressed else step.press,
+            "aim": self._aim(),
+            "holds": step is not None and step.holds and not is_pressed, "is_missed": self._is_missed,
+        }  # fmt: skip

@@ -1,0 +1,34 @@
+"""The table in `promises.toml`: what each result is called, and the settings that may prevent it."""
+
+from __future__ import annotations
+
+import tomllib
+from collections.abc import Mapping
+from pathlib import Path
+from typing import NamedTuple
+
+from server.run.scenario import read_settings
+
+_TABLE = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+
+TITLES: dict[str, str] = {kind: row["title"] for kind, row in _TABLE["results"].items()}
+LESSONS: dict[str, str] = {kind: row["lesson"] for kind, row in _TABLE["results"].items()}
+OUTAGES: tuple[str, ...] = tuple(_TABLE["groups"]["outages"])
+"""The kinds of result in which a write wasn't told OK."""
+
+
+class Candidate(NamedTuple):
+    """Settings that may prevent a result."""
+
+    label: str
+    """The words after "Try it again with"."""
+    settings: Mapping[str, str | int | bool]
+
+
+def candidates(system: str, kind: str) -> list[Candidate]:
+    """Return a system's settings that may prevent a kind of result, the most fitting first."""
+    return [
+        Candidate(row["label"], read_settings(row["settings"], system))
+        for row in _TABLE["cures"].get(system, ())
+        if any(kind in _TABLE["groups"].get(name, [name]) for name in row["against"])
+    ]

@@ -1,0 +1,108 @@
+"""The items under *Try this*: each sets a cluster up and names the buttons to press, one after another.
+
+A recipe is a TOML file in `recipes/`, with a variant for each group of systems in which it works.
+"""
+
+from __future__ import annotations
+
+import tomllib
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+from server.cluster import commands
+from server.run.scenario import Scenario, building_scenario, finish
+from server.systems import system_named
+from server.systems.versions import VERSION
+
+VERBS: dict[str, type[commands.Command]] = {
+    "write": commands.Write,
+    "read": commands.Read,
+    "kill": commands.Kill,
+    "restart": commands.Restart,
+    "promote": commands.Promote,
+    "split": commands.Partition,
+}
+"""The buttons under the diagram, and the command that each one gives."""
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """One press of a button."""
+
+    press: str
+    """The button: one of `VERBS`."""
+    says: str
+    until: str
+    """The condition that ends the step, once the button has been pressed."""
+    meanwhile: str = ""
+    """The words to show until then."""
+    needs: str = "true"
+    """The condition without which pressing the button is no use any more."""
+    aim: Mapping[str, str] = field(default_factory=dict)
+    """The `client` and the `node` of a write or a read."""
+    holds: bool = False
+    """True if time stands still until the press, because the chance would pass."""
+
+
+@dataclass(frozen=True)
+class Variant:
+    """A recipe for one system."""
+
+    recipe: str
+    title: str
+    system: str
+    result: str
+    """The kind of result that it promises."""
+    steps: tuple[Step, ...]
+    setup: tuple[str, ...]
+    settings: Mapping[str, Any] = field(default_factory=dict)
+    ending: str = ""
+    """For a result that no judge finds: its words. The last step's condition must prove them."""
+
+    @property
+    def name(self) -> str:
+        """The name by which a room starts it, like a scenario."""
+        return f"try-{self.recipe}-{self.system}"
+
+    @cached_property
+    def scenario(self) -> Scenario:
+        """The cluster and its setup."""
+        fields = {"version": VERSION, "title": self.title, "system": self.system}
+        return finish(building_scenario({**fields, "settings": self.settings, "script": list(self.setup)}))
+
+
+@dataclass(frozen=True, slots=True)
+class Recipe:
+    """One item under *Try this*."""
+
+    id: str
+    title: str
+    about: str
+    variants: Mapping[str, Variant]
+    """By system. Any other system switches to the first one."""
+
+    @property
+    def first_system(self) -> str:
+        """The title of that first system."""
+        return system_named(next(iter(self.variants))).title
+
+
+def _load(path: Path) -> Recipe:
+    file, name = tomllib.loads(path.read_text("utf-8")), path.stem.partition("-")[2]
+    variants = {
+        system: Variant(
+            name, file["title"], system, file["result"],
+            tuple(Step(**file["steps"][step]) for step in row["steps"]), tuple(row["setup"]),
+            row.get("settings", {}), file.get("ending", ""),
+        )
+        for row in file["variants"]
+        for system in row["systems"]
+    }  # fmt: skip
+    return Recipe(name, file["title"], file["about"], variants)
+
+
+RECIPES = [_load(path) for path in sorted(Path(__file__).with_suffix("").glob("*.toml"))]
+VARIANTS = {variant.name: variant for recipe in RECIPES for variant in recipe.variants.values()}

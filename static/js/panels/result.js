@@ -1,0 +1,80 @@
+// @ts-check
+/** The card's result: what happened, the setting that prevents it, and ways to see it again. */
+import { makeCopyButton } from "../core/clipboard.js";
+import { address } from "../core/connection.js";
+import { block, byId, makeButton, setText } from "../core/dom.js";
+
+export class Result {
+  root = byId("result");
+  /** @type {ResultState | null} */
+  #shown = null;
+  #run = 0;
+  #link = "";
+
+  /** @param {Page} page @param {(recipe: string) => unknown} startRecipe */
+  constructor(page, startRecipe) {
+    this.page = page;
+    const again = async () => {
+      const { id, recipe } = /** @type {ResultState} */ (this.#shown);
+      if (recipe === null) await page.connection.retry?.(id).then(page.report);
+      else startRecipe(recipe);
+    };
+    const replay = async () => {
+      const fromUs = this.#shown?.from_us ?? 0;
+      await page.recall();
+      page.seek(fromUs);
+      page.play();
+    };
+    this.again = makeButton("", again, { className: "button primary", id: "try-again" });
+    this.copy = makeCopyButton("Copy link", () => this.#link);
+    byId("result-actions").append(this.again, makeButton("Replay", replay), this.copy);
+  }
+
+  change() {
+    const { whole, run } = this.page.store;
+    const result = whole?.result;
+    if (!result || (run === this.#run && result.id === this.#shown?.id && result.at_us === this.#shown.at_us))
+      return;
+    [this.#shown, this.#run] = [result, run];
+    this.root.dataset.kind = result.kind;
+    this.root.classList.toggle("broken", result.is_broken);
+    setText(byId("result-title"), result.title);
+    setText(byId("result-says"), result.says);
+    for (const link of this.root.querySelectorAll("a")) link.hidden = link.dataset.lesson !== result.lesson;
+    const offer = document.querySelector(`[data-recipe="${result.recipe}"] b`)?.textContent;
+    this.#offer(
+      result.is_broken ? "Replaying your commands with other settings…" : "",
+      offer && `Try “${offer}”`,
+    );
+    void this.#askForLink(result);
+    if (result.is_broken) void this.#askForCure(result);
+  }
+
+  /** @param {string} says @param {string | null | undefined} label of the main button, if there is one */
+  #offer(says, label) {
+    setText(byId("cure-says"), says);
+    setText(this.again, label ?? "");
+    this.again.hidden = !label;
+  }
+
+  /** @param {ResultState} result */
+  async #askForCure(result) {
+    const cure = await this.page.connection.cure?.(result.id);
+    if (result !== this.#shown) return;
+    if (!cure || "error" in cure)
+      this.#offer(
+        cure?.error?.says ?? "The server is too busy to try other settings. Reload to ask again.",
+        null,
+      );
+    else this.#offer(cure.says, cure.label && `Try it again with ${cure.label}`);
+  }
+
+  /** Get the link ahead of the press, because browsers only let a page copy during one. @param {ResultState} result */
+  async #askForLink(result) {
+    block(this.copy, "The link isn’t ready yet.");
+    const { link, says, error } = await this.page.connection.share(result.at_us);
+    if (result !== this.#shown) return;
+    this.#link = address(`play?${link}`);
+    block(this.copy, link === undefined ? (says ?? error?.says ?? "") : "");
+  }
+}

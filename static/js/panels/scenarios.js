@@ -1,0 +1,116 @@
+// @ts-check
+/** The menu of scenarios, and the progress of the one that's playing. */
+import { request } from "../core/connection.js";
+import { byId, loadStyles, make, setText } from "../core/dom.js";
+
+await loadStyles(new URL("../../css/script.css", import.meta.url));
+
+/** Return whether a scenario is a story. A story checks its outcome several times; a plain cluster checks at most that it's ready. @param {Scenario} scenario */
+const isStory = ({ expects }) => expects > 1;
+
+/** Offer all scenarios. With `items`, offer those buttons of the card first. @param {Page} page @param {HTMLElement[]} items @param {HTMLElement} button */
+export async function chooseScenario(page, items, button) {
+  const scenarios = await listScenarios(page).catch(() => null);
+  if (scenarios === null) return page.say("Couldn’t load the scenarios. Try again.", "bad");
+  if (items.length === 0) return page.menu("Start a scenario", scenarios, button);
+  const tries = items.map((item) => {
+    const [label, ...about] = [...item.querySelectorAll(":not([hidden])")].map(
+      (line) => line.textContent ?? "",
+    );
+    return { label, about: about.join(" "), run: () => item.click() };
+  });
+  page.menu("Try this", [...tries, { label: "All scenarios…", more: scenarios }], button);
+}
+
+/** Return the scenarios as a menu: the present system's own, then the textbook's. @param {Page} page @returns {Promise<Action[]>} */
+async function listScenarios(page) {
+  const { system, words } = page.store.newest?.run ?? {};
+  const load = async (/** @type {string} */ path) => (await request(path)).json();
+  /** @type {[Scenario[], Preset[]]} */
+  const [scenarios, presets] = await Promise.all([load("scenarios.json"), words ? load("systems.json") : []]);
+  const start = (/** @type {{ id: string, title: string, about?: string }} */ { id, title, about }) => ({
+    label: title,
+    about,
+    run: () => void page.restart({ scenario: id }),
+  });
+  const plain = scenarios.filter(({ off }) => off.length === 0);
+  const textbook = [
+    {
+      label: "One rule switched off",
+      about: "a disaster for each safety switch",
+      more: scenarios.filter(({ off }) => off.length > 0).map(start),
+    },
+    {
+      label: "Just a cluster",
+      about: "nothing happens by itself",
+      more: plain.filter((each) => !isStory(each)).map(start),
+    },
+    ...plain.filter(isStory).map(start),
+  ];
+  const preset = presets.find(({ name }) => name === system);
+  if (preset === undefined) return textbook;
+  return [
+    { label: "Textbook scenarios", about: "switches to the textbook cluster", more: textbook },
+    ...[...preset.recordings, ...preset.cases].map(start),
+  ];
+}
+
+export class Progress {
+  root = byId("script");
+  /** @type {Script | null} */
+  #drawn = null;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+  }
+
+  change() {
+    const { script } = this.page.store;
+    if (script === null || script === this.#drawn) return;
+    this.#drawn = script;
+    setText(byId("script-title"), script.title);
+    setText(byId("script-about"), script.about);
+    const result = scriptResult(script);
+    setText(byId("script-result"), result.says);
+    byId("script-result").dataset.tone = result.tone;
+    const lines = byId("script-lines");
+    lines.replaceChildren(
+      ...script.lines.map(({ text, done }, position) => {
+        const isBroken = script.broken.includes(position);
+        return make(
+          "li",
+          { className: isBroken ? "done broken" : done ? "done" : "" },
+          make("span", {}, isBroken ? "✗" : done ? "✓" : "·"),
+          make("code", {}, text),
+        );
+      }),
+    );
+    const next = lines.querySelector("li:not(.done)");
+    if (next instanceof HTMLElement) lines.scrollTop = next.offsetTop - 60;
+  }
+}
+
+/** Return a scenario's progress or, at the end, how many of its expectations held. @param {Script} script @returns {{ says: string, tone: string }} */
+function scriptResult({ lines, broken }) {
+  const done = lines.filter((line) => line.done).length;
+  if (done < lines.length)
+    return {
+      says: `${done} of ${lines.length} lines done${broken.length > 0 ? `, ${broken.length} not as expected` : ""}`,
+      tone: broken.length > 0 ? "bad" : "info",
+    };
+  const expected = lines.filter(
+    ({ text }, position) => text.startsWith("expect ") || broken.includes(position),
+  ).length;
+  if (broken.length > 0)
+    return { says: `Finished: ${broken.length} of ${expected} expectations failed`, tone: "bad" };
+  return {
+    says:
+      expected === 0
+        ? "Finished: every line was done"
+        : expected === 1
+          ? "Finished: its one expectation held"
+          : `Finished: all ${expected} expectations held`,
+    tone: "good",
+  };
+}

@@ -1,0 +1,86 @@
+"""A person in the playground, without a browser: a room of the real catalogue, on a clock that tests move."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from server.playground.cures import CureFrame
+from server.playground.play import PlaygroundRun
+from server.rooms.catalogue import ours
+from server.rooms.registry import Rooms
+from server.rooms.requests import PlaybackRequest, RestartRequest
+from server.run.scenario import finish, read_settings
+from server.run.start import CALM
+from server.web.store import Store
+
+TICK_SECONDS = 0.25
+PATIENCE_SECONDS = 120
+
+
+class Player:
+    """Starts a scenario, gives commands and lets wall time pass."""
+
+    def __init__(self, scenario: str = CALM, system: str = "textbook", **settings: Any) -> None:
+        self.wall = 0.0
+        self.rooms = Rooms(ours(), Store(None), lambda: self.wall)
+        self.rooms.open("visitor", "tab")
+        self.rooms.restart("tab", RestartRequest(scenario=scenario, settings=read_settings(settings, system)))
+        self.run = self._present()
+        self._value = 1
+
+    def _present(self) -> PlaygroundRun:
+        run = self.rooms.room_for("tab").run
+        assert isinstance(run, PlaygroundRun)
+        return run
+
+    @property
+    def state(self) -> dict[str, Any]:
+        return self.run.state
+
+    def wait(self, seconds: float) -> None:
+        for _ in range(round(seconds / TICK_SECONDS)):
+            self.wall += TICK_SECONDS
+            list(self.rooms.tick())
+            self.run = self._present()
+
+    def wait_until(self, condition: Callable[[], object]) -> None:
+        began = self.wall
+        while not condition():
+            assert self.wall - began < PATIENCE_SECONDS, (self.state.get("recipe"), self.state.get("result"))
+            self.wait(TICK_SECONDS)
+
+    def play(self) -> None:
+        self.rooms.playback("tab", PlaybackRequest("play"))
+
+    def give(self, *lines: str) -> None:
+        """Give commands. `until …` waits for a condition, and `wait 2` for seconds of the run."""
+        for line in lines:
+            word, _, rest = line.partition(" ")
+            end_us = self.run.now_us + float(rest) * 1e6 if word == "wait" else 0
+            if word in ("until", "wait"):
+                condition = rest if word == "until" else f"time >= {int(end_us)}us"
+                self.wait_until(lambda condition=condition: self.run.evaluate(condition))  # type: ignore[misc]
+            else:
+                self.rooms.command("tab", line)
+
+    def press(self, verb: str) -> None:
+        """Give the commands of a button under the diagram, with the options that the recipe has chosen."""
+        aim = self.state["recipe"]["aim"] or {}
+        aim = aim if aim.get("verb") == verb else {}
+        by, node = f"by {aim.get('client', 1)}", aim.get("node")
+        self._value += verb == "write"
+        self.give(*{
+            "write": [f"write x {self._value} {by}" + (f" to {node}" if node else "")],
+            "read": [f"read x {by}" + (f" from {node}" if node else "")],
+            "kill": ["kill leader"],
+            "promote": ["promote B", "rejoin C"],
+            "restart": ["restart A"],
+            "split": ["partition A client 1 | B C"],
+        }[verb])  # fmt: skip
+
+    def cure(self) -> CureFrame:
+        """Return what the card offers for the result that it shows."""
+        found = finish(self.rooms.cure("visitor", self.state["result"]["id"]))
+        assert found is not None
+        return found
