@@ -4,11 +4,13 @@ import { isShortcut } from "../core/dom.js";
 import { quoted } from "../core/phrases.js";
 
 const click = (/** @type {string} */ id) => () => document.getElementById(id)?.click();
-const focus = (/** @type {string} */ id) => () => {
-  const field = document.getElementById(id);
+
+function typeValue() {
+  if (!document.querySelector("#operations:popover-open")) click("write-options")();
+  const field = document.getElementById("value");
   field?.focus();
   if (field instanceof HTMLInputElement) field.select();
-};
+}
 
 /** Return the shortcuts of a page. @param {Page} page @returns {(KeyHelp & { run: Record<string, (key: string) => void> })[]} */
 export const keysOf = (page) => [
@@ -26,7 +28,7 @@ export const keysOf = (page) => [
   },
   { keys: "r", says: "Replay this moment", run: { r: () => void page.replayMoment() } },
   { keys: "0", says: "Return to the latest moment", run: { 0: () => page.seek(null) } },
-  { keys: "w", says: "Type a value to write", run: { w: focus("value") } },
+  { keys: "w", says: "Type a value to write", run: { w: typeValue } },
   {
     keys: "g",
     says: "Get the key’s value: read it",

@@ -95,7 +95,7 @@ function leadersOf({ store }) {
 }
 
 /** Return a promotion if only a person can give the cluster a working leader. @param {Page} page @param {ClusterState} state @returns {Repair[]} */
-function promotions(page, state) {
+export function promotions(page, state) {
   if (state.settings.failover !== "manual" || state.others.length > 0) return [];
   const [leader] = state.leaders;
   const sideOf = (/** @type {string} */ node) => state.groups?.findIndex((group) => group.includes(node));
