@@ -14,10 +14,12 @@ import {
 } from "../../static/js/diagram/layout.js";
 
 const ROOMS = [
-  { width: 1140, height: 592, canGrow: false },
-  { width: 1620, height: 772, canGrow: false },
-  { width: 479, height: 415, canGrow: false },
-  { width: 390, height: 400, canGrow: true },
+  { width: 1140, height: 592 },
+  { width: 1620, height: 772 },
+  { width: 1000, height: 480 },
+  { width: 1000, height: 230 },
+  { width: 479, height: 415 },
+  { width: 390, height: 400 },
 ];
 
 /** @type {[number, import("../../static/js/diagram/layout.js").LogStyle][]} */
@@ -39,11 +41,10 @@ function* pictures() {
             nodes: [..."ABCDEFGHI"].slice(0, nodes),
             clients: [..."12345"].slice(0, clients),
             lanes,
-            isSplit: false,
           };
-          const layout = layOut(room.width, room.height, cast, room.canGrow);
+          const layout = layOut(room, cast);
           yield {
-            name: `${room.width}: ${nodes} nodes, ${clients} clients, ${lanes} lanes, logs: ${logs}`,
+            name: `${room.width}×${room.height}: ${nodes} nodes, ${clients} clients, ${lanes} lanes, logs: ${logs}`,
             room,
             cast,
             layout,
@@ -68,10 +69,60 @@ test("everything stands inside the picture, and nothing on anything else", () =>
   }
 });
 
-test("a picture that fills its room needs no more of it", () => {
-  for (const { name, room, cast, layout } of pictures())
-    if (!room.canGrow && cast.clients.length <= 2)
-      assert.ok(layout.height * layout.zoom <= room.height + 1, name);
+test("every picture fills its box exactly, and nothing reaches beyond it", () => {
+  const extras = [
+    {},
+    { nodes: ["A"] },
+    { lanes: 4 },
+    { hasTrays: true },
+    { logs: "rows" },
+    { positions: 4, others: ["store"] },
+  ];
+  for (const { name, room, cast } of pictures())
+    for (const extra of extras) {
+      const { nodes, lanes, logs } = { ...cast, ...extra };
+      const layout = layOut(room, { ...cast, ...extra });
+      const about = `${name}, ${JSON.stringify(extra)}`;
+      assert.ok(Math.abs(layout.width * layout.scale - room.width) < 0.01, about);
+      assert.ok(Math.abs(layout.height * layout.scale - room.height) < 0.01, about);
+      for (const { y, height } of Object.values({ ...layout.clients, ...layout.others }))
+        assert.ok(y >= height / 2, about);
+      const terms = layout.logLines > 0 ? 14 : 0;
+      const log = {
+        columns: 20 + terms + layout.cellRows * 43 + layout.positions * 21 + layout.logLines * 19,
+        rows: 40 + nodes.length * layout.rowPitch + 26,
+        none: 0,
+      }[logs];
+      assert.ok(layout.logY + log <= layout.height, about);
+      assert.ok(layout.radius >= 14, about);
+      const lowest = lanes > 1 ? laneY(layout, lanes - 1) : layout.y + layout.radius;
+      assert.ok(lowest < layout.logY, about);
+    }
+});
+
+test("a second lane and a partition change neither the scale nor the circles", () => {
+  for (const { name, room, cast } of pictures()) {
+    const calm = layOut(room, { ...cast, lanes: 1 });
+    const split = layOut(room, { ...cast, lanes: 2, sides: [["A"], cast.nodes.slice(1)] });
+    assert.deepEqual([split.scale, split.radius], [calm.scale, calm.radius], name);
+  }
+});
+
+test("the picture is large on a laptop and on the wall, and still legible in a low box", () => {
+  const cast = { nodes: ["A", "B", "C"], clients: ["1"], lanes: 1 };
+  const laptop = layOut({ width: 1000, height: 480 }, cast);
+  assert.ok(laptop.scale > 1.1 && laptop.radius * laptop.scale >= 60);
+  assert.ok(layOut({ width: 1920, height: 970 }, cast).scale > 2);
+  assert.ok(layOut({ width: 1000, height: 230 }, cast).scale > 0.85);
+});
+
+test("an excerpt fills the box with the nodes, or with the logs as rows", () => {
+  const room = { width: 390, height: 196 };
+  const cast = { nodes: ["A", "B", "C"], clients: ["1"], lanes: 1, logs: "rows" };
+  const nodes = layOut(room, { ...cast, part: "nodes" });
+  assert.ok(nodes.scale === 1 && hubAt(nodes, "A", 0).y > 11 && nodes.y + nodes.radius < nodes.height);
+  const rows = layOut(room, { ...cast, part: "rows" });
+  assert.ok(rows.scale === 1 && rows.logY >= 0 && rows.logY + 66 + 3 * rows.rowPitch <= rows.height);
 });
 
 test("two lanes never cross, and each has room between the clients and the logs", () => {
@@ -109,7 +160,7 @@ test("a client's link passes the leader's hub on its left", () => {
 
 test("a tray stands between lane and circle, and the clients' links end in it", () => {
   for (const { name, room, cast } of pictures()) {
-    const layout = layOut(room.width, room.height, { ...cast, hasTrays: true }, room.canGrow);
+    const layout = layOut(room, { ...cast, hasTrays: true });
     const top = landingY(layout, 0);
     assert.ok(laneY(layout, 0) + 20 < top && top + 35 < layout.y - layout.radius, name);
     assert.ok((layout.sharesY ?? 0) + 30 <= layout.logY && layout.logY <= layout.height, name);
@@ -120,7 +171,7 @@ test("a tray stands between lane and circle, and the clients' links end in it", 
 test("a person, a controller, watchers, a store and a proxy have a place beside any clients", () => {
   for (const { name, room, cast } of pictures())
     for (const others of [["person"], ["person", "controller", "watchers", "store", "proxy"]]) {
-      const layout = layOut(room.width, room.height, { ...cast, others }, room.canGrow);
+      const layout = layOut(room, { ...cast, others });
       const boxes = Object.values({ ...layout.clients, ...layout.others });
       assert.equal(boxes.length, cast.clients.length + others.length);
       for (const [position, { x, y, width, height }] of boxes.entries()) {
@@ -136,16 +187,15 @@ test("a person, a controller, watchers, a store and a proxy have a place beside 
 });
 
 test("in a partition, each client stands on its own side, or else none moves", () => {
-  const cast = { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 1, isSplit: true };
-  for (const { width, height, canGrow } of ROOMS) {
-    const split = (...sides) =>
-      layOut(width, height, { ...cast, sides: sides.map((side) => [...side]) }, canGrow);
+  const cast = { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 1 };
+  for (const room of ROOMS) {
+    const split = (...sides) => layOut(room, { ...cast, sides: sides.map((side) => [...side]) });
     const { nodes, clients } = split("A2", "BC1");
     const border = (nodes.A.x + nodes.B.x) / 2;
     assert.ok(clients[2].x + clients[2].width / 2 < border && border < clients[1].x - clients[1].width / 2);
     for (const layout of [split("AC2", "B1"), split("A2", "BC"), split("ABC2", "1")]) {
       assert.equal(layout.sidesY, undefined);
-      assert.deepEqual(layout.clients, layOut(width, height, cast, canGrow).clients);
+      assert.deepEqual(layout.clients, layOut(room, cast).clients);
     }
   }
 });

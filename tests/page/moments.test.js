@@ -141,28 +141,27 @@ const SENTENCES = [
   "x=1, x=2 and x=3 got an OK, but aren't on any running node.",
 ];
 const ROOMS = [
-  [1140, 592, false],
-  [980, 416, false],
-  [390, 400, true],
+  [1140, 592],
+  [980, 416],
+  [390, 400],
 ];
 
 test("a caption stands inside the picture, and covers no client and no hub", () => {
   const stories = JSON.parse(readFileSync(process.env.STORIES, "utf-8"));
   const states = stories.flatMap(({ states }) => states.map(([, document]) => JSON.parse(document)));
-  for (const [width, height, canGrow] of ROOMS)
+  for (const [width, height] of ROOMS)
     for (const state of states) {
       const speakers = speakersOf(state);
       const cast = {
         nodes: Object.keys(state.nodes),
         clients: Object.keys(state.clients),
         lanes: Math.max(0, ...speakers.map(({ lane }) => lane)) + 1,
-        isSplit: state.groups !== null,
       };
-      const layout = layOut(width, height, cast, canGrow);
+      const layout = layOut({ width, height }, cast);
       for (const text of SENTENCES) {
         const bubble = place(state, layout, { ...hop(0, 1, 1), text, place: [cast.nodes.at(-1)] });
-        // Elsewhere the narrator tells it: with three candidates at once, or a long sentence on a phone.
-        const hasPlace = canGrow ? text === SENTENCES[0] : cast.lanes <= 2;
+        // Elsewhere the narrator tells it: with three candidates at once, or with two or a long sentence on a phone.
+        const hasPlace = layout.isNarrow ? text === SENTENCES[0] && cast.lanes < 2 : cast.lanes <= 2;
         if (bubble === null) assert.ok(!hasPlace, `${width}: no place for ${text}`);
         else {
           assert.equal(bubble.lines.join(" "), text);

@@ -8,7 +8,10 @@ import { boxOf } from "../../static/js/diagram/spots.js";
 const node = (lane) => ({ replicas: [{ lane }] });
 /** A leads, C is a candidate, and the logs are drawn elsewhere. */
 const STATE = { nodes: { A: node(0), B: node(null), C: node(1) } };
-const LAYOUT = layOut(1140, 592, { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 2, isSplit: false });
+const LAYOUT = layOut(
+  { width: 1140, height: 592 },
+  { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 2 },
+);
 const ENTRY = { x: 1, y: 2, width: 3, height: 4 };
 const LOGS = { boxOf: ({ node: name, index }) => (name === "B" && index === 2 ? ENTRY : null) };
 const find = (spot) => boxOf(spot, STATE, LAYOUT, LOGS);

@@ -4,7 +4,7 @@
  * upper one holds everything that moves with time (messages, election rings), so that a frame repaints only
  * that. The diagram knows nothing about the socket, the panels or the rules of replication.
  */
-import { majority, replicaOf, skinOf } from "../core/store.js";
+import { lastIndex, majority, replicaOf, skinOf } from "../core/store.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
 import { layOut, SIDE_NAME_HEIGHT } from "./layout.js";
@@ -12,6 +12,7 @@ import { Logs } from "./logs.js";
 import { Messages } from "./messages.js";
 import { isLimited, Nodes } from "./nodes.js";
 import { fit, Keyed, SANS, set, shape, wording, write } from "./svg.js";
+import { clientsShown } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./layout.js").LogStyle} LogStyle */
@@ -20,8 +21,6 @@ import { fit, Keyed, SANS, set, shape, wording, write } from "./svg.js";
 
 /** Matches if the visitor has turned animations off. */
 export const stillness = matchMedia("(prefers-reduced-motion: reduce)");
-/** On such screens, the page scrolls and makes room for the whole picture. */
-const growing = matchMedia("(max-width: 900px)");
 
 /** Stands in for the logs where they aren't drawn. */
 const NO_LOGS = { draw() {}, boxOf: () => null };
@@ -36,6 +35,7 @@ export class Diagram {
   #size = { width: 0, height: 0 };
   #cast = "";
   #isStale = true;
+  #isExcerpt = false;
   /** The caption shown. @type {MomentState | null} */
   hop = null;
   /** @type {((state: ClusterState, layout: Layout, timeUs: number) => void) | null} */
@@ -97,8 +97,7 @@ export class Diagram {
 
   /** @param {string} name */
   #canvas(name) {
-    const svg = shape("svg", { class: name }, this.host);
-    return svg;
+    return shape("svg", { class: name }, this.host);
   }
 
   /** @param {{ choose(target: Target, at: Point, element: Element): void, redraw(): void }} listener */
@@ -141,9 +140,13 @@ export class Diagram {
     if (element instanceof SVGElement) element.focus({ preventScroll: true });
   }
 
+  get #hasRoom() {
+    return this.#size.width > 0 && this.#size.height > 0;
+  }
+
   /** The hop that the picture has a caption for. */
   get told() {
-    return this.#size.width > 0 && !this.#overview ? (this.#caption?.told ?? null) : null;
+    return this.#hasRoom && !this.#overview ? (this.#caption?.told ?? null) : null;
   }
 
   /**
@@ -158,8 +161,8 @@ export class Diagram {
     const box = this.#pointer?.boxOf(spot) ?? null;
     if (box === null || this.#layout === null) return null;
     const { left, top } = this.below.getBoundingClientRect();
-    const { zoom } = this.#layout;
-    return new DOMRect(left + box.x * zoom, top + box.y * zoom, box.width * zoom, box.height * zoom);
+    const { scale } = this.#layout;
+    return new DOMRect(left + box.x * scale, top + box.y * scale, box.width * scale, box.height * scale);
   }
 
   /** Draw a ring around what a text speaks of, and keep it in view; null removes the ring. @param {Spot | null} spot */
@@ -186,7 +189,7 @@ export class Diagram {
   /** Draw all shards, once their picture has loaded. @param {ClusterState} state */
   drawOverview(state) {
     this.drawShardsGauge?.(state);
-    if (this.#size.width === 0 || (state === this.#state && !this.#isStale)) return;
+    if (!this.#hasRoom || (state === this.#state && !this.#isStale)) return;
     [this.#state, this.#isStale] = [state, false];
     this.#overview?.draw(state, this.#size, this.#emphasised);
     this.host.dispatchEvent(new Event("drawn"));
@@ -219,7 +222,7 @@ export class Diagram {
     const isStill = (stillness.matches && hop === null) || state.settings.delivery === "by-hand";
     const isOther = state !== this.#state || this.#isStale || isStill !== this.#isStill;
     this.#isStill = isStill;
-    if (this.#size.width > 0 && (isOther || selected !== this.#selected)) this.#drawState(state, selected);
+    if (this.#hasRoom && (isOther || selected !== this.#selected)) this.#drawState(state, selected);
     if (isOther || hop !== this.hop) this.#tell(state, hop);
     this.messages.move(timeUs);
     if (!this.#isStill) this.#flows?.move(timeUs);
@@ -301,12 +304,12 @@ export class Diagram {
   #layoutFor(state) {
     const cast = {
       nodes: Object.keys(state.nodes),
-      clients: Object.keys(state.clients),
+      clients: clientsShown(state),
       others: this.#extras?.actors.castOf(state, this.#size.width),
       positions: skinOf(state)?.positionCount,
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
       hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
-      isSplit: state.groups !== null,
+      part: this.#partOf(state),
       sides: state.groups,
       logs: /** @type {LogStyle} */ (
         this.logs === NO_LOGS ? "none" : this.logs instanceof Logs ? "columns" : "rows"
@@ -316,21 +319,18 @@ export class Diagram {
     const key = JSON.stringify(cast);
     if (this.#layout && !this.#isStale && key === this.#cast) return this.#layout;
     this.#cast = key;
-    // A frame has no room to spare for a real system's taller picture.
-    const canGrow = growing.matches && !(skinOf(state) && this.host.closest(".framed"));
-    const layout = layOut(this.#size.width, this.#size.height, cast, canGrow);
-    // The least height needed at this width: the page must reserve it, or the picture is cut off.
-    const least = layOut(this.#size.width, 0, cast);
-    this.host.style.setProperty("--least", `${Math.ceil(least.height)}px`);
+    const layout = layOut(this.#size, cast);
     for (const svg of [this.below, this.above])
-      set(svg, {
-        width: layout.width * layout.zoom,
-        height: layout.height * layout.zoom,
-        viewBox: `0 0 ${layout.width} ${layout.height}`,
-      });
-    this.host.style.setProperty("--needs", `${Math.ceil(layout.height * layout.zoom)}px`);
-    this.host.style.setProperty("--logs", `${Math.floor((layout.height - layout.logY) * layout.zoom)}px`);
+      set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": cast.part });
     return (this.#layout = layout);
+  }
+
+  /** Return what to show. A box that's too small for everything sets `--excerpt` in its style. @param {ClusterState} state @returns {import("./layout.js").Part} */
+  #partOf(state) {
+    if (this.#isStale) this.#isExcerpt = getComputedStyle(this.host).getPropertyValue("--excerpt") !== "";
+    if (!this.#isExcerpt) return "all";
+    const hasEntries = Object.keys(state.nodes).some((node) => lastIndex(replicaOf(state, node)) > 0);
+    return this.#logStyle === "rows" && hasEntries ? "rows" : "nodes";
   }
 
   /** @param {number} timeUs */

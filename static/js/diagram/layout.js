@@ -2,12 +2,12 @@
 /**
  * The diagram's layout: where everything stands, and the paths that messages take.
  *
- * One unit is at least one CSS pixel, and more on a big screen. Nodes form one row in letter order, with
+ * The picture fills the box that it's given: `scale` turns its units into CSS pixels. Nodes form one row in letter order, with
  * their logs below and the clients above. Whoever addresses all others, a leader or a candidate, has a lane
  * past the whole row, with a drop to each node. A message's place is its address: its lane names the speaker,
  * its column the other node. Lanes lie on both sides of the row, so that two of them never cross.
  */
-import { clamp } from "./svg.js";
+import { clamp, scaleToFit } from "./svg.js";
 
 /**
  * @typedef {object} Layout
@@ -15,7 +15,7 @@ import { clamp } from "./svg.js";
  * @property {number} height
  * @property {boolean} isNarrow on a phone
  * @property {boolean} isCompact with little height: text and boxes are smaller
- * @property {number} zoom CSS pixels per unit
+ * @property {number} scale CSS pixels per unit
  * @property {number} column width of a node's column
  * @property {number} radius of a node's circle
  * @property {boolean} hasLabelsInside whether role and term fit inside the circle
@@ -32,6 +32,7 @@ import { clamp } from "./svg.js";
  * @property {number} logY top of the logs
  * @property {number} bottom the end of a node's column: below its log, or above the logs drawn as rows
  * @property {number} positions rows for a real system's positions below each log
+ * @property {number} logLines lines of text below each log; with none, its terms are left out too
  * @property {number} cellRows rows of cells in one log
  * @property {number} columns entries shown of each log, for logs drawn as rows
  * @property {number} rowPitch from one node's row to the next, for logs drawn as rows; 0 if they aren't
@@ -48,7 +49,16 @@ import { clamp } from "./svg.js";
  * @property {number} ride between a lane and the messages beside it
  * @property {number} hub height of the speaker's count of votes or copies; 0 if there's none
  */
-/** @typedef {{ box: number, client: number, approach: number, above: Side, below: Side }} Size */
+/**
+ * @typedef {object} Size
+ * @property {number} radius the least for a node's circle
+ * @property {number} box
+ * @property {number} client height of a client's box
+ * @property {number} approach from there to the lanes
+ * @property {Side} above
+ * @property {Side} below
+ * @property {boolean} [isBrief] whether logs are drawn without terms, positions and the lines below them
+ */
 
 const MARGIN = 10;
 const CLIENT_WIDTH = 156;
@@ -60,8 +70,10 @@ export const CELL_HEIGHT = 32;
 /** A row of cells, with its applied bar and a gap. */
 export const CELL_PITCH = CELL_HEIGHT + 11;
 export const POSITION_PITCH = 21;
-/** Height of a log without its cells: heading, terms, a note, the store and the discarded entries. */
-const LOG_LINES_HEIGHT = 90;
+/** A log's heading, the terms above its cells, and each line of text below them. */
+const LOG_HEAD_HEIGHT = 20;
+export const LOG_TERMS_HEIGHT = 14;
+export const LOG_LINE_HEIGHT = 19;
 /** Space below the logs for the name of a partition's side. */
 export const SIDE_NAME_HEIGHT = 14;
 /** Between a lane's box and its hub. */
@@ -70,15 +82,16 @@ const HUB_GAP = 4;
 const LABELS_INSIDE_FROM = 39;
 const LABELS_BELOW_FROM = 64;
 const LABELS_HEIGHT = 32;
-const LABELS_GAP = 8;
+const LABELS_GAP = 16;
 export const TRAY_HEIGHT = 38;
 const SHARES_HEIGHT = 34;
 const RADIUS_MAX = 64;
-/** Between whatever is below the circles and the logs. */
-const LOG_GAP = 10;
-const RADIUS_MIN = 26;
-/** Space for a caption above the lanes, on a page that makes room. Others have enough beside the clients. */
-const CAPTION_HEIGHT = 56;
+/** The radius and the widths that a picture needs before it's enlarged. */
+const ROOMY = { radius: 54, column: 124, width: 660 };
+const COLUMN_MAX = 290;
+const NARROW_BELOW = 620;
+/** Above and below the picture. */
+const EDGE = 5;
 
 /** Logs as rows: the lines with the indexes and the clients' answers above them, and the one with a note below them. */
 export const ANSWERS_HEIGHT = 40;
@@ -87,32 +100,25 @@ const ROWS_NOTE_HEIGHT = 26;
 export const COLUMNS = 8;
 const ROW_PITCH = { least: 24, most: 40 };
 
+/** @param {number} drop @param {number} ride @param {number} hub @returns {Side} */
+const sideWith = (drop, ride, hub) => ({ drop, ride, hub });
 /**
  * The sizes to choose from, largest first. Where several diagrams share the window, there's no room for hubs:
  * the boxes can still be counted.
  * @type {Size[]}
  */
 const SIZES = [
+  { radius: 39, box: 22, client: 42, approach: 26, above: sideWith(40, 24, 38), below: sideWith(32, 16, 22) },
+  { radius: 26, box: 18, client: 38, approach: 25, above: sideWith(32, 18, 22), below: sideWith(30, 16, 22) },
+  { radius: 26, box: 18, client: 36, approach: 25, above: sideWith(32, 16, 0), below: sideWith(26, 13, 0) },
   {
-    box: 22,
-    client: 44,
-    approach: 40,
-    above: { drop: 50, ride: 25, hub: 40 },
-    below: { drop: 36, ride: 18, hub: 22 },
-  },
-  {
-    box: 18,
-    client: 38,
+    radius: 22,
+    box: 16,
+    client: 34,
     approach: 25,
-    above: { drop: 32, ride: 18, hub: 22 },
-    below: { drop: 36, ride: 18, hub: 22 },
-  },
-  {
-    box: 18,
-    client: 36,
-    approach: 23,
-    above: { drop: 32, ride: 16, hub: 0 },
-    below: { drop: 26, ride: 13, hub: 0 },
+    above: sideWith(28, 12, 0),
+    below: sideWith(24, 11, 0),
+    isBrief: true,
   },
 ];
 /** Corners of a message's path are rounded by this much. */
@@ -125,142 +131,163 @@ const BEND = 14;
  * @property {string[]} clients digits in order
  * @property {string[]} [others] actors that are neither: a person, a controller, watchers, a store, a proxy
  * @property {number} lanes how many lanes there have to be room for
- * @property {boolean} isSplit whether a partition's sides have to be named
- * @property {string[][] | null} [sides] the nodes and clients on each side of it
+ * @property {string[][] | null} [sides] the nodes and clients on each side of a partition
  * @property {boolean} [hasTrays] whether a node has a limited capacity
  * @property {number} [positions] rows wanted below each log, if there's room
+ * @property {Part} [part]
  * @property {LogStyle} [logs]
  * @property {number} [columns] entries to show of each log, for logs drawn as rows
  */
 /** @typedef {"columns" | "rows" | "none"} LogStyle a log below each node, all logs as rows below the picture, or neither */
+/** @typedef {"all" | "nodes" | "rows"} Part what to fit into the box: everything, only the nodes with their lanes, or only the logs as rows */
 
 /**
- * @param {number} roomWidth in CSS pixels
- * @param {number} roomHeight in CSS pixels; the picture may need more, see `Layout.height`
- * @param {Cast} cast
- * @param {boolean} canGrow whether the page makes room for a picture that needs more height, as on a phone
- * @returns {Layout}
+ * Return the height that a picture needs above and below its circles, and for its logs.
+ * @param {Cast} cast @param {Size} size @param {number} lanes @param {boolean} hasOthersRow
  */
-export function layOut(roomWidth, roomHeight, cast, canGrow = false) {
-  const { nodes, clients, others = [], lanes, isSplit, logs = "columns", columns = COLUMNS } = cast;
-  const [tray, shares] = cast.hasTrays ? [TRAY_HEIGHT, SHARES_HEIGHT] : [0, 0];
-  const isNarrow = roomWidth < 620;
-  const hasRows = logs === "rows";
-  const hasColumns = logs === "columns";
-  // Columns need the most width. Without them, the picture can be larger.
-  const zoom = clamp(1, Math.min(roomWidth / (hasColumns ? 1080 : 800), roomHeight / 600), 1.7);
-  const [width, height] = [roomWidth / zoom, roomHeight / zoom];
-  const column = Math.min((width - 2 * MARGIN) / Math.max(1, nodes.length), 330);
-  const widest = Math.min(column * (column < 70 ? 0.42 : isNarrow ? 0.33 : 0.35), RADIUS_MAX);
-  const edge = isNarrow ? 6 : 8;
-  const crowd = 6 * Math.max(0, clients.length - 1);
-  const stripOf = (/** @type {Size} */ { box, above }) =>
-    canGrow ? CAPTION_HEIGHT + (lanes > 2 ? outerStep(box, above) : 0) : 0;
-  const isRowFull =
-    clients.length * (CLIENT_WIDTH_MIN + CLIENT_GAP) + others.length * CLIENT_WIDTH > width - 2 * MARGIN;
-  const othersRow = others.length > 0 && isRowFull ? SIZES[0].client + edge : 0;
-  // A page that grows makes room for things when they're needed. So does a real system, for its positions.
-  const isThrifty = canGrow || cast.positions !== undefined;
-  const namesHeight = isThrifty && !isSplit ? 0 : SIDE_NAME_HEIGHT;
-  let rowPitch = hasRows ? rowPitchFor(nodes.length) : 0;
-  const rowsHeight = () => ANSWERS_HEIGHT + nodes.length * rowPitch + ROWS_NOTE_HEIGHT;
-  let logHeight = namesHeight + (hasRows ? rowsHeight() : hasColumns ? LOG_LINES_HEIGHT + CELL_PITCH : 0);
+function heightsOf(cast, size, lanes, hasOthersRow) {
+  const { nodes, clients, hasTrays, logs = "columns", part = "all", positions = 0 } = cast;
+  const { box, client, approach, above, below, isBrief } = size;
+  const boxes = (hasOthersRow ? client + EDGE : 0) + client + approach + 5 * Math.max(0, clients.length - 2);
+  const over =
+    laneHeight(box, above) + (lanes > 2 ? outerStep(box, above) : 0) + (hasTrays ? TRAY_HEIGHT : 0);
+  const lane = laneHeight(box, below) + (lanes > 3 ? outerStep(box, below) : 0);
+  const details = isBrief ? 0 : LOG_TERMS_HEIGHT + positions * POSITION_PITCH + LOG_LINE_HEIGHT;
+  const log = {
+    columns: LOG_HEAD_HEIGHT + CELL_PITCH + details,
+    rows: ANSWERS_HEIGHT + nodes.length * ROW_PITCH.least + ROWS_NOTE_HEIGHT,
+    none: 0,
+  }[part === "nodes" ? "none" : logs];
+  const under = Math.max(lanes > 1 ? lane : 0, LABELS_HEIGHT + (hasTrays ? SHARES_HEIGHT : 0));
+  const cluster = (part === "all" ? boxes : 0) + over + under + SIDE_NAME_HEIGHT;
+  return { boxes, over, under, log, sum: 2 * EDGE + log + (part === "rows" ? 0 : cluster) };
+}
 
-  const heightOf = (/** @type {Size} */ size) => {
-    const above =
-      2 * edge + size.client + size.approach + crowd + stripOf(size) + laneHeight(size, size.above);
-    const isLater = isThrifty && lanes < 2;
-    const below = isLater
-      ? gapBelow(widest, column) + shares
-      : Math.max(laneHeight(size, size.below), LABELS_HEIGHT + shares);
-    return othersRow + above + tray + below + LOG_GAP + logHeight;
+/**
+ * Choose the scale and the sizes. They leave room for a second lane and for the names of a partition's sides,
+ * so that nothing shrinks when the network splits.
+ * @param {import("./svg.js").Extent} room in CSS pixels @param {Cast} cast
+ */
+function measure(room, cast) {
+  const { nodes, clients, others = [], logs = "columns", part = "all" } = cast;
+  const rowWidth =
+    clients.length * (CLIENT_WIDTH_MIN + CLIENT_GAP) +
+    others.length * (CLIENT_WIDTH + CLIENT_GAP) +
+    2 * MARGIN;
+  const hasOthersRow = others.length > 0 && rowWidth > room.width;
+  const heightOf = (/** @type {Size} */ size, lanes = cast.lanes) =>
+    heightsOf(cast, size, lanes, hasOthersRow).sum;
+  // The largest size gives way to the next one while there's a second lane.
+  const steadyHeightOf = (/** @type {Size} */ size) =>
+    part === "all" ? heightOf(size === SIZES[0] ? SIZES[1] : size, 2) : heightOf(size);
+  const circles = part === "rows" ? 0 : 2;
+  const rowsGrowth =
+    logs === "rows" && part !== "nodes" ? nodes.length * (rowPitchFor(nodes.length) - ROW_PITCH.least) : 0;
+  const roomy = {
+    width: Math.max(ROOMY.width, circles && nodes.length * ROOMY.column, others.length && rowWidth),
+    height: steadyHeightOf(SIZES[0]) + circles * ROOMY.radius + rowsGrowth,
   };
-  const least = Math.min(RADIUS_MIN, widest);
-  // Positions may make the picture compact, but must not push the roles out of the circles.
-  const labelled = Math.min(LABELS_INSIDE_FROM, widest);
-  const wanted = hasColumns && column >= LABELS_BELOW_FROM ? (cast.positions ?? 0) : 0;
-  const positions =
-    canGrow || heightOf(SIZES[1]) + wanted * POSITION_PITCH + 2 * labelled <= height ? wanted : 0;
-  logHeight += positions * POSITION_PITCH;
-  const size =
-    SIZES.slice(isNarrow ? 1 : 0).find(
-      (each) => canGrow || heightOf(each) + 2 * (isThrifty ? labelled : least) <= height,
-    ) ?? SIZES[SIZES.length - 1];
-  if (hasRows && !canGrow) {
-    const lack = Math.max(0, heightOf(size) + 2 * least - height);
-    rowPitch = Math.max(ROW_PITCH.least, Math.floor(rowPitch - lack / nodes.length));
-    logHeight = namesHeight + rowsHeight();
-  }
-  // Labels that don't fit inside the circles need the space that was saved below them.
-  if (!canGrow && isThrifty && lanes < 2 && heightOf(size) + 2 * labelled > height)
-    logHeight += gapBelow(least, column) - gapBelow(widest, column);
-  const room = (height - heightOf(size)) / 2;
-  const hasTwoRows =
-    hasColumns &&
-    positions === 0 &&
-    column < 170 &&
-    !isNarrow &&
-    room - CELL_PITCH / 2 >= Math.min(widest, LABELS_INSIDE_FROM);
-  if (hasTwoRows) logHeight += CELL_PITCH;
-  const radius = Math.floor(canGrow ? widest : clamp(least, (height - heightOf(size)) / 2, widest));
-  const needed = Math.ceil(heightOf(size) + 2 * radius);
-  const whole = canGrow && isNarrow ? needed : Math.max(height, needed);
+  const last = SIZES[SIZES.length - 1];
+  const scale = scaleToFit(
+    room,
+    roomy,
+    Math.max(steadyHeightOf(last), heightOf(last)) + circles * last.radius,
+  );
+  const [width, height] = [room.width / scale, room.height / scale];
+  const isNarrow = width < NARROW_BELOW;
+  const column = Math.min((width - 2 * MARGIN) / Math.max(1, nodes.length), COLUMN_MAX);
+  const widest = Math.min(column * (column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37), RADIUS_MAX);
+  const sizes = SIZES.slice(isNarrow ? 1 : 0);
+  const steady =
+    sizes.find((each) => steadyHeightOf(each) + circles * Math.min(widest, each.radius) <= height) ?? last;
+  // Only a third lane can make the circles smaller, and only if no size has room for it.
+  const crowded = heightOf(SIZES[2]) + circles * SIZES[2].radius <= height ? SIZES[2] : last;
+  const free = height + 0.01 - Math.max(steadyHeightOf(steady), heightOf(steady.isBrief ? last : crowded));
+  const growth = clamp(0, free - circles * Math.min(widest, LABELS_INSIDE_FROM), rowsGrowth);
+  const radius = Math.floor(circles ? Math.min(widest, (free - growth) / 2) : widest);
+  const wantsTwoRows = logs === "columns" && part === "all" && !isNarrow && column < 170 && !cast.positions;
+  const cellRows = wantsTwoRows && free - 2 * radius >= CELL_PITCH ? 2 : 1;
+  const taken = circles * radius + growth + (cellRows - 1) * CELL_PITCH;
+  const fits = (/** @type {Size} */ each) => heightOf(each) + taken <= height + 0.01;
+  const size = sizes.slice(sizes.indexOf(steady)).find(fits) ?? last;
+  const rowPitch = logs === "rows" ? ROW_PITCH.least + Math.floor(growth / nodes.length) : 0;
+  return { scale, width, height, isNarrow, size, column, radius, rowPitch, cellRows, hasOthersRow };
+}
 
-  // Spare height goes to the clients' links, to the drops and above everything.
-  const slack = whole - needed;
-  const above = { ...size.above, drop: size.above.drop + tray + Math.min(18, slack * 0.1) };
-  const strip = stripOf(size);
-  const approach = size.approach + crowd + strip + Math.min(80, slack * 0.8);
-  const top = edge + othersRow + Math.min(40, slack * 0.1);
-  // What's left then keeps the heads of a lower lane's arrows apart.
-  const left =
-    slack - (above.drop - size.above.drop - tray) - Math.min(80, slack * 0.8) - Math.min(40, slack * 0.1);
-  const lower = { ...size.below, drop: size.below.drop + Math.floor(clamp(0, left, 14)) };
-  const y = Math.round(top + size.client + approach + laneHeight(size, above) + radius);
-  // The logs move down while somebody speaks from below the row.
-  const below = lanes > 1 ? laneHeight(size, lower) : gapBelow(radius, column) + shares;
-  const columnEnd = y + radius + below + LOG_GAP + (lanes > 3 ? outerStep(size.box, size.below) : 0);
-  const logY = Math.round(columnEnd + (hasRows ? namesHeight : 0));
+/**
+ * Lay the picture out so that it fills a box.
+ * @param {import("./svg.js").Extent} room in CSS pixels @param {Cast} cast @returns {Layout}
+ */
+export function layOut(room, cast) {
+  const { nodes, clients, others = [], lanes, logs = "columns", columns = COLUMNS, part = "all" } = cast;
+  const { size, hasOthersRow, ...measures } = measure(room, cast);
+  const { width, height, column, radius, rowPitch, cellRows } = measures;
+  const heights = heightsOf(cast, size, lanes, hasOthersRow);
+  const [tray, shares] = cast.hasTrays ? [TRAY_HEIGHT, SHARES_HEIGHT] : [0, 0];
+  const hasLog = logs === "columns" && part === "all";
+  const under = lanes > 1 ? heights.under : gapBelow(radius, column) + shares;
+  const rowsGrowth = rowPitch && part !== "nodes" ? nodes.length * (rowPitch - ROW_PITCH.least) : 0;
+  let log = heights.log + rowsGrowth + (cellRows - 1) * CELL_PITCH;
+  let spare = height - (heights.sum - heights.log + log);
+  if (part !== "rows") spare -= 2 * radius + under - heights.under;
+  /** Return a share of the spare height, up to a limit. @param {number} most */
+  const spend = (most, share = 1) => {
+    const spent = part === "rows" ? 0 : Math.floor(clamp(0, spare * share, most));
+    spare -= spent;
+    return spent;
+  };
+  // Spare height goes to a second line below the logs, to the drops, and to the captions below the clients.
+  const secondLine = hasLog && !size.isBrief && spare >= LOG_LINE_HEIGHT ? spend(LOG_LINE_HEIGHT) : 0;
+  log += secondLine;
+  const drop = spend(16, 0.3);
+  const approach = part === "all" ? spend(measures.isNarrow ? 80 : 44, measures.isNarrow ? 1 : 0.5) : 0;
+  const lowerDrop = lanes > 1 ? spend(14, 0.5) : 0;
 
+  // What's left centres the picture. A part that isn't wanted lies outside the box.
+  const toCircles = heights.boxes + approach + heights.over + drop + radius;
+  const toLogs = toCircles + radius + under + lowerDrop + (hasLog ? 2 : SIDE_NAME_HEIGHT);
+  const start = Math.round(EDGE + spare / 2 - { all: 0, nodes: heights.boxes, rows: toLogs }[part]);
+  const [y, logY] = [start + toCircles, start + toLogs];
+  const top = start + (hasOthersRow ? size.client + EDGE : 0);
   /** @type {Layout} */
   const layout = {
-    width,
-    height: whole,
-    isNarrow,
+    ...measures,
     isCompact: size !== SIZES[0],
-    zoom,
-    column,
-    radius,
     hasLabelsInside: radius >= LABELS_INSIDE_FROM,
     hasLabels: radius >= LABELS_INSIDE_FROM || (column >= LABELS_BELOW_FROM && lanes < 2),
     y,
     lanes,
     box: size.box,
-    above,
-    below: lower,
+    above: { ...size.above, drop: size.above.drop + tray + drop },
+    below: { ...size.below, drop: size.below.drop + lowerDrop },
     tray,
     sharesY: lanes > 1 ? null : y + radius + gapBelow(radius, column) + 6,
     busY: top + size.client + 18,
-    busPitch: Math.min(9, (approach - strip - 30) / Math.max(1, clients.length)),
+    busPitch: clamp(3, (start + heights.boxes + approach - top - size.client - 22) / clients.length, 9),
     logY,
-    bottom: hasRows ? logY - 4 : Math.min(logY + logHeight, whole - 2),
-    positions,
-    cellRows: hasTwoRows ? 2 : 1,
+    bottom: hasLog ? Math.min(logY + log + SIDE_NAME_HEIGHT - 2, height - 1) : logY + 2,
+    positions: hasLog && !size.isBrief && column >= LABELS_BELOW_FROM ? (cast.positions ?? 0) : 0,
+    logLines: size.isBrief ? 0 : secondLine ? 2 : 1,
     columns,
-    rowPitch,
-    nodes: {},
+    nodes: Object.fromEntries(
+      nodes.map((id, place) => [
+        id,
+        { x: Math.round(width / 2 + (place - (nodes.length - 1) / 2) * column), y },
+      ]),
+    ),
     clients: {},
     others: {},
   };
-  nodes.forEach((id, position) => {
-    layout.nodes[id] = { x: Math.round(width / 2 + (position - (nodes.length - 1) / 2) * column), y };
-  });
   // Clients line up above the first leader, and other actors on the right or, without room, in a row above.
-  const end = width - MARGIN - (othersRow ? 0 : others.length * (CLIENT_WIDTH + CLIENT_GAP));
-  const port = (Object.values(layout.nodes)[0]?.x ?? 0) - asideOf(layout);
+  const edge = Math.min(
+    width - MARGIN,
+    width / 2 + Math.max(nodes.length * column, ROOMY.width, 180 * (clients.length + others.length)) / 2,
+  );
+  const end = edge - (hasOthersRow ? 0 : others.length * (CLIENT_WIDTH + CLIENT_GAP));
+  const port = (layout.nodes[nodes[0]]?.x ?? 0) - asideOf(layout);
   layout.clients = lineUp(clients, port, end, top, size.client);
-  layout.others = lineUp(others, width, width - MARGIN, top - othersRow, size.client);
-  if (cast.sides && others.length === 0) takeSides(layout, cast.sides, top, size.client);
+  layout.others = lineUp(others, width, edge, start, size.client);
+  if (cast.sides && others.length === 0 && part === "all") takeSides(layout, cast.sides, top, size.client);
   return layout;
 }
 
@@ -286,8 +313,8 @@ function takeSides(layout, sides, top, height) {
 /** Return the distance between two rows: smaller if there are many. @param {number} count */
 const rowPitchFor = (count) => Math.floor(clamp(ROW_PITCH.least, 160 / count, ROW_PITCH.most));
 
-/** Return the height of one side's lane, from a circle's edge to the end of its hub. @param {Size} size @param {Side} side */
-const laneHeight = ({ box }, { drop, hub }) => drop + box / 2 + (hub > 0 ? hub + HUB_GAP : 0);
+/** Return the height of one side's lane, from a circle's edge to the end of its hub. @param {number} box @param {Side} side */
+const laneHeight = (box, { drop, hub }) => drop + box / 2 + (hub > 0 ? hub + HUB_GAP : 0);
 
 /** Return the height below a circle without a lane there: more if its labels don't fit inside. @param {number} radius @param {number} column */
 const gapBelow = (radius, column) =>

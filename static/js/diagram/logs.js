@@ -8,7 +8,7 @@
  */
 import { assignments } from "../core/phrases.js";
 import { apart, lastIndex, replicaOf, skinOf, worded } from "../core/store.js";
-import { CELL_HEIGHT, CELL_PITCH, POSITION_PITCH } from "./layout.js";
+import { CELL_HEIGHT, CELL_PITCH, LOG_LINE_HEIGHT, LOG_TERMS_HEIGHT, POSITION_PITCH } from "./layout.js";
 import {
   clamp,
   fit,
@@ -72,7 +72,7 @@ export class Logs {
 
 /**
  * Choose the indexes that all logs show: the same for each, so that a gap looks like a gap.
- * @typedef {{ first: number, columns: number, rows: number, cellWidth: number, last: number, isFixed: boolean }} LogWindow
+ * @typedef {{ first: number, columns: number, rows: number, cellWidth: number, top: number, last: number, isFixed: boolean }} LogWindow
  * @param {ClusterState} state @param {Layout} layout @param {number | null} wanted @returns {LogWindow}
  */
 function logWindow(state, layout, wanted) {
@@ -103,6 +103,7 @@ function logWindow(state, layout, wanted) {
     columns,
     rows,
     cellWidth,
+    top: 10 + (layout.logLines > 0 ? LOG_TERMS_HEIGHT : 0),
     last,
     first: Math.min(newest, wanted ?? newest),
     isFixed: wanted !== null,
@@ -110,11 +111,11 @@ function logWindow(state, layout, wanted) {
 }
 
 /** Return the top left corner of an entry's cell within its log. @param {LogWindow} view @param {number} index @returns {Point} */
-function cellAt({ first, columns, cellWidth }, index) {
+function cellAt({ first, columns, cellWidth, top }, index) {
   const position = index - first;
   return {
     x: (position % columns) * (cellWidth + CELL_GAP),
-    y: 24 + Math.floor(position / columns) * CELL_PITCH,
+    y: top + Math.floor(position / columns) * CELL_PITCH,
   };
 }
 
@@ -208,25 +209,41 @@ function drawLog(figure, node, state, layout, common) {
     x: Math.round(Math.max(width, textWidth(figure.title.textContent ?? "", `11px ${SANS}`) + lagWidth)),
   });
 
-  drawTerms(figure, replica, view, state);
+  drawTerms(figure, layout.logLines > 0 ? replica.log : [], view, state);
   const lostAt = drawCells(figure, replica, state, layout, view);
-  const below = 24 + view.rows * CELL_PITCH + layout.positions * POSITION_PITCH + (layout.positions && 3);
-  show(figure.note, lostAt !== null);
+  const below =
+    view.top + view.rows * CELL_PITCH + layout.positions * POSITION_PITCH + (layout.positions && 3);
+  const stored = isDead ? "" : assignments(replica.store);
+  // If there's no room for every line, the store is the first to go, and a loss the last.
+  const wanted = [
+    lostAt !== null && "note",
+    replica.discarded.length > 0 && "tray",
+    stored !== "" && "store",
+  ];
+  const kept = wanted.filter(Boolean).slice(0, layout.logLines);
+  const lines = ["note", "store", "tray"].filter((line) => kept.includes(line));
+  const lineY = (/** @type {string} */ line) => below + 10 + lines.indexOf(line) * LOG_LINE_HEIGHT;
+  show(figure.note, lines.includes("note"));
   if (lostAt !== null) {
     write(figure.note, "OK, then lost");
     const half = textWidth("OK, then lost", `600 11px ${SANS}`) / 2;
-    set(figure.note, { x: clamp(half - slack, lostAt, Math.max(half, width + slack - half)), y: below + 7 });
+    set(figure.note, {
+      x: clamp(half - slack, lostAt, Math.max(half, width + slack - half)),
+      y: lineY("note"),
+    });
   }
-  const stored = isDead ? "" : assignments(replica.store);
-  write(
-    figure.store,
-    stored !== ""
-      ? fit(`${skinOf(state) ? "readers see" : "store"} ${stored}`, width + 2 * slack, `11px ${MONO}`)
-      : "",
-  );
+  const store = `${skinOf(state) ? "readers see" : "store"} ${stored}`;
+  write(figure.store, lines.includes("store") ? fit(store, width + 2 * slack, `11px ${MONO}`) : "");
   const storeWidth = textWidth(figure.store.textContent ?? "", `11px ${MONO}`);
-  set(figure.store, { x: Math.min(0, (width - storeWidth) / 2 + 0), y: below + (lostAt === null ? 10 : 24) });
-  drawTray(figure, replica, state, layout, below + (lostAt === null ? 15 : 29), width + slack);
+  set(figure.store, { x: Math.min(0, (width - storeWidth) / 2), y: lineY("store") });
+  drawTray(
+    figure,
+    lines.includes("tray") ? replica.discarded : [],
+    state,
+    layout,
+    lineY("tray") - 13,
+    width + slack,
+  );
 }
 
 /** This many unapplied entries mean that a node is slow to apply. With fewer, the label would only flicker. */
@@ -265,9 +282,9 @@ function headOf(name, node, late, room) {
   return { title, lag };
 }
 
-/** Write the term above the first cell of each run of entries from one term. The lower row's terms follow the last cell. @param {LogFigure} figure @param {Replica} replica @param {LogWindow} view @param {ClusterState} state */
-function drawTerms(figure, replica, view, state) {
-  const entries = skinOf(state)?.lacksTerms ? [] : replica.log.filter((entry) => entry.index >= view.first);
+/** Write the term above the first cell of each run of entries from one term. The lower row's terms follow the last cell. @param {LogFigure} figure @param {Entry[]} log @param {LogWindow} view @param {ClusterState} state */
+function drawTerms(figure, log, view, state) {
+  const entries = skinOf(state)?.lacksTerms ? [] : log.filter((entry) => entry.index >= view.first);
   const runs = entries.filter(
     (entry, position) =>
       position === 0 ||
@@ -370,10 +387,10 @@ function drawCells(figure, replica, state, layout, view) {
   return lostAt;
 }
 
-/** Draw the entries that were recently discarded from this log. @param {LogFigure} figure @param {Replica} replica @param {ClusterState} state @param {Layout} layout @param {number} y @param {number} room */
-function drawTray(figure, replica, state, layout, y, room) {
+/** Draw the entries that were recently discarded from this log. @param {LogFigure} figure @param {DiscardedEntry[]} discarded @param {ClusterState} state @param {Layout} layout @param {number} y @param {number} room */
+function drawTray(figure, discarded, state, layout, y, room) {
   const font = `11px ${MONO}`;
-  const count = replica.discarded.length;
+  const count = discarded.length;
   const isLostEntry = (/** @type {DiscardedEntry} */ entry) =>
     entry.operation !== null && state.operations[entry.operation]?.lost === true;
   show(figure.trayTitle, count > 0);
@@ -384,19 +401,19 @@ function drawTray(figure, replica, state, layout, y, room) {
   let left = room - x;
   const isRoomFor = (/** @type {string} */ text) => textWidth(text, font) + 10 <= room - x;
   const inWords = (/** @type {DiscardedEntry} */ entry) => `${entry.label} OK, then lost`;
-  const hasWords = !layout.isNarrow && replica.discarded.every((entry) => isRoomFor(inWords(entry)));
+  const hasWords = !layout.isNarrow && discarded.every((entry) => isRoomFor(inWords(entry)));
   const textOf = (/** @type {DiscardedEntry} */ entry) =>
     isLostEntry(entry) && hasWords ? inWords(entry) : entry.label;
   /** @type {DiscardedEntry[]} */
   const shown = [];
-  for (const entry of replica.discarded.slice(-TRAY_MAX).reverse()) {
+  for (const entry of discarded.slice(-TRAY_MAX).reverse()) {
     left -= textWidth(textOf(entry), font) + 14;
     if (left < -4 && shown.length > 0) break;
     shown.unshift(entry);
   }
   figure.tray.update(
     shown,
-    (entry) => String(replica.discarded.indexOf(entry)),
+    (entry) => String(discarded.indexOf(entry)),
     (cell, entry) => {
       const isLost = isLostEntry(entry);
       const text = textOf(entry);

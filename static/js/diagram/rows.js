@@ -159,10 +159,10 @@ export function lossWords({ leaders: [leader] }, columns) {
 /** Return the left edge of the first column, the distance between two, and a cell's size. @param {Layout} layout */
 export function gridOf({ width, isNarrow, rowPitch, columns }) {
   const gap = isNarrow ? 3 : 6;
-  const edge = isNarrow ? 6 : 12;
-  const x = edge + (isNarrow ? 34 : 46);
+  const badge = isNarrow ? 34 : 46;
   const apart = isNarrow ? 8 : 16; // Extra space where entries are left out.
-  const pitch = Math.min((width - edge - x - apart + gap) / columns, PITCH_MAX);
+  const pitch = Math.min((width - (isNarrow ? 12 : 24) - badge - apart + gap) / columns, PITCH_MAX);
+  const x = Math.round((width + badge - apart + gap - columns * pitch) / 2);
   return { x, pitch, apart, width: Math.floor(pitch - gap), height: rowPitch - (rowPitch < 32 ? 4 : 6) };
 }
 
@@ -210,7 +210,7 @@ export class Rows {
     this.#drawn = { state, layout, columns, xs };
     const isBlank = nodes.every((node) => lastIndex(replicaOf(state, node)) === 0);
     set(this.root, { class: isBlank ? "rows unwritten" : "rows", transform: `translate(0,${layout.logY})` });
-    const middle = grid.x / 2 + 1;
+    const middle = grid.x - (layout.isNarrow ? 19 : 28);
     write(this.title, "Logs");
     set(this.title, { x: middle, y: ANSWER_Y + 4 });
     show(this.apart, isApart(columns));

@@ -2,7 +2,7 @@
 /** Places on the diagram that a text can point at, and the ring around the one it speaks of. */
 import { replicaOf } from "../core/store.js";
 import { hubAt, laneY, measuresOf, portOf, sideOf } from "./layout.js";
-import { set, shape, show } from "./svg.js";
+import { SANS, set, shape, show, textWidth } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ x: number, y: number, width: number, height: number }} Box from its top left corner */
@@ -28,8 +28,8 @@ export function boxOf(spot, state, layout, logs) {
   }
   if (layout.tray > 0 && layout.sharesY !== null) {
     // A machine at work is about what it spends its time on.
-    const width = Math.min(104, layout.column - 12);
-    return { x: layout.nodes[spot.node].x - width / 2, y: layout.sharesY + 3, width, height: 27 };
+    const width = Math.min(textWidth("100% on writes", `700 14px ${SANS}`) + 10, layout.column - 12);
+    return { x: layout.nodes[spot.node].x - width / 2, y: layout.sharesY - 1, width, height: 34 };
   }
   return around({ ...layout.nodes[spot.node], width: 2 * layout.radius, height: 2 * layout.radius });
 }

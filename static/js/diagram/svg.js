@@ -2,10 +2,28 @@
 /** Helpers for drawing with SVG: creating, updating and reusing elements, and fitting text. */
 import { setText } from "../core/dom.js";
 
+export { MONO, SANS } from "../core/fonts.js";
 export { setText as write };
+
+/** @typedef {{ width: number, height: number }} Extent */
 
 /** @param {number} low @param {number} value @param {number} high */
 export const clamp = (low, value, high) => Math.max(low, Math.min(high, value));
+
+/** The most that a picture is enlarged: enough for a projector. */
+const SCALE_MAX = 2.6;
+
+/**
+ * Return the CSS pixels per unit at which a picture fills its box. The picture is laid out for `box / scale`,
+ * and that size becomes its `viewBox`: the style sheet stretches every picture over its `.diagram`.
+ * @param {Extent} box in CSS pixels
+ * @param {Extent} roomy the size at which the picture looks best; in a larger box, it's enlarged
+ * @param {number} [leastHeight] the height of its most compact form; in a lower box, it's reduced
+ */
+export function scaleToFit(box, roomy, leastHeight = 0) {
+  const enlarged = clamp(1, Math.min(box.width / roomy.width, box.height / roomy.height), SCALE_MAX);
+  return Math.min(enlarged, box.height / leastHeight);
+}
 
 /**
  * Create an SVG element inside `parent`.
@@ -47,8 +65,6 @@ export function show(element, isShown) {
   else if (element.getAttribute("display") !== "none") element.setAttribute("display", "none");
 }
 
-export const SANS = '"Inter","Noto Sans",system-ui,sans-serif';
-export const MONO = '"JetBrains Mono","DejaVu Sans Mono",ui-monospace,monospace';
 /** Measures text. Created on first use, so that modules can be tested without a page. @type {CanvasRenderingContext2D | null} */
 let pen = null;
 /** @type {Map<string, number>} */

@@ -79,9 +79,10 @@ function outageBar(diagram) {
 function stopwatch(read) {
   return (diagram) => {
     const label = shape("text", { class: "gauge stopwatch" }, diagram.above);
-    return (state, { clients }, timeUs) => {
+    return (state, { clients, width: edge }, timeUs) => {
       const [{ x, y, width }] = Object.values(clients).slice(-1);
-      set(label, { x: x + width / 2 + 12, y: y + 6 });
+      // An excerpt has no clients.
+      set(label, y > 0 ? { x: x + width / 2 + 12, y: y + 6 } : { x: edge - 170, y: 20 });
       setText(label, read(state, timeUs));
     };
   };

@@ -15,8 +15,6 @@ import { Wall } from "./wall.js";
 const CHANNEL = "presenting";
 /** How long the hint about the keys stays. */
 const SHOWN_MS = 6000;
-/** The window height in pixels at which the diagram needs no enlargement. */
-const ROOM_HEIGHT = 655;
 const CAPTION_SIZES_EM = [1.25, 1.1, 0.95, 0.8];
 const TITLE_SIZES_EM = [1.9, 1.7, 1.5, 1.3, 1.1];
 
@@ -58,16 +56,9 @@ export function present(panel) {
   document.addEventListener("lesson:replayed", () => wall.fit());
   // The room may still be in another lesson, or it may have entered this one before this module loaded.
   const isHere = () => panel.page.store.lesson?.id === panel.id;
-  // Lay the picture out for a smaller space and then scale it up, text included.
-  const grow = () => {
-    document.documentElement.style.setProperty(
-      "--scale",
-      String(Math.max(1, Math.min(2.6, innerHeight / ROOM_HEIGHT))),
-    );
-    if (isHere()) wall.change();
-  };
-  addEventListener("resize", grow);
-  grow();
+  const refit = () => isHere() && wall.change();
+  addEventListener("resize", refit);
+  refit();
   const channel = new BroadcastChannel(CHANNEL);
   const turn = (/** @type {string} */ key) => {
     if (key === "blank") toggleBlank(blank);

@@ -34,8 +34,11 @@ const colourOf = (shard) => `var(${COLOURS[shard % COLOURS.length]})`;
 
 /** Add the ring to the stage, and return the function that draws it. @param {Page["diagram"]} diagram */
 export function hashRing(diagram) {
-  const root = shape("svg", { class: "gauge hash-ring", viewBox: "-190 -135 380 245", role: "img" });
-  diagram.host.after(root);
+  const root = shape(
+    "svg",
+    { class: "gauge hash-ring", viewBox: "-190 -135 380 245", role: "img" },
+    diagram.host,
+  );
   const [arcs, dots, marks] = [0, 1, 2].map(() => shape("g", {}, root));
   const [total, moved] = [-2, 16].map((y) => shape("text", { y }, root));
   const owned = new Keyed(() => ({ root: shape("path", { class: "arc" }, arcs) }));

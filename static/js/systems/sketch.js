@@ -1,7 +1,7 @@
 // @ts-check
 /** A diagram that's small enough to stand beside three others. It shares the large diagram's styles. */
 import { cross, CROWN } from "../diagram/nodes.js";
-import { clamp, Keyed, MONO, set, shape, textWidth, write } from "../diagram/svg.js";
+import { clamp, Keyed, scaleToFit, MONO, set, shape, textWidth, write } from "../diagram/svg.js";
 import { frameAt, reducedMotion } from "./player.js";
 
 const BOX_HEIGHT = 42;
@@ -24,7 +24,7 @@ export class Sketch {
   /** @param {HTMLElement} host @param {() => void} redraw */
   constructor(host, redraw) {
     this.host = host;
-    const svg = shape("svg", { width: "100%", height: "100%", "aria-hidden": "true" }, host);
+    const svg = shape("svg", { "aria-hidden": "true" }, host);
     this.still = shape("g", {}, svg);
     /** @type {Keyed<Record<"pill" | "label", SVGElement>>} */
     this.messages = new Keyed(() => {
@@ -38,9 +38,9 @@ export class Sketch {
           contentRect: { width, height },
         },
       ]) => {
-        const zoom = clamp(1, Math.min(width / NATURAL.width, height / NATURAL.height), 1.6);
-        this.#size = { width: width / zoom, height: height / zoom };
-        set(svg, { viewBox: `0 0 ${width / zoom} ${height / zoom}` });
+        const scale = scaleToFit({ width, height }, NATURAL) || 1;
+        this.#size = { width: width / scale, height: height / scale };
+        set(svg, { viewBox: `0 0 ${width / scale} ${height / scale}` });
         this.#drawn = null;
         redraw();
       },
