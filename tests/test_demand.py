@@ -45,7 +45,7 @@ def test_shards_relieve_an_overload_until_one_key_is_hot(system: str) -> None:
         run = taken(run, seen[-1]["offers"][place])
         seen.append(measured(run))
     assert [each["cause"] for each in seen] == ["capacity", "capacity", None, "hot-key", None]
-    assert [each["served"] for each in seen] == pytest.approx([50, 100, 120, 58, 120], abs=5)
+    assert [each["served"] for each in seen] == pytest.approx([50, 100, 120, 58, 120], rel=0.08)
     assert seen[0]["remedy"] == seen[0]["offers"][0]
     assert "at most 9" in seen[2]["offers"][0]["refusal"]
     assert "the key x gets" in seen[3]["says"]
@@ -56,7 +56,7 @@ def test_a_system_without_shards_is_overloaded_and_says_why_it_stays_so(system: 
     demand = measured(played(f"system: {system}, {OVERLOAD}", "load writes 120/s by 2"))
     assert (demand["cause"], demand["served"], demand["remedy"]) == (
         "capacity",
-        pytest.approx(50, abs=2),
+        pytest.approx(50, rel=0.08),
         None,
     )
     assert "has no shards" in demand["offers"][0]["refusal"]

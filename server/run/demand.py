@@ -18,8 +18,10 @@ from server.run.document import DemandState, OfferState, TrafficSample
 from server.run.shortfalls import HOT_SHARE, Measures, Shortfall, explain, no_leader, offer
 from server.systems import System
 
-SETTLING_US = AVERAGE_US + 3 * SECOND // 2
-"""How long after a change the rates are trusted: they're averages, and queues need a moment to fill."""
+SETTLING_US = AVERAGE_US + SECOND
+"""How long after a change the rates are trusted. They're averages, and answers take a moment."""
+PILING_SHARE = 0.04
+"""While queues grow by more than this share of the traffic, it takes up to `AVERAGE_US` longer."""
 FAILED_SHARE = 0.02
 """A rate isn't reached if more than this share of it fails …"""
 DEVIATIONS = 4
@@ -45,12 +47,13 @@ class Demand:
         self._system = system
         self._loads: dict[tuple[str, str], StartLoad] = {}
         """The steady traffic that was last asked for, by client and kind."""
-        self._settled_from_us = 0
+        self._changed_us = 0
+        self._is_settled = False
 
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
         if type(event) in CHANGES:
-            self._settled_from_us = event.at_us + SETTLING_US
+            self._changed_us, self._is_settled = event.at_us, False
             return True
         load = event.command if type(event) is events.CommandAccepted else None
         if isinstance(load, StartLoad) and load.burst_us is None:
@@ -72,7 +75,7 @@ class Demand:
         is_hot = any(load.key or load.hot_percent > 100 * HOT_SHARE for load in loads)
         add_shard, spread = self._add_shard(loads), self._spread_keys(loads)
         served, shortfall = None, no_leader(self._state)
-        if sample is not None and sample["at_us"] >= self._settled_from_us and not self._is_moving:
+        if sample is not None and not self._is_moving and self._has_settled(sample):
             share = top_count / (keys.total() or 1)
             measures = Measures(self._state, sample, offered, top_key, share, len(keys), add_shard, spread)
             served = self._served(measures)
@@ -95,6 +98,15 @@ class Demand:
     def _is_moving(self) -> bool:
         resharding = self._state["resharding"]
         return resharding is not None and not resharding["is_done"]
+
+    def _has_settled(self, sample: TrafficSample) -> bool:
+        """Return whether the rates have had time to follow the last change."""
+        kinds = sample["write"], sample["read"]
+        started = sum(each["started"] for each in kinds)
+        ended = sum(each["answered"] + each["refused"] + each["unanswered"] for each in kinds)
+        is_piling = started - ended > PILING_SHARE * started
+        self._is_settled |= sample["at_us"] >= self._changed_us + SETTLING_US + is_piling * AVERAGE_US
+        return self._is_settled
 
     def _served(self, measures: Measures) -> float:
         """Return the requests a second that were answered, or all that were offered if that's as close as

@@ -4,6 +4,22 @@ import { capital } from "./phrases.js";
 
 export const KINDS = /** @type {const} */ (["write", "read"]);
 
+/** The usual times are slow enough to watch one message. They hold heavy traffic back before any capacity does. */
+export const FAST = [
+  "set latency 1ms",
+  "set client-latency 1ms",
+  "set flush 1ms",
+  "set apply 0ms",
+  "set outstanding none",
+];
+/** Keys for traffic that should spread evenly over the shards. */
+export const MANY_KEYS = 300;
+/** Writes a second that are too many for one leader and for two, but not for three. */
+export const OVERLOAD = {
+  rate: 120,
+  settings: [...FAST, "set capacity 50/s", "set queue 20", `set keys ${MANY_KEYS}`],
+};
+
 /** Why a node refuses requests, in full and for a narrow place. @type {Record<string, string[]>} */
 const REASONS = {
   "too few in sync": ["Too few in sync", "Too few"],
@@ -22,8 +38,10 @@ export const samplesOf = ({ traffic }) =>
   Object.values(traffic?.samples ?? {}).sort((a, b) => a.at_us - b.at_us);
 
 /** @param {number} rate */
-export const perSecond = (rate) =>
-  `${rate.toLocaleString("en", { maximumFractionDigits: rate < 3 ? 1 : 0 })}/s`;
+export const roundedRate = (rate) => rate.toLocaleString("en", { maximumFractionDigits: rate < 3 ? 1 : 0 });
+
+/** @param {number} rate */
+export const perSecond = (rate) => `${roundedRate(rate)}/s`;
 
 /** Return a measured time to two digits. @param {number | null} us */
 export function roughly(us) {

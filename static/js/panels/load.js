@@ -1,16 +1,17 @@
 // @ts-check
 /** Controls for heavy traffic: its rates and keys, what the nodes can take, and where reads go. */
-import { byId, loadStyles, make, makeButton, setText } from "../core/dom.js";
+import { block, byId, loadStyles, make, makeButton, setText } from "../core/dom.js";
 import { outsideData, ownWords } from "../core/phrases.js";
-import { KINDS, perSecond, samplesOf } from "../core/traffic.js";
-import { fill, LOAD_KEY, READ_ROUTES } from "./controls.js";
+import { FAST, KINDS, MANY_KEYS, perSecond } from "../core/traffic.js";
+import { fill, READ_ROUTES } from "./fields.js";
+import { LOAD_KEY } from "./load-level.js";
 
 /** @typedef {"write" | "read"} Kind */
 /** @typedef {{ root: HTMLElement, draw(state: ClusterState): void }} Control */
 /** @typedef {(lines: (state: ClusterState) => string[]) => Promise<void>} Send */
 
-const RATES = [0, 1, 2, 5, 10, 30, 50, 80, 100, 150, 200, 300, 500, 1000, 2000, 3000, 5000];
-const CAPACITIES = [0, 10, 40, 100, 500, 1500];
+const RATES = [0, 1, 2, 5, 10, 30, 50, 80, 100, 120, 150, 200, 300, 500, 1000, 2000, 3000, 5000];
+const CAPACITIES = [0, 10, 20, 40, 50, 100, 500, 1500];
 /** The ways to choose keys, as a `load` command says them. */
 const KEYS = [
   [` on ${LOAD_KEY}`, `only ${LOAD_KEY}`],
@@ -20,8 +21,6 @@ const KEYS = [
 ];
 const KEY_WORDS = /(?<=\/s)( on \S+)?( hot \S+ \S+)?( zipf)?/;
 const ROUTE_WORDS = / from (\S+)/;
-/** The usual times are slow enough to watch one message. They hold heavy traffic back before any capacity does. */
-const FAST = ["latency 1ms", "client-latency 1ms", "flush 1ms", "apply 0ms", "outstanding none"];
 
 await loadStyles(new URL("../../css/load.css", import.meta.url));
 
@@ -48,6 +47,7 @@ export function showLoad(page) {
   ) =>
     makeList(
       words,
+      `set ${name} ${limitWord(values[1], unit)}`,
       values.map((value) => [
         limitWord(value, unit),
         value ? `${value.toLocaleString("en")}${unit}` : "no limit",
@@ -58,11 +58,12 @@ export function showLoad(page) {
   const controls = [
     ...KINDS.map((kind) => makeRate(kind, send)),
     makeAdvice(send),
-    makeList("keys", KEYS, keysOf, (keys) =>
+    makeList("keys", "load writes 1/s;load reads 1/s", KEYS, keysOf, (keys) =>
       send((state) => running(state).map(({ line }) => replaced(line, KEY_WORDS, keys))),
     ),
     makeList(
       "reads go to",
+      "set reads any",
       Object.entries(READ_ROUTES),
       ({ settings }) => String(settings.reads),
       (route) => send(() => [`set reads ${route}`]),
@@ -70,6 +71,7 @@ export function showLoad(page) {
     ...[..."12345"].map((client) => makeOwnRoute(client, send)),
     makeList(
       "find a new leader by",
+      "set discovery names",
       [
         ["redirects", "redirects"],
         ["names", "a cached name"],
@@ -79,8 +81,9 @@ export function showLoad(page) {
       ({ settings }) => String(settings.discovery),
       (way) => send(() => [`set discovery ${way}`]),
     ),
+    limit("number of keys", "keys", [1, 3, 30, MANY_KEYS, 1000]),
     limit("capacity of a node", "capacity", CAPACITIES, "/s"),
-    limit("room in its queue", "queue", [0, 10, 20, 50, 500]),
+    limit("room in its queue", "queue", [0, 5, 10, 20, 50, 500]),
     limit("open requests per client", "outstanding", [0, 1, 10, 100]),
     makeTrouble(send),
   ];
@@ -136,7 +139,13 @@ function makeRate(kind, send) {
     }),
   );
   return {
-    root: make("label", { className: `setting rate ${kind}s` }, make("span", {}, `${kind}s`), slider, shown),
+    root: make(
+      "label",
+      { className: `setting rate ${kind}s`, "data-commands": `load ${kind}s 1/s` },
+      make("span", {}, `${kind}s`),
+      slider,
+      shown,
+    ),
     draw(state) {
       if (isDragged) return;
       const { rate } = trafficOf(state, kind);
@@ -146,15 +155,21 @@ function makeRate(kind, send) {
   };
 }
 
-/** @param {string} words @param {string[][]} options @param {(state: ClusterState) => string | null} valueOf null if there's nothing to choose @param {(value: string) => unknown} choose @returns {Control} */
-function makeList(words, options, valueOf, choose) {
+/** @param {string} words @param {string} commands examples of what it sends @param {string[][]} options @param {(state: ClusterState) => string | null} valueOf null if there's nothing to choose @param {(value: string) => unknown} choose @returns {Control} */
+function makeList(words, commands, options, valueOf, choose) {
   const select = make("select");
   select.addEventListener("change", () => choose(select.value));
+  const root = make(
+    "label",
+    { className: "setting", "data-commands": commands },
+    make("span", {}, words),
+    select,
+  );
   return {
-    root: make("label", { className: "setting" }, make("span", {}, words), select),
+    root,
     draw(state) {
       const value = valueOf(state);
-      select.disabled = value === null;
+      root.hidden = value === null;
       fill(select, options, value ?? options[0][0]);
     },
   };
@@ -163,45 +178,30 @@ function makeList(words, options, valueOf, choose) {
 /** Create the choice of one client's own route, shown while it reads in the background. @param {string} client @param {Send} send @returns {Control} */
 function makeOwnRoute(client, send) {
   const lineOf = (/** @type {ClusterState} */ { clients }) => clients[client]?.load_commands.read ?? "";
-  const { root, draw } = makeList(
+  return makeList(
     `client ${client}’s go to`,
+    "load reads 1/s",
     [["", "the same"], ...Object.entries(READ_ROUTES)],
-    (state) => ownWords(lineOf(state)).match(ROUTE_WORDS)?.[1] ?? "",
+    (state) =>
+      state.clients[client]?.load.read ? (ownWords(lineOf(state)).match(ROUTE_WORDS)?.[1] ?? "") : null,
     (route) => send((state) => [replaced(lineOf(state), ROUTE_WORDS, "") + (route && ` from ${route}`)]),
   );
-  return {
-    root,
-    draw(state) {
-      root.hidden = !state.clients[client]?.load.read;
-      draw(state);
-    },
-  };
 }
 
-/** Say what other than capacity holds the traffic back; empty if nothing does. @param {ClusterState} state */
-function obstacle(state) {
-  const { settings, clients } = state;
-  const [writes, reads] = KINDS.map((kind) =>
-    Object.values(clients).reduce((sum, { load }) => sum + 1e6 / (load[kind] ?? Infinity), 0),
-  );
-  const sample = samplesOf(state).at(-1);
-  const started = sample ? sample.write.started + sample.read.started : Infinity;
-  if (settings.outstanding && writes + reads > 20 && started < 0.8 * (writes + reads))
-    return `Only ${perSecond(started)} are being sent. A client waits once it has ${settings.outstanding} open.`;
+/** Warn if writes come faster than followers apply them. Clients don't notice that. @param {ClusterState} state */
+function obstacle({ settings, clients }) {
+  const writes = Object.values(clients).reduce((sum, { load }) => sum + 1e6 / (load.write ?? Infinity), 0);
   const applied = 1e6 / Number(settings.apply);
-  if (writes >= applied) return `Followers fall behind: they apply at most ${perSecond(applied)}.`;
-  return "";
+  return writes >= applied ? `Followers fall behind: they apply at most ${perSecond(applied)}.` : "";
 }
 
 /** @param {Send} send @returns {Control} */
 function makeAdvice(send) {
   const says = make("p", { className: "hint" });
-  const lift = makeButton(
-    "Use fast machines and clients",
-    () => send(() => FAST.map((each) => `set ${each}`)),
-    { title: FAST.join(", ") },
-  );
-  const root = make("div", { className: "advice" }, says, lift);
+  const lift = makeButton("Use fast machines and clients", () => send(() => FAST), {
+    title: FAST.join(", "),
+  });
+  const root = make("div", { className: "advice", "data-commands": "set apply 0ms" }, says, lift);
   return {
     root,
     draw(state) {
@@ -233,12 +233,19 @@ function makeTrouble(send) {
       return [`set capacity ${capacity}/s on ${node}`];
     }),
   );
+  const limited = (/** @type {HTMLElement} */ button, /** @type {string} */ commands) =>
+    make("span", { "data-commands": commands }, button);
   return {
-    root: make("div", { className: "row wrap" }, burst, slow),
+    root: make(
+      "div",
+      { className: "row wrap" },
+      limited(burst, "load writes 1/s;load reads 1/s"),
+      limited(slow, "set capacity 5/s"),
+    ),
     draw(state) {
       const { node, isSlow, capacity } = slowNode(state);
-      burst.disabled = running(state).length === 0;
-      slow.disabled = capacity === 0;
+      block(burst, running(state).length === 0 ? "Start some traffic first." : "");
+      block(slow, capacity === 0 ? "Give the nodes a capacity first." : "");
       setText(slow, isSlow ? `Speed ${node} up` : `Slow ${node} down`);
     },
   };

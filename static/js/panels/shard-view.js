@@ -26,10 +26,7 @@ export class Shards {
     byId("diagram").before(this.bar);
     this.note = make("p", { className: "shard-note" });
     document.getElementById("dock")?.before(this.note);
-    // Bring the controls into view, unless the visitor is already using them.
-    const controls = document.querySelector("#sharding:not([open])");
-    controls?.setAttribute("open", "");
-    if (controls?.parentElement) byId("script").after(controls.parentElement);
+    document.getElementById("sharding")?.toggleAttribute("open", true);
   }
 
   #close() {
