@@ -95,6 +95,22 @@ def test_a_request_plays_at_most_one_run(browser: FlaskClient, monkeypatch: pyte
     assert browser.get("/experiments/nothing").status_code == 404
 
 
+def test_the_given_point_is_where_the_results_will_be(browser: FlaskClient) -> None:
+    """The point is given only once all of its seeds are played, and each point still gets its link."""
+    sweep = load_sweep(SAMPLE)
+    *early, given = [
+        browser.get("/experiments/distance/given.json").json["given"] for _ in range(sweep.seeds)
+    ]
+    assert early == [None] * (sweep.seeds - 1)
+    *_, report = [browser.get(f"{RESULTS}.json").json for _ in range(sweep.run_count)]
+    assert (
+        given
+        == report["points"][0]["measured"]
+        == browser.get("/experiments/distance/given.json").json["given"]
+    )
+    assert len(set(report["links"])) == len(report["links"]) == len(sweep.points)
+
+
 def test_two_visitors_who_wait_for_the_same_run_share_it() -> None:
     """The run is counted once."""
     experiment = experiments.SharedSweep("", load_sweep(SAMPLE))

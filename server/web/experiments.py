@@ -6,7 +6,7 @@ the same result, so each is played only once, however many visitors ask for it.
 
 from __future__ import annotations
 
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -39,17 +39,29 @@ class SharedSweep:
     samples: list[Sample] = field(default_factory=list)
     links: list[str | None] = field(default_factory=list)
     """The query that opens each point's first run in the playground, or None if it's too long for a link."""
+    given: list[Sample] = field(default_factory=list)
+    """The first point's runs, by seed. They're played ahead, so that the point stays where it's given."""
 
     def play(self, number: int) -> Generator[None, None, None]:
         """Play the next run, unless another visitor already has. Raises `CommandRefused`."""
         if number != len(self.samples):
             return
+        seed, point = divmod(number, len(self.sweep.points))
+        if point == 0:
+            yield from self.play_given(seed)
+        self.samples.append(self.given[seed] if point == 0 else (yield from self._measure(number)))
+
+    def play_given(self, seed: int) -> Generator[None, None, None]:
+        """Play the first point's next run, unless another visitor already has. Raises `CommandRefused`."""
+        if seed == len(self.given):
+            self.given.append((yield from self._measure(seed * len(self.sweep.points))))
+
+    def _measure(self, number: int) -> Generator[None, None, Sample]:
         run = MeasuredRun(self.sweep.scenario(number))
         sample = yield from run.measure(STEPS_PER_PAUSE)
         if sample.failed:
             raise CommandRefused(f"With {self.sweep.describe(number)}, this didn't hold: {sample.failed[0]}.")
-        self.samples.append(sample)
-        if number < len(self.sweep.points):
+        if number == len(self.links) < len(self.sweep.points):
             try:
                 self.links.append(write_link(shared_run(run)))
             except CommandRefused:
@@ -58,12 +70,18 @@ class SharedSweep:
         for sequence in range(0, run.event_count, EVENTS_FREED_PER_PAUSE):
             run.judges.forget_before(sequence)
             yield
+        return sample
 
     def report(self, count: int) -> dict[str, Any]:
         """Return the results of the first runs."""
         samples = self.samples[:count]
         points = results.summarize(self.sweep, samples)
         return {"ok": True, "runs": len(samples), "points": points, "links": self.links[:count]}
+
+    def report_given(self) -> dict[str, Any]:
+        """Return the first point's results over all seeds, or None while some are still to be played."""
+        is_whole = len(self.given) == self.sweep.seeds
+        return {"ok": True, "given": results.spreads(self.sweep, self.given) if is_whole else None}
 
     def outline(self) -> dict[str, Any]:
         """Return what the page needs to draw the empty chart."""
@@ -145,18 +163,28 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
             visitors, "experiments.html", name=name, titles=titles, experiment=experiments.find(name)
         )
 
-    def report(name: str) -> flask.Response:
-        """Return the results of the first `?runs=`, playing at most one more."""
-        experiment = experiments.find(name)
-        count, played = asked_runs(experiment), len(experiment.samples)
+    def after(work: Generator[None, None, None] | None, answer: Callable[[], Any]) -> flask.Response:
         try:
-            if count > played:
-                visitors.turns.in_spare_time(experiment.play(played))
+            if work is not None:
+                visitors.turns.in_spare_time(work)
         except Busy:
             pass  # The page gets what there is, and asks again.
         except CommandRefused as problem:
             return pages.refusal(str(problem))
-        return pages.data(experiment.report(count))
+        return pages.data(answer())
+
+    def report(name: str) -> flask.Response:
+        """Return the results of the first `?runs=`, playing at most one more."""
+        experiment = experiments.find(name)
+        count, played = asked_runs(experiment), len(experiment.samples)
+        return after(experiment.play(played) if count > played else None, lambda: experiment.report(count))
+
+    def given(name: str) -> flask.Response:
+        """Return the point that the learner is given, playing at most one more of its runs."""
+        experiment = experiments.find(name)
+        played = len(experiment.given)
+        work = experiment.play_given(played) if played < experiment.sweep.seeds else None
+        return after(work, experiment.report_given)
 
     def table(name: str) -> flask.Response:
         experiment = experiments.find(name)
@@ -166,4 +194,5 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
     app.add_url_rule("/experiments", "experiments", page)
     app.add_url_rule("/experiments/<name>", "experiments", page)
     app.add_url_rule("/experiments/<name>/results.json", "experiment_report", report)
+    app.add_url_rule("/experiments/<name>/given.json", "experiment_given", given)
     app.add_url_rule("/experiments/<name>/results.csv", "experiment_table", table)

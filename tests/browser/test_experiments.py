@@ -38,6 +38,7 @@ def test_draw_run_cancel_continue_and_save(page: Page) -> None:
     """Nothing gives the answer away before the run, and a cancelled run keeps what it has measured."""
     start, end = open_sample(page)
     run, status = page.locator("#run"), page.locator("#status")
+    given = page.locator("#plot text", has_text="ms").last.text_content() or ""
     run.click()
     expect(status).to_contain_text("Draw your prediction")
     page.mouse.move(**start)
@@ -58,6 +59,7 @@ def test_draw_run_cancel_continue_and_save(page: Page) -> None:
     page.get_by_role("button", name="Continue").click()
     expect(status).to_contain_text("Your biggest miss was at 300 ms away")
     expect(page.get_by_text("Distance counts twice.")).to_be_visible()
+    expect(page.locator("#figures td").first).to_have_text(given.split()[0])
     expect(page.locator("#plot")).to_contain_text("Range over seedsTheory")
     expect(page.get_by_role("link", name="200")).to_have_attribute("href", re.compile("client-latency:200ms"))
     assert save(page, "PNG").startswith(b"\x89PNG")

@@ -31,11 +31,16 @@ def summarize(sweep: Sweep, samples: Sequence[Sample]) -> list[dict[str, Any]]:
     return [
         {
             "values": point.values,
-            "measured": {name: _spread(samples[number :: len(sweep.points)], name) for name in sweep.metrics},
+            "measured": spreads(sweep, samples[number :: len(sweep.points)]),
             "theory": {name: _round(value) for name, value in point.theory.items()},
         }
         for number, point in enumerate(sweep.points)
     ]
+
+
+def spreads(sweep: Sweep, samples: Sequence[Sample]) -> dict[str, Spread | None]:
+    """Return the spread of each metric over the runs of one point."""
+    return {name: _spread(samples, name) for name in sweep.metrics}
 
 
 def _spread(samples: Sequence[Sample], name: str) -> Spread | None:

@@ -25,6 +25,8 @@ let phase = "drawing";
 let metric = asked;
 /** @type {SweepReport} */
 let report = { runs: 0, points: [], links: [] };
+/** The first point over all seeds. It's measured before the others, so it never moves. @type {SweepPoint["measured"] | null} */
+let given = null;
 /** The learner's curve. Its first point stays null, because that one is given. @type {import("./curves.js").Curve} */
 let guesses = values.map(() => null);
 /** The reason why the last action didn't work. */
@@ -37,10 +39,13 @@ const plot = new Plot(byId("plot"), values, axis, (curve) => {
   render();
 });
 const hasDrawn = () => guesses.some((guess) => guess !== null);
-const means = () => values.map((_, index) => report.points[index]?.measured[asked.name]?.mean ?? null);
+/** Return what has been measured of a metric at each point. @param {import("./curves.js").Metric} metric */
+const spreads = ({ name }) =>
+  values.map((_, index) => (index === 0 ? given : report.points[index]?.measured)?.[name] ?? null);
+const means = () => spreads(asked).map((spread) => spread?.mean ?? null);
+const folder = `experiments/${encodeURIComponent(name ?? "")}`;
 /** @param {string} ending @param {number} count */
-const resultsPath = (ending, count) =>
-  `experiments/${encodeURIComponent(name ?? "")}/results.${ending}?runs=${count}`;
+const resultsPath = (ending, count) => `${folder}/results.${ending}?runs=${count}`;
 
 /** Enter a phase, and stop asking for the runs of the last one. @param {keyof typeof ACTIONS} next */
 function enter(next) {
@@ -51,11 +56,12 @@ function enter(next) {
   render();
 }
 
-/** Ask for one run after another until there are `count`, or until the phase ends. @param {number} count */
+/** Ask for the given point, then for one run after another until there are `count`, or until the phase ends. @param {number} count */
 async function measure(count) {
   const { signal } = asking;
-  while (report.runs < count) {
-    const answer = await request(resultsPath("json", report.runs + 1), { signal })
+  while (given === null || report.runs < count) {
+    const path = given === null ? `${folder}/given.json` : resultsPath("json", report.runs + 1);
+    const answer = await request(path, { signal })
       .then((response) => response.json())
       .catch(() => ({ error: { says: NO_ANSWER } }));
     if (signal.aborted) return;
@@ -63,7 +69,8 @@ async function measure(count) {
       if (phase === "running") phase = "stopped";
       return complain(answer.error.says);
     }
-    report = answer;
+    if (given === null) given = answer.given;
+    else report = answer;
     render();
   }
   if (phase === "running") enter("done");
@@ -80,7 +87,7 @@ function startDrawing() {
   report = { runs: 0, points: [], links: [] };
   byId("metrics").querySelector("input")?.click();
   enter("drawing");
-  measure(1);
+  measure(0);
 }
 
 function startRunning() {
@@ -94,6 +101,7 @@ function startRunning() {
 function statusWords() {
   if (phase === "running") return "Running…";
   if (phase === "stopped") return `Cancelled after ${report.runs} of ${runs} runs.`;
+  if (phase === "drawing" && given === null) return "Measuring the first point…";
   if (phase === "drawing")
     return isNumeric(values)
       ? "The first result is given. Draw how you expect it to go on. A rough line is fine."
@@ -135,7 +143,7 @@ function render() {
   plot.draw({
     unit: metric.unit,
     top: metric === asked ? top : 0,
-    measured: report.points.map((point) => point.measured[metric.name]),
+    measured: spreads(metric),
     theory,
     expected: isPredicted ? [means()[0], ...guesses.slice(1)] : [],
     isDrawing,
@@ -160,7 +168,7 @@ function fillTable(hasTheory) {
   for (const row of rows) row.cells[3].hidden = !hasTheory;
   report.points.forEach((point, index) => {
     const [, mean, range, theory] = rows[index + 1].cells;
-    const spread = point.measured[metric.name];
+    const spread = spreads(metric)[index];
     if (report.links[index]) links[index].href = address(`play?${report.links[index]}`);
     setText(mean, spread ? amount(spread.mean, "") : "–");
     setText(
