@@ -15,6 +15,7 @@ from statistics import median
 from typing import Any
 
 from server.cluster.commands import CommandRefused
+from server.cluster.phrases import capital
 from server.language import parse_saved, print_command
 from server.narration import describe
 from server.run.frames import StartFrame, StepFrame
@@ -22,6 +23,7 @@ from server.run.hops import Hop
 from server.run.pacing import slowest
 from server.run.run import Run
 from server.run.start import Start
+from server.run.verdict import Figures, verdict
 
 LANES_MIN, LANES_MAX = 2, 3
 """The fewest and the most runs in a comparison."""
@@ -34,7 +36,10 @@ _TELLTALE = {
     "log.truncated", "entry.received",
 }  # fmt: skip
 """Events that count as a difference between lanes."""
-_TALLIED = {"operation.ended", "leader.started", "leader.stepped_down", "node.killed", "node.restarted"}
+_TALLIED = {
+    "operation.ended", "leader.started", "leader.stepped_down", "node.killed", "node.restarted",
+    "node.paused", "node.resumed", "node.removed", "setting.changed",
+}  # fmt: skip
 """Events after which all figures are updated. The message count is updated with every message."""
 
 
@@ -52,6 +57,8 @@ class Lane:
     stale_reads: int = 0
     answered: int = 0
     ended: int = 0
+    unanswered_writes: int = 0
+    unanswered_reads: int = 0
     latencies_us: list[int] = field(default_factory=list)
     leaderless_us: int = 0
     leaderless_since_us: int | None = None
@@ -87,10 +94,14 @@ class Lane:
         if operation is None:
             return
         self.ended += 1
+        is_read = operation["kind"] == "read"
         if operation["outcome"] != "ok":
+            found_another_value = operation["kind"] == "cas" and operation["node"] is not None
+            self.unanswered_reads += is_read
+            self.unanswered_writes += not (is_read or found_another_value)
             return
         self.answered += 1
-        if operation["kind"] == "read":
+        if is_read:
             self.stale_reads += operation["stale"] is True
         else:
             self.latencies_us.append(operation["returned_us"] - operation["called_us"])
@@ -107,16 +118,25 @@ class Lane:
             self.leaderless_us += at_us - self.leaderless_since_us
             self.leaderless_since_us = None
 
-    def figures(self) -> dict[str, Any]:
+    @property
+    def title(self) -> str:
+        """Its system, or how it replicates if it's the textbook's."""
+        state = self.run.state
+        return state["run"].get("title") or capital(str(state["settings"]["replication"]))
+
+    def figures(self) -> Figures:
         """Return this lane's figures so far."""
         judges, slowest = self.run.judges, sorted(self.latencies_us)
         since_us = self.leaderless_since_us
         return {
+            "title": self.title,
             "acknowledged": judges.acknowledged,
             "lost": judges.lost_count,
             "stale_reads": self.stale_reads,
             "answered": self.answered,
             "ended": self.ended,
+            "unanswered_writes": self.unanswered_writes,
+            "unanswered_reads": self.unanswered_reads,
             "write_median_us": int(median(slowest)) if slowest else None,
             "write_p95_us": slowest[len(slowest) * 19 // 20] if slowest else None,
             "leaderless_us": self.leaderless_us,
@@ -155,9 +175,11 @@ class Lanes:
 
     def _document(self, states: list[Any]) -> dict[str, Any]:
         names = [lane.name for lane in self.lanes]
+        figures = {lane.name: lane.figures() for lane in self.lanes}
         return {
             "lanes": dict(zip(names, states, strict=True)),
-            "figures": {lane.name: lane.figures() for lane in self.lanes},
+            "figures": figures,
+            "verdict": verdict(figures),
             "difference": None,
         }
 
@@ -295,9 +317,8 @@ class Lanes:
         lane.sequences.append(sequence)
         cause = lane.sequence_of(step["cause"])
         patches = [[kind, ["lanes", lane.name, *path], *rest] for kind, path, *rest in step["patches"]]
-        if step["name"] in _TALLIED:
-            figures = self.state["figures"][lane.name] = lane.figures()
-            patches.append(["=", ["figures", lane.name], dict(figures)])
+        if step["name"] in _TALLIED or lane.run.judges.lost_count != self.state["figures"][lane.name]["lost"]:
+            patches += self._tally(lane)
         elif step["name"] == "message.sent":
             self.state["figures"][lane.name]["messages"] = lane.messages
             patches.append(["=", ["figures", lane.name, "messages"], lane.messages])
@@ -306,6 +327,16 @@ class Lanes:
             self.state["pace"] = slowest(paces, step["at_us"])
             patches.append(["=", ["pace"], self.state["pace"]])
         return {**step, "sequence": sequence, "cause": cause, "patches": patches, "lane": lane.name}
+
+    def _tally(self, lane: Lane) -> list[Any]:
+        """Update a lane's figures and the verdict. Return the patches."""
+        figures = self.state["figures"]
+        figures[lane.name] = lane.figures()
+        patches: list[Any] = [["=", ["figures", lane.name], dict(figures[lane.name])]]
+        if (newest := verdict(figures)) != self.state["verdict"]:
+            self.state["verdict"] = newest
+            patches.append(["=", ["verdict"], newest])
+        return patches
 
     def _compare(self) -> None:
         """Find the first telltale event that differs between lanes."""

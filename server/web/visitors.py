@@ -11,7 +11,7 @@ from typing import TypeVar
 
 import flask
 
-from server.run.start import Start
+from server.run.start import CALM, Start
 from server.run.twin import TWIN
 from server.web.turns import Turns
 
@@ -22,7 +22,8 @@ COOKIE_SECONDS = 30 * 24 * 3600
 TOKEN_HEADER = "X-Room"
 """The header in which a page without a cookie sends its room's token. Other sites can't send it."""
 FIRST_COMPARISON = Start(
-    scenario="living-cluster",
+    seed=7,
+    scenario=CALM,
     lanes=[{"replication": "async"}, {"replication": "quorum"}, {"replication": "sync"}],
 )
 RECORDING = "real-postgresql"

@@ -1,144 +1,108 @@
-"""The comparison page: the same commands in three runs, and what each run loses."""
+"""The comparison page: the same commands in three runs, and the verdict on what each run loses."""
 
 from __future__ import annotations
 
-from typing import Any
-
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.visitor import Visitor
+from tests.browser.conftest import MakeContext
+from tests.browser.test_looks import VIOLATIONS, sideways
+from tests.browser.visitor import QUICKLY, WHOLE, Visitor
+
+LOST = "Told OK, then lost"
 
 
 def arrive(page: Page) -> Visitor:
-    """Open the comparison page and wait until all three runs are drawn."""
+    """Open the comparison page and wait until all three runs have acknowledged their first write."""
     visitor = Visitor(page)
     page.goto("/compare")
-    expect(page.locator(".lane")).to_have_count(3)
     expect(page.locator(".lane .node")).to_have_count(9)
+    expect(figures(page, "Writes told OK")).to_have_text(["1", "1", "1"])
     return visitor
 
 
-def figure(page: Page, row: str, lane: int) -> Locator:
-    """Return the table cell for a row's title and a run's number."""
-    return page.locator(f'#figures td[data-figure="{row}"]').nth(lane - 1)
+def figures(page: Page, title: str) -> Locator:
+    """Return one figure's table cells, one for each run."""
+    return page.locator(f'#figures td[data-figure="{title}"]')
 
 
-def test_one_crash_in_three_runs(page: Page) -> None:
-    """After a crash, async has lost a write and sync hasn't; a button leads to the first difference."""
+def press_under_more(page: Page, name: str) -> None:
+    """Press a button under *More*, and close that again."""
+    page.click("#more")
+    page.get_by_role("button", name=name).click()
+    page.keyboard.press("Escape")
+
+
+def test_a_persons_own_failure_ends_in_a_verdict(page: Page) -> None:
+    """The verbs act on all runs, and a button leads back to the first difference."""
     visitor = arrive(page)
     visitor.hold()
-    visitor.press("New seed")
-    expect(visitor.button("Pause playback")).to_be_attached()
-    visitor.hold()
-    command = page.get_by_label("Command for all runs")
-    for line in ("load stop", "latency A B 30s", "latency A C 30s"):
-        command.fill(line)
-        visitor.press("Send")
-        expect(command).to_have_value("")
-    visitor.go_at("5")
-    visitor.press("Write")
+    visitor.do("split")
+    visitor.press("Write x=2")
+    visitor.go_at(QUICKLY)
     visitor.play()
-    expect(figure(page, "acknowledged writes", 1)).not_to_have_text("0")
-    visitor.press("Kill the leader")
-    expect(page.locator(".lane .node.dead")).to_have_count(3)
-    expect(figure(page, "acknowledged, then lost", 1)).not_to_have_text("0")
-    expect(figure(page, "acknowledged, then lost", 3)).to_have_text("0")
+    expect(page.locator("#verdict h2")).to_have_text("Async lost 1 write that was told OK.")
+    expect(figures(page, LOST)).to_have_text(["1", "0", "0"])
     visitor.hold()
-    expect(page.locator("#difference")).to_contain_text("First difference")
-    page.locator("#difference button").click()
+    visitor.do("heal")
+    visitor.do("kill")
+    expect(page.locator(".lane .node.dead")).to_have_count(3)
+    expect(visitor.verb("kill")).to_have_accessible_description("There’s no leader right now.")
+    page.get_by_role("button", name="First difference").click()
     expect(visitor.button("Back to now")).to_be_visible()
+    expect(page.locator(".lane.differs > p")).to_contain_text("A answers OK to x=1")
+    expect(figures(page, LOST)).to_have_text(["0", "0", "0"])
+    visitor.press("Back to now")
+    visitor.do("restart")
     expect(page.locator(".lane .node.dead")).to_have_count(0)
-    expect(figure(page, "acknowledged, then lost", 1)).to_have_text("0")
 
 
-def test_one_press_shows_what_async_loses(page: Page) -> None:
-    """*The leader loses power* costs the async run three acknowledged writes and the other runs none."""
+@pytest.mark.parametrize("size", [(1366, 768), (390, 844)], ids=lambda size: f"{size[0]}")
+def test_one_press_shows_what_async_loses(make_context: MakeContext, axe: str, size: tuple[int, int]) -> None:
+    """Nodes, verdict and verbs are in view without scrolling, and on a laptop so is the table."""
+    page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()
     visitor = arrive(page)
-    visitor.go_at("20")
-    visitor.press("The leader loses power")
-    expect(figure(page, "acknowledged, then lost", 1)).to_have_text("3")
-    for lane in (2, 3):
-        expect(figure(page, "acknowledged, then lost", lane)).to_have_text("0")
-        expect(figure(page, "acknowledged writes", lane)).to_have_text("1")
-    visitor.press("Leave the story")
-    expect(visitor.button("The leader loses power")).to_be_visible()
+    visitor.go_at(QUICKLY)
+    visitor.press("Play: the leader loses power")
+    expect(page.locator("#verdict")).to_contain_text("Quorum and Sync lost none, but gave no OK for 3 writes")
+    expect(figures(page, LOST)).to_have_text(["3", "0", "0"])
+    visitor.hold()
+    whole = ".lane .node, #figures" if size[0] > 900 else ".lane:first-child .node"
+    for part in page.locator(f"{whole}, #verdict, .verbs, .bar").all():
+        expect(part).to_be_in_viewport(ratio=WHOLE)
+    page.evaluate(axe)
+    assert page.evaluate(VIOLATIONS) == []
+    assert sideways(page) <= 0
+    visitor.press("Start over")
     expect(page.locator(".lane .node.dead")).to_have_count(0)
 
 
 def test_choosing_other_settings_begins_anew(page: Page) -> None:
-    """The number of runs and their replication settings can be changed and survive a reload."""
+    """The number of runs and their settings can be changed and survive a reload."""
     visitor = arrive(page)
-    visitor.press("Remove the third run")
+    press_under_more(page, "Remove the third run")
     expect(page.locator(".lane")).to_have_count(2)
     page.get_by_label("Replication of run 2").select_option("semi-sync")
-    expect(page.locator("#figures")).to_contain_text("2 semi-sync")
+    expect(page.locator("#figures tbody th")).to_have_text(["Async", "Semi-sync"])
     page.reload()
-    expect(page.locator(".lane")).to_have_count(2)
     expect(page.get_by_label("Replication of run 2")).to_have_value("semi-sync")
-    visitor.press("Add a third run")
-    expect(page.locator(".lane")).to_have_count(3)
+    press_under_more(page, "Add a third run")
+    page.get_by_label("Replication of run 3").select_option("postgresql")
+    expect(page.locator("#figures tbody th")).to_have_text(["Async", "Semi-sync", "PostgreSQL"])
+    expect(visitor.button("Play: the leader loses power")).to_be_disabled()
 
 
 def test_a_refused_command_says_why(page: Page) -> None:
-    """A refused command shows an error, stays in the field and changes none of the runs."""
+    """A refused command stays in the field and changes none of the runs. One with a number changes one."""
     arrive(page)
+    page.keyboard.press("Control+k")
     command = page.get_by_label("Command for all runs")
     command.fill("kill Q")
-    page.get_by_role("button", name="Send").click()
+    command.press("Enter")
     expect(page.locator("#toasts")).to_contain_text("Q")
     expect(command).to_have_value("kill Q")
-    expect(page.locator(".lane .node.dead")).to_have_count(0)
+    command.fill("2: kill B")
+    command.press("Enter")
+    expect(page.locator(".lane .node.dead")).to_have_count(1)
     page.goto("/play")
-    expect(page.locator("#diagram .node")).to_have_count(3)
-
-
-SEEN = """() => {
-  const box = (element) => element.getBoundingClientRect();
-  const floor = box(document.querySelector('.dock')).top;
-  const faults = [...document.querySelectorAll('#figures tr')].filter((row) => box(row).bottom > floor + 1)
-    .map((row) => `out of sight: ${row.textContent}`);
-  for (const lane of document.querySelectorAll('.lane')) {
-    const words = box(lane.querySelector('p.told')).top;
-    const low = [...lane.querySelectorAll('.region rect, .log text')].filter((part) => box(part).bottom > words);
-    faults.push(...low.map((part) => `under the sentence: ${part.outerHTML}`));
-  }
-  const toast = box(document.querySelector('#toasts > div'));
-  for (const control of document.querySelectorAll('.compare-head :is(button, input)')) {
-    const { left, right, top, bottom } = box(control);
-    if (left < toast.right && right > toast.left && top < toast.bottom && bottom > toast.top)
-      faults.push(`covered: ${control.id || control.textContent}`);
-  }
-  const field = document.querySelector('#command');
-  const pen = document.createElement('canvas').getContext('2d');
-  pen.font = getComputedStyle(field).font;
-  if (pen.measureText(field.placeholder).width > field.clientWidth - 18) faults.push('the placeholder is cut');
-  return faults;
-}"""
-
-
-def test_all_is_seen_at_once(make_context: Any) -> None:
-    """On a laptop, all figures are visible, and an error message doesn't cover the controls."""
-    page: Page = make_context(viewport={"width": 1440, "height": 900}).new_page()
-    visitor = arrive(page)
-    visitor.hold()
-    command = page.get_by_label("Command for all runs")
-    command.fill("partition A | B C")
-    visitor.press("Send")
-    expect(page.locator(".region")).to_have_count(6)
-    command.fill("kill Q")
-    visitor.press("Send")
-    expect(page.locator("#toasts > div")).to_be_visible()
-    assert page.locator("#figures td").count() == 3 * 8
-    assert page.evaluate(SEEN) == []
-
-
-def test_accessible_and_at_home_on_a_phone(make_context: Any, axe: str) -> None:
-    """The comparison page has no axe violations and doesn't scroll sideways on a laptop or a phone."""
-    for width, height in ((1440, 900), (390, 844)):
-        page: Page = make_context(viewport={"width": width, "height": height}).new_page()
-        arrive(page).hold()
-        page.wait_for_timeout(1200)
-        page.evaluate(axe)
-        found = page.evaluate("axe.run()")
-        assert [(each["id"], each["nodes"][0]["html"]) for each in found["violations"]] == []
-        assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    expect(page.locator("#diagram .node:not(.dead)")).to_have_count(3)

@@ -1,0 +1,285 @@
+// @ts-check
+/**
+ * The comparison page: the same commands and seed under two or three settings, side by side on one timeline.
+ * One document holds all the runs, so the store, clock and timeline work as on any other page.
+ */
+import { connect, request } from "../../core/connection.js";
+import { block, byId, isShortcut, make, setText } from "../../core/dom.js";
+import { capital } from "../../core/phrases.js";
+import { Clock, Playback } from "../../core/playback.js";
+import { firstAfter, hopAt, ofShard, paceOf, seconds, Store } from "../../core/store.js";
+import { Diagram } from "../../diagram/diagram.js";
+import "../../lessons/theme.js";
+import { field } from "../../panels/fields.js";
+import { Inspect } from "../../panels/inspect.js";
+import { Timeline } from "../../panels/timeline.js";
+import { showTransport, Transport } from "../../panels/transport.js";
+import { isWide, showFigures } from "./figures.js";
+import { buttonOf, isDead, Verbs } from "./verbs.js";
+
+/** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, import("./figures.js").Figures>, verdict: { headline: string, detail: string, is_bad: boolean }, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
+/** @typedef {{ root: HTMLElement, diagram: Diagram, choice: HTMLSelectElement, told: HTMLElement }} Lane */
+
+const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
+const THIRD = { replication: "sync" };
+/** The scenario in which async loses acknowledged writes with any seed, while quorum and sync don't. */
+const STORY = "power-failure";
+const CALM = "calm-start";
+/** Under load, the verdict changes faster than a screen reader can say it. */
+const SPOKEN_EVERY_MS = 3000;
+
+/** @type {Promise<Preset[]>} */
+const systems = request("systems.json")
+  .then((response) => response.json())
+  .catch(() => []);
+const store = new Store();
+const clock = new Clock();
+/** @type {Map<string, Lane>} */
+const lanes = new Map();
+/** @type {Timeline | null} */
+let timeline = null;
+let isPaintAsked = false;
+
+const connection = connect({
+  keyframe: (keyframe) => store.takeKeyframe(keyframe),
+  frame(frame) {
+    if (!store.takeFrame(frame)) connection.resync();
+  },
+  status(status, says) {
+    document.body.dataset.connection = status;
+    showBanner(status === "open" ? "" : says);
+  },
+});
+const playback = new Playback(store, clock, connection, report);
+
+/** The part of `Page` that the playback bar needs. */
+const page = /** @type {Page} */ (
+  /** @type {unknown} */ ({
+    store,
+    clock,
+    connection,
+    say,
+    report,
+    get isPlaying() {
+      return playback.isPlaying;
+    },
+    playback: (/** @type {"speed"} */ action, /** @type {number} */ speed) =>
+      void connection.playback(action, speed).then(report),
+    seek: (/** @type {number | null} */ us) => playback.seek(us),
+    stepBy: (/** @type {1 | -1} */ direction) => playback.stepBy(direction),
+    recall: () => playback.recall(),
+    play: () => playback.play(),
+    pause: () => playback.pause(),
+  })
+);
+const transport = new Transport(page);
+new Inspect(page, { hasViews: false });
+const verbs = new Verbs(send);
+
+/** @returns {Comparison | null} */
+const shown = () => /** @type {Comparison | null} */ (/** @type {unknown} */ (store.state));
+
+/** @param {Answer} answer */
+function report(answer) {
+  if (!answer.ok) say(answer.error?.says ?? "The server refused this without giving a reason.");
+  return answer.ok;
+}
+
+/** @param {string} sentence */
+function say(sentence) {
+  const toast = make("div", {}, sentence);
+  byId("toasts").replaceChildren(toast);
+  setTimeout(() => toast.remove(), 7000);
+}
+
+/** @param {string} says */
+function showBanner(says) {
+  const words = says || store.notice;
+  byId("banner").hidden = words === "";
+  setText(byId("banner"), words);
+}
+
+/** Send commands until one is refused. If the past is shown, the first starts a new branch. @param {...string} commands */
+async function send(...commands) {
+  for (const [place, text] of commands.entries()) {
+    const atUs = place === 0 ? store.viewUs : null;
+    if (!report(await (atUs === null ? connection.command(text) : connection.branch(atUs, text))))
+      return false;
+  }
+  return true;
+}
+
+/** Return the initial settings of each run. */
+const laneSettings = () => store.start.lanes ?? [];
+/** The story is written for the textbook's settings and time scale. @param {Record<string, SettingValue>[]} settings */
+const isTextbook = (settings) => settings.every(({ system }) => system === undefined);
+
+/** Restart all runs with some things changed. @param {{ lanes?: Record<string, SettingValue>[], seed?: number, scenario?: string }} changes */
+function begin({ lanes = laneSettings(), seed = store.start.seed, scenario = store.start.scenario ?? CALM }) {
+  if (!isTextbook(lanes)) scenario = CALM;
+  field("value").value = field("value").defaultValue;
+  void connection.restart({ seed, scenario, settings: store.start.settings, lanes }).then(report);
+}
+
+/** @param {string} name @returns {Lane} */
+function makeLane(name) {
+  const choice = make(
+    "select",
+    { "aria-label": `Replication of run ${name}` },
+    ...REPLICATIONS.map((value) => new Option(capital(value), value)),
+  );
+  void systems.then((all) => {
+    const options = all
+      .filter(({ parameters }) => parameters.length > 0)
+      .map(({ name, title }) => new Option(title, name));
+    choice.append(make("optgroup", { label: "Real systems" }, ...options));
+    change();
+  });
+  choice.addEventListener("change", () => {
+    const own = { [REPLICATIONS.includes(choice.value) ? "replication" : "system"]: choice.value };
+    begin({ lanes: laneSettings().map((old, place) => (String(place + 1) === name ? own : old)) });
+  });
+  const host = make("div", { className: "diagram", role: "group", "aria-label": `Diagram of run ${name}` });
+  const told = make("p");
+  const root = make(
+    "article",
+    { className: "lane", "aria-label": `Run ${name}` },
+    make("label", {}, name, choice),
+    host,
+    told,
+  );
+  byId("lanes").append(root);
+  return {
+    root,
+    diagram: new Diagram(host, { redraw, choose: (target) => act(name, target) }),
+    choice,
+    told,
+  };
+}
+
+/** Break or repair what was pressed on one run's diagram. @param {string} name @param {Target} target */
+function act(name, target) {
+  const state = /** @type {Comparison} */ (shown()).lanes[name];
+  if (target.kind === "node")
+    return send(`${name}: ${isDead(state, target.id) ? "restart" : "kill"} ${target.id}`);
+  if (target.kind !== "link") return say("Here you can press a node to kill it, or a wire to cut it.");
+  const isCut = state.links[`${target.source}>${target.target}`]?.cut;
+  const ends = [target.source, target.target].map((end) => (end in state.clients ? `client ${end}` : end));
+  return send(`${name}: ${isCut ? "heal" : "cut"} ${ends.join(" ")}`);
+}
+
+/** Update the page after the runs or the moment shown have changed. */
+function change() {
+  const comparison = shown();
+  if (comparison === null) return;
+  const names = Object.keys(comparison.lanes);
+  if ([...lanes.keys()].join() !== names.join()) {
+    byId("lanes").replaceChildren();
+    lanes.clear();
+    for (const name of names) lanes.set(name, makeLane(name));
+  }
+  const { difference } = comparison;
+  for (const [name, { root, choice, told }] of lanes) {
+    const own = laneSettings()[Number(name) - 1];
+    const chosen = String(own?.system ?? comparison.lanes[name].settings.replication ?? own?.replication);
+    if (choice.value !== chosen && document.activeElement !== choice) choice.value = chosen;
+    const differs = difference?.at_us === store.viewUs ? difference.says[name] : "";
+    root.classList.toggle("differs", differs !== "");
+    setText(told, differs || latestOf(name));
+  }
+  const isPlayable = isTextbook(laneSettings());
+  block(byId("power-failure"), isPlayable ? "" : "For real systems, see “The same failure” under Systems.");
+  setText(byId("lane-count"), names.length === 3 ? "Remove the third run" : "Add a third run");
+  showVerdict(comparison);
+  showFigures(comparison.figures, store.shownUs);
+  verbs.draw(comparison.lanes);
+  showTransport(store, playback.isPlaying);
+  setText(byId("seed"), `seed ${store.start.seed}`);
+  showBanner("");
+  timeline ??= new Timeline(page);
+  timeline.change();
+  redraw();
+}
+
+/** Return the latest sentence about one run. @param {string} name */
+function latestOf(name) {
+  const { steps } = store;
+  for (let place = firstAfter(steps, store.shownUs) - 1; place >= Math.max(0, steps.length - 4000); place--) {
+    const { text, lane, name: event } = steps[place];
+    if (text !== null && lane === name && /^(operation|node)\.|^leader\.started/.test(event)) return text;
+  }
+  return "";
+}
+
+/** @param {Comparison} comparison */
+function showVerdict({ verdict, difference }) {
+  byId("verdict").classList.toggle("bad", verdict.is_bad);
+  setText(byId("verdict-headline"), verdict.headline);
+  setText(byId("verdict-detail"), verdict.detail);
+  byId("difference").hidden = difference === null;
+  if (difference) setText(byId("difference"), `First difference: ${seconds(difference.at_us)}`);
+}
+
+function redraw() {
+  if (isPaintAsked) return;
+  isPaintAsked = true;
+  requestAnimationFrame(paint);
+}
+
+/** @param {number} atMs */
+function paint(atMs) {
+  isPaintAsked = false;
+  if (store.newest === null) return;
+  const timeUs = playback.read(atMs);
+  const comparison = /** @type {Comparison} */ (shown());
+  for (const [name, lane] of lanes)
+    if (comparison.lanes[name]) lane.diagram.draw(ofShard(comparison.lanes[name], 0), null, timeUs);
+  transport.tick(timeUs, store.rateIn(playback.isPlaying ? hopAt(paceOf(store.state), timeUs) : null));
+  if (playback.isPlaying) redraw();
+}
+
+function typeCommand() {
+  byId("options").showPopover();
+  byId("command").focus();
+}
+
+store.subscribe(() => {
+  clock.follow(store, performance.now());
+  change();
+});
+isWide.addEventListener("change", change);
+setInterval(() => {
+  const verdict = shown()?.verdict;
+  if (verdict) setText(byId("spoken"), `${verdict.headline} ${verdict.detail}`);
+}, SPOKEN_EVERY_MS);
+
+const PRESSES = {
+  "open-palette": typeCommand,
+  "power-failure": () => begin({ scenario: STORY }),
+  "start-over": () => begin({ scenario: CALM }),
+  "new-seed": () => begin({ seed: store.start.seed + 1 }),
+  "lane-count": () =>
+    begin({ lanes: laneSettings().length === 3 ? laneSettings().slice(0, 2) : [...laneSettings(), THIRD] }),
+  difference: () => playback.seek(shown()?.difference?.at_us ?? null),
+};
+for (const [id, press] of Object.entries(PRESSES)) byId(id).addEventListener("click", press);
+
+/** @type {Record<string, () => unknown>} */
+const KEYS = {
+  " ": () => byId("play").click(),
+  ".": () => playback.stepBy(1),
+  ",": () => playback.stepBy(-1),
+  0: () => playback.seek(null),
+  i: () => byId("inspect").click(),
+  k: () => buttonOf("kill").click(),
+};
+/** With Ctrl or Command. @type {Record<string, () => unknown>} */
+const SHORTCUTS = { k: typeCommand };
+document.addEventListener("keydown", (event) => {
+  const isTaken =
+    event.target instanceof Element && event.target.closest("input, select, button, [tabindex]");
+  const press = isShortcut(event) ? SHORTCUTS[event.key] : isTaken ? undefined : KEYS[event.key];
+  if (press === undefined) return;
+  event.preventDefault();
+  press();
+});

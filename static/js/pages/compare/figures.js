@@ -1,0 +1,51 @@
+// @ts-check
+/** The table of what each run has cost and lost. */
+import { byId, make } from "../../core/dom.js";
+import { seconds } from "../../core/store.js";
+
+/** @typedef {{ title: string, acknowledged: number, lost: number, stale_reads: number, answered: number, ended: number, write_median_us: number | null, write_p95_us: number | null, leaderless_us: number, leaderless_since_us: number | null, messages: number }} Figures */
+
+const duration = (/** @type {number | null} */ us) =>
+  us === null ? "–" : us < 1e6 ? `${Number((us / 1000).toPrecision(3))} ms` : seconds(us);
+
+/** Each figure's title, its words, and when it's bad news. @type {[string, (figures: Figures, nowUs: number) => string, ((figures: Figures) => boolean)?][]} */
+const FIGURES = [
+  ["Writes told OK", ({ acknowledged }) => String(acknowledged)],
+  ["Told OK, then lost", ({ lost }) => String(lost), ({ lost }) => lost > 0],
+  ["Stale reads", ({ stale_reads }) => String(stale_reads), ({ stale_reads }) => stale_reads > 0],
+  ["Median write", ({ write_median_us }) => duration(write_median_us)],
+  ["95% of writes within", ({ write_p95_us }) => duration(write_p95_us)],
+  ["Requests that got an OK", ({ answered, ended }) => (ended === 0 ? "–" : `${answered} of ${ended}`)],
+  [
+    "Without a leader",
+    ({ leaderless_us, leaderless_since_us }, nowUs) =>
+      seconds(leaderless_us + (leaderless_since_us === null ? 0 : nowUs - leaderless_since_us), 1),
+  ],
+  ["Messages", ({ messages }) => messages.toLocaleString("en")],
+];
+
+/** A wide window has a row for each run, and a narrow one a column. */
+export const isWide = matchMedia("(min-width: 900px)");
+
+/** @param {Record<string, Figures>} figures by run @param {number} nowUs */
+export function showFigures(figures, nowUs) {
+  const table = byId("figures");
+  const runs = Object.values(figures);
+  const words = runs.map((run) => [run.title, ...FIGURES.map(([, say]) => say(run, nowUs))]);
+  const said = JSON.stringify([words, isWide.matches]);
+  if (table.dataset.said === said) return;
+  table.dataset.said = said;
+  const [ofFigure, ofRun] = isWide.matches ? ["col", "row"] : ["row", "col"];
+  const byRun = [
+    [make("td"), ...FIGURES.map(([title]) => make("th", { scope: ofFigure }, title))],
+    ...words.map(([title, ...values], run) => [
+      make("th", { scope: ofRun }, title),
+      ...FIGURES.map(([figure, , isBad], place) =>
+        make("td", { "data-figure": figure, className: isBad?.(runs[run]) ? "bad" : "" }, values[place]),
+      ),
+    ]),
+  ];
+  const lines = isWide.matches ? byRun : byRun[0].map((_, place) => byRun.map((cells) => cells[place]));
+  const [head, ...rows] = lines.map((cells) => make("tr", {}, ...cells));
+  table.replaceChildren(table.children[0], make("thead", {}, head), make("tbody", {}, ...rows));
+}
