@@ -67,7 +67,7 @@ ONLY_IN: dict[str, set[str]] = {
     "asyncio": {"real"},
     "psutil": {"real"},
     "psycopg": {"real"},
-    "subprocess": {"__main__", "real"},
+    "subprocess": {"__main__", "real", "bundle"},
     "requests": set(),
 }
 """Restricted modules, such as sockets, clocks and randomness, and the parts that may import them."""

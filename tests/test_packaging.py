@@ -43,6 +43,9 @@ def test_a_wheel_carries_everything_and_nothing_else(wheel: Path) -> None:
         "server/__main__.py",
         "server/static/vendor/socket.io.esm.min.js",
         "server/static/vendor/socket.io.LICENSE.txt",
+        "server/static/vendor/inter.woff2",
+        "server/static/vendor/inter.LICENSE.txt",
+        "server/static/vendor/jetbrains-mono.LICENSE.txt",
         "server/templates/play.html",
     ):
         assert wanted in names
@@ -85,10 +88,13 @@ def installed(site: Path, folder: Path, *words: str) -> subprocess.CompletedProc
 def test_an_installed_wheel_serves_from_any_folder(site: Path, elsewhere: Path) -> None:
     """An installed wheel serves its own pages, also with `--dev`, and they name its command but no folder."""
     (site / "server/static/mark.txt").write_text("installed", "utf-8")
-    script = str(site / "bin/follow-the-leader")
-    with Server(env={"PYTHONPATH": str(site)}, cwd=elsewhere, program=[script], flags=["--dev"]) as server:
+    program = str(site / "bin/follow-the-leader")
+    with Server(env={"PYTHONPATH": str(site)}, cwd=elsewhere, program=[program], flags=["--dev"]) as server:
         assert requests.get(f"{server.url}static/mark.txt", timeout=10).text == "installed"
         assert requests.get(f"{server.url}static/vendor/socket.io.esm.min.js", timeout=10).status_code == 200
+        script = re.search(r'src="/(static/[^"]+/built/page.js)"', requests.get(server.url, timeout=10).text)
+        assert script is not None
+        assert requests.get(server.url + script[1], timeout=10).status_code == 200
         assert "<pre>follow-the-leader serve --real" in requests.get(f"{server.url}real", timeout=10).text
         cookie = visit(server)
         with Tab(server, cookie) as tab:

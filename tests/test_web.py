@@ -32,10 +32,10 @@ def site(house: House, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> flask
         "templates/play.html": "<!doctype html><title>Play</title>",
         "templates/missing.html": "<h1>{{ says }}</h1>",
         "static/js/a.js": "export const a = 1;\n" * 100,
-        "static/js/told.js": "/**\n * Why.\n */\nconst a = 1; /** @type {any} */\n  /** How. */\nlet b;\n",
         "static/css/a.css": "a { color: red }\n" * 100,
         "static/picture.png": "not really a picture " * 100,
         "static/vendor/.lock": "hidden",
+        "static/.bundle.json": "{}",
     }.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(content)
@@ -231,18 +231,13 @@ def test_text_is_compressed_and_pictures_are_not(browser: FlaskClient) -> None:
     assert "Content-Encoding" not in browser.get("/static/picture.png", headers=wanted).headers
 
 
-def test_a_module_is_sent_without_its_documentation(browser: FlaskClient) -> None:
-    """Comments that document the code aren't sent. Each line keeps its number, for error messages."""
-    sent = browser.get("/static/js/told.js").text
-    assert sent == "\n\n\nconst a = 1; /** @type {any} */\n\nlet b;\n"
-
-
 @pytest.mark.parametrize(
     "path",
     [
         "/static/../templates/home.html",
         "/static/%2e%2e/templates/home.html",
         "/static/vendor/.lock",
+        "/static/.bundle.json",
         "/static/",
     ],
 )

@@ -17,7 +17,6 @@ import pytest
 from flask.testing import FlaskClient
 from flask_socketio import SocketIO, SocketIOTestClient
 
-from server import paths
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
 from server.rooms.checkpoints import Checkpoints
@@ -28,7 +27,6 @@ from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing import exchange, exports
 from server.sharing import links as sharing
-from server.sharing import recording as offline
 from server.web import app as web
 from server.web import sharing as web_sharing
 from server.web import turns, visitors
@@ -453,10 +451,6 @@ class Parts(HTMLParser):
             self.styles.append(data)
 
 
-def is_left_out(name: str) -> bool:
-    return offline.LEFT_OUT.fullmatch(name.removeprefix("app/")) is not None
-
-
 def digest(text: str) -> str:
     return f"'sha256-{base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()}'"
 
@@ -476,7 +470,7 @@ def test_a_recording_is_one_file_that_asks_for_nothing(replay: str) -> None:
     """A recording is a self-contained HTML file whose policy allows only its own scripts and styles."""
     parts = Parts(replay)
     kinds = [attributes.get("type") for attributes, _ in parts.scripts]
-    assert kinds == ["application/json", "importmap", "module"]
+    assert kinds == ["application/json", "module"]
     assert all("src" not in attributes for attributes, _ in parts.scripts)
     for _, text in parts.scripts[1:]:
         assert digest(text) in parts.policy
@@ -484,13 +478,11 @@ def test_a_recording_is_one_file_that_asks_for_nothing(replay: str) -> None:
     assert parts.policy.startswith("default-src 'none';")
     assert "unsafe" not in parts.policy
     assert not re.search(r'(?:src|href)\s*=\s*"(?!data:|#)', replay.split("<body", 1)[1])
-    modules = json.loads(parts.scripts[1][1])["imports"]
-    for name, address in modules.items():
-        source = base64.b64decode(address.removeprefix("data:text/javascript;base64,")).decode()
-        wanted = re.findall(r'"(app/[^"]+\.js)"', source)
-        assert not [each for each in wanted if each not in modules and not is_left_out(each)], name
-        assert not re.search(r'(from|import\()\s*"\.', source), name
-        assert "socket.io" not in source, name
+    script, styles = parts.scripts[1][1], "".join(parts.styles)
+    assert "socket.io" not in script
+    assert "import.meta" not in script
+    assert not re.search(r"@import|url\((?!data:|#)", styles)
+    assert styles.count("url(data:font/woff2") == 2
 
 
 def test_a_recording_holds_the_run(replay: str, rooms: Rooms) -> None:
@@ -509,16 +501,6 @@ def test_nothing_breaks_out_of_a_recording(replay: str) -> None:
     assert "<script>alert" not in replay
     assert "<img src=x" not in replay
     assert unescape(re.search(r"<title>(.*?)</title>", replay)[1]).startswith(HOSTILE)  # type: ignore[index]
-
-
-def test_every_module_of_the_page_can_be_put_into_a_file() -> None:
-    """A recording bundles every module that its page can load, including those loaded on demand."""
-    found = offline.modules(paths.folder("static") / "js")
-    assert {"page.js", "store.js", "connection.js", "diagram/diagram.js", "panels/replay.js"} <= set(found)
-    assert "recording" in found["connection.js"]
-    assert "recording.js" not in found
-    assert not any("import.meta" in source for source in found.values())
-    assert not any(map(is_left_out, found))
 
 
 # --- frames --------------------------------------------------------------------------------------

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import mimetypes
-import re
 from pathlib import Path
 from typing import Any
 
@@ -12,87 +11,84 @@ import flask
 from werkzeug.exceptions import NotFound
 from werkzeug.security import safe_join
 
-from server import paths
+from server import bundle, paths
 
 YEAR_SECONDS = 365 * 24 * 3600
-_DOCUMENTATION = re.compile(rb"^[ \t]*/\*\*.*?\*/", re.DOTALL | re.MULTILINE)
-"""JSDoc comments that begin a line."""
 
 
 def add_routes(app: flask.Flask) -> None:
     """Serve the static folder, and add its version to the address of every static file."""
-    mimetypes.add_type("font/woff2", ".woff2")  # Not every system knows it.
+    mimetypes.add_type("font/woff2", ".woff2")  # Not every system knows these.
+    mimetypes.add_type("application/json", ".map")
     files = StaticFiles(paths.folder("static"))
     app.add_url_rule("/static/<path:filename>", "static", files.response)
 
+    def version() -> str:
+        if "version" not in flask.g:  # Check the folder only once per page.
+            flask.g.version = files.version()
+        return str(flask.g.version)
+
     def name_version(endpoint: str, values: dict[str, Any]) -> None:
         if endpoint == "static":
-            if "version" not in flask.g:  # Check the folder only once per page.
-                flask.g.version = files.version()
-            values["filename"] = f"{flask.g.version}/{values['filename']}"
+            values["filename"] = f"{version()}/{values['filename']}"
+
+    def module_addresses(module: str) -> list[str]:
+        """Return the address of a module in `static/js`, then those of the files that it needs."""
+        version()
+        names = files.bundle.modules.get(f"js/{module}", [f"js/{module}"])
+        return [flask.url_for("static", filename=name) for name in names]
 
     app.url_default_functions.setdefault(None, []).append(name_version)
+    app.add_template_global(module_addresses)
 
 
 class StaticFiles:
-    """The static folder, served under a version that changes with its content.
+    """The static folder and its bundle, served under a version that changes with their content.
 
     `url_for("static", filename=…)` returns `/static/v-<digest>/…`. Because the version is a folder, modules
     that import each other by relative path get the same version."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        self._seen: dict[str, tuple[int, int]] = {}
+        self.bundle = bundle.Bundle()
+        self._seen: bundle.Stamps = {}
         self._version = ""
 
     def version(self) -> str:
         """Return `v-<digest>` for the folder's content. It's recomputed when a file changes."""
-        seen = {
-            path.relative_to(self.folder).as_posix(): _stamp(path)
-            for path in sorted(self.folder.rglob("*"))
-            if path.is_file()
-        }
+        seen = bundle.stamps(self.folder)
         if seen != self._seen:
-            digest = hashlib.sha256()
-            for name, (_, size) in seen.items():
-                digest.update(f"{name} {size}\n".encode() + (self.folder / name).read_bytes())
-            self._seen, self._version = seen, f"v-{digest.hexdigest()[:16]}"
+            built = bundle.load(self.folder)
+            digest = hashlib.sha256(repr(sorted(built.files.items())).encode())
+            for path, (_, size) in sorted(seen.items()):
+                digest.update(f"{path.relative_to(self.folder.parent)} {size}\n".encode() + path.read_bytes())
+            self.bundle, self._seen, self._version = built, seen, f"v-{digest.hexdigest()[:16]}"
         return self._version
-
-    def _version_with(self, name: str) -> str:
-        """Return the version that a file belongs to, without checking the others if it hasn't changed."""
-        return self._version if self._seen.get(name) == _stamp(self.folder / name) else self.version()
 
     def response(self, filename: str) -> flask.Response:
         """Return one file. Browsers can cache it for a year if its address has the current version."""
         version, _, rest = filename.partition("/")
-        is_versioned = version.startswith("v-") and bool(rest)
-        name = rest if is_versioned else filename
-        path = safe_join(str(self.folder), name)
-        if path is None or not _is_file(path) or any(part.startswith(".") for part in name.split("/")):
+        name = rest if version.startswith("v-") and rest else filename
+        is_current = version == self._version or version == self.version()
+        content: str | bytes | None = self.bundle.files.get(name)
+        # Built scripts know each other by short names, so a page must not get one from another build.
+        if name.startswith("built/") and not is_current:
             raise NotFound
+        if content is None:
+            path = safe_join(str(self.folder), name)
+            if path is None or not _is_file(path) or any(part.startswith(".") for part in name.split("/")):
+                raise NotFound
+            content = Path(path).read_bytes()
+            is_current = is_current and self._seen.get(Path(path)) == bundle.stamp(Path(path))
         kind = mimetypes.guess_type(name)[0] or "application/octet-stream"
-        content = Path(path).read_bytes()
-        if kind == "text/javascript":
-            content = _without_documentation(content)
         response = flask.Response(content, mimetype=kind)
-        if is_versioned and version == self._version_with(name):
+        if is_current:
             response.cache_control.public = True
             response.cache_control.immutable = True
             response.cache_control.max_age = YEAR_SECONDS
         else:
             response.cache_control.no_cache = True
         return tagged(response)
-
-
-def _without_documentation(module: bytes) -> bytes:
-    """Leave out comments that browsers don't need: a third of what they'd load. Lines keep their numbers."""
-    return _DOCUMENTATION.sub(lambda comment: b"\n" * comment[0].count(b"\n"), module)
-
-
-def _stamp(path: Path) -> tuple[int, int]:
-    found = path.stat()
-    return found.st_mtime_ns, found.st_size
 
 
 def _is_file(path: str) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, Request
 
 from tests.serving import Server
 
@@ -19,14 +19,28 @@ def test_a_page_loads_and_joins_its_room(page: Page, path: str) -> None:
 
 @pytest.mark.parametrize("path", ["/", "/play"])
 def test_first_load_is_small(page: Page, path: str) -> None:
-    """The first load takes at most 20 requests and 110 KB over the network, not counting the socket."""
+    """The first load takes at most 20 requests, 110 KB and 70 KB of fonts, not counting the socket."""
     page.clock.install(time=0)
     page.clock.pause_at(1)  # Without timers, the page doesn't preload anything, which would count too.
-    sizes: list[int] = []
-    page.on("requestfinished", lambda request: sizes.append(sum(request.sizes().values())))
+    loaded: list[Request] = []
+    page.on("requestfinished", lambda request: loaded.append(request))
     page.goto(path, wait_until="networkidle")
-    assert len(sizes) <= 20
-    assert sum(sizes) <= 110 * 1024
+    sizes = [(each.resource_type == "font", sum(each.sizes().values())) for each in loaded]
+    assert len(loaded) <= 20, [each.url for each in loaded]
+    assert sum(size for is_font, size in sizes if not is_font) <= 110 * 1024
+    assert sum(size for is_font, size in sizes if is_font) <= 70 * 1024
+
+
+def test_text_is_measured_in_the_shipped_typefaces(page: Page) -> None:
+    """The module that measures text waits for both fonts, even on a page that hasn't used them."""
+    page.goto("/static/js/core/fonts.js")
+    statuses = page.evaluate("""async () => {
+      for (const [family, file] of [["Inter", "inter"], ["JetBrains Mono", "jetbrains-mono"]])
+        document.fonts.add(new FontFace(family, `url(/static/vendor/${file}.woff2)`));
+      await import("/static/js/diagram/svg.js");
+      return [...document.fonts].map((face) => face.status);
+    }""")
+    assert statuses == ["loaded", "loaded"]
 
 
 def test_a_link_from_elsewhere_keeps_the_room(chromium: Browser, server: Server) -> None:

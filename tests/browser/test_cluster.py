@@ -252,8 +252,7 @@ def test_step_by_step(quiet: Visitor) -> None:
 
 
 DIFFERENCES = """async () => {
-  const root = document.querySelector('script[type=module]').src.replace('js/pages/page.js', '');
-  const { difference } = await import(root + 'js/core/store.js');
+  const { difference } = await import('/static/js/core/store.js');
   const log = (first, ...terms) => terms.map((term, position) => ({ index: first + position, term }));
   const pairs = [
     [log(1, 1, 1, 2, 2), log(1, 1, 1, 1, 1, 1)],

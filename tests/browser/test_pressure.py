@@ -14,7 +14,7 @@ from tests.browser.visitor import QUICKLY, Visitor, until
 from tests.serving import Server
 
 IS_AT_REST = """performance.getEntriesByType('resource')
-  .filter(({ name }) => /later[.]js|panels.why[.]js|dock[.]css/.test(name)).length >= 3"""
+  .filter(({ name }) => /built.(preload|why)[.]js|dock[.]css/.test(name)).length >= 3"""
 """JavaScript that checks whether the page has finished prefetching."""
 
 
@@ -23,7 +23,7 @@ def test_a_part_that_cannot_be_fetched_is_missed_in_words(chromium: Browser, ser
     watcher = Watcher(server.url)
     context = chromium.new_context(base_url=server.url)
     context.on("page", watcher.watch)
-    context.route(re.compile(r"/js/(later|panels/help)[.]js"), lambda route: route.abort())
+    context.route(re.compile(r"/built/help[.]js"), lambda route: route.abort())
     visitor = Visitor(context.new_page()).open()
     visitor.begin_quietly()
     visitor.page.keyboard.press("?")

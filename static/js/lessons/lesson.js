@@ -12,6 +12,9 @@ import { markAll, offerPointing, words } from "./marks.js";
 import { NEWER_VERSION, fromNewerVersion, learn, keyOf, stepRecord, update } from "./progress.js";
 import { Question, told, tongue, verdictOf } from "./questions.js";
 
+/** The script of each kind of block that has one. @type {Record<string, () => Promise<{ start(root: HTMLElement, lesson: string, page: Page): void }>>} */
+const BLOCK_SCRIPTS = { rubric: () => import("./rubric.js"), track: () => import("./track.js") };
+
 const button = (/** @type {string} */ id) => /** @type {HTMLButtonElement} */ (document.getElementById(id));
 /** Embedded lessons must not navigate away. */
 const isFramed = document.body.dataset.framed !== undefined;
@@ -82,7 +85,9 @@ export class Panel {
     if (this.root.dataset.kind === "challenge")
       void import("./challenge.js").then((module) => new module.Challenge(this.page, this.root));
     for (const block of /** @type {NodeListOf<HTMLElement>} */ (this.root.querySelectorAll("[data-script]")))
-      void import(`./${block.dataset.script}.js`).then((module) => module.start(block, this.id, this.page));
+      void BLOCK_SCRIPTS[block.dataset.script ?? ""]().then((module) =>
+        module.start(block, this.id, this.page),
+      );
     if (asked.has("present") || asked.has("notes")) {
       const module = await import("./present.js");
       if (asked.has("notes")) module.showNotes(this);

@@ -3,18 +3,20 @@
  * Preloads the modules that are imported on demand, with their styles, once the page is idle, so that they still
  * work if the connection drops. Importing them has no visible effect.
  */
-import "../diagram/legend.js";
-import "../diagram/rows.js";
-import "../diagram/caption.js";
-import "../diagram/spotlight.js";
-import "../diagram/spots.js";
-import "../dock/dock.js";
-import "../panels/help.js";
-import "../panels/menus.js";
-import "../panels/palette.js";
-import "../panels/provenance.js";
-import "../panels/snapshot.js";
-import "../panels/switches.js";
-import "../panels/table.js";
-import "../panels/timeline.js";
-import "../panels/track.js";
+export default await Promise.all([
+  import("../diagram/legend.js"),
+  import("../diagram/rows.js"),
+  import("../diagram/caption.js"),
+  import("../diagram/spotlight.js"),
+  import("../diagram/spots.js"),
+  import("../dock/dock.js"),
+  import("../panels/help.js"),
+  import("../panels/menus.js"),
+  import("../panels/palette.js"),
+  import("../panels/provenance.js"),
+  import("../panels/snapshot.js"),
+  import("../panels/switches.js"),
+  import("../panels/table.js"),
+  import("../panels/timeline.js"),
+  import("../panels/track.js"),
+]);

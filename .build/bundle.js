@@ -1,0 +1,136 @@
+/**
+ * Joins and minifies the scripts and styles of the static folder that it's given, and prints the result as
+ * JSON. server/bundle.py runs it and describes the fields.
+ *
+ * Rolldown does the scripts, because it lets us say which modules share a file. esbuild does the styles.
+ */
+import { globSync } from "node:fs";
+import path from "node:path";
+import * as esbuild from "esbuild";
+import * as rolldown from "rolldown";
+
+const STATIC = path.resolve(process.argv[2]);
+/** The modules that templates start with. The first is the cluster's page. */
+const ENTRIES = [
+  "js/pages/page.js",
+  "js/pages/compare.js",
+  "js/pages/experiments/experiment.js",
+  "js/systems/story.js",
+  "js/systems/vocabulary.js",
+  "js/lessons/index.js",
+  "js/lessons/print.js",
+  "js/lessons/theme.js",
+];
+/** Modules that are loaded on demand, but never by a recording. */
+const NOT_RECORDED =
+  /^js\/(lessons\/|pages\/(real\/|(preload|home|embed|opening)\.js)|panels\/(controls|sharding|share|track)\.js)/;
+const OWN_ADDRESS = /new URL\("([^"]+)", import\.meta\.url\)/g;
+
+const nameOf = (file) => path.relative(STATIC, file).replaceAll(path.sep, "/");
+const fileOf = (name) => path.join(STATIC, name);
+
+/** Return everything that can be reached from `start`, itself first. */
+function reached(start, next) {
+  const found = new Set([start]);
+  for (const each of found) for (const other of next(each)) found.add(other);
+  return found;
+}
+
+/** A plugin that replaces the addresses that modules give relative to themselves, because modules move. */
+const addresses = (replacement) => ({
+  name: "addresses",
+  transform: (code, file) => ({
+    code: code.replace(OWN_ADDRESS, (_, to) => replacement(nameOf(path.resolve(file, "..", to)), file)),
+    map: null,
+  }),
+});
+
+/** Put all that the cluster's page imports into three files: other pages need only the first, or the first two. */
+function sharedFile(file, context) {
+  const [, ...importers] = reached(file, (each) => context.getModuleInfo(each)?.importers ?? []);
+  const [isForPage, ...others] = ENTRIES.map((entry) => importers.includes(fileOf(entry)));
+  if (!isForPage) return null;
+  if (!others.includes(true)) return "page-parts";
+  return nameOf(file).startsWith("js/core/") ? "core" : "stage";
+}
+
+function scripts(input, plugins, output) {
+  // A warning such as an import that leads nowhere means a broken page.
+  const onLog = (level, log, handle) => log.code === "UNRESOLVED_IMPORT" && handle("error", log);
+  const options = { dir: fileOf("built"), minify: true, ...output };
+  return rolldown.build({ input: input.map(fileOf), plugins, onLog, write: false, output: options });
+}
+
+async function styles(options) {
+  const common = { absWorkingDir: STATIC, bundle: true, minify: true, charset: "utf8", write: false };
+  return (await esbuild.build({ ...common, ...options })).outputFiles;
+}
+
+async function pages() {
+  const libraries = new Map();
+  const moved = addresses((name, file) => {
+    if (name.endsWith(".js")) libraries.set(file, name);
+    return `new URL("../${name}", import.meta.url)`;
+  });
+  const { output } = await scripts(ENTRIES, [moved], {
+    chunkFileNames: "[name].js",
+    codeSplitting: { groups: [{ name: sharedFile }], includeDependenciesRecursively: false },
+    sourcemap: true,
+    sourcemapExcludeSources: true,
+  });
+  const sheets = await styles({
+    entryPoints: globSync("css/**/*.css", { cwd: STATIC }),
+    external: ["*.woff2"],
+    outbase: "css",
+    outdir: "css",
+    allowOverwrite: true,
+    sourcemap: true,
+  });
+  const chunks = new Map(output.filter(({ code }) => code !== undefined).map((one) => [one.fileName, one]));
+  const needs = (chunk) =>
+    [...reached(chunk, ({ imports }) => imports.map((name) => chunks.get(name)))].flatMap((each) => [
+      `built/${each.fileName}`,
+      ...each.moduleIds.flatMap((file) => libraries.get(file) ?? []),
+    ]);
+  return {
+    files: Object.fromEntries([
+      ...output.map((each) => [`built/${each.fileName}`, each.code ?? each.source]),
+      ...sheets.map((each) => [nameOf(each.path), each.text]),
+    ]),
+    modules: Object.fromEntries(
+      [...chunks.values()].flatMap((chunk) =>
+        chunk.facadeModuleId ? [[nameOf(chunk.facadeModuleId), needs(chunk)]] : [],
+      ),
+    ),
+  };
+}
+
+async function recording() {
+  const sheets = new Set();
+  const inlined = addresses((name) => {
+    sheets.add(name);
+    return `new URL("data:text/css,/*${name}*/")`;
+  });
+  const offline = {
+    name: "offline",
+    resolveId(to, from, { kind }) {
+      const name = nameOf(path.resolve(from ?? STATIC, "..", to));
+      if (name === "js/core/connection.js") return fileOf("js/core/recording.js");
+      return kind === "dynamic-import" && NOT_RECORDED.test(name) ? { id: name, external: true } : null;
+    },
+  };
+  const { output } = await scripts([ENTRIES[0]], [offline, inlined], { codeSplitting: false });
+  const names = new Set(["css/page.css", "css/embed.css", ...[...sheets].sort()]);
+  const contents = [...names].map((name) => `@import "./${name}";`).join("");
+  const [sheet] = await styles({
+    stdin: { contents, loader: "css", resolveDir: STATIC },
+    loader: { ".woff2": "dataurl" },
+  });
+  return { recording_script: output[0].code, recording_styles: sheet.text };
+}
+
+const parts = await Promise.all([pages(), recording()]).catch((problem) => {
+  console.error(problem.message);
+  process.exit(1);
+});
+process.stdout.write(JSON.stringify(Object.assign(...parts)));
