@@ -25,7 +25,7 @@ FOLDERS = {"lesson": "lessons", "interview": "interview", "challenge": "challeng
 NAMES = {"lesson": "lessons", "interview": "questions", "challenge": "challenges"}
 """The name that templates and JSON data use for the list of each kind."""
 
-SPOKEN = {*FOLDERS.values(), *(f"{kind}_{what}" for kind in FOLDERS for what in ("page", "print"))}
+SPOKEN = {"teach", *FOLDERS.values(), *(f"{kind}_{what}" for kind in FOLDERS for what in ("page", "print"))}
 """Endpoints whose pages can be translated."""
 
 
@@ -35,7 +35,7 @@ def left_out(called: str, fault: Broken) -> LeftOut:
 
 
 def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
-    """Add the pages of every kind, the glossary and the misconceptions."""
+    """Add the pages of every kind, the glossary, the misconceptions and the page for teachers."""
 
     def keep_language(endpoint: str, values: dict[str, Any]) -> None:
         if endpoint in SPOKEN and "language" not in values:
@@ -62,6 +62,12 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
             beliefs=documents.misconceptions(library),
         )
 
+    def teach_page() -> flask.Response:
+        library.refresh()
+        lists = {name: documents.index(library, kind, _language(library)) for kind, name in NAMES.items()}
+        return page(visitors, "teach.html", **lists)
+
+    app.add_url_rule("/teach", "teach", teach_page)
     app.add_url_rule("/glossary", "glossary", glossary_page)
     app.add_url_rule("/glossary.json", "glossary_data", glossary)
     app.add_url_rule("/misconceptions.json", "misconceptions_data", misconceptions)

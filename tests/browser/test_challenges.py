@@ -179,7 +179,7 @@ def test_they_are_found_from_the_lessons_and_the_header(learner: Learner) -> Non
     page.goto("/lessons")
     page.get_by_role("complementary").get_by_role("link", name="Challenges").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Challenges")
-    link = page.get_by_role("navigation", name="Main").get_by_role("link", name="Challenges")
+    link = page.get_by_role("navigation", name="Learn").get_by_role("link", name="Challenges")
     expect(link).to_have_attribute("aria-current", "page")
     page.set_viewport_size({"width": 360, "height": 844})
     assert sideways(page) <= 0

@@ -1,4 +1,4 @@
-"""The header on a phone: every link is visible and large enough to tap."""
+"""The header: one row on a phone, with everything in its menu, and room for all of it on a laptop."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from playwright.sync_api import expect
 from tests.browser.conftest import MakeContext
 from tests.browser.test_looks import NOT_THERE, sideways
 
-READ = ["/lessons", "/interview", "/challenges", "/experiments", "/glossary", "/lessons/lag/print"]
+READ = ["/lessons", "/interview", "/challenges", "/experiments", "/glossary", "/teach", "/lessons/lag/print"]
 PLAYED = ["/", "/play", "/compare", "/lessons/lag", "/interview/write-heavy"]
 TOP = """() => {
   const top = document.querySelector('.top');
-  const scrolling = [top, top.querySelector('nav')].filter((each) => each.scrollWidth > each.clientWidth);
+  const scrolling = [top, ...top.querySelectorAll('#site-menu, nav')].filter((each) => each.scrollWidth > each.clientWidth);
   const links = [...top.querySelectorAll('nav a'), ...document.querySelectorAll('.crumb a')];
   const faults = links.filter((link) => link.checkVisibility()).flatMap((link) => {
     const { left, right, height } = link.getBoundingClientRect();
@@ -25,29 +25,36 @@ TOP = """() => {
 
 @pytest.mark.parametrize("width", [390, 360])
 def test_the_header_fits_a_phone(make_context: MakeContext, width: int) -> None:
-    """On a phone, navigation links are visible and large enough to tap, and no page scrolls sideways."""
+    """On a phone, the header is one row, the menu's links are large enough to tap, and nothing scrolls sideways."""
     size = {"width": width, "height": 800}
     page = make_context(viewport=size, has_touch=True, is_mobile=True).new_page()
     for path in READ + PLAYED:
         page.goto(path)
-        expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(
-            ["Playground", "Lessons", "Interview", "Systems"]
-        )
-        assert page.evaluate(TOP) == [], path
+        expect(page.locator(".top")).to_have_css("height", "52px")
         assert sideways(page) <= 0, path
         if path in READ:
             assert page.evaluate(NOT_THERE) == [], path
-    page.locator(".top").get_by_role("button", name="More").tap()
-    assert page.evaluate(TOP) == []
+        page.get_by_role("button", name="Menu", exact=True).tap()
+        expect(page.get_by_role("button", name="Dark theme")).to_be_visible()
+        assert page.evaluate(TOP) == [], path
+    page.get_by_role("button", name="Type a command").tap()
+    expect(page.get_by_role("combobox", name="Command")).to_be_focused()
+    expect(page.locator("#site-menu")).to_be_hidden()
+    page.keyboard.press("Escape")
+    page.get_by_role("button", name="Menu", exact=True).tap()
     page.get_by_role("link", name="Experiments").tap()
     expect(page).to_have_url("/experiments")
 
 
 def test_the_fullest_header_fits_a_laptop(make_context: MakeContext) -> None:
-    """A lesson has the most buttons. Links make room for them at every width."""
+    """A lesson has the most buttons. They fit one row with the five links, down to where those fold away."""
     page = make_context().new_page()
     page.goto("/interview/write-heavy")
     expect(page.locator(".top").get_by_text("Present", exact=True)).to_be_visible()
-    for width in (1280, 1366, 1440):
+    for width in (1060, 1366):
         page.set_viewport_size({"width": width, "height": 800})
+        expect(page.get_by_role("navigation", name="Main").get_by_role("link")).to_have_text(
+            ["Playground", "Learn", "Interview", "Systems", "Teach"]
+        )
+        expect(page.locator(".top")).to_have_css("height", "52px")
         assert page.evaluate(TOP) == [], width

@@ -585,15 +585,15 @@ def test_a_clicker_leads_through_the_lesson_on_the_wall(make_context: MakeContex
 
 
 def test_home_and_header_lead_to_the_lessons(page: Page) -> None:
-    """The lesson list links to the first lesson, the home page to the list, and the header highlights Lessons."""
+    """The lesson list links to the first lesson, the home page to the list, and the header highlights Learn."""
     page.goto("/lessons")
     page.get_by_role("link", name="Start with the first lesson").click()
     expect(page.locator("#lesson-title")).to_have_text(shipped(LESSONS[0]).title)
     page.goto("/")
-    page.get_by_role("link", name="Lessons").click()
+    page.get_by_role("link", name="Learn", exact=True).click()
     expect(page.get_by_role("link", name="Start with the first lesson")).to_be_visible()
-    current = page.get_by_role("navigation", name="Main").locator("[aria-current]")
-    expect(current).to_have_text("Lessons")
+    current = page.get_by_role("navigation", name="Main").locator("> [aria-current]")
+    expect(current).to_have_text("Learn")
 
 
 def test_on_a_phone_two_dead_neighbours_keep_their_words_apart(phone: Learner) -> None:

@@ -3,5 +3,3 @@
 import { offerTheme } from "../core/dom.js";
 
 offerTheme();
-// On a phone, the navigation is wider than the window.
-document.querySelector(".top nav [aria-current]")?.scrollIntoView({ block: "nearest", inline: "center" });
