@@ -13,7 +13,7 @@ const STATIC = path.resolve(process.argv[2]);
 /** The modules that templates start with. The first is the cluster's page. */
 const ENTRIES = [
   "js/pages/page.js",
-  "js/pages/compare.js",
+  "js/pages/compare/compare.js",
   "js/pages/experiments/experiment.js",
   "js/systems/story.js",
   "js/systems/vocabulary.js",
