@@ -1,4 +1,4 @@
-"""Part `page`: the time from a click to the paint that shows its result, and the frame rate under load.
+"""Part `page`: the first load, the time from a click to the paint of its result, and frames under load.
 
 Chromium alternates between our page, served by its own process, and the bare pages of `echo.py`.
 Elements are found by their accessible names, and all times are measured inside the page.
@@ -27,12 +27,16 @@ from .measure import percentile
 from .report import Row
 
 if TYPE_CHECKING:
-    from playwright.sync_api import Browser, Page
+    from playwright.sync_api import Browser, Page, Request
 
 BROWSERS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
 FLAGS = ["--disable-background-networking", "--disable-gpu", "--no-sandbox"]
 """Containers can't provide a sandbox, and we only open our own pages."""
 SERVE = ("server", "serve", "--port", "0", "--data", ":memory:")
+
+REQUESTS_MAX = 20
+LOAD_KB_MAX = 110
+FONTS_KB_MAX = 70
 
 TURNS = 4
 CLICKS_PER_TURN = 10
@@ -91,10 +95,10 @@ EXPECT_PAINT = """(text) => {
       window.nextPaint(() => resolve(performance.now() - from));
     });
     const everything = { subtree: true, childList: true, characterData: true, attributes: true };
-    observer.observe(document.body, everything);
+    observer.observe(document.querySelector("#diagram, output:not([id])"), everything);
   });
 }"""
-"""Measures the time from pressing a button until something that shows `text` is painted."""
+"""Measures the time from pressing a button until the diagram, or the echo, shows `text`."""
 
 COLLECT_FRAMES = """(seconds) => new Promise((resolve) => {
   const lengths = [];
@@ -131,13 +135,16 @@ COUNT_MESSAGES = """() => [...document.querySelectorAll("[aria-label]")].filter(
 
 
 def page() -> list[Row]:
-    """Measure clicks, frames and seeks."""
+    """Measure the first load, clicks, frames and seeks."""
 
     def measure(browser: Browser) -> list[Row]:
         with served(*SERVE) as ours, served("server.bench.echo") as bare:
             return [
-                _click_row(browser, ours, bare), *_frame_rows(browser, ours, bare), _seek_row(browser, ours),
-            ]  # fmt: skip
+                *(_load_row(browser, ours, path) for path in ("/", "/play")),
+                _click_row(browser, ours, bare),
+                *_frame_rows(browser, ours, bare),
+                _seek_row(browser, ours),
+            ]
 
     return in_chromium("page", measure)
 
@@ -205,6 +212,32 @@ def visited(browser: Browser, address: str) -> Iterator[Page]:
         yield opened
 
 
+# --- first load ----------------------------------------------------------------------------------
+
+
+def first_load(fresh: Page, address: str) -> tuple[int, float, float]:
+    """Return how many requests a first visit makes, its KB without fonts and socket, and its fonts' KB."""
+    fresh.clock.install(time=0)
+    fresh.clock.pause_at(1)  # Without timers, the page doesn't preload anything, which would count too.
+    loaded: list[Request] = []
+    fresh.on("requestfinished", lambda request: loaded.append(request))
+    fresh.goto(address, wait_until="networkidle")
+    sizes = {request: sum(request.sizes().values()) / 1024 for request in loaded}
+    fonts_kb = sum(size for request, size in sizes.items() if request.resource_type == "font")
+    return len(sizes), sum(sizes.values()) - fonts_kb, fonts_kb
+
+
+def _load_row(browser: Browser, ours: str, path: str) -> Row:
+    with closing(browser.new_context()) as context:
+        requests, load_kb, fonts_kb = first_load(context.new_page(), ours + path)
+    return Row(
+        f"page: first load of {path}",
+        f"{load_kb:.0f} KB + {fonts_kb:.0f} KB fonts, {requests} requests",
+        target=f"≤ {LOAD_KB_MAX} + {FONTS_KB_MAX} KB, ≤ {REQUESTS_MAX}",
+        is_met=load_kb <= LOAD_KB_MAX and fonts_kb <= FONTS_KB_MAX and requests <= REQUESTS_MAX,
+    )
+
+
 # --- click to paint ------------------------------------------------------------------------------
 
 
@@ -230,9 +263,13 @@ def _click_row(browser: Browser, ours: str, bare: str) -> Row:
 def _click_milliseconds(opened: Page, number: int) -> float:
     """Write a value that's new to the page, and return the milliseconds until it's painted."""
     value = f"v{number + 100}"
-    opened.get_by_label("Value", exact=True).fill(value)
+    field = opened.get_by_label("Value", exact=True)
+    if not field.is_visible():
+        opened.get_by_role("button", name="Options for writes").click()
+    field.fill(value)
+    field.press("Escape")
     opened.evaluate(EXPECT_PAINT, value)
-    opened.get_by_role("button", name="Write", exact=True).click()
+    opened.get_by_role("button", name=re.compile("^Write")).click()
     milliseconds: float = opened.evaluate("window.painted")
     opened.wait_for_timeout(60 + number * 7)  # Avoid running in step with the server's ticks.
     return milliseconds
@@ -325,10 +362,12 @@ def _seek_row(browser: Browser, ours: str) -> Row:
         opened.evaluate(WATCH_FRAMES)
         opened.get_by_label("speed").select_option("20")
         _command(opened, "load writes 20/s")
+        opened.get_by_role("button", name="Inspect").click()
         count = opened.locator("#count")
         while int(re.sub(r"\D", "", count.text_content() or "0") or 0) < SEEK_EVENTS:
             opened.wait_for_timeout(200)
         opened.get_by_role("button", name="Pause playback").click()
+        opened.get_by_role("button", name="Inspect").click()
         opened.wait_for_timeout(500)
         figures, bare_figures = opened.evaluate(SEEK, SEEKS)
     late, bare_late = percentile(figures, 95), percentile(bare_figures, 95)

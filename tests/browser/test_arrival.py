@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from playwright.sync_api import Browser, Page, Request
+from playwright.sync_api import Browser, Page
 
+from tests.bench.browser import first_load
 from tests.serving import Server
 
 
@@ -20,15 +21,10 @@ def test_a_page_loads_and_joins_its_room(page: Page, path: str) -> None:
 @pytest.mark.parametrize("path", ["/", "/play"])
 def test_first_load_is_small(page: Page, path: str) -> None:
     """The first load takes at most 20 requests, 110 KB and 70 KB of fonts, not counting the socket."""
-    page.clock.install(time=0)
-    page.clock.pause_at(1)  # Without timers, the page doesn't preload anything, which would count too.
-    loaded: list[Request] = []
-    page.on("requestfinished", lambda request: loaded.append(request))
-    page.goto(path, wait_until="networkidle")
-    sizes = [(each.resource_type == "font", sum(each.sizes().values())) for each in loaded]
-    assert len(loaded) <= 20, [each.url for each in loaded]
-    assert sum(size for is_font, size in sizes if not is_font) <= 110 * 1024
-    assert sum(size for is_font, size in sizes if is_font) <= 70 * 1024
+    requests, load_kb, fonts_kb = first_load(page, path)
+    assert requests <= 20
+    assert load_kb <= 110
+    assert 0 < fonts_kb <= 70
 
 
 def test_text_is_measured_in_the_shipped_typefaces(page: Page) -> None:
