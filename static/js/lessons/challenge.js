@@ -1,6 +1,6 @@
 // @ts-check
 /** A challenge's extras, compared with a lesson step: the command count, par, and this browser's best score. */
-import { byId, setText } from "../core/dom.js";
+import { block, byId, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { bestOf, load, score as remember, update } from "./progress.js";
 
@@ -9,6 +9,8 @@ export class Challenge {
   #isClaimed = false;
   /** Set once every reachable part of the goal has been reached. */
   #isTried = false;
+  /** The texts that the learner has been shown. @type {Map<Element, string | null>} */
+  #shown = new Map();
 
   /** @param {Page} page @param {HTMLElement} root */
   constructor(page, root) {
@@ -19,15 +21,16 @@ export class Challenge {
     this.quizzes = /** @type {HTMLElement[]} */ ([...root.querySelectorAll("[data-question]")]);
     this.runs = /** @type {HTMLElement[]} */ ([...root.querySelectorAll("[data-experiment]")]);
     byId("claim")?.addEventListener("click", () => this.#claim());
+    setText(byId("start-over"), byId("restore").textContent ?? "");
     document.addEventListener("lesson:changed", (event) =>
       this.draw(/** @type {CustomEvent<LessonState>} */ (event).detail),
     );
+    byId("restore").addEventListener("click", () => (this.#isClaimed = false));
     const { lesson } = page.store;
     if (lesson?.id === this.id) this.draw(lesson);
   }
 
   #claim() {
-    if (!this.#isTried) return this.page.say("Try it first: reach every other part of the goal.");
     this.#isClaimed = true;
     const { lesson } = this.page.store;
     if (lesson?.id === this.id) this.draw(lesson);
@@ -57,13 +60,27 @@ export class Challenge {
     const isKnown = done.length > 0;
     // An impossible goal always has one part left.
     this.#isTried ||= goal !== null && goal.held >= goal.of - 1;
-    byId("claim")?.setAttribute("aria-disabled", String(!this.#isTried));
+    if (par === null)
+      block(byId("claim"), this.#isTried ? "" : "Try it first: reach every other part of the goal.");
     this.#drawReasons(
       isKnown,
       par === null,
       Object.values(questions).some(({ answer }) => answer !== null),
     );
     for (const run of this.runs) run.hidden = !isKnown;
+    const isSolved = goal?.reached === true || (par === null && isKnown && this.#isClaimed);
+    this.root.toggleAttribute("data-reading", isSolved || this.#isClaimed);
+    this.#showNews(isSolved);
+  }
+
+  /** Bring the explanation into view once the goal is reached, and until then each new nudge or hint. @param {boolean} isSolved */
+  #showNews(isSolved) {
+    this.root.toggleAttribute("data-solved", isSolved);
+    const parts = this.root.querySelectorAll(isSolved ? ".explain" : ".hints li, .nudge, .task-note");
+    const shown = [...parts].filter((part) => part.checkVisibility());
+    const news = shown.find((part) => this.#shown.get(part) !== part.textContent);
+    this.#shown = new Map(shown.map((part) => [part, part.textContent]));
+    news?.scrollIntoView({ block: "nearest" });
   }
 
   /** Show the questions once the challenge is solved or, if the goal is impossible, once the learner says so. @param {boolean} isKnown @param {boolean} isImpossible @param {boolean} isAnswered */

@@ -1,45 +1,10 @@
 // @ts-check
-/** Hides the controls that a lesson step locks, and says so. The server refuses their commands too. */
-
-import { make } from "../core/dom.js";
-
-/** A control or group of controls, and its commands. It stays if at least one of them is available. @type {[string, string[]][]} */
-const CONTROLS = [
-  ['.group:has(> [data-setting="replication"])', ["set replication quorum"]],
-  ['.group:has(> [data-setting="failover"])', ["set failover manual"]],
-  ["#write-form", ["write x 1"]],
-  ["#reads", ["set reads B"]],
-  ["#read-form", ["read x"]],
-  ["#cas-form", ["cas x 1 2"]],
-  [".setting:has(#write-to)", ["write x 1", "cas x 1 2", "delete x"]],
-  [".row:has(> #delete)", ["delete x"]],
-  ["#operations details", ["write x 1", "cas x 1 2", "delete x"]],
-  ["#operations", ["write x 1", "read x"]],
-  [".group:has(> #load)", ["load stop"]],
-  [".group:has(> #sharding)", ["set shards 2", "set sharding range", "rebalance"]],
-  [".setting:has(#clock)", ["set clock 80 on A"]],
-  [".field:has(> #latency)", ["set latency 100ms"]],
-  [".field:has(> #loss)", ["loss all 5%"]],
-  ["#heal", ["heal"]],
-  [".group:has(#heal)", ["set latency 100ms", "loss all 5%", "heal"]],
-  ["#switches", ["set fencing off"]],
-  ["#read-rules", ["set session none"]],
-  [".group:has(> #switches)", ["set fencing off", "set session none"]],
-  [".group:has(> .row > #add-node)", ["add D"]],
-  [
-    "#inspector",
-    [
-      "kill A",
-      "pause A",
-      "partition A | B C",
-      "latency A B 1s",
-      "promote B",
-      "switchover B",
-      "remove B",
-      "set clock 80 on A",
-    ],
-  ],
-];
+/**
+ * Applies a step's limits to the controls: what it keeps for later is hidden, and what its task forbids is
+ * locked. The verbs, the setup row and the menus ask `page.offers` and `page.allows` themselves. In the drawer,
+ * a control or a group lists examples of what it sends in `data-commands`.
+ */
+import { block, byId, LOCKED } from "../core/dom.js";
 
 /** Return whether a step allows a command, by the same rule as the server. @param {LessonOffers | null} offers @param {string} text */
 export function isOffered(offers, text) {
@@ -53,19 +18,53 @@ export function isOffered(offers, text) {
   return !offers.lock.some(begins) && (offers.only === null || offers.only.some(begins));
 }
 
-/** Hide the controls that a step locks, and say so. @param {LessonOffers | null} offers */
-export function hideControls(offers) {
-  for (const [selector, commands] of CONTROLS) {
-    const isKept = !commands.some((text) => isOffered(offers, text));
-    for (const control of document.querySelectorAll(`.side ${selector}`))
-      control.toggleAttribute("data-kept", isKept);
+export class Limits {
+  /** The limits in force, to tell when they change. */
+  #applied = "[null,null]";
+
+  /** @param {Page} page @param {import("../panels/controls.js").Panel} controls */
+  constructor(page, controls) {
+    this.page = page;
+    this.controls = controls;
+    // The drawer's sections are filled when they're first opened.
+    new MutationObserver((changes) => {
+      if (changes.some(({ addedNodes }) => [...addedNodes].some((node) => node instanceof Element)))
+        this.#limitDrawer();
+    }).observe(byId("settings"), { childList: true, subtree: true });
   }
-  // A real system's settings are built later, once its preset has loaded.
-  document.body.toggleAttribute("data-settings-locked", !isOffered(offers, "set acks 1"));
-  const isBare = offers?.only?.length === 0;
-  document.body.toggleAttribute("data-bare", isBare); // The cluster takes over the controls' space.
-  const says = document.getElementById("kept-says") ?? make("p", { id: "kept-says", className: "hint" });
-  says.textContent = `This step needs no ${isBare ? "" : "other "}controls. Choose “Explore freely” to get all of them.`;
-  says.hidden = offers === null;
-  document.querySelector(".side")?.append(says);
+
+  /** @param {LessonState} lesson */
+  apply({ offers, rules }) {
+    const asked = JSON.stringify([offers, rules]);
+    if (asked === this.#applied) return;
+    this.#applied = asked;
+    this.page.offers = (text) => isOffered(offers, text);
+    this.page.allows = (text) => isOffered(rules, text);
+    document.body.toggleAttribute("data-bare", offers?.only?.length === 0);
+    const hasSettings = this.#limitDrawer() || offers?.only?.some((entry) => entry.startsWith("set "));
+    byId("more-settings").hidden = !hasSettings;
+    if (!hasSettings) void this.controls.showSettings(false);
+    this.controls.redraw();
+  }
+
+  /** Hide or lock the drawer's controls, and return whether any are left. */
+  #limitDrawer() {
+    const { offers, allows } = this.page;
+    const parts = [...byId("settings").querySelectorAll("[data-commands]")];
+    for (const part of parts) {
+      const commands = part.getAttribute("data-commands")?.split(";") ?? [];
+      part.toggleAttribute("data-kept", !commands.some(offers));
+      // A locked group says so once, for everything in it.
+      block(part, commands.some(allows) || part.parentElement?.closest("[data-locked]") ? "" : LOCKED);
+    }
+    for (const section of byId("settings").querySelectorAll("details"))
+      if (section.closest("[data-locked]")) section.open = false;
+    // Lists and sliders change without a click, which is all that `block` stops.
+    for (const field of byId("settings").querySelectorAll("select, input[type=range]")) {
+      const isLocked = field.parentElement?.closest("[data-locked]") !== null;
+      if (isLocked !== field.classList.contains("locked")) field.toggleAttribute("disabled", isLocked);
+      field.classList.toggle("locked", isLocked);
+    }
+    return parts.some((part) => !part.hasAttribute("data-kept"));
+  }
 }

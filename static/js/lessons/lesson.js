@@ -7,6 +7,7 @@ import { address } from "../core/connection.js";
 import { byId, isConfirmed, make, setText } from "../core/dom.js";
 import { Panel as Controls } from "../panels/controls.js";
 import { Caption, drawMeasured } from "./caption.js";
+import { Limits } from "./controls.js";
 import { followFilms, nameClients } from "./plain-mode.js";
 import { markAll, offerPointing, words } from "./marks.js";
 import { NEWER_VERSION, fromNewerVersion, learn, keyOf, stepRecord, update } from "./progress.js";
@@ -41,8 +42,6 @@ export class Panel {
   #step = "";
   /** The room's step while the one in the address is being opened. It must not flash up. @type {string | undefined} */
   #leftStep;
-  /** The step's available commands, as shown. */
-  #offers = "[null,null]";
   #isPlain = document.body.hasAttribute("data-plain");
   /** True in the projector view, where time only runs during playback. */
   isOnWall = new URLSearchParams(location.search).has("present");
@@ -51,6 +50,7 @@ export class Panel {
   constructor(page) {
     this.page = page;
     this.controls = new Controls(page);
+    this.limits = new Limits(page, this.controls);
     this.root = byId("lesson");
     this.id = this.root.dataset.lesson ?? "";
     this.rev = this.root.dataset.rev ?? "1";
@@ -80,10 +80,10 @@ export class Panel {
   /** Load the features that only some visits need. */
   async #addWays() {
     const asked = new URLSearchParams(location.search);
-    void import("./panes.js").then((module) => module.offerPanes());
     if (isFramed) void import("./framed.js").then((module) => module.tellParent(this.id));
     if (this.root.dataset.kind === "challenge")
       void import("./challenge.js").then((module) => new module.Challenge(this.page, this.root));
+    else void import("./panes.js").then((module) => module.offerPanes());
     for (const block of /** @type {NodeListOf<HTMLElement>} */ (this.root.querySelectorAll("[data-script]")))
       void BLOCK_SCRIPTS[block.dataset.script ?? ""]().then((module) =>
         module.start(block, this.id, this.page),
@@ -271,7 +271,7 @@ export class Panel {
     if (lesson.step !== this.#step) this.#showStep(lesson.step);
     this.#drawBar(lesson);
     this.#drawPlace(lesson);
-    void this.#drawOffers(lesson);
+    this.limits.apply(lesson);
     const { element } = this.current;
     /** @type {HTMLElement | null} */
     let fresh = null;
@@ -314,19 +314,6 @@ export class Panel {
     (await this.#theProof()).point(from, proved?.proof ?? null);
   }
 
-  /** Hide the controls that this step locks, and bring back those of the previous one. @param {LessonState} lesson */
-  async #drawOffers({ offers, rules }) {
-    const asked = JSON.stringify([offers, rules]);
-    if (asked === this.#offers) return;
-    this.#offers = asked;
-    const { hideControls, isOffered } = await import("./controls.js");
-    if (asked !== this.#offers) return;
-    this.page.offers = (text) => isOffered(offers, text);
-    this.page.allows = (text) => isOffered(rules, text);
-    hideControls(offers);
-    this.controls.redraw();
-  }
-
   /** Show explanations once their questions are answered. If one was skipped in an earlier step, link to it. @param {HTMLElement} element @param {LessonState} lesson */
   #drawExplains(element, { explains, questions }) {
     for (const each of element.querySelectorAll("[data-explain]")) {
@@ -356,8 +343,6 @@ export class Panel {
     for (const step of this.steps) step.hidden = step.dataset.step !== id;
     byId("lesson-body").scrollTop = 0;
     scrollTo(0, 0); // On a phone, it's the page that scrolls.
-    const value = /** @type {HTMLInputElement | null} */ (document.getElementById("value"));
-    if (value) value.value = value.defaultValue; // Each step starts counting values from its own default.
     history.replaceState(null, "", addressOf(id));
     document.dispatchEvent(new CustomEvent("lesson:step"));
     if (!isFirst && this.#follows) byId(`title-${id}`).focus({ preventScroll: true });

@@ -1,5 +1,5 @@
 // @ts-check
-/** Tabs for the lesson, the cluster and the controls, for screens too narrow to show them side by side. */
+/** Tabs for the lesson and the cluster, for screens too narrow to show them side by side. */
 
 import { makeButton } from "../core/dom.js";
 
@@ -21,15 +21,13 @@ export function offerPanes() {
     tab.addEventListener("keydown", (event) => {
       const by = KEYS[/** @type {keyof typeof KEYS} */ (event.key)];
       if (by === undefined) return;
-      const seen = tabs.filter((each) => each.offsetParent !== null);
-      const next = seen[(seen.indexOf(tab) + by + seen.length) % seen.length] ?? tabs[place];
+      const next = tabs[(place + by + tabs.length) % tabs.length];
       event.preventDefault();
       next.click();
       next.focus();
     });
   });
   show("lesson");
-  document.querySelector(".top nav [aria-current]")?.scrollIntoView({ block: "nearest", inline: "center" });
   document.addEventListener("lesson:step", () => show("lesson"));
   // Switch to the cluster when something starts playing.
   document.addEventListener("lesson:watch", () => {
