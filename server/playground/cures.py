@@ -13,11 +13,11 @@ from server.cluster.commands import CommandRefused, SetSetting
 from server.cluster.settings import SAFETY_SWITCHES
 from server.guarantees import Finding, Life
 from server.language import Wait, parse, print_command
-from server.narration.words import listed
+from server.narration.words import listed, opening
 from server.playground import sentences
 from server.playground.play import PlaygroundRun
 from server.playground.promises import OUTAGES, Candidate, candidates
-from server.playground.results import Result
+from server.playground.results import LOSSES, Result
 from server.run.branches import TimedCommand
 from server.run.comparison import AnyRun
 from server.run.replay import give
@@ -166,6 +166,8 @@ class _Trial(PlaygroundRun):
             is_after_write = not subject.is_mutation and operations[0].is_mutation
             missed = self._own(operations[0]) if is_after_write else None
             clause = sentences.instead(self.judges, subject, missed)
+        if self.result.kind in LOSSES and not self.judges.lost_count and subject is not None:
+            clause = f"nothing is lost. {opening(clause)}"
         says = self.system.wording.say(f"With {label}, {clause}.")
         last_us = self.commands[-1].at_us if self.commands else 0
         end_us = max(self.result.at_us, (subject and subject.returned_us) or 0, last_us)

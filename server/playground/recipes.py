@@ -59,6 +59,7 @@ class Variant:
     steps: tuple[Step, ...]
     setup: tuple[str, ...]
     settings: Mapping[str, Any] = field(default_factory=dict)
+    seed: int = 1
     ending: str = ""
     """For a result that no judge finds: its words. The last step's condition must prove them."""
 
@@ -70,7 +71,7 @@ class Variant:
     @cached_property
     def scenario(self) -> Scenario:
         """The cluster and its setup."""
-        fields = {"version": VERSION, "title": self.title, "system": self.system}
+        fields = {"version": VERSION, "title": self.title, "system": self.system, "seed": self.seed}
         return finish(building_scenario({**fields, "settings": self.settings, "script": list(self.setup)}))
 
 
@@ -96,7 +97,7 @@ def _load(path: Path) -> Recipe:
         system: Variant(
             name, file["title"], system, file["result"],
             tuple(Step(**file["steps"][step]) for step in row["steps"]), tuple(row["setup"]),
-            row.get("settings", {}), file.get("ending", ""),
+            row.get("settings", {}), row.get("seed", 1), file.get("ending", ""),
         )
         for row in file["variants"]
         for system in row["systems"]

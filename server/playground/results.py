@@ -16,8 +16,8 @@ KEPT_MAX = 50
 """How many earlier results can still be asked about."""
 
 _UNBROKEN = ("survived", "fresh", "rivals", "failed_over")
-_LOSSES = ("lost", "two_leaders")
-_PLAIN = (*_LOSSES, "stale")
+LOSSES = ("lost", "two_leaders")
+_PLAIN = (*LOSSES, "stale")
 """The results that have sentences of their own. The other judges often report the same thing again."""
 _OBSTACLES = frozenset({events.EntryAppended, events.NodeKilled, events.NodePaused, events.LinkCut})
 WATCHED = _OBSTACLES | {
@@ -57,7 +57,7 @@ class Result:
     def rank(self) -> int:
         """How much it matters, when two results come from the same deed."""
         if self.kind in _PLAIN:
-            return 4 if self.kind in _LOSSES else 3
+            return 4 if self.kind in LOSSES else 3
         return 1 if self.kind in OUTAGES else 2 if self.is_broken else 0
 
 
@@ -127,7 +127,7 @@ class Results:
 
     def _is_over(self, shown: Result, event: events.Event) -> bool:
         """Return whether a result has stopped being true."""
-        if shown.kind in _LOSSES:
+        if shown.kind in LOSSES:
             return shown.operations[-1].operation not in self.run.judges.lost
         if shown.kind == "rivals":
             return not any(map(self._rival, self.run.judges.cluster.shards))
@@ -140,7 +140,7 @@ class Results:
     def _is_news(self, result: Result) -> bool:
         """Return whether a result should replace the one that's shown."""
         shown = self.shown
-        if result.rank == 2 and shown and shown.kind in _LOSSES:
+        if result.rank == 2 and shown and shown.kind in LOSSES:
             return False
         if result.operations and not self.is_asked_for(result.operations[-1]):
             return self._is_news_from_load(result)
@@ -154,7 +154,7 @@ class Results:
 
     def _is_news_from_load(self, result: Result) -> bool:
         """Return the same for background load, which would otherwise repeat itself many times a second."""
-        is_loss, commands = result.kind in _LOSSES, len(self.run.commands)
+        is_loss, commands = result.kind in LOSSES, len(self.run.commands)
         kind = "outage" if result.kind in OUTAGES else result.kind
         if not is_loss and (self.run.state["traffic"] or {}).get("demand"):
             return False  # Under heavy load, the card is about the load.
@@ -230,7 +230,7 @@ class Results:
     def _started(self, event: events.Event, write: Life) -> Result | None:
         self._waiting[write.operation] = write
         cluster = self.run.judges.cluster
-        is_manual = cluster.settings["failover"] == "manual" and not cluster.settings["agents"]
+        is_manual = cluster.settings.get("failover") == "manual" and not cluster.settings.get("agents")
         if not is_manual or cluster.live_leader(cluster.shard(write.shard)) is not None:
             return None
         says = (
@@ -268,7 +268,7 @@ class Results:
         new = cluster.live_leader(cluster.shard(event.shard))
         if old is None or new is None:
             return None
-        if (new.node, old) not in cluster.cuts and cluster.settings["protocol"] != "primary":
+        if (new.node, old) not in cluster.cuts and cluster.settings.get("protocol") != "primary":
             return None  # It's about to hear.
         says = (
             f"{new.node} has taken over, but {old} doesn't know. Send a write to {old} and see what happens."
@@ -293,7 +293,10 @@ class Results:
         if read is None or judgement is None or write is None or write.confirmed is None:
             return None
         settings = judges.cluster.settings
-        is_ensured = settings["session"] != "none" or settings["leader-reads"] == "read-index-everywhere"
+        is_ensured = (
+            settings.get("session", "none") != "none"
+            or settings.get("leader-reads") == "read-index-everywhere"
+        )
         copy = write.confirmed.copies.get(judgement.node)
         if (
             is_ensured

@@ -27,7 +27,9 @@ export class Result {
     };
     this.again = makeButton("", again, { className: "button primary", id: "try-again" });
     this.copy = makeCopyButton("Copy link", () => this.#link);
-    byId("result-actions").append(this.again, makeButton("Replay", replay), this.copy);
+    const details = byId("result-details");
+    details.before(this.again, makeButton("Replay", replay), this.copy);
+    details.addEventListener("click", () => (details.ariaExpanded = String(details.ariaExpanded !== "true")));
   }
 
   change() {
@@ -37,7 +39,7 @@ export class Result {
       return;
     [this.#shown, this.#run] = [result, run];
     this.root.dataset.kind = result.kind;
-    this.root.classList.toggle("broken", result.is_broken);
+    byId("result-details").ariaExpanded = "false";
     setText(byId("result-title"), result.title);
     setText(byId("result-says"), result.says);
     for (const link of this.root.querySelectorAll("a")) link.hidden = link.dataset.lesson !== result.lesson;
@@ -55,6 +57,7 @@ export class Result {
     setText(byId("cure-says"), says);
     setText(this.again, label ?? "");
     this.again.hidden = !label;
+    byId("cure-says").classList.toggle("final", !label);
   }
 
   /** @param {ResultState} result */
