@@ -175,7 +175,7 @@ export class Diagram {
   async #loadPointer() {
     if (this.#pointer !== null) return;
     const { Pointer } = await import("./spots.js");
-    this.#pointer ??= new Pointer(this.glow, this.below);
+    this.#pointer ??= new Pointer(this.glow);
     this.#refresh();
   }
 

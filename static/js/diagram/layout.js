@@ -236,11 +236,12 @@ export function layOut(room, cast) {
     spare -= spent;
     return spent;
   };
-  // Spare height goes to a second line below the logs, to the drops, and to the captions below the clients.
+  // Spare height goes to the captions, to a second line below the logs, and to the links.
+  const strip = part === "all" && measures.isNarrow ? spend(40) : 0; // A phone has no room beside the clients.
   const secondLine = hasLog && !size.isBrief && spare >= LOG_LINE_HEIGHT ? spend(LOG_LINE_HEIGHT) : 0;
   log += secondLine;
   const drop = spend(16, 0.3);
-  const approach = part === "all" ? spend(measures.isNarrow ? 80 : 44, measures.isNarrow ? 1 : 0.5) : 0;
+  const approach = strip + (part === "all" ? spend(44, 0.5) : 0);
   const lowerDrop = lanes > 1 ? spend(14, 0.5) : 0;
 
   // What's left centres the picture. A part that isn't wanted lies outside the box.

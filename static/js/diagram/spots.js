@@ -64,13 +64,13 @@ export class Pointer {
   /** @type {(spot: Spot) => Box | null} */
   boxOf = () => null;
 
-  /** @param {Element} below a layer below all others, for the glow @param {Element} above a layer above them */
-  constructor(below, above) {
+  /** @param {Element} layer one below all others, so that the ring never covers a text */
+  constructor(layer) {
     // The ring has the colour of ink, so that it's seen on any background and without colours.
     this.lines = [
-      shape("rect", { class: "emphasis glow" }, below),
-      shape("rect", { class: "emphasis edge" }, above),
-      shape("rect", { class: "emphasis" }, above),
+      shape("rect", { class: "emphasis glow" }, layer),
+      shape("rect", { class: "emphasis edge" }, layer),
+      shape("rect", { class: "emphasis" }, layer),
     ];
   }
 

@@ -77,7 +77,7 @@ export function textWidth(text, font) {
   if (width === undefined) {
     if (widths.size > 4000) widths.clear();
     pen ??= document.createElement("canvas").getContext("2d");
-    if (pen) pen.font = font;
+    if (pen) Object.assign(pen, { font, textRendering: "geometricPrecision" });
     width = pen ? pen.measureText(text).width : text.length * 7;
     widths.set(key, width);
   }
