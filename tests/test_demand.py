@@ -13,7 +13,7 @@ from tests.test_shards import QUICK, played
 
 SECOND = 1_000_000
 SMALL = f"capacity: 40/s, queue: 10, {QUICK}"
-OVERLOAD = f"capacity: 50/s, queue: 20, keys: 300, {QUICK}"
+OVERLOAD = f"capacity: 50/s, queue: 20, keys: 300, {QUICK.replace('flush: 1', 'flush: 0')}"
 
 
 def measured(run: Run) -> dict[str, Any]:

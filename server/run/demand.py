@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
@@ -26,6 +26,10 @@ FAILED_SHARE = 0.02
 """A rate isn't reached if more than this share of it fails …"""
 DEVIATIONS = 4
 """… or if the answers fall short by this many standard deviations, so that chance doesn't explain it."""
+SMOOTHED_SAMPLES = 6
+"""The rate that's shown is an average of this many samples, because a busy leader answers in bursts."""
+SMOOTHED_SHARE = 0.15
+"""A sample that's this far from that average is shown as it is."""
 MANY_KEYS = 300
 HOT_PERCENT = 90
 
@@ -48,12 +52,14 @@ class Demand:
         self._loads: dict[tuple[str, str], StartLoad] = {}
         """The steady traffic that was last asked for, by client and kind."""
         self._changed_us = 0
-        self._is_settled = False
+        self._answered: deque[float] = deque(maxlen=SMOOTHED_SAMPLES)
+        """Answers a second in the newest samples; empty until the rates have settled."""
 
     def observe(self, event: events.Event) -> bool:
         """Take in an event. Return whether it's one of the `CHANGES`."""
         if type(event) in CHANGES:
-            self._changed_us, self._is_settled = event.at_us, False
+            self._changed_us = event.at_us
+            self._answered.clear()
             return True
         load = event.command if type(event) is events.CommandAccepted else None
         if isinstance(load, StartLoad) and load.burst_us is None:
@@ -78,6 +84,7 @@ class Demand:
         if sample is not None and not self._is_moving and self._has_settled(sample):
             share = top_count / (keys.total() or 1)
             measures = Measures(self._state, sample, offered, top_key, share, len(keys), add_shard, spread)
+            self._answered.append(measures.rate("answered"))
             served = self._served(measures)
             shortfall = None if served == offered else shortfall or explain(measures)
         demand: DemandState = {
@@ -105,8 +112,8 @@ class Demand:
         started = sum(each["started"] for each in kinds)
         ended = sum(each["answered"] + each["refused"] + each["unanswered"] for each in kinds)
         is_piling = started - ended > PILING_SHARE * started
-        self._is_settled |= sample["at_us"] >= self._changed_us + SETTLING_US + is_piling * AVERAGE_US
-        return self._is_settled
+        settled_us = self._changed_us + SETTLING_US + is_piling * AVERAGE_US
+        return bool(self._answered) or sample["at_us"] >= settled_us
 
     def _served(self, measures: Measures) -> float:
         """Return the requests a second that were answered, or all that were offered if that's as close as
@@ -119,7 +126,9 @@ class Demand:
         )
         if failed <= FAILED_SHARE * offered and answered >= offered - DEVIATIONS * variance**0.5:
             return offered
-        return answered if answered < offered else round(max(0, offered - failed), 1)
+        usual = sum(self._answered) / len(self._answered)
+        served = usual if abs(usual - answered) < SMOOTHED_SHARE * usual else answered
+        return round(served if served < offered else max(0, offered - failed), 1)
 
     def _sentence(self, asked: str, served: float | None, shortfall: Shortfall | None) -> str:
         if shortfall is not None:

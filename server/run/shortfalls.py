@@ -228,7 +228,7 @@ def _slow(measures: Measures) -> Shortfall | None:
     return Shortfall("slow", "links and disks are too slow for this rate.", remedy)
 
 
-_FAST = ("latency 1ms", "client-latency 1ms", "flush 1ms", "apply 0ms")
+_FAST = ("latency 1ms", "client-latency 1ms", "flush 0ms", "apply 0ms")
 _REFUSALS = {"too few in sync": "too few followers are in sync", "log full": "its log is full"}
 
 _CHECKS: tuple[Callable[[Measures], Shortfall | None], ...] = (

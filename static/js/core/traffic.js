@@ -8,7 +8,7 @@ export const KINDS = /** @type {const} */ (["write", "read"]);
 export const FAST = [
   "set latency 1ms",
   "set client-latency 1ms",
-  "set flush 1ms",
+  "set flush 0ms",
   "set apply 0ms",
   "set outstanding none",
 ];

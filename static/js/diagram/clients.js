@@ -123,7 +123,7 @@ export function tagAt(layout, client, tag) {
 // --- boxes ---------------------------------------------------------------------------------------
 
 /** @param {Element} layer @returns {ClientFigure} */
-function makeClient(layer) {
+export function makeClient(layer) {
   const root = shape("g", {}, layer);
   return {
     root,
@@ -134,8 +134,8 @@ function makeClient(layer) {
   };
 }
 
-/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Layout} layout */
-function drawClient(figure, id, state, layout) {
+/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow">} layout */
+export function drawClient(figure, id, state, layout) {
   const { x, y, width, height } = layout.clients[id];
   const { last, load } = state.clients[id];
   const operation = last === null ? undefined : state.operations[last];

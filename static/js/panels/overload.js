@@ -26,8 +26,10 @@ export class LoadCard {
   #run = -1;
   /** True from an offer that starts a new run until that run has traffic: its rows belong with the others. */
   #isContinued = false;
-  /** The remedy that tells a setup from the one before, if nothing else does. */
-  #applied = { setup: "", label: "" };
+  /** The remedy that was just pressed, until the run shows its effect. */
+  #remedy = "";
+  /** The present setup, and its row's name: the remedy that led to it, if that's all that has changed. */
+  #present = { setup: "", name: "" };
 
   /** @param {Page} page */
   constructor(page) {
@@ -39,7 +41,7 @@ export class LoadCard {
     this.root = make(
       "section",
       { className: "load-card" },
-      make("h2", {}, "How much gets through"),
+      make("h2", { tabIndex: -1 }, "How much gets through"),
       this.list,
       this.limit,
       make("div", { className: "offers" }, ...this.buttons.map(({ root }) => root), stop),
@@ -50,7 +52,9 @@ export class LoadCard {
   #take(offer) {
     const { whole } = this.page.store;
     this.#isContinued = offer.settings !== null;
-    if (whole !== null) this.#applied = { setup: describe(whole), label: offer.label };
+    this.#remedy = whole?.traffic?.demand?.offers.some(({ label }) => label === offer.label)
+      ? ""
+      : offer.label;
     void take(this.page, offer);
   }
 
@@ -60,7 +64,7 @@ export class LoadCard {
     if (!whole || !demand) return;
     if (run !== this.#run) {
       if (branches.length < 2 && !this.#isContinued) this.#rows.clear();
-      [this.#run, this.#isContinued, this.#applied] = [run, false, { setup: "", label: "" }];
+      [this.#run, this.#isContinued, this.#present] = [run, false, { setup: "", name: "" }];
     }
     this.#drawRows(describe(whole), demand);
     this.#drawOffers(demand, Number(whole.settings.shards));
@@ -68,8 +72,9 @@ export class LoadCard {
 
   /** @param {string} setup @param {DemandState} demand */
   #drawRows(setup, { offered, served }) {
-    if (setup !== this.#applied.setup) this.#applied = { setup: "", label: "" };
-    const name = this.#applied.label ? `After “${this.#applied.label}”` : setup;
+    if (setup !== this.#present.setup) this.#present = { setup, name: setup };
+    if (this.#remedy && served === null) [this.#present.name, this.#remedy] = [`After “${this.#remedy}”`, ""];
+    const { name } = this.#present;
     const row = this.#rows.get(name) ?? makeRow(name);
     this.#rows.set(name, row);
     for (const [other, { root, isMeasured }] of this.#rows) {

@@ -1,6 +1,7 @@
 // @ts-check
 /** Switches between the overview of all shards and the usual diagram of one. Loaded for the first run with shards. */
 import { byId, loadStyles, make, makeButton, setText } from "../core/dom.js";
+import { worded } from "../core/store.js";
 import { Overview } from "../diagram/shards/overview.js";
 import { rolesOf } from "../diagram/shards/words.js";
 
@@ -18,7 +19,7 @@ export class Shards {
   constructor(page) {
     this.page = page;
     this.overview = new Overview(byId("diagram"));
-    this.back = makeButton("← All shards", () => this.#close());
+    this.back = makeButton("", () => this.#close());
     this.choice = make("select", { "aria-label": "Shard" });
     this.choice.addEventListener("change", () => page.store.showShard(this.choice.selectedIndex));
     this.roles = make("span");
@@ -46,9 +47,10 @@ export class Shards {
     this.bar.hidden = showsAll || whole.shards.length < 2;
     setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);
     if (this.bar.hidden) return;
+    setText(this.back, worded("← All shards"));
     if (hadFocus) this.back.focus({ preventScroll: true });
     if (this.choice.length !== whole.shards.length)
-      this.choice.replaceChildren(...whole.shards.map((_, each) => new Option(`Shard ${each}`)));
+      this.choice.replaceChildren(...whole.shards.map((_, each) => new Option(worded(`Shard ${each}`))));
     if (this.choice.selectedIndex !== shard) this.choice.selectedIndex = shard;
     setText(this.roles, rolesOf(whole, shard));
   }

@@ -1,8 +1,9 @@
 // @ts-check
 /**
- * All shards in one picture: a column for each machine and a row for each shard. Every row is a leader and its
- * followers seen from afar, and the crown is the only thing that moves.
+ * All shards in one picture: the clients, a column for each machine, and a row for each shard. Every row is a
+ * leader and its followers seen from afar, and the crown is the only thing that moves.
  */
+import { drawClient, makeClient } from "../clients.js";
 import { CROWN, cross, isLimited } from "../nodes.js";
 import {
   clamp,
@@ -12,21 +13,31 @@ import {
   makeGrip,
   MONO,
   SANS,
+  scaleToFit,
   set,
   shape,
   show,
   textWidth,
   write,
 } from "../svg.js";
+import { clientsShown } from "../wording.js";
 import { drawLevel } from "../work.js";
 import { assignment, counted, isolated } from "../../core/phrases.js";
-import { operationWords } from "../../core/store.js";
+import { operationWords, worded } from "../../core/store.js";
 import { perSecond } from "../../core/traffic.js";
+import { Wires } from "./wires.js";
 import { headline, holdersOf, leadCount, rolesOf } from "./words.js";
 
 /** @typedef {ReturnType<typeof gridOf>} Grid */
 /** @typedef {ReturnType<typeof makeRow>} RowFigure */
 
+const HEADLINE_HEIGHT = 30;
+/** The clients' boxes, and their wires to the machines. */
+const CLIENTS_HEIGHT = 72;
+/** The headline, and the smallest machines with their words. */
+const HEAD_MIN = HEADLINE_HEIGHT + 80;
+/** The clients are left out if they'd make the picture smaller than this. */
+const SCALE_WITH_CLIENTS_MIN = 0.8;
 const ROW_MIN = 34;
 /** Where the page can't make room, such as above a question on a phone. */
 const ROW_SQUEEZED = 20;
@@ -45,11 +56,12 @@ export class Overview {
 
   /** @param {HTMLElement} host */
   constructor(host) {
-    this.host = host;
     this.root = shape("svg", { class: "overview" }, host);
-    this.headline = shape("text", { class: "headline", x: 14 }, this.root);
+    this.headline = shape("text", { class: "headline", x: 14, y: 18 }, this.root);
     this.ring = shape("rect", { class: "emphasis", rx: 10 }, this.root); // A request may reach across it.
-    const [machines, rows] = [shape("g", {}, this.root), shape("g", {}, this.root)];
+    const [wires, clients, machines, rows] = [0, 1, 2, 3].map(() => shape("g", {}, this.root));
+    this.wires = new Wires(wires);
+    this.clients = new Keyed(() => makeClient(clients));
     this.machines = new Keyed(() => makeMachine(machines));
     this.rows = new Keyed(() => makeRow(rows));
   }
@@ -57,15 +69,15 @@ export class Overview {
   /** @param {ClusterState} state all shards @param {{ width: number, height: number }} size @param {Spot | null} spot */
   draw(state, size, spot) {
     const grid = (this.#grid = gridOf(state, size));
-    const { width, height, zoom } = grid;
-    set(this.root, { width: width * zoom, height: height * zoom, viewBox: `0 0 ${width} ${height}` });
+    const { width, height } = grid;
+    set(this.root, { viewBox: `0 0 ${width} ${height}` });
     this.root.classList.toggle("narrow", grid.isNarrow);
-    for (const name of ["--least", "--needs"]) this.host.style.setProperty(name, `${grid.least}px`);
-    set(this.headline, {
-      class: state.resharding ? "headline" : "headline idle",
-      y: grid.centre - grid.radius - 18,
-    });
+    set(this.headline, { class: state.resharding ? "headline" : "headline idle" });
     write(this.headline, fit(headline(state), width - 28, `14px ${SANS}`));
+    this.clients.update(Object.keys(grid.clients), String, (figure, id) =>
+      drawClient(figure, id, state, grid),
+    );
+    this.wires.draw(state, grid);
     this.machines.update(Object.keys(state.nodes), String, (figure, node) =>
       drawMachine(figure, node, state, grid),
     );
@@ -105,18 +117,23 @@ export class Overview {
 /** @param {ClusterState} state @param {{ width: number, height: number }} size */
 function gridOf(state, size) {
   const [nodes, count] = [Object.keys(state.nodes), state.shards.length];
-  const zoom = clamp(1, Math.min(size.width / 860, size.height / (170 + 46 * count)), 1.8);
-  const width = size.width / zoom;
+  const clients = clientsShown(state);
+  const least = HEAD_MIN + ROW_SQUEEZED * count;
+  const hasClients = size.height >= SCALE_WITH_CLIENTS_MIN * (least + CLIENTS_HEIGHT);
+  const above = HEADLINE_HEIGHT + (hasClients ? CLIENTS_HEIGHT : 0);
+  const roomy = { width: 760, height: above + 130 + 46 * count };
+  const scale = scaleToFit(size, roomy, least + above - HEADLINE_HEIGHT);
+  const [width, room] = [size.width / scale, size.height / scale - above];
   const isNarrow = width < 640;
-  const left = isNarrow ? 104 : 250;
+  const left = isNarrow ? 108 : 240;
   const column = Math.min(190, (width - left - 6) / nodes.length);
-  const radius = clamp(12, 0.38 * column, clamp(20, (size.height / zoom - ROW_MIN * count) / 5, 36));
-  const spare = Math.max(0, size.height / zoom - 2 * radius - 90 - ROW_MAX * count);
-  const centre = 40 + radius + spare / 3;
-  const top = centre + radius + (column < WORDS_FROM ? 28 : 44);
-  const row = clamp(ROW_SQUEEZED, (size.height / zoom - top - 6) / count, ROW_MAX);
+  const radius = clamp(12, 0.38 * column, clamp(16, (room - ROW_MIN * count) / 4, 38));
+  const centre = above + radius;
+  const top = centre + radius + (column < WORDS_FROM ? 24 : 42);
+  const row = clamp(ROW_SQUEEZED, (room + above - top - 6) / count, ROW_MAX);
+  const step = Math.min(190, (width - 10) / clients.length);
+  const box = { y: HEADLINE_HEIGHT + 21, width: step - 10, height: 42 };
   return {
-    zoom,
     width,
     isNarrow,
     column,
@@ -125,7 +142,9 @@ function gridOf(state, size) {
     top,
     row,
     height: top + count * row + 6,
-    least: 140 + count * (isNarrow ? 42 : ROW_MIN),
+    clients: Object.fromEntries(
+      (hasClients ? clients : []).map((id, place) => [id, { ...box, x: 5 + (place + 0.5) * step }]),
+    ),
     /** True if a row has its bar below its name. */
     hasTwoLines: isNarrow && row >= ROW_MIN,
     dot: Math.min(14, 0.3 * Math.min(row, column)),
@@ -145,6 +164,7 @@ function makeMachine(layer) {
     writes: shape("path", { class: "level writes" }, root),
     reads: shape("path", { class: "level" }, root),
     cross: shape("path", { class: "cross" }, root),
+    crown: shape("path", { class: "crown", d: CROWN }, root),
     letter: shape("text", { class: "letter" }, root),
     leads: shape("text", { class: "leads" }, root),
     condition: shape("text", { class: "condition" }, root),
@@ -164,7 +184,7 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   const condition = node.state !== "up" ? node.state : side > 0 ? `side ${side}` : isWorking ? work : "";
   const leads = leadCount(state, name);
   set(figure.root, {
-    class: `host ${node.state}${isStrained ? " strained" : ""}`,
+    class: `host ${node.state}${leads > 0 ? " leading" : ""}${isWorking ? " limited" : ""}${isStrained ? " strained" : ""}`,
     transform: `translate(${x[name]},${centre})`,
   });
   set(figure.post, { d: `M0,${top - centre}V${height - centre - 6}` });
@@ -175,9 +195,14 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   set(figure.cross, { d: cross(0.68 * radius) });
   const letterSize = Math.max(14, 0.72 * radius);
   write(figure.letter, name);
-  set(figure.letter, { y: 0.36 * letterSize, "font-size": letterSize });
+  const hasCrown = leads > 0 && radius >= 20;
+  show(figure.crown, hasCrown);
+  set(figure.crown, { transform: `translate(0,${-0.3 * radius}) scale(${radius / 48})` });
+  set(figure.letter, { y: (hasCrown ? 0.62 : 0.36) * letterSize, "font-size": letterSize });
   write(figure.condition, fit(condition, column, `600 10px ${SANS}`));
   set(figure.condition, { y: radius + 18 });
+  const holds = node.replicas.slice(0, state.shards.length).some(Boolean);
+  const role = leads > 0 ? `leads ${counted(leads, "shard")}` : holds ? "follower" : "spare";
   const refusal = isWorking && hasRoom ? state.traffic?.refusals[name] : undefined;
   write(
     figure.leads,
@@ -185,10 +210,10 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
       ? `refuses ${perSecond(refusal.rate)}`
       : column < WORDS_FROM || node.state === "dead"
         ? ""
-        : `leads ${counted(leads, "shard")}`,
+        : worded(role, state),
   );
   set(figure.leads, { y: radius + (condition === "" ? 18 : 35) });
-  const label = [`Node ${name}`, condition, `leads ${counted(leads, "shard")}`].filter(Boolean).join(", ");
+  const label = worded([`Node ${name}`, condition, role].filter(Boolean).join(", "), state);
   set(figure.grip, { r: radius, "data-id": name, "aria-label": label });
 }
 
@@ -249,9 +274,9 @@ function drawRow(figure, shard, state, { x, top, row, width, dot, isNarrow, hasT
   set(figure.grip, {
     ...area,
     "data-id": shard,
-    "aria-label": `Shard ${shard}: ${rolesOf(state, shard)}${is_hot ? ", hot" : ""}`,
+    "aria-label": `${worded(`Shard ${shard}`, state)}: ${rolesOf(state, shard)}${is_hot ? ", hot" : ""}`,
   });
-  write(figure.name, `Shard ${shard}`);
+  write(figure.name, worded(`Shard ${shard}`, state));
   set(figure.name, { y: hasTwoLines ? -3 : first_key === null || isNarrow ? 4.5 : -1 });
   write(
     figure.range,
@@ -291,8 +316,8 @@ function drawBar(
   const field = hasLoad && resharding?.is_done !== false ? "rate" : "keys";
   const { [field]: amount, top_rate, arrived, is_hot } = shards[shard];
   const marked = field === "keys" ? Math.min(arrived, amount) : is_hot ? top_rate : 0;
-  const scale = (hasTwoLines ? 26 : isNarrow ? 0 : 56) / Math.max(10, ...shards.map((each) => each[field]));
-  const place = hasTwoLines ? { x: 14, y: 5, height: 8 } : { x: isNarrow ? 66 : 94, y: -7, height: 14 };
+  const scale = (hasTwoLines ? 26 : isNarrow ? 0 : 50) / Math.max(10, ...shards.map((each) => each[field]));
+  const place = hasTwoLines ? { x: 14, y: 5, height: 8 } : { x: isNarrow ? 74 : 100, y: -7, height: 14 };
   set(bar, { ...place, width: amount * scale });
   set(part, { ...place, width: marked * scale, class: `part ${field}` });
   const rate = `${perSecond(amount < 1 ? amount : Math.round(amount))}${is_hot ? (isNarrow ? " ▲" : " ▲ hot") : ""}`;
