@@ -16,7 +16,7 @@ def test_a_write_is_seen_on_every_log(quiet: Visitor) -> None:
     """A write appears in every node's log and store, and the client gets its OK."""
     quiet.write("k", "7")
     expect(quiet.client("1")).to_contain_text("k=7 …")
-    expect(quiet.page.get_by_label("Value", exact=True)).to_have_value("8")
+    expect(quiet.verb("write")).to_have_text("Write k=8")
     quiet.play()
     for node in NODES:
         cell = quiet.cell(node, "k=7")
@@ -34,8 +34,10 @@ def test_a_read_answers_with_what_was_written(quiet: Visitor) -> None:
     quiet.play()
     quiet.write("k", "7")
     expect(quiet.log("C")).to_contain_text("store k=7")
-    quiet.radio("Client", "Client 2").check()
-    quiet.page.get_by_label("Read from").select_option("C")
+    options = quiet.options("read")
+    options.get_by_label("Client", exact=True).select_option("2")
+    options.get_by_label("Read from").select_option("C")
+    expect(quiet.verb("read")).to_have_text("Read k from C as client 2")
     quiet.press("Read")
     expect(quiet.client("2")).to_contain_text("k is 7")
     told = quiet.events("Client 2 reads k = 7 from C")
@@ -47,11 +49,11 @@ def test_swap_and_delete(quiet: Visitor) -> None:
     quiet.play()
     quiet.write("k", "1")
     expect(quiet.log("A")).to_contain_text("store k=1")
-    quiet.page.get_by_text("More operations").click()
-    quiet.page.get_by_label("Expected value").fill("1")
-    quiet.page.get_by_label("New value").fill("2")
-    quiet.press("Swap")
+    quiet.options("write").get_by_label("Only if").fill("1")
+    expect(quiet.verb("write")).to_have_text("Write k=2 if 1")
+    quiet.press("Write")
     expect(quiet.log("C")).to_contain_text("store k=2")
+    quiet.options("write")
     quiet.press("Delete k")
     for node in NODES:
         expect(quiet.log(node)).not_to_contain_text("store")
@@ -61,7 +63,7 @@ def test_killing_the_leader_makes_another(quiet: Visitor) -> None:
     """Killing the leader triggers an election, and the old leader restarts as a follower."""
     page = quiet.page
     expect(quiet.node("A").locator(".crown")).to_be_visible()
-    quiet.press("Kill A")
+    quiet.do("kill")
     expect(quiet.node("A")).to_have_class(re.compile(r"\bdead\b"))
     expect(quiet.node("A").locator(".cross")).to_be_visible()
     expect(quiet.node("A")).to_contain_text("dead")
@@ -79,20 +81,20 @@ def test_killing_the_leader_makes_another(quiet: Visitor) -> None:
     )
     expect(told).to_have_count(1)
     quiet.go_at(QUICKLY)
-    page.keyboard.press("1")
-    expect(page.get_by_role("heading", name=re.compile("Node A"))).to_be_visible()
-    quiet.press("Restart")
+    quiet.press("Restart A")
     expect(quiet.node("A")).to_have_class(re.compile(r"\bfollower up\b"))
     expect(quiet.node("A").locator(".cross")).not_to_be_visible()
 
 
 def test_manual_failover_waits_for_a_person(quiet: Visitor) -> None:
     """With manual failover, the node that the user promotes becomes the leader."""
+    quiet.settings()
     quiet.radio("Failover", "Manual").check()
     expect(quiet.page.locator("#failover-hint")).to_contain_text("until you promote")
-    quiet.press("Kill A")
+    quiet.do("kill")
     quiet.page.keyboard.press("3")
     expect(quiet.page.locator("#inspector-title")).to_contain_text("Node C")
+    expect(quiet.verb("promote")).to_have_text("Promote B")
     quiet.press("Promote")
     quiet.play()
     expect(quiet.node("C").locator(".crown")).to_be_visible()
@@ -110,13 +112,14 @@ def test_manual_failover_waits_for_a_person(quiet: Visitor) -> None:
 )
 def test_choices_change_the_cluster(quiet: Visitor, group: str, name: str, setting: str, value: str) -> None:
     """A replication or failover mode chosen on the page survives a reload and can be changed back."""
-    hint = quiet.page.locator(f"#{setting}-hint")
+    hint = quiet.settings().locator(f"#{setting}-hint")
     before = hint.text_content() or ""
     first = quiet.page.locator(f"input[name={setting}]:checked").input_value()
     quiet.radio(group, name).check()
     expect(hint).not_to_have_text(before)
     assert quiet.state()["settings"][setting] == value
     expect(quiet.radio(group, name)).to_be_checked()
+    quiet.settings()
     quiet.page.locator(f"input[name={setting}][value={first}]").check()
     expect(hint).to_have_text(before)
 
@@ -155,13 +158,14 @@ def test_a_lost_write_is_red_and_explained(visitor: Visitor) -> None:
 def test_a_partition_has_two_sides(quiet: Visitor) -> None:
     """A partition shows which side has a majority, and disappears when it's healed."""
     quiet.say("set quorum-check off")
+    quiet.settings()
     quiet.press("Isolate")
     regions = quiet.page.locator(".region:visible")
     expect(regions).to_have_text([re.compile("side 1 · no majority"), re.compile("side 2 · majority")])
     quiet.play()
     expect(quiet.page.locator(".node.leader")).to_have_count(2)
     expect(quiet.node("A")).to_contain_text("Old leader")
-    quiet.press("Heal all")
+    quiet.do("heal")
     expect(regions).to_have_count(0)
     expect(quiet.page.locator(".node.leader")).to_have_count(1)
 
@@ -174,7 +178,7 @@ def test_a_link_can_be_cut_by_hand(quiet: Visitor) -> None:
     expect(link).to_have_attribute("aria-label", "Link A and B, cut")
     expect(link.locator(".slashes")).to_be_visible()
     expect(link).to_contain_text("cut")
-    quiet.press("Heal all")
+    quiet.do("heal")
     expect(link).to_have_attribute("aria-label", "Link A and B")
 
 
@@ -205,20 +209,48 @@ def test_a_message_can_be_dropped_on_its_way(quiet: Visitor) -> None:
     expect(quiet.button("Pause playback")).to_be_visible()
 
 
-def test_nodes_are_added_under_new_names(quiet: Visitor) -> None:
-    """New nodes never reuse a name, and the button disappears when no names are left."""
+def test_nodes_come_and_go_one_at_a_time(quiet: Visitor) -> None:
+    """Quick presses wait their turn, names aren't used twice, and the button says when none is left."""
+    for _ in range(3):
+        quiet.press("Add a node")
+    quiet.press("Remove a node")
+    expect(quiet.page.locator("#node-count")).to_have_text("5")
     quiet.play()
-    quiet.press("Add D")
-    expect(quiet.node("D")).to_be_visible()
-    expect(quiet.node("D")).to_contain_text("Follower")
-    quiet.page.keyboard.press("4")
-    quiet.press("Remove")
-    expect(quiet.node("D")).to_have_count(1)
-    expect(quiet.node("D")).not_to_be_visible()
-    expect(quiet.button("Add E")).to_be_visible()
+    expect(quiet.node("E")).to_contain_text("Follower")
+    quiet.press("Remove a node")
+    expect(quiet.node("E")).to_be_hidden()
+    quiet.press("Add a node")
+    expect(quiet.page.locator(".node:visible .letter")).to_have_text(list("ABCDF"))
+    expect(quiet.node("F")).to_contain_text("Follower")
     quiet.say("add I")
-    expect(quiet.node("I")).to_be_visible()
-    expect(quiet.page.locator("#add-node")).not_to_be_visible()
+    expect(quiet.button("Add a node")).to_be_disabled()
+    quiet.button("Add a node").click(force=True)
+    expect(quiet.page.locator("#reason")).to_contain_text("Start over")
+    expect(quiet.page.locator("#node-count")).to_have_text("6")
+
+
+def test_a_verb_that_cannot_work_says_why(quiet: Visitor) -> None:
+    """Kill needs a leader and Write needs a value. Several dead nodes share one Restart."""
+    quiet.do("kill")
+    expect(quiet.verb("kill")).to_be_disabled()
+    quiet.verb("kill").click(force=True)
+    expect(quiet.page.locator("#reason")).to_contain_text("no leader")
+    quiet.options("write").get_by_label("Value", exact=True).fill("")
+    expect(quiet.verb("write")).to_have_accessible_description("Type a value first.")
+    quiet.page.keyboard.press("Escape")
+    quiet.say("kill B")
+    quiet.do("restart")
+    quiet.page.get_by_role("menuitem", name="Restart all").click()
+    expect(quiet.page.locator(".node.dead")).to_have_count(0)
+    expect(quiet.verb("restart")).to_have_count(0)
+
+
+def test_write_counts_on_after_a_reload(quiet: Visitor) -> None:
+    """The next value comes from the run, so no value is written twice by accident."""
+    for value in (1, 2):
+        quiet.press(f"Write x={value}")
+    quiet.state()
+    expect(quiet.verb("write")).to_have_text("Write x=3")
 
 
 def test_k_kills_a_paused_leader(quiet: Visitor) -> None:

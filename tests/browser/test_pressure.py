@@ -62,7 +62,7 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
         first.end(signal.SIGKILL)
         banner = visitor.page.locator("#banner")
         expect(banner).to_contain_text("The server isn’t responding")
-        visitor.press("Kill A")
+        visitor.do("kill")
         expect(visitor.alert()).to_contain_text(["not connected to the server"])
         expect(visitor.events("k=7").first).to_be_visible()
         visitor.page.keyboard.press("?")
@@ -74,7 +74,7 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
             expect(visitor.page.locator("#time")).to_have_text(time)
             expect(visitor.button("Play")).to_be_visible()
             assert visitor.seed() == seed
-            visitor.press("Kill A")
+            visitor.do("kill")
             expect(visitor.node("A")).to_have_class(re.compile(r"\bdead\b"))
             visitor.hold()
             context.close()

@@ -14,6 +14,7 @@ export default await Promise.all([
   import("../panels/menus.js"),
   import("../panels/palette.js"),
   import("../panels/provenance.js"),
+  import("../panels/settings.js"),
   import("../panels/snapshot.js"),
   import("../panels/switches.js"),
   import("../panels/table.js"),

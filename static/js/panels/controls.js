@@ -30,10 +30,13 @@ export class Panel {
         void this.#set(`set ${target.name} ${target.value}`);
     });
     this.#offerDrawer();
-    document.getElementById("system")?.addEventListener("click", async () => {
-      const { chooseSystem } = await import("../systems/skin/menu.js");
-      await chooseSystem(page, byId("system"));
-    });
+    document
+      .getElementById("system")
+      ?.addEventListener("click", () =>
+        page.need(import("../systems/skin/menu.js"), ({ chooseSystem }) =>
+          chooseSystem(page, byId("system")),
+        ),
+      );
   }
 
   #offerDrawer() {
@@ -129,6 +132,3 @@ function drawChoices(page, { settings }) {
     group.hidden = radios.every((radio) => radio.hasAttribute("data-kept"));
   }
 }
-
-export { fill, READ_ROUTES } from "./fields.js";
-export { LOAD_KEY } from "./load-level.js";

@@ -1,7 +1,7 @@
 // @ts-check
 /** The number of nodes. A cluster changes by one node at a time, so quick presses wait their turn. */
 import { byId, setText } from "../core/dom.js";
-import { skinOf, worded } from "../core/store.js";
+import { CALM, skinOf, worded } from "../core/store.js";
 import { offer } from "./fields.js";
 
 const NODES_MIN = 2;
@@ -23,11 +23,21 @@ export class NodeCount {
   /** @param {1 | -1} change */
   #press(change) {
     const { page } = this;
+    const state = /** @type {ClusterState} */ (page.store.whole);
+    if (isFixed(state)) return void this.#restart(state, change);
     this.#due += change;
-    const waitsFor = changing(/** @type {ClusterState} */ (page.store.whole));
+    const waitsFor = changing(state);
     if (waitsFor && this.#due !== 0)
       page.say(worded(`Nodes come and go one at a time. The next one waits for ${waitsFor}.`));
     this.draw();
+  }
+
+  /** @param {ClusterState} state @param {1 | -1} change */
+  async #restart(state, change) {
+    const { page } = this;
+    const nodes = Object.keys(state.nodes).length + change;
+    if (await page.restart({ scenario: CALM, settings: { ...page.store.start.settings, nodes } }))
+      page.say(`This is a new cluster: resizing a running one isn’t modelled for ${state.run.title}.`);
   }
 
   /** @param {string} command */
@@ -51,24 +61,21 @@ export class NodeCount {
     const [add, remove] = [`add ${state.next_node ?? LAST_NODE}`, `remove ${last}`];
     const count = staying.length + this.#due;
     const namesLeft = state.next_node ? LAST_NODE.charCodeAt(0) - state.next_node.charCodeAt(0) + 1 : 0;
-    const fixed = skinOf(state)?.fetches
-      ? `Changing the number of nodes isn’t modelled for ${state.run.title}.`
-      : "";
     const full =
       namesLeft > this.#due ? "" : `The names A to ${LAST_NODE} are all used. Start over to free them.`;
-    offer(page, byId("add-node"), add, worded(fixed) || full);
-    offer(
-      page,
-      byId("remove-node"),
-      remove,
-      worded(fixed || (count > NODES_MIN ? "" : "A cluster needs two nodes.")),
-    );
-    byId("node-stepper").hidden = !page.offers(add) && !page.offers(remove);
+    offer(page, byId("add-node"), add, full);
+    offer(page, byId("remove-node"), remove, count > NODES_MIN ? "" : worded("A cluster needs two nodes."));
+    // A new cluster would end a lesson.
+    const isOffered = (page.offers(add) || page.offers(remove)) && !(isFixed(state) && page.store.lesson);
+    byId("node-stepper").hidden = !isOffered;
     setText(byId("nodes-title"), worded("Nodes"));
     setText(byId("node-count"), String(count));
     if (this.#due !== 0 && !changing(state)) void this.#send(this.#due > 0 ? add : remove);
   }
 }
+
+/** Return whether a running cluster keeps its nodes. @param {ClusterState} state */
+const isFixed = (state) => skinOf(state)?.fetches ?? false;
 
 /** @param {ClusterState} state @param {string} node */
 const isLeaving = (state, node) => state.nodes[node].replicas.some((replica) => replica?.leaving);

@@ -1,10 +1,10 @@
 // @ts-check
 /** The drawer behind *More settings*. Every control sends a command, and shows what the run then has. */
 import { byId, setText } from "../core/dom.js";
-import { duration, majority } from "../core/store.js";
+import { CALM, duration, majority } from "../core/store.js";
 import { fill, list, onChange } from "./fields.js";
-import { showNode } from "./inspector.js";
 import { loadCommands, showLoadLevel } from "./load-level.js";
+import { showNode } from "./selected-node.js";
 
 const LATENCIES_US = [20_000, 100_000, 300_000, 600_000, 1_500_000];
 /** For a run in real time: within a data centre, between zones, across a continent, between two, and worse. */
@@ -28,7 +28,7 @@ export class Settings {
     });
     document.getElementById("reset")?.addEventListener("click", () => {
       const { scenario, seed, settings } = store.start;
-      void page.restart(scenario ? { scenario } : { seed, settings });
+      void page.restart(scenario && scenario !== CALM ? { scenario } : { scenario, seed, settings });
     });
     whenOpened("load-more", async () => (await import("./load.js")).showLoad(page));
     whenOpened("sharding", async () => (await import("./sharding.js")).showSharding(page));

@@ -1,7 +1,7 @@
 // @ts-check
 /** The verbs that break a cluster, and those that repair it. */
 import { byId, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
-import { lastIndex, replicaOf, skinOf, worded } from "../core/store.js";
+import { lastIndex, ofShard, replicaOf, skinOf, worded } from "../core/store.js";
 import { offer } from "./fields.js";
 
 /** The node actions that become verbs when a node needs them, with their `data-verb`. */
@@ -67,7 +67,7 @@ export class Verbs {
   #drawRepairs(state) {
     const { page } = this;
     const host = byId("repairs");
-    this.#repairs = [...promotions(page, state), ...repairs(page, state)];
+    this.#repairs = [...firstPromotion(page, state), ...repairs(page, state)];
     const labels = this.#repairs.map(({ label }) => label).join();
     if (host.dataset.for !== labels) {
       host.dataset.for = labels;
@@ -94,8 +94,8 @@ function leadersOf({ store }) {
   return [...new Set(leaders.filter((node) => node !== null))].sort();
 }
 
-/** Return a promotion if only a person can give the cluster a working leader. @param {Page} page @param {ClusterState} state @returns {Repair[]} */
-export function promotions(page, state) {
+/** Return a promotion if only a person can give the cluster a working leader. @param {Page} page @param {ClusterState} state one shard @param {number} shard @returns {Repair[]} */
+export function promotions(page, state, shard = page.store.shard) {
   if (state.settings.failover !== "manual" || state.others.length > 0) return [];
   const [leader] = state.leaders;
   const sideOf = (/** @type {string} */ node) => state.groups?.findIndex((group) => group.includes(node));
@@ -105,8 +105,9 @@ export function promotions(page, state) {
     .filter((node) => state.nodes[node].state === "up" && replicaOf(state, node).role !== "leader")
     .filter(isLeaderless)
     .sort((a, b) => lastIndex(replicaOf(state, b)) - lastIndex(replicaOf(state, a)));
-  if (best === undefined) return [];
-  const { shard } = page.store;
+  // A leader that still has most of the nodes needs no replacement.
+  const isKept = leader !== null && state.nodes[leader].state === "up";
+  if (best === undefined || (isKept && 2 * (others.length + 1) < Object.keys(state.nodes).length)) return [];
   // A real system's replicas don't find the new leader by themselves.
   const followers = skinOf(state) ? others.filter((node) => sideOf(node) === sideOf(best)) : [];
   return [
@@ -120,6 +121,13 @@ export function promotions(page, state) {
       ],
     },
   ];
+}
+
+/** Return the promotion for the shard that's shown, or in the overview for the first that needs one. @param {Page} page @param {ClusterState} state */
+function firstPromotion(page, state) {
+  const { whole, showsAll } = page.store;
+  if (!showsAll || whole === null) return promotions(page, state);
+  return whole.shards.flatMap((_, shard) => promotions(page, ofShard(whole, shard), shard)).slice(0, 1);
 }
 
 /** Return one verb for each kind of repair. If several nodes need it, it opens a menu. @param {Page} page @param {ClusterState} state @returns {Repair[]} */

@@ -2,6 +2,7 @@
 /** A real system's settings by their real names, and the configuration files that they amount to. */
 import { makeCopyButton } from "../../core/clipboard.js";
 import { block, byId, LOCKED, make, setText } from "../../core/dom.js";
+import { CALM } from "../../core/store.js";
 
 /** How many parameters stand in the setup row. A preset lists the most important ones first. */
 const MAIN_COUNT = 2;
@@ -66,7 +67,8 @@ export class Parameters {
     const kept = Object.entries(settings).filter(
       ([other]) => !this.fields.some(({ parameter }) => parameter.name === other && parameter.needs === name),
     );
-    if (is_fixed) await page.restart({ seed, settings: { ...Object.fromEntries(kept), [name]: value } });
+    if (is_fixed)
+      await page.restart({ scenario: CALM, seed, settings: { ...Object.fromEntries(kept), [name]: value } });
     else await page.send(`set ${name} ${/^\w+$/.test(value) ? value : `"${value}"`}${where}`);
     // After a refusal, the field returns to the value that's in force.
     for (const field of this.fields) if (field.parameter.name === name) field.value = null;
