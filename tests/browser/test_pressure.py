@@ -55,7 +55,7 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
         until(visitor.page, lambda: visitor.page.evaluate(IS_AT_REST))
         # The page pauses at once; the answer to a step shows that the server has paused too.
         count = visitor.page.locator("#count").text_content() or ""
-        visitor.press("Step")
+        visitor.tool("Step")
         expect(visitor.page.locator("#count")).not_to_have_text(count)
         visitor.see()
         seed, time = visitor.seed(), visitor.page.locator("#time").text_content() or ""

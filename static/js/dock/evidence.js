@@ -35,15 +35,13 @@ export class PromisesTab {
   }
 
   /** Show the evidence against a promise, or against the gravest broken one. @param {string} [promise] */
-  enter(promise = "") {
+  enter(promise = this.#wanted) {
     this.#wanted = promise;
     this.#draw();
     this.#evidence?.element.parentElement?.scrollIntoView({ block: "nearest" });
   }
 
   leave() {
-    this.#evidence?.element.remove();
-    this.#evidence = null;
     light(null, []);
   }
 
@@ -58,6 +56,8 @@ export class PromisesTab {
       this.list.replaceChildren(...rows);
     if (this.#evidence?.promise !== shown || this.#evidence?.run !== this.page.store.run) {
       this.leave();
+      this.#evidence?.element.remove();
+      this.#evidence = null;
       if (shown === undefined) return;
       this.#evidence = new Evidence(this.page, shown);
       rows[keys.indexOf(shown)].append(this.#evidence.element);
@@ -120,11 +120,11 @@ class Evidence {
     const findings = this.#findings;
     const operations = findings[this.#chosen]?.operations ?? [];
     const signature = JSON.stringify([findings, this.#chosen, operations.map((id) => this.#operation(id))]);
+    light(this.page.store.state, operations);
     if (signature === this.#drawn) return;
     this.#drawn = signature;
     this.#drawFindings(findings);
     this.#drawStory(operations);
-    light(this.page.store.state, operations);
   }
 
   /** @param {Finding[]} findings */
