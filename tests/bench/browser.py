@@ -222,6 +222,7 @@ def first_load(fresh: Page, address: str) -> tuple[int, float, float]:
     loaded: list[Request] = []
     fresh.on("requestfinished", lambda request: loaded.append(request))
     fresh.goto(address, wait_until="networkidle")
+    fresh.locator("#diagram").wait_for()  # An error page would be small too.
     sizes = {request: sum(request.sizes().values()) / 1024 for request in loaded}
     fonts_kb = sum(size for request, size in sizes.items() if request.resource_type == "font")
     return len(sizes), sum(sizes.values()) - fonts_kb, fonts_kb
