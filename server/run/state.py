@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable
+from itertools import permutations
 from typing import Any, NamedTuple
 
 from server.cluster import commands, events
@@ -343,7 +344,10 @@ class Picture:
 
     def _on_link_healed(self, event: events.LinkHealed) -> None:
         self._on_link(event.source, event.target, cut=False)
-        if self.state["groups"] is not None and not any(link["cut"] for link in self.state["links"].values()):
+        groups, links = self.state["groups"] or [], self.state["links"]
+        across = {f"{a}>{b}" for one, other in permutations(groups, 2) for a in one for b in other}
+        is_whole = not any(links[name]["cut"] for name in across & links.keys())
+        if is_whole and f"{event.source}>{event.target}" in across:
             self._set(["groups"], None)
 
     def _on_link_changed(self, event: events.LinkChanged) -> None:

@@ -16,6 +16,7 @@ import { clientsShown } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./layout.js").LogStyle} LogStyle */
+/** @typedef {{ of(state: ClusterState): ClusterState, choose(target: Target): unknown }} Preview */
 /** @typedef {{ root: SVGElement, ring: SVGElement, node: string, replica: Replica | null, left: string }} RingFigure */
 /** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} RegionFigure */
 
@@ -36,6 +37,8 @@ export class Diagram {
   #cast = "";
   #isStale = true;
   #isExcerpt = false;
+  /** @type {Preview | null} */
+  #preview = null;
   /** The caption shown. @type {MomentState | null} */
   hop = null;
   /** @type {((state: ClusterState, layout: Layout, timeUs: number) => void) | null} */
@@ -112,9 +115,11 @@ export class Diagram {
     stillness.addEventListener("change", () => this.#refresh());
     const choose = (/** @type {Event} */ event, /** @type {Point | null} */ point) => {
       const found = event.target instanceof Element ? event.target.closest("[data-kind]") : null;
-      const element = found?.querySelector(".grip") ?? found;
+      const element = found?.querySelector(".grip, .link") ?? found;
       if (element === null) return;
       event.preventDefault();
+      if (this.#preview) return void this.#preview.choose(targetOf(element));
+      element.dispatchEvent(new Event("chosen", { bubbles: true }));
       const box = element.getBoundingClientRect();
       listener.choose(
         targetOf(element),
@@ -138,6 +143,17 @@ export class Diagram {
   #focusNode(node) {
     const element = this.nodes.element(node);
     if (element instanceof SVGElement) element.focus({ preventScroll: true });
+  }
+
+  /** Where everything was last drawn. */
+  get layout() {
+    return this.#layout;
+  }
+
+  /** Show the network as it would be, and hand clicks to whoever is choosing; null ends that. @param {Preview | null} preview */
+  preview(preview) {
+    this.#preview = preview;
+    this.#refresh();
   }
 
   get #hasRoom() {
@@ -191,7 +207,7 @@ export class Diagram {
     this.drawShardsGauge?.(state);
     if (!this.#hasRoom || (state === this.#state && !this.#isStale)) return;
     [this.#state, this.#isStale] = [state, false];
-    this.#overview?.draw(state, this.#size, this.#emphasised);
+    this.#overview?.draw(this.#preview?.of(state) ?? state, this.#size, this.#emphasised);
     this.host.dispatchEvent(new Event("drawn"));
   }
 
@@ -241,22 +257,23 @@ export class Diagram {
 
   /** @param {ClusterState} state @param {string | null} selected */
   #drawState(state, selected) {
-    const layout = this.#layoutFor(state);
+    const network = this.#preview?.of(state) ?? state;
+    const layout = this.#layoutFor(network);
     this.#state = state;
     this.#selected = selected;
     this.#isStale = false;
     this.regions.update(
-      regionsOf(state, layout),
+      regionsOf(network, layout),
       (region) => region.key,
       (figure, region) => drawRegion(figure, region),
     );
-    this.clients.draw(state, layout);
-    this.byRoads.draw(state, layout);
-    this.lanes.draw(state, layout);
+    this.clients.draw(network, layout);
+    this.byRoads.draw(network, layout);
+    this.lanes.draw(network, layout);
     this.nodes.draw(state, layout, selected);
     this.logs.draw(state, layout, this.#emphasised);
     this.host.classList.toggle("skinned", skinOf(state) !== undefined);
-    this.#extras?.actors.draw(state, layout);
+    this.#extras?.actors.draw(network, layout);
     this.#extras?.positions.draw(state, layout, this.logs);
     this.rings.update(
       Object.keys(state.nodes).filter((node) => hasRing(state, node)),
@@ -264,7 +281,10 @@ export class Diagram {
       (figure, node) => {
         figure.replica = replicaOf(state, node);
         figure.left = "";
-        set(figure.root, { transform: `translate(${layout.nodes[node].x},${layout.nodes[node].y})` });
+        set(figure.root, {
+          "data-ring": node,
+          transform: `translate(${layout.nodes[node].x},${layout.nodes[node].y})`,
+        });
         set(figure.ring, { r: layout.radius + 5.5 });
       },
     );

@@ -1,39 +1,177 @@
 // @ts-check
 /**
- * The legend explains the marks on the diagram, each one from its first appearance. Most marks come and go
- * within a moment, so an explanation stays a little longer than its mark.
+ * Explains the diagram one thing at a time: a mark when it first appears, whatever is pointed at or focused,
+ * and in the playground that nodes and wires can be clicked.
  */
-import { setText } from "../core/dom.js";
-import { worded } from "../core/store.js";
+import { loadStyles, make } from "../core/dom.js";
+import { hubAt, hubWidth, laneY } from "./layout.js";
+import { speakersOf } from "./lanes.js";
+import { isDrawn, MARKS, meaningsOf } from "./marks.js";
 
-/** How long an explanation stays, in virtual time. */
-const STAYS_US = 10_000_000;
+await loadStyles(new URL("../../css/legend.css", import.meta.url));
 
-/** Keep a legend up to date. @param {HTMLElement} legend its items name their marks as CSS selectors @param {Page} page */
-export function explainMarks(legend, { diagram, store }) {
-  const items = /** @type {HTMLElement[]} */ ([...legend.children]);
-  /** @type {Map<HTMLElement, number>} when each mark was last on the diagram */
-  const seenUs = new Map();
-  const texts = items.map(({ lastChild }) => lastChild?.textContent ?? "");
-  let system = "";
-  const update = () => {
-    const { title = "" } = store.state?.run ?? {};
-    if (title !== system && diagram.host.matches(".skinned") === (title !== "")) {
-      system = title;
-      seenUs.clear();
-      items.forEach(
-        ({ lastChild }, place) => lastChild instanceof Text && (lastChild.data = worded(texts[place])),
-      );
-      setText(legend.querySelector("#imitated b"), `Behaves like ${title}`);
+/** How long an explanation stays, and how long it is until the next one. */
+const SHOWN_MS = 5000;
+const PAUSE_MS = 10_000;
+/** How long the picture has to be without a caption first. */
+const QUIET_MS = 1200;
+const STORED_AS = "marks-explained";
+/** Stored among the explained marks once a node or a wire has been clicked. */
+const HINT = "hint";
+/** The figures that carry marks. */
+const FIGURES = ".cell, .link, .node, .message, .flow, .tray";
+
+/** Explain the marks of a page's diagram. @param {HTMLElement} tip @param {Page} page */
+export function explainMarks(tip, page) {
+  const legend = new Legend(tip, page);
+  if (document.body.dataset.page === "play" && !legend.known.has(HINT))
+    offerHint(page, () => legend.learn(HINT));
+}
+
+class Legend {
+  /** The marks that this browser has had explained. @type {Set<string>} */
+  known = new Set();
+  /** The mark that the tip stands by, and the selector that it must keep matching. @type {{ element: Element, selector: string } | null} */
+  #subject = null;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer;
+
+  /** @param {HTMLElement} tip @param {Page} page */
+  constructor(tip, page) {
+    this.tip = tip;
+    this.page = page;
+    try {
+      this.known = new Set(localStorage.getItem(STORED_AS)?.split(","));
+    } catch {
+      // Without storage, each visit explains the marks again.
     }
-    for (const item of items) {
-      // Figures that aren't needed are kept for reuse, without being shown.
-      const mark = `${item.dataset.mark}:not([display="none"], [display="none"] *)`;
-      if (diagram.host.querySelector(mark) !== null) seenUs.set(item, store.shownUs);
-      const agoUs = store.shownUs - (seenUs.get(item) ?? -Infinity);
-      item.hidden = agoUs < 0 || agoUs > STAYS_US;
+    const { host } = page.diagram;
+    host.addEventListener("pointerover", ({ target }) => this.#point(target, false));
+    host.addEventListener("focusin", ({ target }) => this.#point(target, true));
+    for (const kind of ["pointerleave", "focusout", "click"]) host.addEventListener(kind, () => this.#hide());
+    addEventListener("keydown", ({ key }) => key === "Escape" && this.#hide());
+    host.addEventListener("drawn", () => this.#follow());
+    // The first picture has enough to take in: begin once the person has done something.
+    document.addEventListener("page:act", () => this.#wait(QUIET_MS));
+  }
+
+  /** @param {string} mark */
+  learn(mark) {
+    this.known.add(mark);
+    try {
+      localStorage.setItem(STORED_AS, [...this.known].join());
+    } catch {
+      // It's still remembered until the page closes.
     }
+  }
+
+  /** Hide the tip, and look for a new mark later. @param {number} ms */
+  #wait(ms) {
+    this.#hide();
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#introduce(), ms);
+  }
+
+  #introduce() {
+    const { host, hop } = this.page.diagram;
+    if (hop !== null || this.#subject || document.querySelector(":popover-open, .provenance:not([hidden])"))
+      return this.#wait(QUIET_MS);
+    for (const [selector, words] of MARKS) {
+      if (this.known.has(selector) || selector.startsWith(".message")) continue; // A tip can't follow a message.
+      const element = [...host.querySelectorAll(selector)].findLast(isDrawn);
+      if (!element) continue;
+      this.#show(element, selector, [words]);
+      if (!this.tip.checkVisibility()) return this.#hide(); // This page explains its own marks.
+      this.learn(selector);
+      this.#timer = setTimeout(() => this.#wait(PAUSE_MS), SHOWN_MS);
+      return;
+    }
+    this.#timer = setTimeout(() => this.#introduce(), QUIET_MS);
+  }
+
+  /** @param {EventTarget | null} target @param {boolean} isFocus */
+  #point(target, isFocus) {
+    if (!(target instanceof Element) || (isFocus && !target.matches(":focus-visible"))) return;
+    const figure = target.closest(FIGURES);
+    // An operation has a card of its own, which also explains its marks.
+    if (!figure || this.page.store.state?.operations[figure.getAttribute("data-operation") ?? ""])
+      return this.#hide();
+    // The keyboard reaches neither logs nor rings, so a node speaks for its own.
+    const id = figure.getAttribute("data-id");
+    const own = figure.matches(".node") ? `[data-ring="${id}"]${isFocus ? `, [data-log="${id}"]` : ""}` : "";
+    const lines = meaningsOf([figure, ...(own ? this.page.diagram.host.querySelectorAll(own) : [])]);
+    if (lines.length === 0) return this.#hide();
+    this.#show(figure, `[class="${figure.getAttribute("class")}"]`, lines);
+  }
+
+  /** @param {Element} element @param {string} selector @param {string[]} lines */
+  #show(element, selector, lines) {
+    this.#subject = { element, selector };
+    this.tip.replaceChildren(...lines.map((line) => make("p", {}, line)));
+    this.tip.hidden = false;
+    this.#place(element);
+  }
+
+  #hide() {
+    this.#subject = null;
+    this.tip.hidden = true;
+  }
+
+  /** Stay with the mark, but give way to a caption, and never explain a mark that has gone. */
+  #follow() {
+    if (this.#subject === null) return;
+    const { element, selector } = this.#subject;
+    const isThere = element.matches(selector) && isDrawn(element);
+    if (isThere && this.page.diagram.hop === null) this.#place(element);
+    else this.#hide();
+  }
+
+  /** Stand below the mark, or above it where the picture ends. @param {Element} element */
+  #place(element) {
+    const mark = (element.closest(".cell") ?? element).getBoundingClientRect();
+    const frame = this.page.diagram.host.getBoundingClientRect();
+    const { offsetWidth: width, offsetHeight: height, style } = this.tip;
+    const centre = mark.left + mark.width / 2;
+    const left = Math.max(frame.left + 4, Math.min(centre - width / 2, frame.right - width - 4));
+    const isAbove = element.closest(".link") !== null || mark.bottom + height + 8 > frame.bottom;
+    this.tip.classList.toggle("above", isAbove);
+    style.left = `${left}px`;
+    style.top = `${isAbove ? mark.top - height - 8 : mark.bottom + 8}px`;
+    style.setProperty("--tail", `${centre - left}px`);
+  }
+}
+
+/** Say that nodes and wires can be clicked, until one has been. @param {Page} page @param {() => void} done */
+function offerHint({ diagram, store }, done) {
+  const verb = matchMedia("(pointer: coarse)").matches ? "Tap" : "Click";
+  const hint = make("p", { className: "click-hint", hidden: true }, `${verb} a node or a wire to break it.`);
+  diagram.host.append(hint);
+  const place = () => {
+    const { layout } = diagram;
+    const { state, showsAll } = store;
+    const [speaker, rival] = state && !showsAll ? speakersOf(state) : [];
+    // It stands above the lane, where captions and the labels of broken links have priority.
+    const isFree =
+      speaker?.lane === 0 && !rival && !diagram.hop && Object.keys(state?.links ?? {}).length === 0;
+    hint.hidden = !isFree || !layout?.above.hub || !(speaker.node in layout.nodes);
+    if (hint.hidden || !layout) return;
+    const { scale, width, above } = layout;
+    const { x } = hubAt(layout, speaker.node, 0);
+    const [left, right] =
+      x <= width / 2 ? [x + hubWidth(layout, 0) / 2, width] : [0, x - hubWidth(layout, 0)];
+    hint.style.left = `${left * scale}px`;
+    hint.style.width = `${(right - left) * scale}px`;
+    hint.style.top = `${(laneY(layout, 0) - above.ride - 12) * scale}px`;
   };
-  diagram.host.addEventListener("drawn", update);
-  update();
+  const listening = new AbortController();
+  const { signal } = listening;
+  const finish = (/** @type {Event} */ { target }) => {
+    if (!(target instanceof Element) || !target.closest(".node, .wire, .link")) return;
+    listening.abort();
+    hint.remove();
+    done();
+  };
+  diagram.host.addEventListener("drawn", place, { signal });
+  diagram.host.addEventListener("chosen", finish, { signal });
+  place();
 }

@@ -3,9 +3,11 @@
  * Context menus for nodes, links, messages and clients. Actions are data; choosing one sends its commands.
  * The run pauses while a message's menu is open, because the message would arrive in the meantime.
  */
-import { loadStyles, make } from "../core/dom.js";
+import { loadStyles, LOCKED, make } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { duration, roleLabels, seconds, skinOf, slowed, termWords, worded } from "../core/store.js";
+import { clientsShown } from "../diagram/wording.js";
+import { isolationCommands, spoken } from "./node-actions.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
 
@@ -99,18 +101,13 @@ function beliefOf(state, client) {
 /** @param {string} client @param {ClusterState} state @returns {Action[]} */
 function clientActions(client, state) {
   const node = state.clients[client].knows[0];
-  const rest = [
-    ...Object.keys(state.nodes).filter((other) => other !== node),
-    ...Object.keys(state.clients)
-      .filter((other) => other !== client)
-      .map(spoken),
-  ];
+  const others = clientsShown(state).filter((other) => other !== client);
   const isolate =
     node !== null && state.nodes[node]
       ? [
           {
             label: `Isolate with ${node}`,
-            commands: [`partition ${node} ${spoken(client)} | ${rest.join(" ")}`],
+            commands: isolationCommands(state, [node, client], others),
             about: "they can reach each other, but no other node",
           },
         ]
@@ -125,10 +122,8 @@ function clientActions(client, state) {
   ];
 }
 
-const spoken = (/** @type {string} */ end) => (end >= "0" && end <= "9" ? `client ${end}` : end);
-
 /** @param {{ source: string, target: string }} link */
-const linkTitle = ({ source, target }) => `Link ${spoken(source)} – ${spoken(target)}`;
+const linkTitle = ({ source, target }) => `Link between ${spoken(source)} and ${spoken(target)}`;
 
 /** @param {{ source: string, target: string }} link @param {ClusterState} state @returns {Action[]} */
 function linkActions({ source, target }, state) {
@@ -173,12 +168,16 @@ export function openMenu(
   (document.querySelector("main") ?? document.body).append(menu);
   decorate?.(items(menu));
   menu.showPopover();
+  // The wire stays lit, so that it's clear which link the menu is about.
+  const wire = origin?.closest(".wire");
+  wire?.setAttribute("data-open", "");
   place(menu, at);
   menu.addEventListener("keydown", (event) => moveFocus(event, menu));
   menu.addEventListener("toggle", (event) => {
     if (/** @type {ToggleEvent} */ (event).newState !== "closed") return;
     const hadFocus = menu.contains(document.activeElement) || document.activeElement === document.body;
     menu.remove();
+    wire?.removeAttribute("data-open");
     if (hadFocus && (origin instanceof HTMLElement || origin instanceof SVGElement))
       origin.focus({ preventScroll: true });
   });
@@ -206,8 +205,9 @@ function makeItem(page, title, action, menu, at, origin) {
   const item = make("button", { type: "button", role: "menuitem", className: action.tone ?? "" });
   if (action.more) item.setAttribute("aria-haspopup", "menu");
   item.append(make("span", {}, action.more ? `${action.label}…` : action.label));
-  const about = isBarred ? "not allowed here" : action.about;
+  const about = isBarred ? LOCKED : action.about;
   if (about) item.append(make("small", {}, about));
+  item.toggleAttribute("data-locked", isBarred);
   if (isBarred) item.setAttribute("aria-disabled", "true");
   else
     item.addEventListener("click", () => {

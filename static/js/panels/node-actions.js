@@ -14,7 +14,6 @@ export function nodeActions(store, node) {
   if (condition === "dead")
     return [sends("Restart", `restart ${node}`, "comes back with what’s on its disk"), remove];
   const others = Object.keys(state.nodes).filter((other) => other !== node);
-  const isAlone = state.groups?.some((group) => group.length === 1 && group[0] === node) ?? false;
   const leader = state.leaders[shard];
   const actions = [
     {
@@ -24,9 +23,7 @@ export function nodeActions(store, node) {
     condition === "paused"
       ? sends("Resume", `resume ${node}`)
       : sends("Pause", `pause ${node}`, "freezes without noticing"),
-    isAlone
-      ? sends("Reconnect", "heal")
-      : sends("Isolate", `partition ${node} | ${others.join(" ")}`, "cuts it off from the other nodes"),
+    separation(state, node),
     { label: "Slow", more: slowActions(node, others, state) },
   ];
   if (store.showsAll) return [...actions, remove];
@@ -49,6 +46,80 @@ export function nodeActions(store, node) {
     if (state.nodes[node].replicas[shard]?.role === "leader") actions.push(sends("Rejoin", `rejoin ${node}`));
   }
   return [...actions, remove];
+}
+
+/** Return how a command names a node, a client or an actor. @param {string} end */
+export const spoken = (end) => (end >= "0" && end <= "9" ? `client ${end}` : end);
+
+/** Return whether a partition runs between two ends. @param {string[][] | null} groups @param {string[]} ends */
+function isAcross(groups, ends) {
+  const [one, other] = ends.map((end) => groups?.find((group) => group.includes(end)));
+  return one !== undefined && other !== undefined && one !== other;
+}
+
+/** Return the commands that split the network. `partition` heals every other link, so single cuts are made again. @param {ClusterState} state @param {string[][]} groups */
+export function partitionCommands({ links, groups: before }, groups) {
+  const cuts = Object.keys(links)
+    .filter((name) => links[name].cut)
+    .map((name) => name.split(">"))
+    .filter((ends) => !isAcross(before, ends) && !isAcross(groups, ends))
+    .flatMap(([from, to]) => {
+      if (!links[`${to}>${from}`]?.cut) return `cut ${spoken(from)} -> ${spoken(to)}`;
+      return from < to ? `cut ${spoken(from)} ${spoken(to)}` : [];
+    });
+  return [`partition ${groups.map((group) => group.map(spoken).join(" ")).join(" | ")}`, ...cuts];
+}
+
+/** Return the sides that the network has, without the nodes that were removed. A new node joins the last side. @param {ClusterState} state */
+function sidesOf({ groups, nodes, clients, others }) {
+  const isThere = (/** @type {string} */ end) => end in nodes || end in clients || others.includes(end);
+  const sides = (groups ?? [[]]).map((group) => group.filter(isThere));
+  sides.at(-1)?.push(...Object.keys(nodes).filter((node) => !sides.flat().includes(node)));
+  return sides.filter((side) => side.length > 0);
+}
+
+/**
+ * Return the commands that give some members a side of their own. Everyone else stays on theirs.
+ * @param {ClusterState} state @param {string[]} members @param {string[]} [left] clients that join the side they leave
+ */
+export function isolationCommands(state, members, left = []) {
+  const sides = sidesOf(state);
+  const unplaced = left.filter((end) => !sides.flat().includes(end));
+  sides.find((side) => side.includes(members[0]))?.push(...unplaced);
+  const rest = sides.map((side) => side.filter((end) => !members.includes(end)));
+  return partitionCommands(state, [members, ...rest.filter((side) => side.length > 0)]);
+}
+
+/** Return *Isolate*, or *Reconnect* for a node that's alone. Both leave the rest of the network as it is. @param {ClusterState} state @param {string} node @returns {Action} */
+function separation(state, node) {
+  const sides = sidesOf(state);
+  const size = (/** @type {string[]} */ side) => side.filter((end) => end in state.nodes).length;
+  const own = sides.find((side) => side.includes(node)) ?? [];
+  // Of two sides with as many nodes, the later one is the rest of the cluster: isolated nodes go first.
+  const [home, ...others] = sides
+    .filter((side) => side !== own)
+    .reverse()
+    .sort((a, b) => size(b) - size(a));
+  if (size(own) > 1 || home === undefined)
+    return {
+      label: "Isolate",
+      commands: isolationCommands(state, [node]),
+      about: "cuts it off from the other nodes",
+    };
+  if (others.length > 0)
+    return { label: "Reconnect", commands: partitionCommands(state, [...others, [...home, ...own]]) };
+  const isAll = Object.entries(state.links).every(
+    ([name, link]) =>
+      isAcross(state.groups, name.split(">")) && link.latency_us === null && !link.loss_percent,
+  );
+  const pairs = own.flatMap((one) => home.map((other) => [one, other]));
+  const cut = pairs.filter(
+    ([one, other]) => state.links[`${one}>${other}`] ?? state.links[`${other}>${one}`],
+  );
+  return {
+    label: "Reconnect",
+    commands: isAll ? ["heal"] : cut.map((ends) => `heal ${ends.map(spoken).join(" ")}`),
+  };
 }
 
 /** @param {string} node @param {string[]} others @param {ClusterState} state @returns {Action[]} */

@@ -7,6 +7,7 @@
 import { make } from "../core/dom.js";
 import { spelled } from "../core/phrases.js";
 import { awaited, duration, operationWords, seconds, skinOf, worded } from "../core/store.js";
+import { meaningsOf } from "../diagram/marks.js";
 
 const SESSION_PROMISES = [
   "read_your_writes",
@@ -162,7 +163,8 @@ class Provenance {
     const { state } = this.page.store;
     const operation = this.#subject && this.#operation(this.#subject);
     if (!operation || state === null || !this.#subject?.isConnected) return this.#show(null);
-    const lines = [...provenance(operation, state), ...this.#broken(operation.id)];
+    const marks = this.#subject.matches(".cell, .message") ? meaningsOf([this.#subject]) : [];
+    const lines = [...provenance(operation, state), ...this.#broken(operation.id), ...marks];
     const said = lines.join("\n");
     if (this.card.dataset.said === said) return;
     this.card.dataset.said = said;

@@ -122,7 +122,7 @@ function makeActor(layer) {
 function drawActor(figure, actor, state, layout) {
   const { x, y, width, height } = layout.others[actor];
   const { says, isNeeded, marked } = reportOf(state, actor);
-  const name = actor === "store" ? "Patroni’s store" : capital(actor);
+  const name = actor === "store" ? "Patroni’s store" : actor === "you" ? "Operator" : capital(actor);
   const nodes = Object.keys(state.nodes);
   const chips = marked && nodes.length <= CHIPS_MAX ? nodes : [];
   const whole = marked ? `${says}: ${marked.join(" ") || "none"}` : says;

@@ -1,0 +1,40 @@
+// @ts-check
+/** What each mark on the diagram means. Help lists them all, and `legend.js` explains them where they appear. */
+
+/** Each mark's CSS selector and explanation. Of several new marks, the earlier one is explained first. */
+export const MARKS = Object.entries({
+  ".node.old": "Hollow crown: a leader that doesn’t know it’s been replaced.",
+  ".node.paused": "Stripes: the node is paused.",
+  ".node.loose": "Dashed circle: no write waits for this node.",
+  ".errant": "Errant: the leader doesn’t have this transaction.",
+  ".cell.lost": "Red entry: the client was told OK, but the write is lost.",
+  ".cell.noop": "“–”: a new leader’s empty entry.",
+  ".cell.received": "Dashed outline: only in memory.",
+  ".cell.flushed": "Solid outline: on disk.",
+  ".cell .tick": "Tick: committed.",
+  ".cell .applied": "Green bar: applied, so readers can see it.",
+  ".skinned .cell.unreadable": "Striped entry: readers can’t see it yet.",
+  ".cell .told": "Speech bubble: the client was told OK.",
+  ".watermark": "Green line: the high watermark. Readers see only what’s before it.",
+  ".link.given .box": "Dot: this node’s copy or vote hasn’t been counted yet.",
+  ".link.counted.copies .box": "Green box: the leader knows that this node has the write.",
+  ".link.counted.votes .box": "Purple box: this node’s vote has been counted.",
+  ".ring": "Ring: the election timer. Each heartbeat refills it.",
+  ".flow": "Ribbon: too many requests to draw one by one.",
+  ".level.writes": "Orange fill: time spent on writes.",
+  ".level.reads": "Blue fill: time spent on reads.",
+  ".tray": "Squares: requests waiting in the queue.",
+  ".message.more": "“+3”: the message carries 3 more entries.",
+});
+
+/** Return whether a mark is drawn: unused figures are kept hidden, and pages hide what they don't explain. @param {Element} element */
+export const isDrawn = (element) =>
+  element.closest('[display="none"]') === null && element.getClientRects().length > 0;
+
+/** Explain the marks on some figures. @param {Element[]} figures */
+export const meaningsOf = (figures) =>
+  MARKS.filter(([selector]) =>
+    figures.some((figure) =>
+      [figure, ...figure.querySelectorAll(selector)].some((each) => each.matches(selector) && isDrawn(each)),
+    ),
+  ).map(([, words]) => words);

@@ -1,0 +1,171 @@
+// @ts-check
+/** Split network: a person chooses who is cut off, and the diagram previews the sides. */
+import { block, loadStyles, LOCKED, make, makeButton, setText } from "../core/dom.js";
+import { capital } from "../core/phrases.js";
+import { clientLabel, clientsShown } from "../diagram/wording.js";
+import { partitionCommands } from "./node-actions.js";
+
+await loadStyles(new URL("../../css/split.css", import.meta.url));
+
+/** The side of a client that reaches everyone. The others are 0, which is cut off, and 1. */
+const BOTH = 2;
+
+/** Open the chooser over the row of a button. @param {Page} page @param {HTMLElement} button */
+export function chooseSides(page, button) {
+  const { whole } = page.store;
+  if (whole !== null && document.querySelector(".sides") === null) new Chooser(page, button, whole);
+}
+
+/** Return a state as it would look after a split. @param {ClusterState} state @param {string[][]} groups @returns {ClusterState} */
+export function previewOf(state, groups) {
+  const links = { ...state.links };
+  for (const one of groups[0])
+    for (const other of groups[1])
+      for (const name of [`${one}>${other}`, `${other}>${one}`])
+        links[name] = { latency_us: null, loss_percent: 0, cut: true };
+  return { ...state, groups, links };
+}
+
+/** Return everyone who can take a side. @param {ClusterState} state */
+const membersOf = (state) => [...Object.keys(state.nodes), ...state.others, ...clientsShown(state)];
+
+class Chooser {
+  /** @type {Map<string, number>} each member's side */
+  #sides;
+  /** @type {Map<string, HTMLButtonElement | HTMLSelectElement>} */
+  #controls;
+  #listening = new AbortController();
+
+  /** @param {Page} page @param {HTMLElement} button @param {ClusterState} state */
+  constructor(page, button, state) {
+    this.page = page;
+    this.button = button;
+    this.state = state;
+    const members = membersOf(state);
+    const alone = state.leaders[page.store.shard] ?? members[0];
+    this.#sides = new Map(members.map((id) => [id, id in state.clients ? BOTH : Number(id !== alone)]));
+    this.#controls = new Map(members.map((id) => [id, this.#makeControl(id)]));
+    const controls = [...this.#controls];
+    this.confirm = makeButton("Split", () => this.#split(), { className: "button primary" });
+    this.root = make(
+      "div",
+      { className: "sides", popover: "manual", role: "dialog", "aria-label": "Choose the sides" },
+      make(
+        "div",
+        { role: "group", "aria-label": "Cut off" },
+        "Cut off",
+        ...controls.flatMap(([id, control]) => (id in state.clients ? [] : control)),
+      ),
+      ...controls.flatMap(([id, control]) =>
+        id in state.clients ? make("label", {}, `${clientLabel(state, id)} can reach`, control) : [],
+      ),
+      make(
+        "div",
+        { className: "answers" },
+        this.confirm,
+        makeButton("Cancel", () => this.#close()),
+      ),
+    );
+    button.after(this.root);
+    this.root.showPopover();
+    this.#listen();
+    this.#draw();
+    this.#place();
+    this.confirm.focus();
+  }
+
+  /** @param {string} id */
+  #makeControl(id) {
+    if (!(id in this.state.clients)) return makeButton(capital(id), () => this.#move(id));
+    const select = make("select", {}, ...[BOTH, 0, 1].map((side) => make("option", { value: side })));
+    select.addEventListener("change", () => this.#move(id, Number(select.value)));
+    return select;
+  }
+
+  #listen() {
+    const { page, root } = this;
+    const options = { signal: this.#listening.signal, capture: true };
+    addEventListener("resize", () => this.#place(), options);
+    addEventListener(
+      "keydown",
+      (event) => {
+        if (event.key !== "Escape") return;
+        event.stopPropagation();
+        this.#close();
+      },
+      options,
+    );
+    addEventListener(
+      "click",
+      (event) => {
+        const path = event.composedPath();
+        if (!path.includes(root) && !path.includes(page.diagram.host)) this.#close();
+      },
+      options,
+    );
+    // A script or another tab may change who is there.
+    const check = () => {
+      if (String(membersOf(page.store.whole ?? this.state)) !== String([...this.#sides.keys()]))
+        this.#close();
+    };
+    page.diagram.host.addEventListener("drawn", check, options);
+  }
+
+  /** Cover the button's row, so that the picture stays in view. */
+  #place() {
+    const { left, width, bottom } = (this.button.parentElement ?? this.button).getBoundingClientRect();
+    this.root.style.maxWidth = `${width - 12}px`;
+    this.root.style.left = `${left + (width - this.root.offsetWidth) / 2}px`;
+    this.root.style.bottom = `${Math.max(0, innerHeight - bottom) + 6}px`;
+  }
+
+  /** Put a member on a side, or on its next one. @param {string} id @param {number} [side] */
+  #move(id, side) {
+    const now = this.#sides.get(id);
+    if (now === undefined) return;
+    this.#sides.set(id, side ?? (now + 1) % (id in this.state.clients ? 3 : 2));
+    this.#draw();
+  }
+
+  get #groups() {
+    return [0, 1].map((side) => [...this.#sides.keys()].filter((id) => this.#sides.get(id) === side));
+  }
+
+  #draw() {
+    const { page } = this;
+    const groups = this.#groups;
+    const reached = groups.map((group) => group.filter((id) => id in this.state.nodes).join(", "));
+    for (const [id, control] of this.#controls) {
+      const side = this.#sides.get(id);
+      if (control instanceof HTMLButtonElement) control.ariaPressed = String(side === 0);
+      else {
+        for (const option of control.options) {
+          const nodes = reached[Number(option.value)];
+          setText(option, nodes === undefined ? "both sides" : nodes ? `only ${nodes}` : "no node");
+        }
+        control.value = String(side);
+      }
+    }
+    const isSplit = groups.every((group) => group.length > 0);
+    const [command] = partitionCommands(this.state, groups);
+    const isLocked = !page.offers(command) || !page.allows(command);
+    block(this.confirm, !isSplit ? "Put someone on each side." : isLocked ? LOCKED : "");
+    page.diagram.preview({
+      of: (state) => (isSplit ? previewOf(state, groups) : state),
+      choose: (target) => "id" in target && typeof target.id === "string" && this.#move(target.id),
+    });
+  }
+
+  #split() {
+    this.#close();
+    void this.page.send(...partitionCommands(this.page.store.whole ?? this.state, this.#groups));
+  }
+
+  #close() {
+    const hadFocus = this.root.contains(document.activeElement);
+    this.#listening.abort();
+    this.page.diagram.preview(null);
+    this.root.remove();
+    if (hadFocus) this.button.focus();
+  }
+}
