@@ -2,6 +2,7 @@
 /** Help: keys, diagram symbols, and the command language as the server describes it. */
 import { request } from "../core/connection.js";
 import { loadStyles, make, makeButton, showDialog } from "../core/dom.js";
+import { MARKS } from "../diagram/marks.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
 
@@ -18,7 +19,7 @@ export function openHelp(page, keys, keysAreOn) {
     make(
       "div",
       { className: "help-body" },
-      keySection(keys, keysAreOn),
+      make("div", {}, keySection(keys, keysAreOn), barSection()),
       diagramSection(),
       make("section", {}, make("h3", {}, "Commands"), commands),
     ),
@@ -43,28 +44,32 @@ function keySection(keys, keysAreOn) {
     {},
     make("h3", {}, "Keys"),
     make("dl", { className: "keys" }, ...rows),
-    make("label", { className: "check" }, box, "Use single-key shortcuts (Ctrl K always works)"),
+    make("label", { className: "check" }, box, "Use single-key shortcuts (Ctrl K and Ctrl Z always work)"),
   );
 }
 
 function diagramSection() {
   const lines = [
     "Click a node, link, message or client, or press Enter on it, to see what you can do to it.",
-    "The ring around a follower is its election timer. Every heartbeat refills it; when it runs out, the follower starts an election.",
-    "Each cell in a log is one entry: dashed means in memory, solid on disk, ✓ committed, and a green bar means it can be read.",
-    "“+14” on a message means 14 more entries. “✓137” means the follower has everything up to entry 137. “–” in a log is a new leader’s empty entry.",
     "To lose an acknowledged write: choose Async, cut the leader’s links, write, then kill the leader. Slow links aren’t enough: copies already sent still arrive.",
-    "A speech bubble means the client was told OK. A red, dashed entry labelled “OK, then lost” is a broken promise.",
-    "A crown marks the leader, and a hollow crown one that has been replaced. ✗ marks a dead node or a lost message, ‖ a paused node.",
+    "A crown marks the leader, ✗ a dead node or a lost message, and // a cut link.",
     "Orange is for the leader and writes, blue for followers and reads, purple for elections.",
+    ...MARKS.map(([, words]) => words),
   ];
-  return make(
-    "section",
-    {},
-    make("h3", {}, "The diagram"),
-    make("ul", {}, ...lines.map((line) => make("li", {}, line))),
-  );
+  return listSection("The diagram", lines);
 }
+
+const barSection = () =>
+  listSection("Going back and looking closer", [
+    "Undo takes back the last thing you did, even Start over, and the run goes on from there.",
+    "Drag the timeline to see an earlier moment. If you act there, the run continues from that moment.",
+    "The chip beside the timeline says whether the cluster has kept its promises. Press it for the full list.",
+    "Inspect has the full narration, the ledger, logs, charts, stepping, and the switch for slow motion.",
+  ]);
+
+/** @param {string} title @param {string[]} lines */
+const listSection = (title, lines) =>
+  make("section", {}, make("h3", {}, title), make("ul", {}, ...lines.map((line) => make("li", {}, line))));
 
 /** @param {Page} page @param {HTMLElement} host */
 async function showCommands(page, host) {
