@@ -69,18 +69,15 @@ def test_killing_the_leader_makes_another(quiet: Visitor) -> None:
     expect(quiet.node("A")).to_contain_text("dead")
     expect(quiet.node("A").locator(".crown")).not_to_be_visible()
     expect(page.locator(".node.leader")).to_have_count(0)
-    quiet.go_at("0.25")  # Slow enough to see the candidate, even on a busy machine.
-    quiet.play()
-    expect(page.locator(".node.candidate")).not_to_have_count(0)
+    quiet.step_until(page.locator(".node.candidate").count)
     expect(page.locator(".link.election")).not_to_have_count(0)
-    quiet.go_at("2")
+    quiet.play()
     expect(page.locator(".node.leader")).to_have_count(1)
     expect(page.locator(".node.leader .crown")).to_be_visible()
     told = quiet.events("becomes leader").filter(
         has_text=re.compile("receives votes from . and .. That's 2 of 3, so it becomes leader")
     )
     expect(told).to_have_count(1)
-    quiet.go_at(QUICKLY)
     quiet.press("Restart A")
     expect(quiet.node("A")).to_have_class(re.compile(r"\bfollower up\b"))
     expect(quiet.node("A").locator(".cross")).not_to_be_visible()
@@ -195,6 +192,7 @@ def test_a_leaders_own_box_opens_its_menu(quiet: Visitor) -> None:
 
 def test_a_message_can_be_dropped_on_its_way(quiet: Visitor) -> None:
     """A message can be dropped from its menu, and the run is paused while the menu is open."""
+    quiet.say("set client-latency 4s")  # At the slowest speed, that outlasts every wait.
     quiet.write("k", "1")
     quiet.go_at("0.05")
     message = quiet.page.get_by_role("button", name=re.compile("^write k=1, client 1 to A"))

@@ -12,7 +12,7 @@ from server import paths
 from server.run.scenario import read_scenario
 from tests.browser.conftest import MakeContext
 from tests.browser.test_lessons import LESSONS, Learner
-from tests.browser.visitor import QUICKLY, Visitor, hurry, until
+from tests.browser.visitor import QUICKLY, Visitor, hurry
 
 OVERLAPS = """async (moments) => {
   const scrub = document.querySelector('#scrub');
@@ -186,19 +186,10 @@ def test_the_keyboard_reaches_a_copy_that_another_stands_for(quiet: Visitor) -> 
     """Two copies of a write leave as one message. The hidden one appears while it has the focus."""
     quiet.write("k", "1")
     copies = quiet.page.locator('.message.append[aria-label*="k=1"]')
-    until(quiet.page, lambda: copies.count() == 2 or step(quiet))
+    quiet.step_until(lambda: copies.count() == 2)
     expect(copies.locator("visible=true")).to_have_text("k=1 ×2")
     hidden = copies.filter(has_not_text="×2")
     hidden.focus()
     expect(hidden).to_be_visible()
     hidden.blur()
     expect(hidden).to_be_hidden()
-
-
-def step(visitor: Visitor) -> None:
-    """Go to the next event and wait until it's drawn."""
-    count = visitor.page.locator("#count")
-    before = count.text_content() or ""
-    visitor.tool("Step")
-    expect(count).not_to_have_text(before)
-    visitor.see()

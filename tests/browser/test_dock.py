@@ -226,8 +226,7 @@ def test_logs_that_differ_are_marked(quiet: Visitor) -> None:
 def test_events_can_be_searched_and_asked_why(lost: Visitor) -> None:
     """Events can be filtered by text and kind, and *Why?* replaces the tab until it's closed."""
     page = lost.page
-    all_told = lost.events().count()
-    assert all_told > 5
+    expect(lost.events().nth(5)).to_be_attached()
     found = lost.events("acknowledged write is lost")
     expect(found).to_have_count(1)
     expect(found).to_contain_text("x=3")

@@ -180,7 +180,7 @@ def test_a_modified_run_is_labelled(visitor: Visitor) -> None:
 
 def test_rules_for_reads_and_the_speed_of_clocks(quiet: Visitor) -> None:
     """Session guarantees and clock speeds chosen on the page apply to the run."""
-    quiet.page.get_by_text("Reads and sessions").click()
+    quiet.settings().get_by_text("Reads and sessions").click()
     quiet.page.get_by_label("A client’s reads wait for").select_option("monotonic-reads")
     expect(quiet.page.locator("#hint-session")).to_contain_text("this client has read")
     quiet.page.get_by_label("clock runs at").select_option("80")
@@ -195,10 +195,14 @@ def test_everybody_can_read_it(visitor: Visitor, axe: str, title: str, scheme: s
     """The accessibility checker finds no problems in the evidence, the ledger or the safety switches."""
     visitor.page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]
     watch(visitor, title)
-    visitor.page.get_by_text("Safety switches").click()
-    expect(visitor.page.get_by_role("switch").first).to_be_attached()
+    visitor.settings().get_by_text("Safety switches").click()
+    expect(visitor.page.get_by_role("switch", name="Fencing")).to_be_attached()
     visitor.page.evaluate(axe)
-    for opener in (chip(visitor), visitor.tab("Ledger"), visitor.tab("Narration")):
+    for opener, content in (
+        (chip(visitor), "[data-promise]"),
+        (visitor.tab("Ledger"), ".ledger tbody tr"),
+        (visitor.tab("Narration"), ".event"),
+    ):
         opener.click()
-        visitor.page.wait_for_timeout(200)
+        expect(visitor.page.locator(content).first).to_be_visible()
         assert visitor.page.evaluate(VIOLATIONS) == []

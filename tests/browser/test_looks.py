@@ -208,6 +208,7 @@ def test_where_motion_is_unwanted_nothing_moves(make_context: MakeContext) -> No
     visitor = Visitor(make_context(reduced_motion="reduce").new_page()).open()
     page = visitor.page
     visitor.begin_quietly()
+    visitor.say("set client-latency 4s")  # At the slowest speed, that outlasts every wait.
     visitor.say("write k 1", "write j 2")  # A single write is a key moment, which has its own pictures.
     message = page.locator(".message.write:visible", has_text="k=1")
     expect(message).to_have_text(re.compile(r"^\d+ k=1 [←↓]$"))
@@ -219,13 +220,7 @@ def test_where_motion_is_unwanted_nothing_moves(make_context: MakeContext) -> No
     visitor.hold()
     visitor.go_at(QUICKLY)
     copies = page.locator(".message.append:visible", has_text="k=1")
-    for _ in range(60):
-        if copies.count() == 2:
-            break
-        before = page.locator("#count").text_content() or ""
-        visitor.tool("Step")
-        expect(page.locator("#count")).not_to_have_text(before)
-        visitor.see()  # The text updates immediately, the diagram with the next paint.
+    visitor.step_until(lambda: copies.count() == 2)
     expect(copies).to_have_text([re.compile(r"^\d+ k=1 →$")] * 2)
     order = "(all) => all.map((one) => [Number(one.dataset.id), parseInt(one.textContent)]).sort(([a], [b]) => a - b)"
     (_, first), (_, second) = copies.evaluate_all(order)

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, WebSocketRoute, expect
 
 from tests import tiers
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, WHOLE, Visitor, hurry, until
+from tests.browser.visitor import QUICKLY, SLOWLY, WHOLE, Visitor, hurry, until
 
 SPLIT = """() => [...document.querySelectorAll('#table td:not(.long), #table th')].filter((cell) => {
   const lines = new Range();
@@ -167,9 +167,12 @@ def test_the_story_follows_what_the_visitor_does(home: Visitor) -> None:
 def test_a_paused_story_can_go_on(home: Visitor) -> None:
     """While there's only something to watch, a paused run offers to go on."""
     home.press("Write x=2")
+    expect(home.button("Cut A’s power")).to_be_visible()
+    hurry(home.page, SLOWLY)
     home.press("Cut A’s power")
     expect(home.page.locator("#says")).to_have_text("A has no power.")
     home.hold()
+    hurry(home.page, "5")
     home.press("Go on")
     says(home, "B takes over.", "Does B know x=2?")
 
@@ -201,7 +204,7 @@ def test_on_a_phone_story_and_picture_share_the_screen(make_context: MakeContext
 def test_a_write_says_whom_it_waits_for(quiet: Visitor) -> None:
     """A waiting write names the dead node it needs, in the client's box, its tooltip and the event list."""
     quiet.radio("Replication", "Sync").check()
-    quiet.say("kill C", "write k 1")
+    quiet.say("set operation-timeout 600s", "kill C", "write k 1")
     quiet.go_at("1")
     quiet.play()
     expect(quiet.client("1")).to_contain_text("k=1 … waits for C (dead)")
@@ -340,11 +343,14 @@ def test_the_palette_knows_the_run(quiet: Visitor) -> None:
     expect(options.filter(has_text=re.compile("^[A-I]$"))).to_have_text(["A", "B", "C"])
     field.fill("set replication asinc")
     expect(options).to_have_text(["async"])
+    completed = len(quiet.wire.answers_to("complete"))
     field.fill("kill leedr")
     field.press("Enter")
     fault = quiet.page.get_by_role("dialog").get_by_role("alert")
     expect(fault.get_by_role("button").first).to_have_text("leader")
-    quiet.page.wait_for_timeout(300)  # The reply to the typed text arrives after the command's.
+    # The reply to the typed text can arrive after the command's.
+    until(quiet.page, lambda: len(quiet.wire.answers_to("complete")) > completed)
+    quiet.settle()
     expect(quiet.page.get_by_role("dialog").get_by_text("Did you mean leader?")).to_have_count(1)
 
 

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from server.run.twin import COMPARE_US, SETTLE_US
-from tests.browser.visitor import Visitor
+from tests.browser.visitor import Visitor, until
 from tests.real_servers import installed
 from tests.serving import Server
 
@@ -30,6 +30,11 @@ def both_show(page: Page, node: str, entry: str) -> None:
     """Wait until a node has an entry, on the real servers and in their twin."""
     for diagram in ("#diagram", "#twin"):
         shows(page, f'{diagram} .log[data-log="{node}"]', entry)
+
+
+def shown_us(page: Page) -> float:
+    """Return the time on the run's clock."""
+    return float((page.locator("#time").text_content() or "").removesuffix(" s")) * 1e6
 
 
 def tell(page: Page, *lines: str) -> None:
@@ -64,7 +69,8 @@ def test_real_postgresql_loses_a_write_and_its_old_primary_is_rewound(page: Page
     both_show(page, "C", "k=2")
     tell(page, "rewind A", "rejoin A", "write k 3")
     both_show(page, "A", "k=3")
-    page.wait_for_timeout((SETTLE_US + 2 * COMPARE_US) / 1_000)  # Until then, no difference would be listed.
+    settled_us = shown_us(page) + SETTLE_US + 2 * COMPARE_US  # Until then, no difference would be listed.
+    until(page, lambda: shown_us(page) > settled_us)
     shows(page, "#differences", "Nowhere so far")
     with page.expect_download() as saved:
         page.get_by_role("button", name="Save as a case").click()

@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
 from tests.browser.conftest import FEWER_FRAMES, MakeContext
-from tests.browser.visitor import QUICKLY, Visitor, until
+from tests.browser.visitor import QUICKLY, SLOWLY, Visitor, keep_messages, until
 from tests.serving import Server
 
 LINK = "v=1&seed=4711&set=fencing:off&do=500:write+x+1;2500:kill+A&end=4000"
@@ -143,6 +143,7 @@ def test_the_link_is_copied_by_keyboard(make_context: MakeContext) -> None:
     expect(field).to_be_visible()
     while not shown.get_by_role("button", name="Copy").first.evaluate("it => it === document.activeElement"):
         visitor.page.keyboard.press("Tab")
+    keep_messages(visitor.page)
     visitor.page.keyboard.press("Enter")
     expect(shown.get_by_role("button", name="Copied")).to_be_visible()
     copied = visitor.page.evaluate("navigator.clipboard.readText()")
@@ -384,7 +385,9 @@ def test_a_scenario_file_is_opened_or_refused(visitor: Visitor) -> None:
     expect(visitor.page.locator("#seed")).to_have_text("seed 4242")
     expect(visitor.page.locator("#script-title")).to_have_text("Mine")
     expect(visitor.node("A")).to_have_class(re.compile("dead"))
-    visitor.press("Reset")
+    visitor.go_at(SLOWLY)  # A dies again after three seconds.
+    visitor.settings()
+    visitor.press("Run again")
     expect(visitor.node("A")).not_to_have_class(re.compile("dead"))
     expect(visitor.page.locator("#script-title")).to_have_text("Mine")
 
@@ -431,11 +434,8 @@ def test_a_frame_plays_in_a_page_of_another_site(
     expect(first.get_by_role("button", name="Play", exact=True)).to_be_visible()
     expect(second.get_by_role("button", name="Pause playback")).to_be_visible()
     first.get_by_role("button", name="Inspect").click()
-    for _ in range(12):  # How far the frame has played depends on the machine.
-        if first.locator("#diagram .node.leader").count():
-            break
-        first.get_by_role("button", name="Step back").click()
-        visitor.see()
+    step_back, dead = first.get_by_role("button", name="Step back"), first.locator("#diagram .node.dead")
+    until(course, lambda: step_back.click() or dead.count() == 0)
     expect(first.locator("#diagram .node.leader")).to_have_count(1)
     assert context.cookies() == cookies
     assert faults == []

@@ -84,6 +84,7 @@ def test_scrubbing_by_keyboard(quiet: Visitor) -> None:
     before = seconds(quiet)
     for _ in range(3):
         slider.press("ArrowLeft")
+    quiet.see()
     expect(slider).to_have_attribute("aria-valuetext", re.compile(r"^\d+\.\d\d s of \d+\.\d\d s$"))
     assert seconds(quiet) < before
     slider.press("Home")
@@ -239,14 +240,7 @@ def test_a_message_of_the_past_is_dropped_on_a_branch(quiet: Visitor) -> None:
     quiet.hold()
     message = quiet.page.get_by_label(re.compile("append x=1, A to C$"))
     message = message.and_(quiet.page.locator(":not([display=none])"))  # Its copy to B may stand for it.
-    time = quiet.page.locator("#time")
-    for _ in range(40):
-        if message.count():
-            break
-        before = time.text_content() or ""
-        quiet.tool("Step back")
-        # The time and the diagram change in the same paint.
-        expect(time).not_to_have_text(before)
+    quiet.step_until(message.count, "Step back")
     message.first.focus()
     message.first.press("Enter")
     expect(quiet.page.get_by_role("menu")).to_contain_text("1 entry, term 1, sent")

@@ -17,6 +17,9 @@ WHOLE = 0.999
 """The share of an element that's in view when all of it is: browsers round."""
 QUICKLY = "20"
 """A fast playback speed, so that a run finishes soon."""
+SLOWLY = "0.05"
+"""The slowest playback speed, so that a run hardly moves while a busy machine pauses it."""
+STEPS_MAX = 100
 EACH_LOOK = pytest.mark.parametrize(
     ("width", "theme"),
     [
@@ -40,10 +43,13 @@ class Wire:
         self.keyframes: list[dict[str, Any]] = []
         self.answers: list[dict[str, Any]] = []
         """The answers to all requests, in order; `to` is the name of the request."""
+        self.unanswered: dict[str, str] = {}
+        """The names of the newest socket's open requests, by id."""
         page.on("websocket", self._open)
 
     def _open(self, socket: WebSocket) -> None:
-        asked: dict[str, str] = {}
+        asked = self.unanswered = {}
+        socket.on("close", lambda _: asked.clear())
         socket.on("framesent", lambda text: self._send(str(text), asked))
         socket.on("framereceived", lambda text: self._receive(str(text), asked))
 
@@ -105,12 +111,14 @@ class Visitor:
     def begin_quietly(self) -> None:
         """Start a new run without background load, paused at the beginning."""
         self.hold()
-        seed = self.seed()
+        seed, speed = self.seed(), self.page.locator("#speed").input_value()
+        self.go_at(SLOWLY)  # A new run plays until it's paused.
         self.settings()
         self.press("New seed")
         self.press("More settings")
         expect(self.page.locator("#seed")).to_have_text(f"seed {seed + 1}")
         self.hold()
+        self.go_at(speed)
 
     def scenarios(self) -> None:
         """Open the menu of scenarios, from wherever the card is."""
@@ -147,7 +155,22 @@ class Visitor:
         if self.page.locator("#play").get_attribute("aria-label") != "Play":
             self.press("Pause playback")
         expect(self.button("Play")).to_be_attached()
+        self.settle()
+
+    def settle(self) -> None:
+        """Wait until the server has answered every request, and the result is painted."""
         self.see()
+        until(self.page, lambda: not self.wire.unanswered)
+        self.see()
+
+    def step_until(self, is_so: Callable[[], object], tool: str = "Step") -> None:
+        """Step through a paused run until something is true. In a playing run, it might pass unseen."""
+        for _ in range(STEPS_MAX):
+            self.settle()
+            if is_so():
+                return
+            self.tool(tool)
+        raise AssertionError(f"this wasn't true after {STEPS_MAX} steps")
 
     def see(self) -> None:
         """Wait until changes are painted: text updates at once, the diagram and clock on the next frame."""
@@ -265,6 +288,7 @@ class Visitor:
 
     def state(self) -> dict[str, Any]:
         """Reload the page and return the state in the first keyframe the server sends."""
+        self.settle()
         known = len(self.wire.keyframes)
         self.page.reload()
         until(self.page, lambda: len(self.wire.keyframes) > known)
@@ -276,6 +300,14 @@ class Visitor:
 def hurry(page: Page, speed: str = QUICKLY) -> None:
     """Speed up playback, also on a page that hides the control."""
     page.locator("#speed").select_option(speed, force=True)
+
+
+def keep_messages(page: Page) -> None:
+    """Keep passing messages such as "Copied" in view: long timers that start from now on never fire."""
+    page.evaluate("""() => {
+      const later = setTimeout;
+      window.setTimeout = (act, ms) => (ms >= 2000 ? 0 : later(act, ms));
+    }""")
 
 
 def until(page: Page, is_so: Callable[[], object]) -> None:
