@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
-import { borderX, speakersOf, tallyOf, troubleBetween } from "../../static/js/diagram/lanes.js";
+import { sharedCutX, speakersOf, tallyOf, troubleBetween } from "../../static/js/diagram/lanes.js";
 
 const ENTRY = { index: 1, term: 1, kind: "write", label: "x=1", operation: 1 };
 
@@ -91,9 +91,18 @@ test("a latency names its direction, as the texts do", () => {
   assert.equal(tag({}), "");
 });
 
-test("a partition's border only stops the messages of a link that's still cut", () => {
-  const state = { groups: [["A"], ["B", "C"]], links: { "A>C": { cut: true } } };
-  const layout = { column: 100, nodes: { A: { x: 50 }, B: { x: 150 }, C: { x: 250 } } };
-  assert.equal(borderX(state, layout, "A", "C"), 100);
-  assert.equal(borderX(state, layout, "A", "B"), null);
+test("a lane is marked as cut only where nobody behind the mark can be reached", () => {
+  const layout = { column: 100, nodes: { A: { x: 50 }, B: { x: 150 }, C: { x: 250 }, D: { x: 350 } } };
+  const marks = (speaker, cut, ...sides) => {
+    const links = Object.fromEntries([...cut].map((node) => [`${speaker}>${node}`, { cut: true }]));
+    const state = { settings: {}, links, groups: sides.length > 0 ? sides.map((side) => [...side]) : null };
+    return [..."ABCD"].map((node) => sharedCutX(state, layout, speaker, node));
+  };
+  assert.deepEqual(marks("A", "BCD", "A", "BCD"), [null, 100, 100, 100]);
+  assert.deepEqual(marks("A", "CD", "AB", "CD"), [null, null, 200, 200]);
+  assert.deepEqual(marks("C", "ABD", "C", "ABD"), [200, 200, null, 300]);
+  // C can be reached, so B's cut stays on its own drop.
+  assert.deepEqual(marks("A", "BD", "B", "D", "AC"), [null, null, null, 300]);
+  assert.deepEqual(marks("A", "D"), [null, null, null, null]);
+  assert.deepEqual(marks("A", "BC", "A", "BCD"), [null, null, null, null]); // A–D was healed.
 });

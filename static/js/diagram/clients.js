@@ -2,7 +2,7 @@
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
 import { spelled } from "../core/phrases.js";
 import { awaited, isFlow, operationWords, seconds, worded } from "../core/store.js";
-import { makeLink, troubleBetween } from "./lanes.js";
+import { isWalled, makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 import { clientLabel, clientsShown } from "./wording.js";
@@ -27,8 +27,8 @@ export class Clients {
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
     this.links.update(
-      clientsShown(state).flatMap((client) => linkOf(state, layout, client) ?? []),
-      ({ client }) => client,
+      clientsShown(state).flatMap((client) => linksOf(state, layout, client)),
+      ({ client, node }) => `${client}-${node}`,
       (figure, link) => drawLink(figure, link, layout),
     );
     this.boxes.update(
@@ -40,6 +40,21 @@ export class Clients {
 }
 
 // --- links ---------------------------------------------------------------------------------------
+
+/** Return the link that a client uses, and those that are cut. Of a partition's many, the one to its leader is enough. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink[]} */
+function linksOf(state, layout, client) {
+  const used = linkOf(state, layout, client);
+  const cut = Object.keys(layout.nodes).filter(
+    (node) =>
+      node !== used?.node &&
+      troubleBetween(state, client, node).isCut &&
+      (!isWalled(state, client, node) || (used === null && node === state.clients[client].knows[0])),
+  );
+  return [
+    ...cut.map((node) => ({ client, node, look: "idle", isCut: true, tag: "" })),
+    ...(used ? [used] : []),
+  ];
+}
 
 /** Return a client's link to the node it's asking or has just read from, or else to the one it believes to lead. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink | null} */
 export function linkOf(state, layout, client) {
@@ -91,7 +106,7 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout) {
   set(figure.root, {
     class: `link ${look}${isCut ? " broken" : ""}`,
     "data-id": `${client}-${node}`,
-    "aria-label": `Link client ${client} and ${node}${tag === "" ? "" : `, ${tag}`}`,
+    "aria-label": `Link client ${client} and ${node}${tag ? `, ${tag}` : isCut ? ", cut" : ""}`,
   });
   set(figure.line, { d });
   set(figure.hit, { d });

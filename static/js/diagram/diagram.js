@@ -153,6 +153,7 @@ export class Diagram {
   /** Show the network as it would be, and hand clicks to whoever is choosing; null ends that. @param {Preview | null} preview */
   preview(preview) {
     this.#preview = preview;
+    this.host.classList.toggle("previewing", preview !== null);
     this.#refresh();
   }
 
@@ -289,7 +290,7 @@ export class Diagram {
       },
     );
     this.#drawFlows(state, layout);
-    this.messages.draw(state, layout, this.#isStill, layout.isNarrow ? this.lanes.hubsShown : []);
+    this.messages.draw(state, layout, this.#isStill, this.lanes.hubsShown(layout));
     this.#pointer?.draw(state, layout, this.logs, this.#emphasised);
     this.host.dispatchEvent(new Event("drawn"));
   }

@@ -6,18 +6,19 @@
  */
 import { counted } from "../core/phrases.js";
 import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../core/store.js";
-import { hubAt, hubWidth, landingY, laneY, measuresOf, portOf, sideOf } from "./layout.js";
+import { hubAt, hubWidth, landingY, laneY, measuresOf, pathOf, portOf, sideOf } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
 /** @typedef {{ key: string, speaker: Speaker, node: string, trouble: Trouble, mark: Mark | null, name: string }} Drop */
 /** @typedef {Record<"root" | "hit" | "line" | "head" | "gap" | "slashes" | "tag", SVGElement>} LinkFigure */
-/** @typedef {LinkFigure & Record<"box" | "sign", SVGElement>} DropFigure */
-/** @typedef {{ root: SVGElement, line: SVGElement }} LaneFigure */
+/** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "box" | "sign", SVGElement> & { link: LinkFigure }} DropFigure */
+/** @typedef {Record<"root" | "line" | "beyond", SVGElement> & { cuts: Keyed<{ root: SVGElement }> }} LaneFigure */
 /** @typedef {Record<"root" | "box" | "sum" | "small", SVGElement>} HubFigure */
 /** @typedef {{ isCut: boolean, tag: string }} Trouble */
 
+const SLASHES = "M-7,6L-1,-6M1,6L7,-6";
 const DOT = "M0,0H0.01";
 const TICK = "M-5,0.5L-1.5,4L5.5,-4";
 const CROSS = "M-4,-4L4,4M4,-4L-4,4";
@@ -30,14 +31,14 @@ const EACH_WAY_WIDTH = 120;
 export class Lanes {
   /** @type {(import("./messages.js").Words & { root: SVGElement })[]} */
   #hubs = [];
+  #areHubsShown = true;
+  /** @type {Layout | null} */
+  #askedFor = null;
 
   /** @param {Element} layer @param {Element} above a layer over the messages, which come out from behind the hubs */
   constructor(layer, above) {
     /** @type {Keyed<LaneFigure>} */
-    this.lines = new Keyed(() => {
-      const root = shape("g", {}, layer);
-      return { root, line: shape("path", {}, root) };
-    });
+    this.lines = new Keyed(() => makeLane(layer));
     /** @type {Keyed<DropFigure>} */
     this.drops = new Keyed(() => makeDrop(layer));
     /** @type {Keyed<HubFigure>} */
@@ -56,10 +57,10 @@ export class Lanes {
     this.lines.update(
       speakers,
       ({ node }) => node,
-      ({ root, line }, speaker) => {
+      (figure, speaker) => {
         const former = speaker.node === state.leaders[0] ? "" : " former";
-        set(root, { class: `speaker ${speaker.role}${former}${overtaken(state, speaker.node)}` });
-        set(line, { d: linePath(layout, speaker) });
+        set(figure.root, { class: `speaker ${speaker.role}${former}${overtaken(state, speaker.node)}` });
+        drawLane(figure, speaker, layout, state);
       },
     );
     this.drops.update(
@@ -80,18 +81,46 @@ export class Lanes {
     );
   }
 
-  /** The hubs that the page's style sheet doesn't hide. */
-  get hubsShown() {
-    return this.#hubs.filter(({ root }) => getComputedStyle(root).display !== "none");
+  /** Return the hubs that the page's style sheet doesn't hide. @param {Layout} layout */
+  hubsShown(layout) {
+    // Asking costs a restyle, and the answer only changes with the page, which then lays the picture out anew.
+    if (this.#hubs.length > 0 && layout !== this.#askedFor) {
+      this.#areHubsShown = getComputedStyle(this.#hubs[0].root).display !== "none";
+      this.#askedFor = layout;
+    }
+    return this.#areHubsShown ? this.#hubs : [];
   }
 }
 
-/** Return the lane's line past the whole row, and down to its speaker. @param {Layout} layout @param {Speaker} speaker */
-function linePath(layout, { node, lane }) {
-  const xs = Object.values(layout.nodes).map(({ x }) => x + portOf(layout, lane));
-  const own = layout.nodes[node].x + portOf(layout, lane);
-  const y = laneY(layout, lane);
-  return `M${Math.min(...xs)},${y}H${Math.max(...xs)}M${own},${y}V${landingY(layout, lane).toFixed(1)}`;
+/** @param {Element} layer @returns {LaneFigure} */
+function makeLane(layer) {
+  const root = shape("g", {}, layer);
+  const [beyond, line] = ["beyond", "line"].map((name) => shape("path", { class: name }, root));
+  const cuts = new Keyed(() => {
+    const cut = shape("g", {}, root);
+    shape("circle", { class: "gap", r: 9 }, cut);
+    shape("path", { class: "slashes", d: SLASHES }, cut);
+    return { root: cut };
+  });
+  return { root, line, beyond, cuts };
+}
+
+/** Draw a lane past the whole row, and down to its speaker. Beyond a cut, it's faint. @param {LaneFigure} figure @param {Speaker} speaker @param {Layout} layout @param {ClusterState} state */
+function drawLane(figure, { node, lane }, layout, state) {
+  const port = portOf(layout, lane);
+  const [own, y] = [layout.nodes[node].x + port, laneY(layout, lane)];
+  const row = Object.keys(layout.nodes);
+  const ends = [row[0], row[row.length - 1]];
+  const [left, right] = ends.map((end) => layout.nodes[end].x + port);
+  const cuts = ends.map((end) => sharedCutX(state, layout, node, end));
+  const [from, to] = [cuts[0] ?? left, cuts[1] ?? right];
+  set(figure.line, { d: `M${from},${y}H${to}M${own},${y}V${landingY(layout, lane).toFixed(1)}` });
+  set(figure.beyond, { d: `M${left},${y}H${from}M${to},${y}H${right}` });
+  figure.cuts.update(
+    cuts.filter((x) => x !== null),
+    String,
+    ({ root }, x) => set(root, { transform: `translate(${x},${y})` }),
+  );
 }
 
 /** Return one drop for each node; the speaker's own has just a box. @param {ClusterState} state @param {Layout} layout @param {Speaker} speaker @returns {Drop[]} */
@@ -102,7 +131,13 @@ function dropsOf(state, layout, speaker) {
     const trouble = isOwn
       ? { isCut: false, tag: "" }
       : troubleBetween(state, speaker.node, node, layout.column);
-    if (isWalled(state, speaker.node, node)) trouble.tag = ""; // The names of the sides say enough.
+    const said = trouble.tag;
+    // The names of the sides say enough, and so does a cut that several links share.
+    if (
+      isWalled(state, speaker.node, node) ||
+      (said === "cut" && sharedCutX(state, layout, speaker.node, node))
+    )
+      trouble.tag = "";
     const mark = speaker.tally?.marks[node] ?? null;
     const answer = isOwn || mark === null ? "" : `, ${markWords(/** @type {Tally} */ (speaker.tally), mark)}`;
     return {
@@ -111,9 +146,7 @@ function dropsOf(state, layout, speaker) {
       node,
       trouble,
       mark,
-      name: isOwn
-        ? node
-        : `Link ${pair.join(" and ")}${trouble.tag === "" ? "" : `, ${trouble.tag}`}${answer}`,
+      name: isOwn ? node : `Link ${pair.join(" and ")}${said && `, ${said}`}${answer}`,
     };
   });
 }
@@ -156,23 +189,32 @@ export function troubleBetween(state, a, b, room = DIRECTION_WIDTH) {
   return { isCut: false, tag: words.filter(Boolean).join(", ") };
 }
 
-/** Return whether a partition separates two nodes. @param {ClusterState} state @param {string} a @param {string} b */
-function isWalled({ groups }, a, b) {
-  const side = (/** @type {string} */ node) => groups?.findIndex((group) => group.includes(node));
-  return side(a) !== side(b);
+/** Return whether a partition separates two ends. One that's on no side reaches them all. @param {ClusterState} state @param {string} a @param {string} b */
+export function isWalled({ groups }, a, b) {
+  const [one, other] = [a, b].map((end) => groups?.find((group) => group.includes(end)));
+  return one !== undefined && other !== undefined && one !== other;
 }
 
+/** Return whether a cut stops what a speaker says. Followers that fetch need both directions. @param {ClusterState} state @param {string} speaker @param {string} node */
+const isBlocked = ({ links, settings }, speaker, node) =>
+  Boolean(
+    links[`${speaker}>${node}`]?.cut || (settings.protocol === "fetch" && links[`${node}>${speaker}`]?.cut),
+  );
+
 /**
- * Return the x of the first partition border between two nodes, or null if none stops their messages.
- * @param {ClusterState} state @param {Layout} layout @param {string} from @param {string} to
+ * Return the x at which a lane is cut on its way to a node. A lane counts as cut only where nobody behind that
+ * point can be reached. Otherwise this returns null, and a cut belongs on the node's own drop.
+ * @param {ClusterState} state @param {Layout} layout @param {string} speaker @param {string} node
  */
-export function borderX(state, { nodes, column }, from, to) {
-  if (!isWalled(state, from, to) || !state.links[`${from}>${to}`]?.cut) return null;
-  const way = Math.sign(nodes[to].x - nodes[from].x);
-  const distances = Object.keys(nodes)
-    .filter((node) => isWalled(state, from, node))
-    .map((node) => way * (nodes[node].x - nodes[from].x));
-  return nodes[from].x + way * (Math.min(...distances.filter((each) => each > 0)) - column / 2);
+export function sharedCutX(state, { nodes, column }, speaker, node) {
+  if (!isBlocked(state, speaker, node)) return null;
+  const way = Math.sign(nodes[node].x - nodes[speaker].x);
+  const row = way > 0 ? Object.keys(nodes) : Object.keys(nodes).reverse();
+  const behind = row.slice(
+    row.findLastIndex((each) => each === speaker || !isBlocked(state, speaker, each)) + 1,
+  );
+  const isShared = behind.includes(node) && (behind.length > 1 || isWalled(state, speaker, node));
+  return isShared ? nodes[behind[0]].x - (way * column) / 2 : null;
 }
 
 /** Create a link that can be chosen, with everything that any link shows. @param {Element} layer @returns {LinkFigure} */
@@ -188,23 +230,58 @@ export function makeLink(layer) {
     line: shape("path", { class: "line" }, root),
     head: shape("path", { class: "head" }, root),
     gap: shape("circle", { class: "gap", r: 9 }, root),
-    slashes: shape("path", { class: "slashes", d: "M-7,6L-1,-6M1,6L7,-6" }, root),
+    slashes: shape("path", { class: "slashes", d: SLASHES }, root),
     tag: shape("text", { class: "tag" }, root),
   };
 }
 
 /** @param {Element} layer @returns {DropFigure} */
 function makeDrop(layer) {
-  const link = makeLink(layer);
+  const root = shape("g", { class: "wire", "data-kind": "link" }, layer);
   return {
-    ...link,
-    box: shape("rect", { class: "box", rx: 5 }, link.root),
-    sign: shape("path", { class: "sign" }, link.root),
+    root,
+    stretch: shape("path", { class: "hit" }, root),
+    trace: shape("path", { class: "trace" }, root),
+    ends: shape("text", { class: "ends", "aria-hidden": "true" }, root),
+    ...withBox(makeLink(root)),
   };
 }
 
-/** @param {DropFigure} figure @param {Drop} drop @param {Layout} layout @param {ClusterState} state */
-function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state) {
+/** @param {LinkFigure} link */
+const withBox = (link) => ({
+  link,
+  box: shape("rect", { class: "box", rx: 5 }, link.root),
+  sign: shape("path", { class: "sign" }, link.root),
+});
+
+/**
+ * Give a link the stretch of the lane that leads to its drop, so that every point of a lane means one link.
+ * Pointing at it traces the link from end to end, and names the ends.
+ * @param {DropFigure} figure @param {Drop} drop @param {Layout} layout
+ */
+function drawWire({ stretch, trace, ends }, { speaker, node }, layout) {
+  const { lane } = speaker;
+  const [own, x] = [speaker.node, node].map((each) => layout.nodes[each].x + portOf(layout, lane));
+  const [y, end, way] = [laneY(layout, lane), landingY(layout, lane), Math.sign(x - own)];
+  for (const part of [stretch, trace, ends]) show(part, way !== 0);
+  if (way === 0) return;
+  // The speaker's own drop goes with the link to its first neighbour. Boxes keep their own meanings.
+  const row = Object.keys(layout.nodes);
+  const isFirst = node === (row[row.indexOf(speaker.node) + 1] ?? row.at(-2));
+  const stub = isFirst ? `M${own},${y - (sideOf(lane) * layout.box) / 2}V${end}` : "";
+  const isNext = Math.abs(x - own) < 1.5 * layout.column;
+  const start = x - way * (layout.column - (isNext && !speaker.tally ? 0 : layout.box / 2 + 1));
+  set(stretch, { d: `M${start},${y}H${x}${stub}` });
+  set(trace, { d: `M${own},${end}V${y}H${x}V${end}` });
+  write(ends, `${speaker.node} – ${node}`);
+  set(ends, { x: x - (way * layout.column) / 2, y: y - sideOf(lane) * 17 + 5 });
+}
+
+/** @param {DropFigure} wire @param {Drop} drop @param {Layout} layout @param {ClusterState} state */
+function drawDrop(wire, drop, layout, state) {
+  drawWire(wire, drop, layout);
+  const { link: figure, box, sign } = wire;
+  const { speaker, node, trouble, mark, name } = drop;
   const { lane, role } = speaker;
   const side = sideOf(lane);
   const x = layout.nodes[node].x + portOf(layout, lane);
@@ -215,10 +292,11 @@ function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state)
   // Arrows point the way requests go: followers that fetch ask their leader.
   const isFetched = state.settings.protocol === "fetch";
   // If only the answers are lost, the label says so, and the arrow stays.
-  const isBlocked = trouble.isCut && (isFetched || state.links[`${speaker.node}>${node}`]?.cut === true);
+  const isStopped = isBlocked(state, speaker.node, node);
+  const isBeyond = sharedCutX(state, layout, speaker.node, node) !== null;
   const isElection = role !== "leader" && !isSilenced;
   set(figure.root, {
-    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark} ${speaker.tally?.kind}`}${overtaken(state, speaker.node)}`,
+    class: `link ${isSilenced ? "silent" : isElection ? "election" : "replication"}${isBeyond ? " beyond" : trouble.isCut ? " broken" : ""}${mark === null ? "" : ` ${mark} ${speaker.tally?.kind}`}${overtaken(state, speaker.node)}`,
     "aria-label": name,
     // The speaker's own box isn't a link. It belongs to the node, which has its own place in the tab order.
     "data-kind": isOwn ? "node" : "link",
@@ -238,19 +316,18 @@ function drawDrop(figure, { speaker, node, trouble, mark, name }, layout, state)
       ? `M${x - 5},${y + -side * (layout.box / 2 + 9)}h10l-5,${side * 8}z`
       : "",
   ];
-  show(figure.head, (!isOwn || isFetched) && !isBlocked && !isSilenced);
+  show(figure.head, (!isOwn || isFetched) && !isStopped && !isSilenced);
   set(figure.head, { d: heads.join("") });
-  const border = borderX(state, layout, speaker.node, node);
-  const middle = `translate(${border ?? x},${border === null ? (y + end) / 2 - side * layout.box * 0.2 : y})`;
+  const middle = `translate(${x},${(y + end) / 2 - side * layout.box * 0.2})`;
   for (const part of [figure.gap, figure.slashes]) {
-    show(part, isBlocked);
+    show(part, isStopped && !isBeyond);
     set(part, { transform: middle });
   }
   const half = layout.box / 2;
-  show(figure.box, mark !== null);
-  set(figure.box, { x: x - half, y: y - half, width: layout.box, height: layout.box });
-  show(figure.sign, mark !== null && SIGNS[mark] !== "");
-  set(figure.sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${layout.box / 22})` });
+  show(box, mark !== null);
+  set(box, { x: x - half, y: y - half, width: layout.box, height: layout.box });
+  show(sign, mark !== null && SIGNS[mark] !== "");
+  set(sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${layout.box / 22})` });
   const font = `600 11px ${SANS}`;
   write(figure.tag, lane > 1 ? "" : fit(wording.of(trouble.tag), layout.column - 8, font)); // An outer lane has no space for it.
   set(figure.tag, { x, y: tagY(layout, lane) + 4 });
@@ -311,11 +388,7 @@ export class ByRoads {
   /** @param {Element} layer */
   constructor(layer) {
     /** @type {Keyed<LinkFigure>} */
-    this.figures = new Keyed(() => {
-      const figure = makeLink(layer);
-      for (const part of [figure.gap, figure.slashes]) show(part, false); // A dashed line and the label are enough.
-      return figure;
-    });
+    this.figures = new Keyed(() => makeLink(layer));
   }
 
   /** @param {ClusterState} state @param {Layout} layout */
@@ -336,23 +409,32 @@ export class ByRoads {
         const room = layout.column - 2 * lean;
         const { isCut, tag } = troubleBetween(state, a, b, room);
         const [from, to] = [layout.nodes[a].x, layout.nodes[b].x];
-        const y = layout.y + layout.radius * 0.86;
-        const d = `M${from + lean},${y}C${from + lean + 14},${y + 22} ${to - lean - 14},${y + 22} ${to - lean},${y}`;
+        const [top, y] = [layout.y + layout.radius * 0.86, layout.y + layout.radius + 11];
+        const corners = [
+          [from + lean, top],
+          [from + lean + 10, y],
+          [to - lean - 10, y],
+          [to - lean, top],
+        ];
+        const d = pathOf(corners.map(([x, y]) => ({ x, y })));
+        // The label stands between two neighbours, so a longer link has to name its ends.
+        const words = to - from > 1.5 * layout.column && !tag.includes("→") ? `${a}–${b} ${tag}` : tag;
         set(figure.root, {
           class: `link quiet${isCut ? " broken" : ""}`,
           "data-id": `${a}-${b}`,
-          "aria-label": `Link ${a} and ${b}, ${tag}`,
+          "aria-label": `Link ${a} and ${b}, ${words}`,
         });
         set(figure.line, { d });
         set(figure.hit, { d });
-        // The label stands between two neighbours, so a longer link has to name its ends.
-        const isLong = to - from > 1.5 * layout.column && !tag.includes("→");
-        write(
-          figure.tag,
-          taken.has(b) ? "" : fit(isLong ? `${a}–${b} ${tag}` : tag, room, `600 11px ${SANS}`),
-        );
+        const x = to - layout.column / 2;
+        for (const part of [figure.gap, figure.slashes]) {
+          show(part, isCut);
+          set(part, { transform: `translate(${x},${y})` });
+        }
+        const fits = textWidth(words, `600 11px ${SANS}`) <= room;
+        write(figure.tag, fits && !taken.has(b) ? words : "");
         taken.add(b);
-        set(figure.tag, { x: to - layout.column / 2, y: y + 12 });
+        set(figure.tag, { x, y: y - 11 });
       },
     );
   }

@@ -9,11 +9,12 @@
  */
 import { isFlow, isIdle, replicaOf, skinOf } from "../core/store.js";
 import { linkOf, tagAt } from "./clients.js";
-import { borderX } from "./lanes.js";
-import { clientPath, isClient, lanePath, pointOn } from "./layout.js";
+import { sharedCutX } from "./lanes.js";
+import { clientPath, hubWidth, isClient, lanePath, measuresOf, pointOn, portOf } from "./layout.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
+/** @typedef {Pick<Token, "path" | "isCut" | "exit">} Route */
 /** @typedef {Pick<Token, "at" | "width" | "height" | "size">} Words */
 /**
  * @typedef {object} Token a message as it's drawn
@@ -24,6 +25,8 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, wordin
  * @property {SVGElement} cross
  * @property {MessageState | null} message
  * @property {Point[] | null} path
+ * @property {boolean} isCut whether its path ends at a cut
+ * @property {Point | null} exit the edge of the hub that it comes out of
  * @property {Layout | null} layout
  * @property {string} setting its lane and its number when it was last drawn
  * @property {string} words empty for a message that's only a dot
@@ -75,7 +78,7 @@ export class Messages {
       layer.closest("div")?.addEventListener(kind, () => this.tokens.used.forEach(place));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs those that would cover a message for much of its way */
+  /** @param {ClusterState} state @param {Layout} layout @param {boolean} isStill without motion, each message waits at a fixed place @param {Words[]} hubs the counts, which would cover a message */
   draw(state, layout, isStill, hubs = []) {
     this.isStill = isStill;
     this.isRealTime = state.pace !== undefined;
@@ -101,14 +104,18 @@ export class Messages {
         if (isStill) order = state.settings.delivery === "by-hand" ? message.id : order + 1;
         const setting = `${lane} ${order}`;
         if (isNew || message !== token.message || layout !== token.layout || setting !== token.setting)
-          drawToken(token, message, pathFor(state, layout, message, lane), layout, order);
+          drawToken(token, message, routeOf(state, layout, message, lane), layout, order);
         if (isNew) token.root.toggleAttribute("data-unawaited", isUnawaited(state, message));
         token.setting = setting;
         if (!isStill) return;
         const way = `${message.source}>${message.target}`;
         const turn = turns.get(way) ?? 0;
         turns.set(way, turn + 1);
-        locate(token, message.dropped_us === null ? STILL_PARTS[turn % STILL_PARTS.length] : 0.45, 1);
+        locate(
+          token,
+          message.dropped_us === null ? STILL_PARTS[turn % STILL_PARTS.length] : token.isCut ? 1 : 0.45,
+          1,
+        );
       },
     );
     if (isStill) this.#place();
@@ -123,7 +130,11 @@ export class Messages {
       const { message } = token;
       if (message === null) continue;
       const until = Math.min(timeUs, message.dropped_us ?? timeUs);
-      const part = (until - message.sent_us) / Math.max(1, message.arrives_us - message.sent_us);
+      // A message on a cut link is lost after half of its time.
+      const endUs = token.isCut
+        ? (message.dropped_us ?? (message.sent_us + message.arrives_us) / 2)
+        : message.arrives_us;
+      const part = (until - message.sent_us) / Math.max(1, endUs - message.sent_us);
       const usual = message.reason === "dead" ? FADE_AT_DEAD_US : FADE_US;
       const fade = this.isRealTime
         ? clamp(1, FADE_FLIGHTS * (message.arrives_us - message.sent_us), usual)
@@ -137,6 +148,7 @@ export class Messages {
   #place() {
     const tokens = [...this.tokens.used.values()].filter(({ path }) => path !== null);
     if (!this.isStill) join(tokens);
+    tokens.forEach(leaveHub);
     queue(tokens);
     separate(tokens, this.tags, this.isStill);
     for (const token of tokens) place(token);
@@ -211,9 +223,8 @@ function laneOf(state, message) {
   return (state.nodes[speaker] && replicaOf(state, speaker).lane) ?? message.lane ?? 0;
 }
 
-/** Return a message's path, or null if either end has left. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane */
-function pathFor(state, layout, message, lane) {
-  const { source, target } = message;
+/** Return the path between a node and a client or actor, or null if either end has left. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
+function outsidePath(state, layout, { source, target }) {
   const [actor, node] = source in layout.others ? [source, target] : [target, source];
   if (actor in layout.others) {
     const path = (layout.nodes[node] && skinOf(state)?.actorPath(layout, actor, node)) ?? null;
@@ -221,13 +232,25 @@ function pathFor(state, layout, message, lane) {
   }
   if (isClient(source)) return layout.nodes[target] ? clientPath(layout, source, target) : null;
   if (isClient(target)) return layout.nodes[source] ? clientPath(layout, target, source).reverse() : null;
-  if (!layout.nodes[source] || !layout.nodes[target]) return null;
+  return null;
+}
+
+/** Return where a message travels. @param {ClusterState} state @param {Layout} layout @param {MessageState} message @param {number} lane @returns {Route} */
+function routeOf(state, layout, message, lane) {
+  const { source, target } = message;
+  if (!layout.nodes[source] || !layout.nodes[target])
+    return { path: outsidePath(state, layout, message), isCut: false, exit: null };
   const isInbound = isAnswer(message) || ("routine" in message && target === state.leaders[0]);
   const [speaker, listener] = isInbound ? [target, source] : [source, target];
   const path = lanePath(layout, lane, speaker, listener, isInbound);
-  const border = isInbound ? null : borderX(state, layout, source, target);
-  // A message on a cut link is lost halfway, which must be where its side ends.
-  return border === null ? path : [path[0], { x: 2 * border - path[0].x, y: path[0].y }];
+  const way = Math.sign(layout.nodes[listener].x - layout.nodes[speaker].x);
+  const x = layout.nodes[speaker].x + portOf(layout, lane) + way * (hubWidth(layout, lane) / 2 + GAP);
+  const exit = isInbound || measuresOf(layout, lane).hub === 0 ? null : { x, y: path[0].y };
+  if (!state.links[`${source}>${target}`]?.cut) return { path, isCut: false, exit };
+  // It's lost at the mark of the cut: on the lane, or at the listener's drop.
+  const cutX = sharedCutX(state, layout, speaker, listener);
+  const cut = cutX === null ? path[1] : { x: cutX, y: path[1].y };
+  return { path: [...path.slice(0, isInbound && cutX !== null ? 2 : 1), cut], isCut: true, exit };
 }
 
 // --- drawing ---------------------------------------------------------------------------------------
@@ -249,6 +272,8 @@ function makeToken(layer) {
     cross: shape("path", { class: "cross", d: "M-6,-6L6,6M6,-6L-6,6" }, inner),
     message: null,
     path: null,
+    isCut: false,
+    exit: null,
     layout: null,
     setting: "",
     words: "",
@@ -291,13 +316,13 @@ function wordsOf({ kind, label, source, success, count, routine }) {
   }
 }
 
-/** @param {Token} token @param {MessageState} message @param {Point[] | null} path @param {Layout} layout @param {number} order its number if nothing moves; otherwise 0 */
-function drawToken(token, message, path, layout, order) {
+/** @param {Token} token @param {MessageState} message @param {Route} route @param {Layout} layout @param {number} order its number if nothing moves; otherwise 0 */
+function drawToken(token, message, route, layout, order) {
+  const { path } = Object.assign(token, route);
   const isDropped = message.dropped_us !== null;
   const size = layout.isCompact ? 11 : 12.5;
   const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
   const words = fitLabel(wording.of(wordsOf(message)), layout.isNarrow ? 80 : 100, font);
-  token.path = path;
   token.layout = layout;
   token.message = message;
   token.drawn = null;
@@ -347,7 +372,7 @@ function nameOf(message, order) {
 function locate(token, part, strength) {
   if (token.path === null) return;
   token.at = pointOn(token.path, part);
-  token.size = Math.min(1, 0.4 + Math.min(part, 1 - part) * 8);
+  token.size = Math.min(1, 0.4 + Math.min(part, token.isCut ? 1 : 1 - part) * 8);
   if (token.message?.dropped_us !== null) token.size = 1;
   token.strength = strength;
   token.count = 1;
@@ -358,6 +383,15 @@ function locate(token, part, strength) {
 }
 
 // --- making room -----------------------------------------------------------------------------------
+
+/** Keep a question's words beside its speaker's hub: behind it, only their end could be read. @param {Token} token */
+function leaveHub(token) {
+  const { exit, path, at, width, size, isDot } = token;
+  if (exit === null || path === null || isDot || Math.abs(at.y - exit.y) > 1) return;
+  const way = Math.sign(path[1].x - path[0].x);
+  const clear = exit.x + (way * width * size) / 2;
+  if (way * (clear - at.x) > 0 && way * (path[1].x - clear) > -DOT_SIZE) at.x = clear;
+}
 
 /** Let copies of one message travel as one until there's room between them. @param {Token[]} tokens */
 function join(tokens) {

@@ -1,6 +1,7 @@
 // @ts-check
 /** What a person can do to a node of the textbook cluster. */
 import { duration, slowed } from "../core/store.js";
+import { isWalled } from "../diagram/lanes.js";
 
 /** Return an action that sends one command. @param {string} label @param {string} command @param {string} [about] @returns {Action} */
 const sends = (label, command, about) => ({ label, commands: [command], about });
@@ -51,18 +52,13 @@ export function nodeActions(store, node) {
 /** Return how a command names a node, a client or an actor. @param {string} end */
 export const spoken = (end) => (end >= "0" && end <= "9" ? `client ${end}` : end);
 
-/** Return whether a partition runs between two ends. @param {string[][] | null} groups @param {string[]} ends */
-function isAcross(groups, ends) {
-  const [one, other] = ends.map((end) => groups?.find((group) => group.includes(end)));
-  return one !== undefined && other !== undefined && one !== other;
-}
-
 /** Return the commands that split the network. `partition` heals every other link, so single cuts are made again. @param {ClusterState} state @param {string[][]} groups */
-export function partitionCommands({ links, groups: before }, groups) {
+export function partitionCommands(state, groups) {
+  const { links } = state;
   const cuts = Object.keys(links)
     .filter((name) => links[name].cut)
     .map((name) => name.split(">"))
-    .filter((ends) => !isAcross(before, ends) && !isAcross(groups, ends))
+    .filter(([from, to]) => !isWalled(state, from, to) && !isWalled({ ...state, groups }, from, to))
     .flatMap(([from, to]) => {
       if (!links[`${to}>${from}`]?.cut) return `cut ${spoken(from)} -> ${spoken(to)}`;
       return from < to ? `cut ${spoken(from)} ${spoken(to)}` : [];
@@ -110,7 +106,9 @@ function separation(state, node) {
     return { label: "Reconnect", commands: partitionCommands(state, [...others, [...home, ...own]]) };
   const isAll = Object.entries(state.links).every(
     ([name, link]) =>
-      isAcross(state.groups, name.split(">")) && link.latency_us === null && !link.loss_percent,
+      isWalled(state, name.split(">")[0], name.split(">")[1]) &&
+      link.latency_us === null &&
+      !link.loss_percent,
   );
   const pairs = own.flatMap((one) => home.map((other) => [one, other]));
   const cut = pairs.filter(

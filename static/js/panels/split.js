@@ -114,8 +114,8 @@ class Chooser {
   /** Cover the button's row, so that the picture stays in view. */
   #place() {
     const { left, width, bottom } = (this.button.parentElement ?? this.button).getBoundingClientRect();
-    this.root.style.maxWidth = `${width - 12}px`;
-    this.root.style.left = `${left + (width - this.root.offsetWidth) / 2}px`;
+    this.root.style.width = `${width - 12}px`;
+    this.root.style.left = `${left + 6}px`;
     this.root.style.bottom = `${Math.max(0, innerHeight - bottom) + 6}px`;
   }
 

@@ -72,7 +72,14 @@ function drawLink(figure, node, actor, state, layout) {
   // All links share the way across, so only the last leg belongs to this one.
   const own = pathOf(path.slice(2));
   set(figure.head, { d: pathOf(path.slice(0, 3)) });
-  for (const part of [figure.line, figure.hit]) set(part, { d: own });
+  set(figure.line, { d: own });
+  // A click on the shared way means the next link that leaves it.
+  const gap = path[1].x - path[2].x;
+  const isNearest = Math.abs(gap) < layout.column;
+  const shared = isNearest
+    ? path.slice(0, 2)
+    : [{ x: path[2].x + Math.sign(gap) * layout.column, y: path[2].y }];
+  set(figure.hit, { d: pathOf([...shared, ...path.slice(2)]) });
   const [x, y] = [path[3].x, (laneY(layout, 0) + path[3].y) / 2];
   for (const part of [figure.gap, figure.slashes]) {
     show(part, isCut);
