@@ -56,7 +56,7 @@ def test_a_challenge_is_completed_by_keyboard_and_the_best_stays(learner: Learne
     reached(learner, "✓ Reached with 2 commands. Par is 1: you can do it with 1 fewer.")
     assert counts(learner) == ["2", "1", "2"]
     expect(learner.step.locator(".explain")).to_be_visible()
-    learner.press(page.locator("#restore"))
+    learner.press(learner.visitor.button("Restore the scene"))
     expect(page.locator("#count-commands")).to_have_text("0")
     expect(page.locator("#reached")).to_be_hidden()
     expect(page.locator(".tally")).to_have_text("0 of 1 done")
@@ -66,7 +66,7 @@ def test_a_challenge_is_completed_by_keyboard_and_the_best_stays(learner: Learne
     assert counts(learner) == ["1", "1", "1"]
     page.reload()
     reached(learner, "✓ Reached with 1 command. That’s par.")
-    learner.press(page.locator("#restore"))
+    learner.press(learner.visitor.button("Restore the scene"))
     expect(page.locator("#count-commands")).to_have_text("0")
     expect(page.locator("#count-best")).to_have_text("1")
     page.goto("/challenges")
@@ -84,12 +84,12 @@ def test_the_read_menu_sends_one_read_elsewhere(learner: Learner) -> None:
     visitor.write("x", "1")
     expect(visitor.client("1")).to_contain_text("x=1 OK")
     for node, says in (("A", "x is 1"), ("C", "x: nothing")):
-        page.get_by_label("Read from").select_option(node)
+        visitor.options("read").get_by_label("Read from").select_option(node)
         visitor.press("Read")
         expect(visitor.client("1")).to_contain_text(says)
     expect(page.locator("#reached")).to_have_text("✓ Reached with 4 commands. That’s par.")
     expect(page.get_by_label("Read from")).to_have_value("C")
-    learner.press(page.locator("#restore"))
+    learner.press(learner.visitor.button("Restore the scene"))
     expect(page.locator("#count-commands")).to_have_text("0")
     expect(page.get_by_label("Read from")).to_have_value("")
 
@@ -112,7 +112,7 @@ def try_it(visitor: Visitor) -> None:
     visitor.say("write x 1")
     expect(visitor.page.locator('[data-clause="acked"] .state')).to_have_text("done")
     visitor.say("kill A")
-    expect(visitor.page.locator("#claim")).to_have_attribute("aria-disabled", "false")
+    expect(visitor.page.locator("#claim")).to_be_enabled()
 
 
 def test_what_cannot_be_done_is_finished_by_knowing_why(learner: Learner) -> None:
@@ -128,7 +128,7 @@ def test_what_cannot_be_done_is_finished_by_knowing_why(learner: Learner) -> Non
     expect(claim).to_have_attribute("aria-disabled", "true")
     claim.focus()
     page.keyboard.press("Enter")
-    expect(page.locator("#toasts")).to_contain_text("Try it first")
+    expect(page.locator("#reason")).to_contain_text("Try it first")
     expect(quiz).to_be_hidden()
     try_it(learner.visitor)
     learner.press(claim)

@@ -319,15 +319,15 @@ def test_an_experiment_after_a_task_waits_for_it(learner: Learner) -> None:
 
 
 def test_every_step_begins_with_the_first_value(learner: Learner) -> None:
-    """The suggested value starts at 1 again in the next step."""
+    """The next step forgets a value that was typed, and suggests the first unused one again."""
     learner.open("/lessons/controls")
-    value = learner.page.get_by_label("Value", exact=True)
-    expect(value).to_have_value("1")
-    learner.press(learner.page.get_by_role("button", name="Write", exact=True))
-    expect(value).to_have_value("2")
+    write = learner.visitor.verb("write")
+    expect(write).to_have_text("Write x=1")
+    learner.visitor.write("x", "41")
+    expect(write).to_have_text("Write x=42")
     learner.finish(0)
     learner.go_on()
-    expect(value).to_have_value("1")
+    expect(write).to_have_text("Write x=1")
 
 
 def test_a_reload_comes_back_to_the_same_step(learner: Learner) -> None:
@@ -527,8 +527,8 @@ def test_on_a_phone_lesson_and_cluster_take_turns(phone: Learner) -> None:
     expect(phone.step.locator("h2")).to_be_visible()
     assert sideways(page) <= 0
     page.get_by_role("button", name="Explore freely").tap()
-    page.get_by_role("tab", name="Controls").tap()
-    expect(page.get_by_role("button", name="Write", exact=True)).to_be_visible()
+    page.get_by_role("tab", name="Cluster").tap()
+    expect(phone.visitor.verb("write")).to_be_in_viewport()
     assert sideways(page) <= 0
 
 

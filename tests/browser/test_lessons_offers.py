@@ -1,4 +1,4 @@
-"""Early lesson steps hide most controls, say so, and show them when the learner explores freely."""
+"""Early lesson steps hide most controls, and show them when the learner explores freely."""
 
 from __future__ import annotations
 
@@ -8,42 +8,53 @@ from tests.browser.conftest import MakeContext
 from tests.browser.test_lessons import LONG_MS
 from tests.browser.visitor import Visitor
 
+OTHERS = (
+    "#replication-choice",
+    "#failover-choice",
+    "#add-node",
+    "#more-settings",
+    "[data-verb=kill]",
+    "#split",
+)
+
 
 def test_a_step_hides_what_it_keeps_for_later(page: Page) -> None:
     """A step hides the controls it doesn't need until the learner explores freely."""
     visitor = Visitor(page).open("/lessons/controls")
-    expect(page.locator("#kept-says")).to_have_text(
-        "This step needs no other controls. Choose “Explore freely” to get all of them."
-    )
-    expect(page.get_by_role("button", name="Write", exact=True)).to_be_visible()
-    expect(page.get_by_role("button", name="Read", exact=True)).to_be_visible()
-    for gone in ("#replication-title", "#failover-title", "#load-title", "#inspector", "#heal", "#switches"):
-        expect(page.locator(gone)).to_be_hidden()
-    expect(page.locator(".side .group:visible")).to_have_count(1)
+    others = [page.locator(each) for each in OTHERS]
+    expect(page.locator(".steps [aria-current]")).to_have_count(1)
+    expect(visitor.verb("write")).to_be_visible()
+    expect(visitor.verb("read")).to_be_visible()
+    for control in others:
+        expect(control).to_be_hidden()
     visitor.palette().fill("kill A")
     page.keyboard.press("Enter")
     expect(page.get_by_text("You can't use kill in this step yet.").first).to_be_visible()
     page.keyboard.press("Escape")
     expect(page.get_by_role("dialog")).to_have_count(0)
     page.get_by_role("button", name="Explore freely").click()
-    expect(page.locator("#kept-says")).to_be_hidden()
-    for back in ("#replication-title", "#failover-title", "#load-title", "#inspector", "#heal", "#switches"):
-        expect(page.locator(back)).to_be_visible()
-    expect(page.locator("#inspector-actions").get_by_role("button", name="Kill")).to_be_visible()
+    for control in others:
+        expect(control).to_be_visible()
+    expect(visitor.settings().locator("#switches")).to_be_visible()
     page.get_by_role("button", name="Back to the lesson").click()
-    expect(page.locator("#inspector")).to_be_hidden()
+    expect(page.locator("#settings")).to_be_hidden()
+    expect(visitor.verb("kill")).to_be_hidden()
 
 
 def test_a_menu_leaves_out_what_is_kept(page: Page) -> None:
     """A node's menu and the inspector offer only the actions that the step allows."""
-    Visitor(page).open("/lessons/controls?step=move")
-    expect(page.locator("#kept-says")).to_be_visible()
+    visitor = Visitor(page).open("/lessons/controls?step=move")
+    expect(page.locator(".step[data-step=move]")).to_be_visible()
     page.locator('#diagram .grip[data-id="C"]').press("Enter")
     expect(page.get_by_role("menu").get_by_role("menuitem")).to_have_text(
         ["Switch overplanned handover: it catches up first"]
     )
     page.keyboard.press("Escape")
-    expect(page.locator("#inspector-actions").get_by_role("button")).to_have_text(["Switch over"])
+    drawer = visitor.settings()
+    expect(drawer.locator("#inspector-actions").get_by_role("button")).to_have_text(["Switch over"])
+    drawer.locator("#load-more summary").click()
+    expect(drawer.locator("select:visible")).to_have_count(1)
+    expect(drawer.get_by_label("reads go to").first).to_be_enabled()
 
 
 def test_what_must_not_be_broken_is_no_merit_at_the_start(page: Page) -> None:
@@ -63,9 +74,9 @@ def test_a_step_without_a_task_shows_no_controls(page: Page) -> None:
     """A step without a task hides the controls until the learner explores freely."""
     Visitor(page).open("/lessons/controls?step=watch")
     expect(page.locator("body[data-bare]")).to_be_attached()
-    expect(page.locator("#write-form")).to_be_hidden()
+    expect(page.locator("#verbs")).to_be_hidden()
     page.get_by_role("button", name="Explore freely").click()
-    expect(page.locator("#write-form")).to_be_visible()
+    expect(page.locator("#verbs")).to_be_visible()
 
 
 def test_on_a_phone_the_end_of_a_run_leads_to_the_verdict(make_context: MakeContext) -> None:
