@@ -67,7 +67,8 @@ class Results:
     def __init__(self, run: Run, *, is_story: bool = False) -> None:
         self.run = run
         self.is_story = is_story
-        """True if the script tells a story of its own. While it plays, only broken promises are shown."""
+        """True if the script tells a story of its own. Only broken promises are shown for its part."""
+        self._story_ends_us = -1
         self.shown: Result | None = None
         self.kept: dict[int, Result] = {}
         self._written: Life | None = None
@@ -96,7 +97,9 @@ class Results:
             self.shown = None
         found = self.breaches(event, findings)
         mild = self._outage(event) or self._near_miss(event)
-        if mild is not None and not (self.is_story and not self.run.script.is_done):
+        if self.is_story and self.run.commands and not self.run.script.is_done:
+            self._story_ends_us = event.at_us
+        if mild is not None and mild.from_us > self._story_ends_us:
             found.append(mild)
         for result in found:
             if self._is_news(result):
@@ -129,6 +132,8 @@ class Results:
         """Return whether a result has stopped being true."""
         if shown.kind in LOSSES:
             return shown.operations[-1].operation not in self.run.judges.lost
+        if shown.kind == "waiting" and isinstance(event, events.LeaderStarted):
+            return event.shard == shown.operations[-1].shard
         if shown.kind == "rivals":
             return not any(map(self._rival, self.run.judges.cluster.shards))
         if shown.kind in OUTAGES and isinstance(event, events.OperationEnded):
@@ -224,7 +229,10 @@ class Results:
             self._written = write
         if write.is_acknowledged or (write.kind == "cas" and write.answered_by is not None):
             return None
-        says = sentences.unanswered(self.run.judges, write, awaited_for(self.run.narrator.memory, write))
+        target = self.run.state["operations"].get(str(write.operation), {}).get("target")
+        says = sentences.unanswered(
+            self.run.judges, write, target, awaited_for(self.run.narrator.memory, write)
+        )
         return self.make("refused" if write.outcome == "failed" else "unanswered", says, event, write)
 
     def _started(self, event: events.Event, write: Life) -> Result | None:

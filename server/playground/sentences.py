@@ -60,12 +60,14 @@ def stale(read: Life, missed: Life) -> str:
     )
 
 
-def unanswered(judges: Judges, write: Life, awaited: str) -> str:
-    """Say why a write wasn't told OK. `awaited` names the followers that it was waiting for."""
+def unanswered(judges: Judges, write: Life, target: str | None, awaited: str) -> str:
+    """Say why a write to `target` wasn't told OK. `awaited` names the followers that it was waiting for."""
     leader = judges.cluster.live_leader(judges.cluster.shard(write.shard))
     why = "There's no running leader. " if leader is None else ""
     if leader is not None and awaited:
         why = f"{leader.node} was waiting for {awaited}. "
+    elif leader is not None and target not in (None, leader.node):
+        why = f"The write went to {target}, but {leader.node} is the leader. "
     if write.outcome == "failed":
         if leader is not None and write.answered_by not in (None, leader.node):
             why = f"Only the leader, {leader.node}, takes writes. "

@@ -1,0 +1,64 @@
+"""Tests of the playground's card: things to try, results, and their cures."""
+
+from __future__ import annotations
+
+from playwright.sync_api import expect
+
+from tests.browser.conftest import MakeContext
+from tests.browser.visitor import QUICKLY, WHOLE, Visitor
+
+
+def follow(visitor: Visitor, item: str, *verbs: str) -> None:
+    """Start an item under *Try this*, and press each button once the card points at it."""
+    visitor.page.locator("#tries").get_by_role("button", name=item).click()
+    for verb in verbs:
+        visitor.page.locator(f"[data-verb={verb}][data-pointed]").click()
+
+
+def test_a_lost_write_is_named_shared_and_cured(make_context: MakeContext) -> None:
+    page = make_context(permissions=["clipboard-read", "clipboard-write"]).new_page()
+    visitor = Visitor(page).open()
+    visitor.go_at(QUICKLY)
+    follow(visitor, "Lose a write", "write")
+    expect(page.locator("#recipe-press")).to_have_text("Press Kill leader.")
+    visitor.press("Close this card")
+    page.reload()
+    expect(page.locator("[data-verb=kill][data-pointed]")).to_be_visible()
+    expect(page.locator("#card")).to_be_hidden()
+    visitor.do("kill")
+    expect(page.locator("#result-title")).to_be_visible()
+    expect(page.locator("#result-title")).to_have_text("Told OK, then lost")
+    expect(page.locator("#result a:visible")).to_have_attribute("href", "/lessons/lost-after-ok")
+
+    visitor.press("Copy link")
+    expect(visitor.button("Copied")).to_be_visible()
+    link = page.evaluate("navigator.clipboard.readText()")
+    other = Visitor(make_context().new_page()).open(link).page
+    expect(other.locator("#result-says")).to_have_text(page.locator("#result-says").inner_text())
+
+    visitor.press("Try it again with Sync")
+    expect(page.locator("[data-setting=replication] [value=sync]")).to_be_checked()
+    expect(page.locator("#script-result")).to_have_attribute("data-tone", "good")
+    expect(page.locator("#result")).to_be_hidden()
+
+
+def test_a_phone_reads_the_past_in_three_taps(make_context: MakeContext) -> None:
+    page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
+    visitor = Visitor(page).open()
+    follow(visitor, "Read the past", "write", "read")
+    expect(page.locator("#result-title")).to_have_text("A read from the past")
+    visitor.press("Details")
+    for part in ("#diagram .node >> nth=2", "[data-verb=kill]", "#try-again"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=WHOLE)
+    visitor.press("Try something else")
+    expect(visitor.button("More things to try")).to_be_visible()
+
+
+def test_the_other_items_end_as_they_promise(visitor: Visitor) -> None:
+    title = visitor.page.locator("#result-title")
+    visitor.go_at(QUICKLY)
+    follow(visitor, "Fail over PostgreSQL", "kill", "promote")
+    expect(title).to_have_text("You failed over")
+    visitor.press("Try something else")
+    follow(visitor, "Get two primaries", "kill", "promote", "restart", "write", "write")
+    expect(title).to_have_text("Two primaries said OK")
