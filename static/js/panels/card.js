@@ -16,6 +16,7 @@ export class Card {
   #newest = null;
   #dismissed = "";
   #system = "";
+  #words = "";
   #aim = { run: 0, options: "" };
   /** @type {Element | null} */
   #pointed = null;
@@ -98,7 +99,7 @@ export class Card {
     this.#takeAim(newest.recipe?.aim ?? null);
     const isBusy = recipe !== null || Object.values(this.#parts).some((part) => part && !part.root.hidden);
     setHidden(byId("tries"), isBusy);
-    if (whole.run.system !== this.#system) this.#drawItems(whole.run.system);
+    this.#drawItems(whole.run.system);
     // The button that had the focus may have gone with its section.
     if (hadFocus && !document.activeElement?.checkVisibility())
       /** @type {HTMLElement | null} */ (byId("card").querySelector("section:not([hidden]) h2"))?.focus();
@@ -122,7 +123,9 @@ export class Card {
 
   /** @param {string} system */
   #drawItems(system) {
-    this.#system = system;
+    const words = system + worded("leader"); // A system's words load later than its run.
+    if (words === this.#words) return;
+    [this.#system, this.#words] = [system, words];
     for (const item of this.#items) {
       for (const line of /** @type {HTMLCollectionOf<HTMLElement>} */ (item.children)) {
         if (line.className === "switches") line.hidden = systemsOf(item).includes(system);
