@@ -47,7 +47,7 @@ def captions(script: str, settings: str = "nodes: 3", until_s: float = 8) -> lis
 def test_a_writes_way_names_the_rule_behind_its_ok(settings: str, says: str) -> None:
     """A write is followed from the client's request to the answer, with the reason for the OK."""
     told = captions("write x 1", settings)
-    assert told[:2] == ["Client 1 asks A to write x=1.", "A saves x=1 in its log."]
+    assert told[:2] == ["Client 1 asks A to write x=1.", "A starts saving x=1 in its log."]
     assert says in told
     assert told[-1].startswith("Client 1 gets its OK ")
     assert ("A sends x=1 to B and C." in told) == ("async" not in settings)

@@ -29,6 +29,7 @@ from server.rooms.storage import Storage, StoredRoom
 from server.run.branches import Branches, TimedCommand
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import StepFrame
+from server.run.moments.explained import Explained
 from server.run.replay import play_again
 from server.run.start import OWN, Start
 from server.run.track import Begin, TrackFrame, find_write, track
@@ -117,6 +118,8 @@ class Rooms:
             room.tabs[connection] = Tab(connection, Bucket(self.limits.requests_burst, wall))
             room.seen_at = room.touched_at = wall
             self._watching[connection] = room
+            if first_start is None:  # Pages with a run of their own tell a story, so they're always slow.
+                room.explained = room.explained or Explained()
             self._work_safely(room)  # This is enough to restore a short run.
             closed, self._closed = self._closed, []
             return closed + self._flush(room, is_urgent=False)
@@ -248,6 +251,9 @@ class Rooms:
                     room.skips_idle = request.action == "skip"
                 case "follow" | "steady":
                     room.follows = request.action == "follow"
+                    room.explained = room.explained and Explained()
+                case "hurry" if room.explained is not None:
+                    room.explained.is_skipping = True
             room.speed = room.speed if request.speed is None else request.speed
             self._note(room)
             return self._urgent(room)
@@ -361,6 +367,7 @@ class Rooms:
         room = Room(old.key, start, run, self.limits, wall=wall, seen_at=wall)
         room.number = room.asked = self._take_number()
         room.speed, room.skips_idle, room.follows = old.speed, old.skips_idle, old.follows
+        room.explained = old.explained and old.explained.for_another_run()
         room.tabs = old.tabs
         room.skip_opening()
         for tab in room.tabs.values():

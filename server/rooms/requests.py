@@ -42,10 +42,11 @@ class CommandRequest:
 @dataclass(frozen=True, slots=True)
 class PlaybackRequest:
     """Play, pause, step to the next narrated event, turn the skipping of idle time on (`skip`) or off
-    (`dwell`), slow down at key moments (`follow`) or not (`steady`), or change the speed. Any of the other
-    actions can set a speed too."""
+    (`dwell`), slow down at key moments (`follow`) or not (`steady`), skip the slow motion until the
+    next command (`hurry`), or change the speed. Any of the other actions can set a speed too. After `follow`,
+    every kind of event is explained once more."""
 
-    action: Literal["play", "pause", "step", "speed", "skip", "dwell", "follow", "steady"]
+    action: Literal["play", "pause", "step", "speed", "skip", "dwell", "follow", "steady", "hurry"]
     speed: Annotated[float, Interval(ge=SPEED_MIN, le=SPEED_MAX)] | None = None
 
 

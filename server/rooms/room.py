@@ -24,6 +24,7 @@ from server.run.calm import settle
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import BranchFrame, Frame, Keyframe, Narrated, StepFrame
 from server.run.hops import Hop, hop_at, pace
+from server.run.moments.explained import Explained
 from server.run.replay import play_again
 from server.run.run import Run
 from server.run.start import CALM, Start
@@ -198,6 +199,8 @@ class Room:
     """True if idle time is skipped."""
     follows: bool = True
     """True if time slows down at key moments."""
+    explained: Explained | None = None
+    """What slow motion needn't explain again; None if it explains everything every time."""
     is_stored: bool = True
     """True if all of the room's commands are in the store."""
     can_be_stored: bool = True
@@ -256,7 +259,22 @@ class Room:
         """The newest hop that may set the pace. A run in real time slows down at any speed."""
         if not self.follows or self.run.real_now_us is not None:
             return None
+        if isinstance(self.run, Run) and self.run.pacer is not None and self._hurries():
+            return self.run.pacer.pace  # Its messages would be too fast to see.
         return self.run.state.get("pace") or (self.run.moment if self.speed <= 1 else None)
+
+    def _hurries(self) -> bool:
+        """Return whether the current caption gets no time to be read. In a lesson or a script, all do."""
+        run = self.run
+        if self.explained is None or not isinstance(run, Run) or hop_at(run.moment, run.now_us) is None:
+            return False
+        if self.start.lesson is not None or run.feed is not None or self.replay is not None:
+            return False
+        if (run.state["traffic"] or {}).get("demand") and run.state["summary"]["is_aside"]:
+            return True  # The person is waiting to see what a change does to heavy load.
+        return self.explained.is_skipping or (
+            run.script.is_done and self.explained.hurries(run.moments.topic)
+        )
 
     def _hop(self, at_us: float) -> Hop | None:
         """Return the key moment that sets the pace, if there is one."""
@@ -269,7 +287,9 @@ class Room:
         hop = self._hop(at_us)
         if hop is None:
             return self.speed
-        return self.speed * float(hop["rate"]) if "pace" in self.run.state else pace(hop, self.speed)
+        if "pace" in self.run.state:
+            return self.speed * float(hop["rate"])
+        return max(pace(hop, self.speed), self.speed if self._hurries() else 0)
 
     def work(self, time_slice: Slice) -> None:
         """Advance the run towards its target time until it gets there or the slice is over.
@@ -432,6 +452,8 @@ class Room:
         self._finish_moment(time_slice)
         at_us, moment = self.run.now_us, self._pace
         self.run.command(text)
+        if self.explained is not None:
+            self.explained.is_skipping = False
         if self._pace is not moment:
             self.target_us = float(self.run.now_us)  # The rest of this tick could skip a whole hop.
         self.commands_count += 1
@@ -497,6 +519,7 @@ class Room:
         self.playing, self.is_held, self.is_over, self.notice = False, False, False, None
         self.commands_count = len(self.commands())
         self.target_us, self.told_at_us = float(run.now_us), run.now_us
+        self.explained = self.explained and self.explained.for_another_run()
         self.recent.clear()
         self._fresh_steps()
         for tab in self.tabs.values():
@@ -567,6 +590,11 @@ class Room:
             del self.recent[kinds.index(Counter(kinds).most_common(1)[0][0])]
         return fresh
 
+    def _hurried_until_us(self) -> int | None:
+        """Return when the pace may change next, if the current caption is hurried."""
+        hop = self._hurries() and (self._hop(self.run.now_us) or hop_at(self.run.moment, self.run.now_us))
+        return hop["until_us"] if hop else None
+
     def _frame(self, tab: Tab, steps: list[StepFrame]) -> Frame:
         tab.number += 1
         frame: Frame = {
@@ -580,6 +608,8 @@ class Room:
         }
         if (notice := self._says()) is not None:
             frame["notice"] = notice
+        if (until_us := self._hurried_until_us()) is not None:
+            frame["hurried_until_us"] = until_us
         if self.run.script_done:
             frame["script_done"] = self.run.script_done
         if self.run.script_broken:
@@ -609,6 +639,8 @@ class Room:
         }
         if (notice := self._says()) is not None:
             keyframe["notice"] = notice
+        if (until_us := self._hurried_until_us()) is not None:
+            keyframe["hurried_until_us"] = until_us
         return Delivery(tab.connection, "keyframe", keyframe)
 
     def branch_frames(self) -> list[BranchFrame]:

@@ -275,6 +275,12 @@ class MessageState(TypedDict):
     """How many entries it brings that its target neither has nor is about to get. For an answer: how many
     it's the first to confirm."""
     operation: int | None
+    first: NotRequired[str]
+    """If it carries several entries: the first one's label."""
+    more: NotRequired[int]
+    """How many entries follow that one."""
+    value: NotRequired[str]
+    """The value that an OK to a read brings."""
     routine: NotRequired[bool]
     """For a message that only one protocol knows: true if an idle cluster sends it, too."""
     success: bool | None
@@ -435,6 +441,21 @@ class MomentState(TypedDict):
     """Virtual seconds per real second, at normal speed."""
     then: MomentState | None
     """The hop that follows, if it's already known."""
+
+
+class SummaryState(TypedDict):
+    """What a person or a script last did, and what has come of it."""
+
+    sequence: int
+    """The event that made it true."""
+    operation: int | None
+    """The write that it's about."""
+    text: str
+    named: NotRequired[str]
+    """The same with the clients' names instead of their numbers, if that differs."""
+    tone: Literal["info", "good", "bad", "vote"]
+    is_aside: bool
+    """True if the last command was neither an operation nor a fault, so news of heavy load matters more."""
 
 
 class PaceState(TypedDict):
@@ -628,3 +649,5 @@ class ClusterState(TypedDict):
     """Only in a run in real time, where it sets the speed of playback instead of `moment`."""
     moment: MomentState | None
     """The newest key moment. It may already be over."""
+    summary: NotRequired[SummaryState]
+    """The narrator's sentence between key moments, from the first leader on."""

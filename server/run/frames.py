@@ -92,6 +92,8 @@ class Frame(TypedDict):
     """Virtual seconds per real second right now: `speed`, unless a key moment slows time down."""
     follows: bool
     """True if time slows down at key moments."""
+    hurried_until_us: NotRequired[int]
+    """Only while a caption gets no time to be read, as on a repeat: when the pace may change next."""
     steps: list[StepFrame]
     notice: NotRequired[str]
     """A message to the visitor about the room, such as why it's paused."""
@@ -114,6 +116,8 @@ class Keyframe(TypedDict):
     """Virtual seconds per real second right now: `speed`, unless a key moment slows time down."""
     follows: bool
     """True if time slows down at key moments."""
+    hurried_until_us: NotRequired[int]
+    """Only while a caption gets no time to be read, as on a repeat: when the pace may change next."""
     sequence: int
     state: State
     recent: list[Narrated]

@@ -52,6 +52,7 @@ from server.run.moments import Moments
 from server.run.moments.fetching import FetchMoments
 from server.run.moments.names import YOU, involves_other_client
 from server.run.moments.streaming import StreamingMoments
+from server.run.moments.summary import Summarizer
 from server.run.pacing import Pacer, slowest
 from server.run.scenario import Scenario, ScriptPlayer
 from server.run.state import Patch, Picture
@@ -124,6 +125,7 @@ class Run:
         self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""
         self.moments = moments(self.picture.state, self.pacer is not None)
+        self.summarizer = Summarizer(self.picture.state, self.system.wording)
         self._moment: Hop | None = None
         self.judges = Judges()
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
@@ -517,12 +519,7 @@ class Run:
         if self.judges.verdicts() is not self._verdicts:
             patches += self._changed_verdicts()
         patches += self.meter.observe(event)
-        self.moments.observe(event, findings)
-        before, self._moment = self._moment, self._captions(event)
-        if has_caption := self._moment is not before:
-            patches.append(self.picture.amend(["moment"], self._reworded(self._moment)))
-        if self.pacer is not None and (self.pacer.observe(event) or has_caption):
-            patches.append(self.picture.amend(["pace"], slowest([self.pacer.pace, self.moment], event.at_us)))
+        patches += self._narrator_changes(event, findings, telling)
         self._steps.append(
             {
                 "sequence": event.sequence, "at_us": event.at_us, "name": event.name, "cause": event.cause,
@@ -531,6 +528,21 @@ class Run:
         )  # fmt: skip
         if self.picture.state["shards"] and hasattr(event, "shard"):
             self._steps[-1]["shard"] = event.shard
+
+    def _narrator_changes(
+        self, event: Event, findings: list[Finding], telling: Telling | None
+    ) -> list[Patch]:
+        """Update the caption, its pace and the summary, and return the changes."""
+        patches = []
+        self.moments.observe(event, findings)
+        before, self._moment = self._moment, self._captions(event)
+        if has_caption := self._moment is not before:
+            patches.append(self.picture.amend(["moment"], self._reworded(self._moment)))
+        if self.pacer is not None and (self.pacer.observe(event) or has_caption):
+            patches.append(self.picture.amend(["pace"], slowest([self.pacer.pace, self.moment], event.at_us)))
+        if self.summarizer.observe(event, findings, telling):
+            patches.append(self.picture.amend(["summary"], self.summarizer.summary))
+        return patches
 
     def _first_names(self) -> dict[str, str]:
         """Return the names that clients have when the run begins."""

@@ -373,8 +373,13 @@ class Picture:
             "lane": None, "term": None, "count": 0, "operation": None, "success": None, "dropped_us": None,
             "reason": None, "shard": event.shard,
         }  # fmt: skip
+        entries: list[LogEntry] = getattr(message, "entries", [])
+        if len(entries) > 1:
+            shown["first"], shown["more"] = entries[0].label, len(entries) - 1
         if isinstance(message, _OF_CLIENTS):
             shown["operation"] = message.operation
+            if isinstance(message, ClientReply) and message.outcome == "ok" and message.value is not None:
+                shown["value"] = message.value
         elif isinstance(message, Signal):
             shown["routine"] = message.is_routine
         elif not isinstance(message, ImportKeys):

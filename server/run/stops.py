@@ -19,6 +19,8 @@ from server.guarantees import Life
 from server.language.facts import replicas_of
 from server.narration.words import listed
 from server.run.frames import StepFrame
+from server.run.moments.names import naming
+from server.run.moments.words import ending, request_of
 from server.run.run import Run
 
 _NAMES: dict[type[Event], str] = {
@@ -143,8 +145,21 @@ def _told(run: Run, life: Life, steps: Sequence[StepFrame]) -> Iterator[_Fact]:
         label = _NAMES[type(event)].format(**facts | {"outcome": _OUTCOMES.get(facts.get("outcome", ""))})
         if link["asked"] and life.operation in run.judges.lost:
             label = "Lost"
-        text = captions.get(event.sequence) or link["plain"]
+        text = _with_name(run, event) or captions.get(event.sequence) or link["plain"]
         yield _Fact(event.at_us, label, text, _RANKS.get(type(event), 0))
+
+
+def _with_name(run: Run, event: Event) -> str | None:
+    """Tell how a write begins or ends for a client that has a name; None for any other event."""
+    names = run.state["run"].get("names", {})
+    if not isinstance(event, events.OperationStarted | events.OperationEnded) or event.client not in names:
+        return None
+    who, write = naming(names)(event.client), run.state["operations"].get(str(event.operation))
+    if write is None:
+        return None
+    if isinstance(event, events.OperationEnded):
+        return ending(who, write)
+    return f"{who.does('ask')} {event.target} {request_of(write)}."
 
 
 def _disks(life: Life) -> Iterator[_Fact]:

@@ -4,8 +4,6 @@ import { readFileSync } from "node:fs";
 import test from "node:test";
 
 import { fit, fitLabel } from "../../static/js/diagram/svg.js";
-import { forStory } from "../../static/js/lessons/plain-mode.js";
-import { toVisitor } from "../../static/js/pages/home.js";
 import { aroundData, assignment, counted, ownWords, quoted } from "../../static/js/core/phrases.js";
 import { applyPatch, operationWords } from "../../static/js/core/store.js";
 import { wording } from "../../static/js/systems/skin/wording.js";
@@ -22,21 +20,11 @@ test("the page spells keys and values as the server does", () => {
 });
 
 test("no rewording changes a key or value", () => {
-  const rewordings = [
-    toVisitor,
-    (text) => forStory(text, ["Ann"]),
-    ...presets.map((each) => wording(each, true)),
-  ];
+  const rewordings = presets.map((each) => wording(each, true));
   for (const say of rewordings)
     for (const [, , ...labels] of spellings)
       for (const label of labels)
         assert.equal(say(`${label} is on client 1’s leader`), `${label} ${say("is on client 1’s leader")}`);
-});
-
-test("a story still shortens labels whose values have spaces", () => {
-  assert.equal(forStory('x="a b" +2', []), 'x="a b", …');
-  assert.equal(toVisitor('x="client 1 is…'), 'x="client 1 is…');
-  assert.equal(forStory('OK "client 1"', ["Ann"]), 'it’s "client 1"');
 });
 
 test("a sentence is searched and split around its keys and values", () => {

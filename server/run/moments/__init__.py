@@ -9,7 +9,8 @@ Only what a person or a script did is told, never background traffic. One chain 
 election or a loss comes first, then the newest operation.
 
 `Teller` shows captions, `OperationMoments` follows one operation, and `Moments` adds the cluster's events.
-`streaming.py` and `fetching.py` adapt that to PostgreSQL and Kafka.
+`streaming.py` and `fetching.py` adapt that to PostgreSQL and Kafka. `summary.py` has the sentence that stays
+between captions.
 """
 
 from __future__ import annotations
@@ -31,7 +32,7 @@ from server.narration.binlog import trouble
 from server.narration.words import opening
 from server.run.hops import chained, end_us, make_hop, remaining
 from server.run.moments.operations import OperationMoments
-from server.run.moments.teller import CRASH_US, HOLD_US, LOSS_US
+from server.run.moments.teller import CRASH_US, HOLD_US, LOSS_US, Topic
 from server.run.moments.words import noun_of, some, verb_for, writes_of
 
 
@@ -147,7 +148,8 @@ class Moments(OperationMoments):
         text = (
             "The network is repaired." if self._is_healed else "The network splits. No message gets across."
         )
-        self._show(event, text, self._state["nodes"], event.at_us + self._scaled(HOLD_US))
+        until_us, topic = event.at_us + self._scaled(HOLD_US), Topic(event.name, event.at_us)
+        self._show(event, text, self._state["nodes"], until_us, topic=topic)
 
     def _tell_reunion(self, event: events.MessageSent, message: AppendEntries) -> None:
         """Follow the first message that will tell an old leader about the new one."""
@@ -156,7 +158,8 @@ class Moments(OperationMoments):
         if is_replaced and self._reaches(event.source, event.target):
             self._is_healed = False
             text = f"Now a message from {event.source} can get through to {event.target}."
-            self._show(event, text, [event.source, event.target], event.arrives_at_us)
+            topic = Topic("reunion", event.at_us)
+            self._show(event, text, [event.source, event.target], event.arrives_at_us, topic=topic)
 
     def _on_node_resumed(self, event: events.NodeResumed) -> None:
         self._woken = (event.node, event.at_us)
@@ -165,7 +168,8 @@ class Moments(OperationMoments):
             if is_own or self.hop["text"] == self._waiting:
                 self.hop = None  # The others have stopped waiting for it.
         text = f"{event.node} wakes up and reads the messages it missed."
-        self._show(event, text, [event.node], event.at_us + self._scaled(HOLD_US))
+        topic = Topic(event.name, event.at_us)
+        self._show(event, text, [event.node], event.at_us + self._scaled(HOLD_US), topic=topic)
 
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
         text = f"{event.node} is back, with what was on its disk."
@@ -191,7 +195,8 @@ class Moments(OperationMoments):
         elif first_term < term:
             text = f"{source} tries again in term {term}. The old votes no longer count."
         until_us = self._arrival_us(event, lambda each: each["kind"] == "vote-request")
-        self._show(event, text, [source], until_us, tone="vote", is_about_cluster=True)
+        topic = Topic("pre-vote", event.at_us) if message.is_trial else Topic("election", term)
+        self._show(event, text, [source], until_us, tone="vote", is_about_cluster=True, topic=topic)
 
     def _on_vote_refused(self, event: events.VoteRefused) -> None:
         self._refusal = event.reason
@@ -207,7 +212,9 @@ class Moments(OperationMoments):
             if is_behind:
                 self._objectors = {ballot: [*self._objectors.get(ballot, []), voter]}
             text = self._ballots(event, message.term, sorted(self._objectors.get(ballot, [])))
-        elif self._topic[:1] == ("votes",) and self.hop is not None and self.hop["from_us"] == event.at_us:
+        elif (
+            self._gathering[:1] == ("votes",) and self.hop is not None and self.hop["from_us"] == event.at_us
+        ):
             return  # A vote that's given at the same time matters more.
         else:
             because = {
@@ -222,7 +229,10 @@ class Moments(OperationMoments):
         place = (
             [*self._gathered, *self._objectors.get(ballot, [])] if message.granted or is_behind else [voter]
         )
-        self._show(event, text, [*place, candidate], until_us, tone="vote", is_about_cluster=True)
+        topic = Topic("election", message.term)
+        self._show(
+            event, text, [*place, candidate], until_us, tone="vote", is_about_cluster=True, topic=topic
+        )
 
     def _ballots(self, event: events.MessageSent, term: int, objectors: list[str]) -> str:
         """Say who has voted for a candidate so far, and who has found its log behind."""
@@ -255,7 +265,8 @@ class Moments(OperationMoments):
             until_us = self._arrival_us(
                 event, lambda each: each["kind"] == "vote" and each["target"] == event.node
             )
-            self._show(event, text, [event.node], until_us, tone="vote", is_about_cluster=True)
+            topic = Topic("election", self._replica(event.node)["term"])
+            self._show(event, text, [event.node], until_us, tone="vote", is_about_cluster=True, topic=topic)
 
     def _on_leader_started(self, event: events.LeaderStarted) -> None:
         self._campaigns.clear()
@@ -267,7 +278,7 @@ class Moments(OperationMoments):
             "handed over": f"{event.node} takes over as leader.",
             "resumed": f"As far as {event.node} knows, it's still the leader.",
         }
-        if self._topic[:3] == ("votes", event.shard, event.node) and len(self._gathered) >= count:
+        if self._gathering[:3] == ("votes", event.shard, event.node) and len(self._gathered) >= count:
             # More nodes have voted than the count shows.
             texts["elected"] = (
                 f"{event.node} wins as soon as it has counted {count} of {voters} votes, a majority."
@@ -357,6 +368,7 @@ class Moments(OperationMoments):
             self._show(
                 event, text, place, event.at_us + self._scaled(LOSS_US), tone="bad", is_about_cluster=True
             )
+        self.topic = Topic("truncation" if isinstance(event, events.LogTruncated) else "loss", event.at_us)
 
 
 _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {

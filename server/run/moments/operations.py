@@ -7,6 +7,7 @@ from typing import Any
 
 from server.cluster import commands, events
 from server.cluster.acknowledge import policy_and_level
+from server.cluster.events import Event
 from server.cluster.messages import (
     AppendEntries,
     AppendEntriesReply,
@@ -19,7 +20,7 @@ from server.language.facts import replicas_of
 from server.narration.standbys import ANSWERS
 from server.run.hops import Hop
 from server.run.moments.names import Naming, Sentence
-from server.run.moments.teller import HOLD_US, LOSS_US, Teller
+from server.run.moments.teller import HOLD_US, LOSS_US, Teller, Topic
 from server.run.moments.words import ending, noun_of, request_of, some, unanswered, verb_for, writes_of
 
 BURST_US = 300_000
@@ -60,6 +61,7 @@ class OperationMoments(Teller):
         """When one of them last ended."""
         self._operation: int | None = None
         """The operation being told."""
+        self._operation_topic = self.topic
         self._phase = 0
         self._asked, self._asked_us = "", 0
         """The node that its client last sent it to, and when."""
@@ -73,6 +75,14 @@ class OperationMoments(Teller):
         self._missed_hop: Hop | None = None
         self._too_few_for: int | None = None
         """The operation that was refused because too few replicas are in sync."""
+
+    def _topic_of(self, event: Event, tone: str, is_about_cluster: bool) -> Topic:
+        """Return the operation's topic. Trouble is another kind, even for an operation that's familiar."""
+        if is_about_cluster or not self._operation_topic.kind:
+            return super()._topic_of(event, tone, is_about_cluster)
+        kind, number = self._operation_topic
+        is_trouble = tone == "bad" or self._state["operations"].get(str(number), {}).get("stale")
+        return Topic(f"{kind} in trouble" if is_trouble else kind, number)
 
     def _keeps_retrying(self, operation: Mapping[str, Any]) -> bool:
         return self._is_real_time and operation["attempts"] > ATTEMPTS_TOLD
@@ -122,18 +132,21 @@ class OperationMoments(Teller):
                 self.hop = None
             return
         self._operation, self._phase = event.operation, ASKING
+        policy = self._policy(event.target, {"replication": event.replication})
+        rule = (self._state["settings"]["leader-reads"],) if event.operation_kind == "read" else policy
+        self._operation_topic = Topic(" ".join((event.operation_kind, *rule)), event.operation)
 
     def _on_entry_appended(self, event: events.EntryAppended) -> None:
         operation = self._followed(event.entry.operation)
         if operation is not None:
             self._phase = SAVING
-            text = f"{event.node} saves {noun_of(operation)} in its log."
+            text = f"{event.node} starts saving {noun_of(operation)} in its log."
             self._show(event, text, [event.node], self._flushed_us(event, event.node))
 
     def _on_entry_received(self, event: events.EntryReceived) -> None:
         operation = self._followed(event.entry.operation)
         topic = ("received", self._operation, event.at_us)
-        if operation is not None and (self._phase == COPYING or self._topic == topic):
+        if operation is not None and (self._phase == COPYING or self._gathering == topic):
             self._phase = CONFIRMING
             nodes = self._gather(topic, event.node)
             receive = f"{some(nodes, f'{len(nodes)} followers')} {verb_for('receive', nodes)}"
@@ -260,7 +273,7 @@ class OperationMoments(Teller):
         if getattr(message, f"{level}_index") < operation["index"]:
             return
         topic = ("confirmations", self._operation)
-        if self._topic == topic and event.source in self._gathered:
+        if self._gathering == topic and event.source in self._gathered:
             return  # Every answer to a heartbeat says it again.
         sources = self._gather(topic, event.source)
         what = f"applying {noun_of(operation)}" if level == "applied" else noun_of(operation)

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.cluster.events import Event
 from server.language.facts import replicas_of
 from server.run.hops import Hop, chained, end_us, make_hop, remaining
 from server.run.moments.names import Sentence, spellings
+from server.run.moments.status import reaches
 
 HOLD_US = 220_000
 """How long the last hop of a chain lasts, in virtual time."""
@@ -16,6 +17,15 @@ LOSS_US = 480_000
 CRASH_US = 350_000
 REAL_TIME_SCALE = 1000
 """In a run in real time, messages and all of these durations are this many times shorter."""
+
+
+class Topic(NamedTuple):
+    """What a caption explains."""
+
+    kind: str
+    """The kind of event, such as `election` or `write sync flushed`."""
+    occasion: int
+    """Tells one event of that kind from the next. All of its captions have the same."""
 
 
 class Teller:
@@ -26,11 +36,13 @@ class Teller:
         self._is_real_time = is_real_time
         self.hop: Hop | None = None
         """The newest hop, with those that follow it under `then`. It may already be over."""
+        self.topic = Topic("", 0)
+        """What that hop explains."""
         self._shard: int | None = None
         """The shard of the event being followed; None if it's about a whole machine."""
         self._is_about_cluster = False
         """True if the hop is about the cluster rather than an operation."""
-        self._topic: tuple[Any, ...] = ()
+        self._gathering: tuple[Any, ...] = ()
         self._gathered: list[str] = []
         """The names in a caption that grows while more nodes do the same."""
 
@@ -50,15 +62,21 @@ class Teller:
         tone: str = "info",
         is_quiet: bool = False,
         is_about_cluster: bool = False,
+        topic: Topic | None = None,
     ) -> None:
         """Begin a hop now. If `is_quiet`, nothing happens until it ends, so time may pass quickly."""
         is_busy = self._is_about_cluster and self.hop is not None and end_us(self.hop) > event.at_us
         if is_busy and not is_about_cluster:
             return
         self._is_about_cluster = is_about_cluster and not is_quiet
+        self.topic = topic or self._topic_of(event, tone, is_about_cluster)
         texts = spellings(sentence, self._state["run"].get("names", {}))
         times = event.at_us, until_us
         self.hop = make_hop(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
+
+    def _topic_of(self, event: Event, tone: str, is_about_cluster: bool) -> Topic:
+        """Return the topic of a hop that doesn't name its own."""
+        return Topic(f"{event.name} {tone}", event.at_us)
 
     def _then(
         self, text: str, place: Iterable[str], until_us: int, *, tone: str = "info", is_quiet: bool = False
@@ -72,8 +90,8 @@ class Teller:
 
     def _gather(self, topic: tuple[Any, ...], *names: str) -> list[str]:
         """Add names to those already told about the same topic, and return them all."""
-        if topic != self._topic:
-            self._topic, self._gathered = topic, []
+        if topic != self._gathering:
+            self._gathering, self._gathered = topic, []
         self._gathered = sorted({*self._gathered, *names})
         return self._gathered
 
@@ -103,5 +121,4 @@ class Teller:
 
     def _reaches(self, source: str, target: str) -> bool:
         """Return whether a node is running, and gets what `source` sends it."""
-        link = self._state["links"].get(f"{source}>{target}")
-        return self._state["nodes"][target]["state"] == "up" and not (link and link["cut"])
+        return reaches(self._state, source, target)

@@ -3,7 +3,7 @@
  * Replaces `connection.js` in a recording that plays without a server. It answers from the recorded data
  * where it can and refuses everything that would need a live run.
  */
-import { aroundData, ownWords } from "./phrases.js";
+import { aroundData } from "./phrases.js";
 
 /**
  * @typedef {object} Recording
@@ -38,6 +38,10 @@ const isAbout = (text, label) =>
 const isDeathOf = ({ name, patches }, node) =>
   name === "node.killed" &&
   patches.some(([, path]) => path[0] === "nodes" && path[1] === node && path[2] === "state");
+
+/** @param {Step} step @param {number} operation */
+const isLossOf = ({ patches }, operation) =>
+  patches.some(([, path, value]) => value === true && path.join() === `operations,${operation},lost`);
 
 /** @param {ConnectionListener} listener @returns {Connection} */
 export function connect(listener) {
@@ -99,7 +103,7 @@ export function connect(listener) {
           step.text !== null &&
           (isAbout(step.text, line.label) || isDeathOf(step, line.confirmed_by)),
       );
-      return told.map((step) => reason(step, /\blost\b/.test(ownWords(step.text ?? ""))));
+      return told.map((step) => reason(step, isLossOf(step, line.operation)));
     }
     for (let step = steps[(sequence ?? -1) - first]; step; step = steps[(step.cause ?? -1) - first]) {
       reasons.unshift(reason(step, step.sequence === sequence));

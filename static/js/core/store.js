@@ -124,6 +124,8 @@ export class Store {
   rate = 1;
   /** True if time slows down at key moments. */
   follows = true;
+  /** While the live caption gets no time to be read: when the pace may change next. @type {number | undefined} */
+  #hurriedUntilUs;
   /** The sequence number of the latest event applied; -1 before the first. */
   sequence = -1;
   /** @type {Telling[]} narrated sentences, oldest first */
@@ -318,6 +320,7 @@ export class Store {
     this.speed = frame.speed;
     this.rate = frame.rate;
     this.follows = frame.follows;
+    this.#hurriedUntilUs = frame.hurried_until_us;
     pageState = this.newest;
     for (const listener of this.#listeners) listener();
   }
@@ -329,11 +332,18 @@ export class Store {
 
   /** The time at which the run's pace may change next, as far as is known. */
   get paceEndsUs() {
-    return this.follows ? (hopAt(paceOf(this.newest), this.nowUs)?.until_us ?? Infinity) : Infinity;
+    if (!this.follows) return Infinity;
+    return this.#hurriedUntilUs ?? hopAt(paceOf(this.newest), this.nowUs)?.until_us ?? Infinity;
+  }
+
+  /** True if the caption shown has been explained before, or is being skipped. The past is never hurried. */
+  get isHurried() {
+    return this.viewUs === null && this.#hurriedUntilUs !== undefined;
   }
 
   /** Return how many virtual seconds pass in a second during a hop, or between key moments for null. @param {PaceState | null} hop */
   rateIn(hop) {
+    if (this.isHurried) return this.rate;
     const rate = this.follows && hop !== null ? hop.rate : 1;
     // As on the server, slow motion is slowed no further than reading needs.
     return rate < 1 && this.speed < 1 && !this.isRealTime ? Math.min(this.speed, rate) : this.speed * rate;
@@ -503,7 +513,7 @@ export function apart(state, node) {
 }
 
 /** Return a display name for each node's role. A follower keeps its number, whoever joins or leaves. @param {ClusterState} state @returns {Record<string, string>} */
-export function roleLabels(state) {
+export function roleLabels(state, hasNumbers = true) {
   /** @type {Record<string, string>} */
   const labels = {};
   const [leader] = state.leaders;
@@ -514,7 +524,8 @@ export function roleLabels(state) {
     else if (role === "candidate") labels[node] = "Candidate";
     else if (!voter) labels[node] = leaving ? "Leaving" : "Joining";
     else
-      labels[node] = follower_number === null || skinOf(state) ? "Follower" : `Follower ${follower_number}`;
+      labels[node] =
+        !hasNumbers || follower_number === null || skinOf(state) ? "Follower" : `Follower ${follower_number}`;
     labels[node] = worded(labels[node], state);
   }
   return labels;

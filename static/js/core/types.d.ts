@@ -96,7 +96,7 @@ interface LifeLine {
 type ConnectionStatus = "connecting" | "open" | "lost" | "closed";
 
 /** `follow` slows down at key moments, `steady` doesn't; `skip` leaves out idle time, `dwell` doesn't. */
-type PlaybackAction = "play" | "pause" | "step" | "speed" | "skip" | "dwell" | "follow" | "steady";
+type PlaybackAction = "play" | "pause" | "step" | "speed" | "skip" | "dwell" | "follow" | "steady" | "hurry";
 
 /** What the page does with the server's messages. */
 interface ConnectionListener {
@@ -193,7 +193,7 @@ interface Page {
   playback(action: PlaybackAction, speed?: number): void;
   restart(options: StartOptions): Promise<boolean>;
   connection: Connection;
-  /** True if the diagram and the narrator hide lost writes: the home page asks about them first. */
+  /** True if the diagram hides lost writes: the home page asks about them first. */
   keepsLosses: boolean;
   /** True if only the diagram's marks for lost writes are held back. */
   delaysLosses?: boolean;

@@ -219,7 +219,30 @@ interface MessageState {
   shard: number;
   /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
   lane: number | null;
-  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "read-index" | "keys" | "fetch" | "records" | "alter" | "metadata" | "connect" | "close" | "lease" | "position" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
+  kind:
+    | "append"
+    | "heartbeat"
+    | "reply"
+    | "vote-request"
+    | "vote"
+    | "hand-over"
+    | "read-index"
+    | "keys"
+    | "fetch"
+    | "records"
+    | "alter"
+    | "metadata"
+    | "connect"
+    | "close"
+    | "lease"
+    | "position"
+    | "write"
+    | "read"
+    | "cas"
+    | "delete"
+    | "cancel"
+    | "ok"
+    | "refused";
   source: string;
   target: string;
   sent_us: number;
@@ -229,6 +252,12 @@ interface MessageState {
   /** How many entries it brings that its target neither has nor is about to get. For an answer: how many it's the first to confirm. */
   count: number;
   operation: number | null;
+  /** If it carries several entries: the first one's label. */
+  first?: string;
+  /** How many entries follow that one. */
+  more?: number;
+  /** The value that an OK to a read brings. */
+  value?: string;
   /** For a message that only one protocol knows: true if an idle cluster sends it, too. */
   routine?: boolean;
   success: boolean | null;
@@ -377,6 +406,20 @@ interface MomentState {
   rate: number;
   /** The hop that follows, if it's already known. */
   then: MomentState | null;
+}
+
+/** What a person or a script last did, and what has come of it. */
+interface SummaryState {
+  /** The event that made it true. */
+  sequence: number;
+  /** The write that it's about. */
+  operation: number | null;
+  text: string;
+  /** The same with the clients' names instead of their numbers, if that differs. */
+  named?: string;
+  tone: "info" | "good" | "bad" | "vote";
+  /** True if the last command was neither an operation nor a fault, so news of heavy load matters more. */
+  is_aside: boolean;
 }
 
 /** A stretch of time that playback passes at one speed. */
@@ -557,6 +600,8 @@ interface ClusterState {
   pace?: PaceState;
   /** The newest key moment. It may already be over. */
   moment: MomentState | null;
+  /** The narrator's sentence between key moments, from the first leader on. */
+  summary?: SummaryState;
 }
 
 /** One event and its changes to the visible state. */
@@ -598,7 +643,7 @@ interface StartFrame {
   settings: Record<string, string | number | boolean>;
   scenario: string | null;
   /** The settings of each run, for a comparison. */
-  lanes?: (Record<string, string | number | boolean>)[];
+  lanes?: Record<string, string | number | boolean>[];
 }
 
 /** One line of the scenario being played. */
@@ -626,6 +671,8 @@ interface Frame {
   rate: number;
   /** True if time slows down at key moments. */
   follows: boolean;
+  /** Only while a caption gets no time to be read, as on a repeat: when the pace may change next. */
+  hurried_until_us?: number;
   steps: Step[];
   /** A message to the visitor about the room, such as why it's paused. */
   notice?: string;
@@ -647,6 +694,8 @@ interface RunKeyframe {
   rate: number;
   /** True if time slows down at key moments. */
   follows: boolean;
+  /** Only while a caption gets no time to be read, as on a repeat: when the pace may change next. */
+  hurried_until_us?: number;
   sequence: number;
   state: ClusterState;
   recent: Telling[];
@@ -996,7 +1045,19 @@ interface Cure {
 
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
-  action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";
+  action:
+    | "open"
+    | "next"
+    | "answer"
+    | "run"
+    | "hint"
+    | "show"
+    | "refute"
+    | "sentence"
+    | "restore"
+    | "explore"
+    | "again"
+    | "leave";
   lesson?: string | null;
   step?: string | null;
   question?: string | null;
@@ -1016,7 +1077,7 @@ interface StartOptions {
   settings?: Record<string, string | number | boolean> | null;
   scenario?: string | null;
   /** The settings of each run in a comparison. */
-  lanes?: (Record<string, string | number | boolean>)[] | null;
+  lanes?: Record<string, string | number | boolean>[] | null;
   /** The moment at which the new run is paused, or None to play it from the start. */
   look_us?: number | null;
 }

@@ -7,7 +7,8 @@ import { aroundData } from "../core/phrases.js";
 import { linkOf, tagAt } from "./clients.js";
 import { clientPath, hubAt, isClient, laneY, measuresOf, portOf, sideOf } from "./layout.js";
 import { speakersOf } from "./lanes.js";
-import { clamp, fitLabel, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
+import { clamp, fitLabel, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { sentenceOf } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
@@ -48,7 +49,7 @@ export class Caption {
 
   /** @param {ClusterState} state @param {Layout} layout @param {MomentState | null} hop */
   draw(state, layout, hop) {
-    hop &&= { ...hop, text: withShortData(wording.of(hop.text)) };
+    hop &&= { ...hop, text: withShortData(sentenceOf(hop)) };
     const bubble = hop === null ? null : place(state, layout, hop);
     this.told = bubble === null ? null : hop;
     show(this.root, bubble !== null);

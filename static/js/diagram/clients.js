@@ -4,8 +4,8 @@ import { spelled } from "../core/phrases.js";
 import { awaited, isFlow, operationWords, seconds, worded } from "../core/store.js";
 import { isWalled, makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
-import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
-import { clientLabel, clientsShown } from "./wording.js";
+import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { clientLabel, clientsShown, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
@@ -74,7 +74,12 @@ export function linkOf(state, layout, client) {
   if (node === null || node === undefined || !layout.nodes[node]) return null;
   const { isCut, tag } = troubleBetween(state, client, node);
   const isMistaken = knows === node && state.leaders[0] !== node;
-  const belief = !isMistaken ? "" : layout.isNarrow ? `still trusts ${node}` : `still believes ${node} leads`;
+  const belief =
+    !isMistaken || wording.isPlain
+      ? ""
+      : layout.isNarrow
+        ? `still trusts ${node}`
+        : `still believes ${node} leads`;
   // A request passes the label's place, so good news waits until the client has its answer.
   const address = isMistaken || !isPending ? addressWords(state, client) : "";
   return {
@@ -82,7 +87,7 @@ export function linkOf(state, layout, client) {
     node,
     look: isPending ? (operation.kind === "read" ? "reading" : "writing") : "idle",
     isCut,
-    tag: [tag, wording.of(address || belief)].filter(Boolean).join(", "),
+    tag: [tag, address || belief].filter(Boolean).join(", "),
   };
 }
 
@@ -92,6 +97,7 @@ function addressWords({ settings: { discovery }, clients, leaders }, client) {
   const { knows, noticed_us, cached_until_us } = clients[client];
   const isRight = knows[0] === leaders[0];
   const isProxy = discovery === "proxy";
+  if (wording.isPlain && !isProxy) return isRight && noticed_us[0] ? "" : `remembers ${knows[0]}’s address`;
   if (isRight && noticed_us[0])
     return `${isProxy ? "proxy" : "lookup"} found ${knows[0]} after ${seconds(noticed_us[0])}`;
   if (isProxy) return `proxy ${isRight ? "" : "still "}points to ${knows[0]}`;
@@ -175,7 +181,7 @@ export function drawClient(figure, id, state, layout) {
   });
   write(figure.name, layout.isNarrow && width < 62 ? `Cl. ${id}` : clientLabel(state, id));
   set(figure.name, { y: -height * 0.06, "font-size": 13 });
-  write(figure.last, wording.of(text));
+  write(figure.last, text);
   set(figure.last, { y: height * 0.31, "font-size": 11 });
 }
 
@@ -226,14 +232,14 @@ function lastWords(operation, state) {
     const missing = awaitedWords(state, operation);
     const trouble =
       state.nodes[operation.target]?.state === "dead"
-        ? [`${what} … ${operation.target} is dead`]
+        ? [`${what} … ${wording.isPlain ? "no answer yet" : `${operation.target} is dead`}`] // In a story, the client can't know why.
         : missing
           ? [`${what} … waits for ${missing}`, `${what} … not on ${missing}`]
           : [];
     return { texts: [...trouble, `${what} …`], class: operation.kind === "read" ? "reading" : "writing" };
   }
   if (operation.lost) return { texts: [`${what} OK, then lost`, `${what} lost`, "lost"], class: "bad" };
-  const at = operation.returned_us === null ? "" : ` at ${seconds(operation.returned_us)}`;
+  const at = operation.returned_us === null || wording.isPlain ? "" : ` at ${seconds(operation.returned_us)}`;
   if (operation.outcome === "unknown") return { texts: [`${what}: no answer`, `${what} ?`], class: "doubt" };
   if (operation.outcome === "failed")
     return { texts: [`${what} failed${at}`, `${what} failed`, "failed"], class: "bad" };
@@ -244,6 +250,3 @@ function lastWords(operation, state) {
     ? { texts: [`${found}, stale${at}`, `${found}, stale`, "stale"], class: "doubt" }
     : { texts: [`${found}${at}`, found], class: "good" };
 }
-
-/** Drop what a story doesn't explain from a label: timestamps, and the numbers of followers and copies. @param {string} text */
-export const withoutDetails = (text) => text.replace(/( at [\d.]+ s| ×\d+|(?<=^Follower) \d)$/, "");

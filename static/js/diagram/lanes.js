@@ -6,8 +6,9 @@
  */
 import { counted } from "../core/phrases.js";
 import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../core/store.js";
-import { hubAt, hubWidth, landingY, laneY, measuresOf, pathOf, portOf, sideOf } from "./layout.js";
-import { fit, Keyed, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
+import { hubAt, hubWidth, isClient, landingY, laneY, measuresOf, pathOf, portOf, sideOf } from "./layout.js";
+import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
@@ -179,11 +180,15 @@ export function troubleBetween(state, a, b, room = DIRECTION_WIDTH) {
   }
   const [onUs, backUs] = [there?.latency_us ?? -1, back?.latency_us ?? -1];
   const latency = duration(Math.max(onUs, backUs));
-  const direction = onUs > backUs ? `${a} → ${b}` : `${b} → ${a}`;
+  const [from, to] = onUs > backUs ? [a, b] : [b, a];
+  const oneWay =
+    wording.isPlain && !isClient(from) ? `${latency} from ${from}` : `${from} → ${to} ${latency}`;
   const slow =
     onUs === backUs
       ? `${latency}${room >= EACH_WAY_WIDTH ? " each way" : ""}`
-      : `${room >= DIRECTION_WIDTH ? `${direction} ` : ""}${latency}`;
+      : room < DIRECTION_WIDTH
+        ? latency
+        : oneWay;
   const loss = Math.max(there?.loss_percent ?? 0, back?.loss_percent ?? 0);
   const words = [Math.max(onUs, backUs) >= 0 ? slow : "", loss > 0 ? `${loss}% loss` : ""];
   return { isCut: false, tag: words.filter(Boolean).join(", ") };
@@ -329,7 +334,7 @@ function drawDrop(wire, drop, layout, state) {
   show(sign, mark !== null && SIGNS[mark] !== "");
   set(sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${layout.box / 22})` });
   const font = `600 11px ${SANS}`;
-  write(figure.tag, lane > 1 ? "" : fit(wording.of(trouble.tag), layout.column - 8, font)); // An outer lane has no space for it.
+  write(figure.tag, lane > 1 ? "" : fit(trouble.tag, layout.column - 8, font)); // An outer lane has no space for it.
   set(figure.tag, { x, y: tagY(layout, lane) + 4 });
 }
 

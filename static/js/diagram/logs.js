@@ -21,9 +21,9 @@ import {
   shape,
   show,
   textWidth,
-  wording,
   write,
 } from "./svg.js";
+import { wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Record<"root" | "box" | "label" | "applied" | "tick" | "told", SVGElement>} CellFigure */
@@ -197,7 +197,8 @@ function drawLog(figure, node, state, layout, common) {
   });
   const slack = Math.max(0, layout.column - 8 - width) / 2; // Text lines may be wider than the cells.
   const name = `${node}’s ${skinOf(state)?.logName(state, node) ?? "log"}`;
-  const { title, lag } = headOf(name, node, wording.of(apartWords(state, node)), layout.column - 8);
+  const late = wording.isBare ? "" : apartWords(state, node, wording.isPlain);
+  const { title, lag } = headOf(name, node, late, layout.column - 8);
   const lagWidth = lag === "" ? 0 : textWidth(lag, `600 11px ${SANS}`) + 8;
   const long = `${name}, ${lastIndex(replica)} entries`;
   write(
@@ -262,10 +263,11 @@ function unapplied(state, node) {
  * none.
  * @param {ClusterState} state @param {string} node
  */
-export function apartWords(state, node) {
+export function apartWords(state, node, isPlain = false) {
   const { missing, extra } = apart(state, node);
   const waiting = unapplied(state, node);
-  const late = missing === 0 ? "" : `${missing} ${waiting > 0 ? "not received" : "behind"}`;
+  const isOnItsWay = isPlain && waiting > 0 && missing <= 2; // They're only just being sent.
+  const late = missing === 0 || isOnItsWay ? "" : `${missing} ${waiting > 0 ? "not received" : "behind"}`;
   return [late, waiting > 0 ? `${waiting} not applied` : "", extra > 0 ? `${extra} extra` : ""]
     .filter(Boolean)
     .join(", ");

@@ -3,7 +3,8 @@
 import { counted } from "../core/phrases.js";
 import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../core/store.js";
 import { apartWords } from "./logs.js";
-import { clamp, Keyed, makeGrip, set, shape, show, wording, write } from "./svg.js";
+import { clamp, Keyed, makeGrip, set, shape, show, write } from "./svg.js";
+import { wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "readLevel" | "writeLevel" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
@@ -19,7 +20,7 @@ export class Nodes {
 
   /** @param {ClusterState} state @param {Layout} layout @param {string | null} selected */
   draw(state, layout, selected) {
-    const labels = roleLabels(state);
+    const labels = roleLabels(state, !wording.isPlain);
     this.figures.update(
       Object.keys(state.nodes),
       (node) => node,
@@ -101,7 +102,7 @@ function drawNode(figure, node, state, label, layout, selected) {
   });
   show(figure.role, layout.hasLabels);
   show(figure.term, (layout.hasLabels && !isDead) || isTermInside);
-  write(figure.role, isDead ? "dead" : wording.of(label));
+  write(figure.role, isDead ? "dead" : label);
   const roleSize = isInside ? clamp(11, Math.round(13 * scale), 15) : 12;
   if (isTermInside) {
     set(figure.term, { y: 15, "font-size": 10.5 });

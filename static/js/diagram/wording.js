@@ -1,9 +1,11 @@
 // @ts-check
 /** How the diagram's labels are worded: what the clients are called, and how much detail a page wants. */
-import { capital } from "../core/phrases.js";
+import { capital, spelled } from "../core/phrases.js";
 
 /** The name of client 1 while it's the only one in use. */
 const YOU = "you";
+/** The label of an entry that holds no write. */
+const EMPTY_ENTRY = "–";
 
 export const wording = {
   /** True if labels leave out what a story doesn't explain, such as timestamps and the numbers of followers. */
@@ -32,3 +34,19 @@ export const sideLabel = (state, id) =>
 
 /** Return a sentence of the server's, with names for the clients if they have any. @param {{ text: string, named?: string }} sentence */
 export const sentenceOf = ({ text, named }) => (wording.hasNames && named) || text;
+
+/** Return the words on a message, or nothing for one that isn't news. @param {MessageState} message */
+export function messageWords({ kind, label, source, success, count, routine, first, more = 0, value }) {
+  if (routine || kind === "heartbeat") return "";
+  if (kind === "append") {
+    if (count === 0) return ""; // One that only repeats an earlier message says nothing new.
+    if (label === EMPTY_ENTRY) return wording.isBare ? "" : `${source} leads`;
+    if (first === EMPTY_ENTRY) return wording.isPlain ? "log update" : `${more + 1} entries`;
+  }
+  if (kind === "reply") return success === false ? `${source} ${label}` : count > 0 ? `${source} ✓` : "";
+  if (kind === "position") return `${source}: ${label}`; // It has no lane that would name its sender.
+  if (kind === "vote-request") return `vote ${source}?`;
+  if (kind === "vote") return `${source}: ${success ? "yes" : "no"}`;
+  if (wording.isPlain && first !== undefined) return `${first}, …`;
+  return wording.isPlain && value !== undefined ? `it’s ${spelled(value)}` : label;
+}

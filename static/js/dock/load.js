@@ -3,7 +3,8 @@
  * The load tab: throughput, waiting times and staleness over the last 30 s. It draws the server's samples, so
  * it costs the same at any rate. The tables have the newest of these numbers.
  */
-import { shape, wording } from "../diagram/svg.js";
+import { shape } from "../diagram/svg.js";
+import { wording } from "../diagram/wording.js";
 import { loadStyles, make, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { KINDS, perSecond, roughly, samplesOf, stalenessWords } from "../core/traffic.js";
@@ -153,8 +154,8 @@ const latencyChart = (kind) => ({
       ? [["", "none answered"]]
       : [
           ["heat", `few to many ${kind}s`],
-          ["p50", wording.of(`50% ≤ ${roughly(p50_us)}`)],
-          ["p99", wording.of(`99% ≤ ${roughly(p99_us)}`)],
+          ["p50", wording.isPlain ? "typical" : `50% ≤ ${roughly(p50_us)}`],
+          ["p99", wording.isPlain ? "slowest 1%" : `99% ≤ ${roughly(p99_us)}`],
         ],
   draw(plot) {
     const powers = plot.samples.flatMap((sample) =>

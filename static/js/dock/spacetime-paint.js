@@ -626,25 +626,23 @@ function drawLabels(context, scene) {
     context.fillStyle = colours["ink-2"];
     const name = lane.isClient ? (isNarrow ? `Cl. ${id}` : `Client ${id}`) : id;
     const segment = lane.segments.findLast((each) => each.from_us <= scene.shownUs) ?? lane.segments[0];
-    const says = segment === undefined ? "" : conditionWords(segment);
+    const says = segment === undefined ? "" : conditionWords(segment, isNarrow);
     const isTwoLined = says !== "" && pitch >= 30;
     context.fillText(name, isNarrow ? 8 : 16, y + (isTwoLined ? -2 : 4));
     if (!isTwoLined) continue;
     context.font = `10.5px ${SANS}`;
     context.fillStyle = colours["ink-3"];
-    context.fillText(
-      isNarrow ? says.replace("follower", "foll.").replace("candidate", "cand.") : says,
-      isNarrow ? 8 : 16,
-      y + 11,
-    );
+    context.fillText(says, isNarrow ? 8 : 16, y + 11);
   }
 }
 
-/** @param {Segment} segment */
-function conditionWords({ role, condition, isOld, term }) {
+/** @type {Record<string, string>} */
+const SHORT_ROLES = { follower: "foll.", candidate: "cand." };
+
+/** @param {Segment} segment @param {boolean} [isNarrow] */
+function conditionWords({ role, condition, isOld, term }, isNarrow) {
   if (condition === "dead") return "dead";
-  return worded(`${isOld ? "old leader" : role}${skinOf() ? "" : `, t${term}`}`).replace(
-    /^/,
-    condition === "paused" ? "‖ " : "",
-  );
+  const name = worded(isOld ? "old leader" : role);
+  const shown = (isNarrow && SHORT_ROLES[name]) || name;
+  return `${condition === "paused" ? "‖ " : ""}${shown}${skinOf() ? "" : `, t${term}`}`;
 }

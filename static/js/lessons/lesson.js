@@ -8,7 +8,7 @@ import { byId, isConfirmed, make, setText } from "../core/dom.js";
 import { Panel as Controls } from "../panels/controls.js";
 import { Caption, drawMeasured } from "./caption.js";
 import { Limits } from "./controls.js";
-import { followFilms, nameClients } from "./plain-mode.js";
+import { followFilms, setPlain } from "./plain-mode.js";
 import { markAll, offerPointing, words } from "./marks.js";
 import { NEWER_VERSION, fromNewerVersion, learn, keyOf, stepRecord, update } from "./progress.js";
 import { Question, told, tongue, verdictOf } from "./questions.js";
@@ -71,7 +71,7 @@ export class Panel {
         : null;
     markAll(this.root);
     offerPointing(page, this.root);
-    nameClients(JSON.parse(this.root.dataset.clients ?? "[]"));
+    setPlain(this.#isPlain);
     if (this.#isPlain) followFilms(page);
     this.#listen();
     void this.#addWays();
@@ -371,7 +371,7 @@ export class Panel {
   /** @param {LessonState} lesson */
   #drawPlace({ place, playing, stopped }) {
     document.body.toggleAttribute("data-film", playing !== null || this.isReplaying);
-    document.body.toggleAttribute("data-plain", this.#isPlain && place !== "explore");
+    setPlain(this.#isPlain && place !== "explore");
     const says = placeWords(place, playing, this.current.element, (id) => this.#questions.get(id));
     byId("away").hidden = says === "";
     byId("away-says").replaceChildren(...words(says));

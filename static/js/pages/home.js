@@ -5,10 +5,9 @@
  * `turnOf` says what is true now, and how to go on from there.
  */
 import { address } from "../core/connection.js";
-import { withoutDetails } from "../diagram/clients.js";
-import { wording } from "../diagram/svg.js";
+import { wording } from "../diagram/wording.js";
 import { byId, make, setText } from "../core/dom.js";
-import { aroundData, assignment, outsideData } from "../core/phrases.js";
+import { aroundData, assignment } from "../core/phrases.js";
 import { replicaOf } from "../core/store.js";
 
 /** The visitor's client and key. */
@@ -278,7 +277,7 @@ export class Panel {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    wording.of = toVisitor;
+    wording.isPlain = wording.isBare = true;
     const narrow = matchMedia("(max-width: 900px)");
     const arrange = () => void page.diagram.showLogs(narrow.matches ? "rows" : "columns", 3);
     narrow.addEventListener("change", arrange);
@@ -399,15 +398,3 @@ const marked = (text) =>
             at % 2 === 0 ? part : make("span", { "data-means": part.toLowerCase() }, part),
           ),
   );
-
-/** Reword a text of the diagram so that the client is "you". @param {string} text */
-export const toVisitor = (text) => outsideData(text, asYou);
-
-/** @param {string} text */
-function asYou(text) {
-  return withoutDetails(text)
-    .replace(/^Client 1(?:( \w+)s\b)?/, "You$1")
-    .replace(/^(\d+ (behind|extra).*|\w leads|new leader)$/, "")
-    .replace("get its", "get your")
-    .replace("client 1", "you");
-}

@@ -18,7 +18,7 @@ import { Clock, Playback } from "../core/playback.js";
 import { hopAt, ofShard, paceOf, skinOf, Store } from "../core/store.js";
 
 const TOAST_MS = 7000;
-/** How often the clock and the narrator are updated during playback: each change costs a layout. */
+/** How often the clock is updated during playback: each change costs a layout. */
 const WORDS_EVERY_MS = 90;
 /** A caption that would be gone sooner than this isn't shown. */
 const CAPTION_MS_MIN = 700;
@@ -168,7 +168,7 @@ const diagram = new Diagram(byId("diagram"), {
 const inspect = new Inspect(page);
 const transport = new Transport(page);
 const narrator = new Narrator(page);
-panels.push(transport, narrator, new Promises(page), inspect);
+panels.push(transport, new Promises(page), inspect);
 
 /** @param {Answer} answer */
 function report(answer) {
@@ -288,7 +288,7 @@ function withoutLosses(state) {
 /** Return whether a hop passes too fast to read its caption. @param {MomentState} hop */
 function isBrief(hop) {
   const lastsMs = (hop.until_us - hop.from_us) / 1000 / store.rateIn(hop);
-  return page.isPlaying && lastsMs < CAPTION_MS_MIN;
+  return page.isPlaying && (store.isHurried || lastsMs < CAPTION_MS_MIN);
 }
 
 /** Return whether a hop happens in the shard that's shown. @param {MomentState} hop @param {ClusterState} state */
@@ -310,10 +310,9 @@ function paint(atMs) {
   const timeUs = playback.read(atMs);
   const state = /** @type {ClusterState} */ (store.state);
   const hop = hopAt(state.moment, timeUs);
-  const told =
-    hop === null || isBrief(hop) || !isHere(hop, state) || (page.keepsLosses && hop.tone === "bad")
-      ? null
-      : hop;
+  const caption = hop === null || isBrief(hop) || (page.keepsLosses && hop.tone === "bad") ? null : hop;
+  const told = caption !== null && isHere(caption, state) ? caption : null;
+  narrator.tell(state, caption);
   const shown = told !== null && stillness.matches ? stillOf(state, told) : { state, timeUs };
   if (store.showsAll) diagram.drawOverview(/** @type {ClusterState} */ (store.whole));
   else
@@ -327,7 +326,6 @@ function paint(atMs) {
     wordsAtMs = atMs;
     const rate = store.rateIn(hopAt(paceOf(state), timeUs));
     transport.tick(timeUs, rate);
-    narrator.tick(timeUs, atMs, rate, diagram.told?.text);
   }
   if (paintDue) {
     paintDue = false;

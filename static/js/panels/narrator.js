@@ -1,179 +1,116 @@
 // @ts-check
-/** The narrator: the sentence below the picture, and what a screen reader announces. */
+/**
+ * The narrator: the sentence below the picture, and what a screen reader announces. It's the diagram's caption
+ * while there is one, and otherwise the server's summary of what was last done.
+ */
 import { byId, make, setText } from "../core/dom.js";
-import { aroundData, ownWords } from "../core/phrases.js";
-import { firstAfter, seconds } from "../core/store.js";
+import { aroundData } from "../core/phrases.js";
+import { sentenceOf } from "../diagram/wording.js";
 
-const SPOKEN_EVERY_MS = 3000;
-/** Least time a sentence stays before a less important one replaces it, by weight. */
-const READING_MS = [0, 700, 3500, 5000, 5000];
-/** Events whose bad news means a broken guarantee. */
-const BREAKING = [
-  "leader.started",
-  "operation.ended",
-  "commit.advanced",
-  "entry.appended",
-  "entry.applied",
-  "entry.received",
-];
-/** A client giving up without an answer, and nothing more. That's old news, and must not displace a loss. */
-const GIVEN_UP = / gives up on .*happened\./;
-/** Bad news that is frequent and soon resolved. */
-const COMMON = ["message.dropped", "operation.retried"];
-
-/** Matches the loss of acknowledged writes. Other violations are told after it. */
-const LOST = /acknowledged writes? (is|are) lost/;
+/** A screen reader can't keep up with a script, so summaries are announced at most this often. */
+const SPOKEN_EVERY_MS = 1500;
+/** How long a caption stays during playback if no other follows at once. Hops have short gaps between them. */
+const GAP_MS_MAX = 350;
+/** A text of up to this many characters always fits its box. */
+const SHORT_CHARACTERS = 60;
+/** Controls that leave slow motion alone: they're for watching it, or only open a menu. */
+const WATCHING = "#narration, .bar, #dock, #card, header, dialog, [aria-haspopup]";
 
 /**
- * Return a sentence's importance: losses first, then other broken guarantees, crashes and new leaders, votes
- * and good news, and the rest.
- * @param {Telling} telling
+ * @typedef {object} Line
+ * @property {string} text
+ * @property {string} tone
+ * @property {number} [sequence] the event that *Why?* explains
+ * @property {number | null} [operation] the write that it explains instead
+ * @property {string} [load] for a sentence about heavy load: its cause, which changes less often than its numbers
  */
-function weight({ name, tone, text }) {
-  if (name === "operation.ended" && GIVEN_UP.test(ownWords(text))) return 1;
-  if (tone === "bad" && BREAKING.includes(name)) return LOST.test(ownWords(text)) ? 4 : 3;
-  if (name === "leader.started" || (tone === "bad" && !COMMON.includes(name))) return 2;
-  return tone === "info" || tone === null ? 0 : 1;
+
+/**
+ * Return what the narrator says at a moment.
+ * @param {ClusterState} state @param {MomentState | null} hop the caption that's being told
+ * @param {boolean} tellsLoad false in a lesson, where that would give away the answer @returns {Line}
+ */
+export function lineOf({ summary, traffic }, hop, tellsLoad) {
+  const demand = tellsLoad ? traffic?.demand : null;
+  if (hop === null && demand && summary?.is_aside !== false)
+    return { text: demand.says, tone: demand.cause ? "bad" : "good", load: demand.cause ?? "none" };
+  const told = hop ?? summary;
+  return told ? { ...told, text: sentenceOf(told) } : { text: "Nothing has happened yet.", tone: "info" };
 }
 
-/** A text of up to this many characters always fits its box. */
-const SHORT_CHARACTERS = 70;
-
 export class Narrator {
-  #newest = -2;
-  #run = -1;
-  /** The event that the current sentence describes. */
-  #told = -1;
+  /** @type {Line} */
+  #line = { text: "", tone: "info" };
+  #isSlow = false;
+  /** @type {Promise<void> | undefined} */
+  #remedy;
+  /** Other pages tell a story, so there's nothing to skip or to mend. */
+  #isPlayground = document.body.dataset.page === "play";
+  #captionAtMs = -Infinity;
   #spokenAtMs = -SPOKEN_EVERY_MS;
-  #spoken = -2;
-  /** The next sentence for screen readers. @type {Telling | undefined} */
-  #due;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #later;
 
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    byId("narration-why").addEventListener("click", () => page.why(this.#told));
+    byId("narration-why").addEventListener("click", () => {
+      const { sequence = null, operation } = this.#line;
+      page.why(operation ? null : sequence, operation ?? undefined);
+    });
     byId("narration-replay").addEventListener("click", () => page.replayMoment());
+    byId("narration-skip").addEventListener("click", () => page.playback("hurry"));
+    // This comes before the press's own command, which may have something new to explain.
+    document.addEventListener("click", ({ target }) => this.#skipFor(target), { capture: true });
   }
 
-  change() {
-    const { store, isPlaying } = this.page;
-    if (store.run !== this.#run) this.#forget();
-    // During playback, `tick` decides when to show a sentence.
-    if (store.viewUs !== null || !isPlaying || this.#tellings.length === 0)
-      this.#tell(this.#tellings, store.shownUs);
+  /** Skip slow motion, because the person has moved on. @param {EventTarget | null} target */
+  #skipFor(target) {
+    if (!this.#isSlow || !(target instanceof Element) || target.closest(WATCHING)) return;
+    if (target.closest("button, #diagram")) this.page.playback("hurry");
   }
 
-  /**
-   * Update in every frame.
-   * @param {number} timeUs @param {number} atMs
-   * @param {number} rate virtual seconds per real second @param {string} [caption] what the diagram tells
-   */
-  tick(timeUs, atMs, rate, caption = "") {
-    const isSlow = this.page.isPlaying && rate < this.page.store.speed;
-    // Nobody can follow two voices. The narrator waits until the diagram has told its part.
-    this.#waits = isSlow && caption !== "";
-    byId("narration").classList.toggle("waits", this.#waits);
-    const tellings = this.#tellings;
-    // Frames arrive ahead of the time shown, so wait until it reaches each sentence.
-    if (tellings.length > 0) this.#tell(tellings, timeUs);
-    this.#speak(tellings[firstAfter(tellings, timeUs) - 1], atMs, caption);
+  /** Show the sentence of the moment that's painted. @param {ClusterState} state @param {MomentState | null} hop */
+  tell(state, hop) {
+    const { store } = this.page;
+    if (hop !== null) this.#captionAtMs = performance.now();
+    else if (this.page.isPlaying && performance.now() - this.#captionAtMs < GAP_MS_MAX) return;
+    const isLive = store.viewUs === null && store.isPlaying;
+    this.#offerSkip(hop !== null && isLive && this.#isPlayground && store.rate < store.speed);
+    const [before, line] = [this.#line, lineOf(state, hop, store.lesson === null)];
+    this.#line = line;
+    byId("narration-tools").hidden = line.sequence === undefined;
+    if (line.text === before.text) return;
+    if (line.load !== undefined && this.#isPlayground) this.#remedy ??= this.#offerRemedy();
+    byId("narration-remedy").hidden = line.load === undefined;
+    byId("narration").dataset.tone = line.tone;
+    byId("narration-text").replaceChildren(...marked(line.text));
+    fit(byId("narration"), line.text);
+    if (line.load === undefined || line.load !== before.load) this.#speak(hop !== null);
   }
 
-  /** The sentences that may be shown. @returns {Telling[]} */
-  get #tellings() {
-    const { store, keepsLosses } = this.page;
-    return keepsLosses ? store.tellings.filter(({ text }) => !LOST.test(ownWords(text))) : store.tellings;
+  /** Add the button that helps with heavy load. The card has it too, while that's open. */
+  async #offerRemedy() {
+    const offers = await import("./offers.js").catch(() => null); // The page already says that the server is gone.
+    if (offers !== null) byId("narration-remedy").append(offers.remedyButton(this.page));
   }
 
-  // --- the sentence of the moment ----------------------------------------------------------------
-
-  /** Reset for another run or branch. */
-  #forget() {
-    this.#run = this.page.store.run;
-    this.#newest = -2;
-    this.#readUntilMs = 0;
-    this.#spoken = -2;
-    this.#spokenAtMs = -SPOKEN_EVERY_MS;
-    setText(byId("spoken"), "");
+  /** Show *Skip* in place of the other buttons, and keep the focus among them. @param {boolean} isSlow */
+  #offerSkip(isSlow) {
+    if (isSlow === this.#isSlow) return;
+    this.#isSlow = isSlow;
+    if (byId("narration-tools").contains(document.activeElement)) byId("narration").focus();
+    byId("narration-skip").hidden = !isSlow;
+    byId("narration-why").hidden = byId("narration-replay").hidden = isSlow;
   }
 
-  /** @param {Telling[]} tellings oldest first @param {number} untilUs the time that is shown */
-  #tell(tellings, untilUs) {
-    const end = firstAfter(tellings, untilUs);
-    let telling = tellings[end - 1];
-    if (telling === undefined) {
-      setText(byId("narration-time"), "");
-      setText(byId("narration-before"), "");
-      byId("narration").dataset.tone = "info";
-      byId("narration-tools").hidden = true;
-      if (this.#newest !== -1) setText(byId("narration-text"), "Nothing has happened yet.");
-      this.#newest = -1;
-      return;
-    }
-    if (telling.sequence === this.#newest || (this.#waits && this.#newest >= 0)) return;
-    const latest = telling;
-    // After a jump, show the new moment's sentence at once.
-    const isOther = latest.sequence < this.#newest || this.#newest < 0;
-    const isChosen = isOther || !this.page.isPlaying;
-    let first = end - 1;
-    if (this.page.store.viewUs !== null && isChosen)
-      while (first > 0 && tellings[first - 1].at_us === latest.at_us) first--;
-    if (isOther || (this.page.store.viewUs !== null && isChosen)) this.#newest = tellings[first].sequence - 1;
-    // If several sentences are due at once, show the most important one, for long enough to read it.
-    for (let place = end - 1; place >= 0 && tellings[place].sequence > this.#newest; place--) {
-      if (weight(tellings[place]) > weight(telling)) telling = tellings[place];
-    }
-    const nowMs = performance.now();
-    if (!isChosen && nowMs < this.#readUntilMs && weight(telling) < this.#weight && this.#newest !== -1)
-      return;
-    this.#newest = latest.sequence;
-    this.#weight = weight(telling);
-    this.#readUntilMs = nowMs + READING_MS[this.#weight];
-    byId("narration").dataset.tone = telling.tone ?? "info";
-    setText(byId("narration-time"), `${seconds(telling.at_us)} —`);
-    const before = tellings[tellings.indexOf(telling) - 1];
-    setText(byId("narration-before"), before ? `${seconds(before.at_us)} — ${before.text}` : "");
-    this.#told = telling.sequence;
-    byId("narration-tools").hidden = false;
-    byId("narration-text").replaceChildren(...marked(telling.text));
-    fit(byId("narration"), telling.text);
-  }
-
-  /** The weight of the current sentence, and how long it is protected from lighter ones. */
-  #weight = 0;
-  #readUntilMs = 0;
-  /** True while the diagram's caption tells what happens. */
-  #waits = false;
-
-  /**
-   * Announce the diagram's caption, or else the latest sentence now and then: a screen reader can't keep up
-   * with all of them.
-   * @param {Telling | undefined} telling @param {number} atMs @param {string} [caption]
-   */
-  #speak(telling, atMs, caption = "") {
-    this.#due = telling;
-    if (caption !== "") {
-      this.#spoken = telling?.sequence ?? -2; // The caption says the same.
-      this.#spokenAtMs = atMs;
-      return setText(byId("spoken"), caption);
-    }
-    if (telling === undefined || telling.sequence === this.#spoken) return;
-    const waitMs = this.#spokenAtMs + SPOKEN_EVERY_MS - atMs;
-    if (waitMs > 0) {
-      // While paused, there is no next frame to trigger the announcement.
-      if (!this.page.isPlaying)
-        this.#later ??= setTimeout(() => {
-          this.#later = undefined;
-          this.#speak(this.#due, performance.now());
-        }, waitMs);
-      return;
-    }
-    this.#spoken = telling.sequence;
-    this.#spokenAtMs = atMs;
-    setText(byId("spoken"), `${seconds(telling.at_us, 1)}: ${telling.text}`);
+  /** Announce the sentence: a caption at once, since time waits for it. @param {boolean} isCaption */
+  #speak(isCaption) {
+    clearTimeout(this.#later);
+    const waitMs = isCaption ? 0 : this.#spokenAtMs + SPOKEN_EVERY_MS - performance.now();
+    if (waitMs > 0) return void (this.#later = setTimeout(() => this.#speak(false), waitMs));
+    this.#spokenAtMs = performance.now();
+    setText(byId("spoken"), this.#line.text);
   }
 }
 

@@ -89,14 +89,13 @@ export function standalone(layers, title, [sentence, origin]) {
   return root;
 }
 
-/** Return the picture's caption: the latest event, and the run it comes from. @param {Page} page @returns {[string, string]} */
+/** Return the picture's caption: the narrator's sentence, and the run it comes from. @param {Page} page @returns {[string, string]} */
 function captions(page) {
-  const { store } = page;
   const { run } = /** @type {ClusterState} */ (page.store.state);
-  const told = store.tellings.at(-1);
+  const told = document.getElementById("narration-text")?.textContent;
   const modified = run.modified.length > 0 ? ` · Modified: ${run.modified.join(", ")} off` : "";
   return [
-    told === undefined ? seconds(page.store.shownUs) : `${seconds(told.at_us)} — ${told.text}`,
+    told ?? "",
     `Follow the Leader · ${run.title ?? run.system} · seed ${run.seed} · ${seconds(page.store.shownUs)}${modified}`,
   ];
 }

@@ -7,7 +7,6 @@
 import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from "../core/dom.js";
 import { Diagram } from "../diagram/diagram.js";
 import { light } from "../diagram/spotlight.js";
-import { wording } from "../diagram/svg.js";
 import { capital } from "../core/phrases.js";
 import { applyPatch, firstAfter, ofShard, seconds } from "../core/store.js";
 
@@ -155,7 +154,7 @@ class Track {
     this.#place = place;
     const { at_us, text } = stops[place];
     const time = `${seconds(at_us)}${at_us > this.track.now_us ? ", still to come:" : ""}`;
-    this.text.replaceChildren(make("b", {}, time), ` ${wording.of(text)}`);
+    this.text.replaceChildren(make("b", {}, time), ` ${text}`);
     [...this.stops.children].forEach((label, position) => label.classList.toggle("passed", position < place));
     const chosen = this.stops.children[place];
     const input = /** @type {HTMLInputElement} */ (chosen.firstElementChild);

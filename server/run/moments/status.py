@@ -1,0 +1,199 @@
+"""Sentences that say how an operation or the cluster stands, built from the visible state."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from server.cluster.phrases import assignment, mention, plural, them
+from server.language.facts import replicas_of
+from server.narration.words import listed, opening
+from server.run.moments.names import Naming, Sentence
+from server.run.moments.words import NAMES_MAX, ending, noun_of, request_of, some, verb_for, writes_of
+
+Record = Mapping[str, Any]
+
+_ALL = ("both", *(f"all {count}" for count in ("three", "four", "five", "six", "seven", "eight", "nine")))
+"""The words for all of two nodes, of three, and so on."""
+
+
+class Status(NamedTuple):
+    """How something stands."""
+
+    sentence: Sentence
+    tone: str = "info"
+    operation: int | None = None
+    """The write that it's about."""
+
+
+def reaches(state: Record, source: str, target: str) -> bool:
+    """Return whether a node is running, and gets what `source` sends it."""
+    link, node = state["links"].get(f"{source}>{target}"), state["nodes"].get(target)
+    return bool(node and node["state"] == "up" and not (link and link["cut"]))
+
+
+def _talk(state: Record, one: str, other: str) -> bool:
+    return reaches(state, one, other) and reaches(state, other, one)
+
+
+def holders(state: Record, write: Record) -> list[str]:
+    """Return the nodes that have a write in their logs."""
+
+    def holds(log: Sequence[Record]) -> bool:
+        position: int = write["index"] - log[0]["index"]
+        if position < 0:  # The state only has a log's newest entries.
+            return not write["lost"]
+        return position < len(log) and log[position]["term"] == write["term"]
+
+    replicas = replicas_of(state, write["shard"]) if write["index"] is not None else {}
+    return [name for name, replica in replicas.items() if replica["log"] and holds(replica["log"])]
+
+
+# --- operations ----------------------------------------------------------------------------------
+
+
+def operation_status(state: Record, operation: Record) -> Status | None:
+    """Say how far an operation has come; None if its shard is gone."""
+    client = operation["client"]
+    if operation["shard"] >= len(state["leaders"]):
+        return None
+    if operation["outcome"] == "pending":
+        return _pending(state, operation)
+    if operation["outcome"] != "ok":
+        return Status(lambda name: ending(name(client), operation), "bad")
+    if operation["kind"] == "read":
+        return _read(operation)
+    noun, having = noun_of(operation), holders(state, operation)
+    lacking = [name for name in replicas_of(state, operation["shard"]) if name not in having]
+    if not lacking:
+        is_all = len(having) == len(state["nodes"]) > 1
+        where = f"{_ALL[len(having) - 2]} nodes" if is_all else listed(having)
+        return Status(opening(f"{noun} is on {where}."), "good", operation["id"])
+    others = listed(lacking, "or") if len(lacking) <= NAMES_MAX else "the others"
+    where = (
+        f"is on {some(having, f'{len(having)} nodes')}, but not on {others}" if having else "is on no node"
+    )
+
+    def sentence(name: Naming) -> str:
+        return f"{name(client).does('have')} {name(client).its} OK. {opening(f'{noun} {where}.')}"
+
+    return Status(sentence, "info", operation["id"])
+
+
+def _pending(state: Record, operation: Record) -> Status:
+    client, target, awaited = operation["client"], operation["target"], operation["waits_for"]
+    if awaited is not None:
+        silent = [name for name in awaited["nodes"] if not _talk(state, target, name)]
+        if silent and len(awaited["nodes"]) - len(silent) < awaited["more"]:
+            has = f"{target} has {noun_of(operation)}"
+            text = f"{has}, but {some(silent, 'the others')} can't answer, so the OK has to wait."
+            return Status(text, "bad", operation["id"])
+    trouble = ""
+    if not reaches(state, client, target):
+        condition = state["nodes"].get(target, {"state": "gone"})["state"]
+        trouble = f"{target} is { {'up': 'cut off', 'paused': 'frozen'}.get(condition, condition) }"
+    elif state["leaders"][operation["shard"]] is None and operation["kind"] != "read":
+        trouble = "there's no leader"
+    request = f"{target} {request_of(operation)}{trouble and f', but {trouble}'}."
+    return Status(lambda name: f"{name(client).does('ask')} {request}", "bad" if trouble else "info")
+
+
+def _read(read: Record) -> Status:
+    key, value = read["key"], read["result"]
+    found = f"no value for {mention(key)}" if value is None else assignment(key, value)
+    late = " That's out of date." if read["stale"] else ""
+    text = f"{found} from {read['node'] or read['target']}.{late}"
+    return Status(
+        lambda name: f"{name(read['client']).does('get')} {text}", "bad" if read["stale"] else "good"
+    )
+
+
+# --- the cluster ---------------------------------------------------------------------------------
+
+
+def loss_status(state: Record, lost: Sequence[str], before: Sequence[str | None]) -> Status:
+    """Say which acknowledged writes are lost. `before` has the leaders before the last fault."""
+    leader, got = state["leaders"][0], opening(f"{writes_of(lost)} got an OK")
+    if len(state["shards"]) > 1:
+        return Status(f"{got}, but {verb_for('are', lost)} lost.", "bad")
+    if leader is None:
+        return Status(f"{got}, but no running node has {them(lost)}.", "bad")
+    change = "" if leader in before else f"{leader} is the new leader. "
+    return Status(f"{change}{got}, but {leader} doesn't have {them(lost)}.", "bad")
+
+
+def cluster_status(
+    state: Record, deed: Sentence, before: Sequence[str | None], write: Record | None
+) -> Status:
+    """Say who leads after a fault or a repair, which `deed` tells. `before` has the leaders until then."""
+    leader = state["leaders"][0]
+    if len(state["shards"]) > 1:
+        text, tone = _shards(state)
+    elif leader is None:
+        text, tone = _without_leader(state), "bad"
+    elif leader not in before:
+        return _new_leader(state, leader, write)
+    else:
+        text, tone = _same_leader(state, leader)
+    return Status(lambda name: f"{deed if isinstance(deed, str) else deed(name)} {text}".lstrip(), tone)
+
+
+def _shards(state: Record) -> tuple[str, str]:
+    leaders = state["leaders"][: len(state["shards"])]
+    shards = [str(shard) for shard, leader in enumerate(leaders) if leader is None]
+    if not shards:
+        return "Every shard has a leader.", "info"
+    which = (
+        f"{plural(len(shards), 'Shard')} {listed(shards)}"
+        if len(shards) <= NAMES_MAX
+        else f"{len(shards)} shards"
+    )
+    return f"{which} {verb_for('have', shards)} no leader.", "bad"
+
+
+def _without_leader(state: Record) -> str:
+    running = [name for name in replicas_of(state, 0) if state["nodes"][name]["state"] == "up"]
+    if not running:
+        return "No node is running."
+    if state["assignments"]:
+        return "There's no leader until the controller picks one."
+    if "leader_key" in state:
+        return "There's no leader until an agent takes the leader key."
+    if state["settings"]["failover"] == "manual":
+        return "There's no leader until you promote a follower."
+    voters = [name for name, replica in replicas_of(state, 0).items() if replica["voter"]]
+    largest = max(sum(_talk(state, one, other) for other in voters) for one in running)
+    if largest > len(voters) // 2:
+        return "There's no leader until one is elected."
+    return f"There's no leader, and no node can reach the {len(voters) // 2 + 1} votes it takes to elect one."
+
+
+def _rivals(state: Record, leader: str) -> str:
+    """Say which replaced leaders haven't noticed; empty if there are none."""
+    old = [
+        name
+        for name, replica in replicas_of(state, 0).items()
+        if replica["role"] == "leader" and name != leader and state["nodes"][name]["state"] == "up"
+    ]
+    thinks = "still thinks it leads" if len(old) == 1 else "still think they lead"
+    return f"{listed(old)} {thinks}" if old else ""
+
+
+def _new_leader(state: Record, leader: str, write: Record | None) -> Status:
+    if rivals := _rivals(state, leader):
+        return Status(f"{leader} is the new leader, but {rivals}.", "bad")
+    if write is not None and write["outcome"] == "ok" and leader in holders(state, write):
+        return Status(f"{leader} is the new leader, and it has {noun_of(write)}.", "good")
+    return Status(f"{leader} is the new leader.", "good")
+
+
+def _same_leader(state: Record, leader: str) -> tuple[str, str]:
+    if rivals := _rivals(state, leader):
+        return f"{leader} is the leader, but {rivals}.", "bad"
+    if state["nodes"][leader]["state"] != "up":
+        return f"{leader} is still the leader, but it can't answer.", "bad"
+    running = [name for name in replicas_of(state, 0) if state["nodes"][name]["state"] == "up"]
+    if apart := [name for name in running if not _talk(state, leader, name)]:
+        others = some(apart, f"{len(apart)} nodes")
+        return f"{leader} still leads, but it's cut off from {others}.", "info"
+    return f"{leader} is the leader.", "info"

@@ -1,0 +1,214 @@
+"""The summary: what a person or a script last did, and what has come of it so far.
+
+A caption lasts for one hop. The summary stays until it's no longer true, so a page can show it at any moment
+between captions. Background traffic never changes it, unless an acknowledged write is lost.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from server.cluster import commands, events
+from server.cluster.events import Event
+from server.guarantees import Finding
+from server.narration import Telling
+from server.narration.words import named
+from server.run.moments.names import Naming, Sentence, spellings
+from server.run.moments.status import Status, cluster_status, loss_status, operation_status
+from server.run.moments.words import noun_of, some, verb_for
+from server.systems.wording import Wording
+
+_OPERATIONS = (commands.Write, commands.Read, commands.CompareAndSet, commands.Delete)
+_OF_OPERATION = frozenset({
+    events.OperationStarted, events.OperationRetried, events.OperationEnded, events.EntryAppended,
+    events.EntryReceived,
+})  # fmt: skip
+_CONDITIONS: dict[type[Event], str] = {
+    events.NodeKilled: "dead",
+    events.NodeRestarted: "back",
+    events.NodePaused: "frozen",
+    events.NodeResumed: "awake again",
+}
+_OF_LEADERS = frozenset({events.LeaderStarted, events.LeaderStepped, events.AssignmentChanged})
+_NEWS = frozenset({
+    events.StandbyDiverged, events.ReplicationStopped, events.ErrantWritten, events.NodeAdmitted,
+    events.NodeRemoved, events.ReshardingEnded, events.LogTruncated, events.LimitReached,
+    events.HandOverEnded,
+})  # fmt: skip
+"""Events that come some time after the command behind them. The narration has their sentences."""
+_RELEVANT = frozenset({
+    events.CommandAccepted, events.LinkCut, events.LinkHealed, events.SnapshotInstalled,
+    events.SettingChanged, *_OF_OPERATION, *_CONDITIONS, *_OF_LEADERS, *_NEWS,
+})  # fmt: skip
+
+
+class Summarizer:
+    """Keeps the summary of one run. It must see every event after `Picture` and the judges have."""
+
+    def __init__(self, state: Mapping[str, Any], wording: Wording) -> None:
+        self._state = state
+        self._wording = wording
+        self.summary: dict[str, Any] | None = None
+        """As `SummaryState` in `document.py` describes it. It's the same object until it changes."""
+        self._subject = "cluster"
+        """What it's about: the `cluster`, the `operation`, or the `news`."""
+        self._command: events.CommandAccepted | None = None
+        self._awaits_news = False
+        """True if only the narration can say what the last command did, and it hasn't yet."""
+        self._is_aside = False
+        """True if the last command was neither an operation nor a fault."""
+        self._news = Status("")
+        self._operation: int | None = None
+        """The last operation that a command started."""
+        self._write: int | None = None
+        """The last of them that wasn't a read."""
+        self._deed: Sentence = ""
+        """The last fault or repair."""
+        self._struck: list[str] = []
+        """The nodes that it names."""
+        self._leaders: list[str | None] = []
+        """The leaders before it."""
+        self._lost: dict[int, str] = {}
+        """The names of the acknowledged writes that were lost since the last command, by operation."""
+
+    def observe(self, event: Event, findings: Sequence[Finding], telling: Telling | None) -> bool:
+        """Take in an event, what the judges found and its narration. Return whether `summary` changed."""
+        kind = type(event)
+        has_losses = bool(findings) and self._note_losses(findings)
+        if kind not in _RELEVANT and not has_losses and not self._awaits_news:
+            return False
+        if kind in _OF_OPERATION:
+            if not self._follows(event) and not has_losses:
+                return False
+        elif isinstance(event, events.CommandAccepted):
+            self._on_command(event)
+        elif self.summary is None and kind is not events.LeaderStarted:
+            return False  # The cluster is still being built.
+        else:
+            self._on_cluster(event, telling)
+        return self._update(event.sequence)
+
+    def _on_command(self, event: events.CommandAccepted) -> None:
+        self._command, self._struck = event, []
+        self._lost.clear()
+        deed = _network_deed(event.command)
+        self._awaits_news = deed is None and not isinstance(event.command, _OPERATIONS)
+        self._is_aside = self._awaits_news
+        if deed is not None:
+            self._take_deed(deed)
+
+    def _take_deed(self, deed: Sentence) -> None:
+        self._subject, self._deed, self._leaders = "cluster", deed, list(self._state["leaders"])
+        self._awaits_news = self._is_aside = False
+
+    def _follows(self, event: Any) -> bool:
+        """Return whether an event belongs to the last operation that a command started."""
+        command = self._command
+        if isinstance(event, events.OperationStarted):
+            if command and event.cause == command.sequence and isinstance(command.command, _OPERATIONS):
+                self._subject, self._operation, self._deed = "operation", event.operation, ""
+                self._write = self._write if event.operation_kind == "read" else event.operation
+        elif isinstance(event, events.OperationEnded) and event.operation == self._operation:
+            self._subject, self._is_aside = "operation", False
+        number = event.entry.operation if hasattr(event, "entry") else event.operation
+        return number is not None and number == self._operation
+
+    def _on_cluster(self, event: Any, telling: Telling | None) -> None:
+        kind = type(event)
+        self._awaits_news &= self._command is not None and event.at_us == self._command.at_us
+        if kind in _CONDITIONS:
+            self._struck = sorted({*self._struck, event.node})
+            nodes = some(self._struck, f"{len(self._struck)} nodes")
+            self._take_deed(f"{nodes} {verb_for('are', self._struck)} {_CONDITIONS[kind]}.")
+        elif kind in _OF_LEADERS:
+            if self.summary is None or getattr(event, "how", "") in ("initial", "resumed"):
+                self._leaders = list(self._state["leaders"])
+            elif self._changes_leaders(event):
+                self._subject, self._awaits_news = "cluster", False
+        elif telling is not None and (self._awaits_news or (kind in _NEWS and _is_news(event))):
+            self._subject, self._news = "news", Status(telling.plain, telling.tone)
+            self._awaits_news = False
+
+    def _changes_leaders(self, event: Event) -> bool:
+        """Return False for news of a candidate or the in-sync set, and for the gap in a switchover."""
+        if isinstance(event, events.LeaderStarted):
+            return True
+        if self._command is not None and isinstance(self._command.command, commands.Switchover):
+            return False
+        if isinstance(event, events.AssignmentChanged):
+            return event.leader is None or event.leader not in self._leaders
+        return isinstance(event, events.LeaderStepped) and event.was == "leader"
+
+    def _note_losses(self, findings: Sequence[Finding]) -> bool:
+        """Return whether any acknowledged write was lost, or has turned up again."""
+        durable = [finding for finding in findings if finding.promise == "durable"]
+        for finding in durable:
+            for number in finding.operations:
+                operation = self._state["operations"].get(str(number))
+                if finding.held:
+                    self._lost.pop(number, None)
+                else:
+                    self._lost[number] = noun_of(operation) if operation else "a write"
+        return bool(durable)
+
+    def _status(self) -> Status | None:
+        state = self._state
+        if self._lost:
+            return loss_status(state, list(self._lost.values()), self._leaders)
+        if self._subject == "news":
+            return self._news
+        if self._subject == "operation":
+            operation = state["operations"].get(str(self._operation))
+            return operation and operation_status(state, operation)
+        return cluster_status(state, self._deed, self._leaders, state["operations"].get(str(self._write)))
+
+    def _update(self, sequence: int) -> bool:
+        if (status := self._status()) is None:
+            return False
+        texts = spellings(status.sentence, self._state["run"].get("names", {}))
+        summary = {field: self._wording.say(text) for field, text in texts.items()} | {
+            "tone": status.tone,
+            "operation": status.operation,
+            "is_aside": self._is_aside and not self._lost,
+        }
+        if self.summary == summary | {"sequence": self.summary and self.summary["sequence"]}:
+            return False
+        self.summary = summary | {"sequence": sequence}
+        return True
+
+
+def _is_news(event: Event) -> bool:
+    """Return False for a truncation that drops no write, or that comes with a crash."""
+    if not isinstance(event, events.LogTruncated):
+        return True
+    return event.reason != "crash" and any(entry.key is not None for entry in event.entries)
+
+
+def _network_deed(command: commands.Command) -> Sentence | None:
+    """Say what a command does to the network; None for any other command."""
+    if isinstance(command, commands.Partition):
+        return "The network is split."
+    if not isinstance(command, commands.Cut | commands.Heal):
+        return None
+    if command.source is None or command.target is None:
+        return "The network is repaired."
+    ends = command.source, command.target
+    condition = "cut" if isinstance(command, commands.Cut) else "repaired"
+
+    def sentence(name: Naming) -> str:
+        one, other = (name(end).name if end.isdigit() else _ROLES.get(end, named(end)) for end in ends)
+        link = f"from {one} to {other}" if command.one_way else f"between {one} and {other}"
+        return f"The link {link} is {condition}."
+
+    return sentence
+
+
+_ROLES = {
+    "leader": "the leader",
+    "followers": "the followers",
+    "others": "the other nodes",
+    "freshest": "the freshest follower",
+    "stalest": "the stalest follower",
+}
+"""The words for the ends that a command names by their role."""
