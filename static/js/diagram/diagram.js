@@ -11,8 +11,8 @@ import { layOut, SIDE_NAME_HEIGHT } from "./layout.js";
 import { Logs } from "./logs.js";
 import { Messages } from "./messages.js";
 import { isLimited, Nodes } from "./nodes.js";
-import { fit, Keyed, SANS, set, shape, wording, write } from "./svg.js";
-import { clientsShown } from "./wording.js";
+import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
+import { clientName, clientsShown, sideLabel, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./layout.js").LogStyle} LogStyle */
@@ -462,21 +462,22 @@ function regionsOf(state, layout) {
     else {
       const voters = (groups[group] ?? []).filter((member) => state.nodes[member]?.replicas[0]?.voter);
       const isAlive = voters.filter((member) => state.nodes[member].state === "up").length >= needed;
-      const others = (groups[group] ?? [])
-        .filter((member) => member in state.clients)
-        .map((member) => `client ${member}`);
+      const clients = (groups[group] ?? []).filter((member) => member in state.clients);
       const words = [
         `side ${sides.indexOf(group) + 1}`,
         ...(state.settings.protocol === "votes"
           ? [voters.length < needed ? "no majority" : isAlive ? "majority" : "majority, too few up"]
           : []),
         ...state.others.filter((actor) => groups[group]?.includes(actor)),
-        ...others,
+        ...clients.map((client) => clientName(state, client)),
       ];
+      // A story names a side after its client, or else by what it can do.
+      const plain =
+        clients.length === 1 ? [sideLabel(state, clients[0])] : words.slice(words.length > 1 ? 1 : 0);
       regions.push({
         key: node,
         group,
-        name: wording.of(words.join(" · ")),
+        name: (wording.isPlain ? plain : words).join(" · "),
         x: x - layout.column / 2 + 4,
         y: top,
         width: layout.column - 8,

@@ -11,7 +11,8 @@ import { isFlow, isIdle, replicaOf, skinOf } from "../core/store.js";
 import { linkOf, tagAt } from "./clients.js";
 import { sharedCutX } from "./lanes.js";
 import { clientPath, hubWidth, isClient, lanePath, measuresOf, pointOn, portOf } from "./layout.js";
-import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, wording, write } from "./svg.js";
+import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { messageWords, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Pick<Token, "path" | "isCut" | "exit">} Route */
@@ -293,36 +294,13 @@ function makeToken(layer) {
   };
 }
 
-/** Return the words on a message, or nothing for one that isn't news. @param {MessageState} message */
-function wordsOf({ kind, label, source, success, count, routine }) {
-  if (routine) return "";
-  switch (kind) {
-    case "heartbeat":
-      return "";
-    case "append": // One that only repeats an earlier message says nothing new.
-      if (count === 0) return "";
-      if (label === "–") return `${source} leads`;
-      return label.replace(/^– \+(\d+)/, (_, more) => `${Number(more) + 1} entries`);
-    case "reply":
-      return success === false ? `${source} ${label}` : count > 0 ? `${source} ✓` : "";
-    case "position": // It has no lane that would name its sender.
-      return `${source}: ${label}`;
-    case "vote-request":
-      return `vote ${source}?`;
-    case "vote":
-      return `${source}: ${success ? "yes" : "no"}`;
-    default:
-      return label;
-  }
-}
-
 /** @param {Token} token @param {MessageState} message @param {Route} route @param {Layout} layout @param {number} order its number if nothing moves; otherwise 0 */
 function drawToken(token, message, route, layout, order) {
   const { path } = Object.assign(token, route);
   const isDropped = message.dropped_us !== null;
   const size = layout.isCompact ? 11 : 12.5;
   const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
-  const words = fitLabel(wording.of(wordsOf(message)), layout.isNarrow ? 80 : 100, font);
+  const words = fitLabel(messageWords(message), layout.isNarrow ? 80 : 100, font);
   token.layout = layout;
   token.message = message;
   token.drawn = null;
@@ -340,7 +318,7 @@ function drawToken(token, message, route, layout, order) {
   token.way = isAnswer(message) || isDropped || words === "" ? "" : `${message.source} ${words} ${direction}`;
   show(token.root, path !== null);
   set(token.root, {
-    class: `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${/ \+\d+$/.test(message.label) ? " more" : ""}`,
+    class: `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}`,
     "data-id": message.id,
     "data-operation": message.operation ?? "",
   });
@@ -362,7 +340,7 @@ function heading(path) {
 function nameOf(message, order) {
   const { kind, label, source, target, dropped_us } = message;
   const ends = [source, target].map((end) => (isClient(end) ? `client ${end}` : end)).join(" to ");
-  const words = wording.of(wordsOf(message)) || label;
+  const words = messageWords(message) || label;
   const more = words === label ? "" : `, ${label}`;
   const carried = order > 0 ? `${order} ${words}, ${kind}${more}` : `${kind} ${words}${more}`;
   return `${kind === "heartbeat" ? kind : carried}, ${ends}${dropped_us === null ? "" : ", dropped"}`;
@@ -475,7 +453,8 @@ function separate(tokens, tags, isStill) {
 }
 
 /** @param {Token} token */
-const textOf = ({ words, address, count }) => words + (count > 1 ? wording.of(` ×${count}`) : address);
+const textOf = ({ words, address, count }) =>
+  words + (count > 1 ? (wording.isPlain ? "" : ` ×${count}`) : address);
 
 /** @param {Token} token */
 function place(token) {

@@ -166,6 +166,3 @@ export class Keyed {
     for (const { root } of this.spare.slice(hidden)) show(root, false);
   }
 }
-
-/** Rewords the diagram's texts. Lessons use it to name their clients. */
-export const wording = { of: (/** @type {string} */ text) => text };
