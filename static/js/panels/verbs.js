@@ -33,8 +33,7 @@ export class Verbs {
     const split = byId("split");
     split.addEventListener("click", () => {
       if (split.dataset.verb === "heal") return void page.send("heal");
-      const [first, ...rest] = Object.keys(page.store.whole?.nodes ?? {});
-      void page.send(`partition ${first} | ${rest.join(" ")}`);
+      page.need(import("./split.js"), ({ chooseSides }) => chooseSides(page, split));
     });
   }
 
