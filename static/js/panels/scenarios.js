@@ -19,7 +19,7 @@ export async function chooseScenario(page, items, button) {
     );
     return { label, about: about.join(" "), run: () => item.click() };
   });
-  page.menu("Try this", [...tries, { label: "All scenarios…", more: scenarios }], button);
+  page.menu("Try this", [...tries, { label: "All scenarios", more: scenarios }], button);
 }
 
 /** Return the scenarios as a menu: the present system's own, then the textbook's. @param {Page} page @returns {Promise<Action[]>} */
