@@ -88,14 +88,14 @@ def test_a_faulty_source_is_named_and_served(
 
 def test_servers_that_start_together_agree(static: Path) -> None:
     """Processes that build at the same time get the same bundle, and leave one whole file."""
-    program = f"from server.bundle import *; print(load(Path({str(static)!r})).files['built/page.js'])"
+    program = f"from server.bundle import *; print(load(Path({str(static)!r})).files)"
     command = [sys.executable, "-X", "utf8", "-c", program]
     started = [
         subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, encoding="utf-8") for _ in range(3)
     ]
     printed = {each.communicate()[0] for each in started}
     (stored,) = static.glob(f"{bundle.STORED}*")
-    assert printed == {json.loads(stored.read_bytes())["files"]["built/page.js"] + "\n"}
+    assert printed == {f"{json.loads(stored.read_bytes())['files']}\n"}
 
 
 def test_every_module_is_in_the_bundle() -> None:

@@ -56,6 +56,7 @@ export function standalone(layers, title, [sentence, origin]) {
     width,
     height: height + CAPTION_HEIGHT,
     viewBox: `0 0 ${width} ${height + CAPTION_HEIGHT}`,
+    "text-rendering": "geometricPrecision",
   });
   root.append(make("title", {}, title), make("desc", {}, `${sentence} ${origin}`));
   root.append(make("rect", { width, height: height + CAPTION_HEIGHT, fill: colour("--paper") }));
