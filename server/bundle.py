@@ -19,7 +19,7 @@ from pathlib import Path
 STORED = ".bundle.json"
 """The bundle's file in the static folder."""
 NODE = ".build/node_modules/.bin/node" + ".exe" * (os.name == "nt")
-"""Where the installation of a checkout leaves its Node.js."""
+"""The copy of Node.js that installing a checkout leaves there."""
 _BUILDER = ".build/bundle.js"
 _BUILD_SECONDS_MAX = 120
 

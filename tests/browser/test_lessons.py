@@ -591,7 +591,7 @@ def test_home_and_header_lead_to_the_lessons(page: Page) -> None:
     expect(page.locator("#lesson-title")).to_have_text(shipped(LESSONS[0]).title)
     page.goto("/")
     page.get_by_role("link", name="Learn", exact=True).click()
-    expect(page.get_by_role("link", name="Start with the first lesson")).to_be_visible()
+    expect(page.get_by_role("link", name=f"Continue with {shipped(LESSONS[0]).title}")).to_be_visible()
     current = page.get_by_role("navigation", name="Main").locator("> [aria-current]")
     expect(current).to_have_text("Learn")
 
