@@ -16,7 +16,7 @@ from server.language import Wait, parse, print_command
 from server.narration.words import listed, opening
 from server.playground import sentences
 from server.playground.play import PlaygroundRun
-from server.playground.promises import OUTAGES, Candidate, candidates
+from server.playground.promises import OUTAGES, CandidateCure, candidates
 from server.playground.results import LOSSES, Result
 from server.run.branches import TimedCommand
 from server.run.comparison import AnyRun
@@ -73,7 +73,7 @@ def find_cure(run: PlaygroundRun, result: Result) -> Generator[None, None, Cure]
     tried = []
     for candidate in _candidates(run, result, commands):
         with suppress(CommandRefused):  # The system can't be set up that way.
-            trial = _Trial(run, result, candidate, commands)
+            trial = _CureTrial(run, result, candidate, commands)
             if not (yield from trial.play()):
                 return Cure(TOO_LONG)
             if trial.is_cured():
@@ -84,29 +84,29 @@ def find_cure(run: PlaygroundRun, result: Result) -> Generator[None, None, Cure]
     return Cure(f"We replayed your commands with other settings, and none of them helps: {'; '.join(tried)}.")
 
 
-def _candidates(run: PlaygroundRun, result: Result, commands: list[TimedCommand]) -> Iterator[Candidate]:
+def _candidates(run: PlaygroundRun, result: Result, commands: list[TimedCommand]) -> Iterator[CandidateCure]:
     """Yield the candidates that would change something, beginning with safety switches that are off."""
     first, changes = run.scenario.first_settings, [parse(each.text, run.system) for each in commands]
     changed = {each.setting for each in changes if isinstance(each, SetSetting)}
     off = [name for name in SAFETY_SWITCHES if name in changed or not first.value(name)]
-    switches = [Candidate(f"{listed(off)} on", dict.fromkeys(off, True))] if off else []
+    switches = [CandidateCure(f"{listed(off)} on", dict.fromkeys(off, True))] if off else []
     for candidate in (*switches, *candidates(run.scenario.system, result.kind)):
         with suppress(CommandRefused):
             if changed & candidate.settings.keys() or _under(run.scenario, candidate).first_settings != first:
                 yield candidate
 
 
-def _under(scenario: Scenario, candidate: Candidate) -> Scenario:
+def _under(scenario: Scenario, candidate: CandidateCure) -> Scenario:
     """Return a scenario's cluster under a candidate, without its script."""
     others = {name: value for name, value in scenario.settings.items() if name not in candidate.settings}
     return replace(scenario, settings={**others, **candidate.settings}, script=())
 
 
-class _Trial(PlaygroundRun):
+class _CureTrial(PlaygroundRun):
     """A run's commands under one candidate."""
 
     def __init__(
-        self, run: PlaygroundRun, result: Result, candidate: Candidate, commands: list[TimedCommand]
+        self, run: PlaygroundRun, result: Result, candidate: CandidateCure, commands: list[TimedCommand]
     ) -> None:
         self.result, self.candidate = result, candidate
         self.given = [each for each in commands if not _sets(each, candidate, run)]
@@ -186,7 +186,7 @@ class _Trial(PlaygroundRun):
         return f"expect lost <= {self.judges.lost_count}" if self.judges.lost_count else "expect lost == 0"
 
 
-def _sets(command: TimedCommand, candidate: Candidate, run: PlaygroundRun) -> bool:
+def _sets(command: TimedCommand, candidate: CandidateCure, run: PlaygroundRun) -> bool:
     """Return whether a command changes one of a candidate's settings."""
     action = parse(command.text, run.system)
     return isinstance(action, SetSetting) and action.setting in candidate.settings

@@ -10,7 +10,7 @@ from server.cluster import events
 from server.cluster.commands import CommandRefused
 from server.guarantees import Finding
 from server.language import Expect, Expression, compile_condition, parse
-from server.playground.recipes import VERBS, Step, Variant
+from server.playground.recipes import VERBS, RecipeStep, Variant
 from server.playground.results import WATCHED, Results
 from server.run.calm import SETTLING_EVENTS_MAX
 from server.run.document import RecipeState
@@ -82,12 +82,12 @@ class RecipeRun(PlaygroundRun):
         return None
 
     @property
-    def _step(self) -> Step | None:
+    def _step(self) -> RecipeStep | None:
         """The present step, while the recipe is being followed."""
         return None if self._is_over or self._is_missed else self.variant.steps[self._number]
 
     @property
-    def _next(self) -> Step | None:
+    def _next(self) -> RecipeStep | None:
         """The step whose button is to be pressed next."""
         number = self._number + (self._pressed_us is not None)
         return self.variant.steps[number] if self._step and number < len(self.variant.steps) else None

@@ -17,7 +17,7 @@ OUTAGES: tuple[str, ...] = tuple(_TABLE["groups"]["outages"])
 """The kinds of result in which a write wasn't told OK."""
 
 
-class Candidate(NamedTuple):
+class CandidateCure(NamedTuple):
     """Settings that may prevent a result."""
 
     label: str
@@ -25,10 +25,10 @@ class Candidate(NamedTuple):
     settings: Mapping[str, str | int | bool]
 
 
-def candidates(system: str, kind: str) -> list[Candidate]:
+def candidates(system: str, kind: str) -> list[CandidateCure]:
     """Return a system's settings that may prevent a kind of result, the most fitting first."""
     return [
-        Candidate(row["label"], read_settings(row["settings"], system))
+        CandidateCure(row["label"], read_settings(row["settings"], system))
         for row in _TABLE["cures"].get(system, ())
         if any(kind in _TABLE["groups"].get(name, [name]) for name in row["against"])
     ]

@@ -29,7 +29,7 @@ VERBS: dict[str, type[commands.Command]] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class RecipeStep:
     """One press of a button."""
 
     press: str
@@ -56,7 +56,7 @@ class Variant:
     system: str
     result: str
     """The kind of result that it promises."""
-    steps: tuple[Step, ...]
+    steps: tuple[RecipeStep, ...]
     setup: tuple[str, ...]
     settings: Mapping[str, Any] = field(default_factory=dict)
     seed: int = 1
@@ -96,7 +96,7 @@ def _load(path: Path) -> Recipe:
     variants = {
         system: Variant(
             name, file["title"], system, file["result"],
-            tuple(Step(**file["steps"][step]) for step in row["steps"]), tuple(row["setup"]),
+            tuple(RecipeStep(**file["steps"][step]) for step in row["steps"]), tuple(row["setup"]),
             row.get("settings", {}), row.get("seed", 1), file.get("ending", ""),
         )
         for row in file["variants"]

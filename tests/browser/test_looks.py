@@ -26,7 +26,7 @@ SURFACES: dict[str, Callable[[Visitor], object]] = {
     "options": partial(Visitor.options, verb="write"),
     "palette": lambda visitor: type_nonsense(visitor),
     "help": lambda visitor: visitor.page.keyboard.press("?"),
-    "menu": lambda visitor: visitor.press("Scenarios…"),
+    "menu": lambda visitor: visitor.scenarios(),
     "evidence": lambda visitor: visitor.page.locator("#verdicts.broken").click(),
     "ledger": lambda visitor: visitor.dock("Ledger"),
     **{name: partial(Visitor.dock, name=name) for name in DOCK},

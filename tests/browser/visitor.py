@@ -123,14 +123,13 @@ class Visitor:
     def scenarios(self) -> None:
         """Open the menu of scenarios, from wherever the card is."""
         page = self.page
-        tries, leave = page.locator("#tries"), page.locator("#end-script, #end-recipe, #dismiss-result")
-        while tries.is_hidden():
-            shown = leave.locator("visible=true").first.element_handle()
+        ways = page.locator("#tries, #end-script, #end-recipe, #dismiss-result").locator("visible=true")
+        while (shown := ways.last.element_handle()).get_attribute("id") != "tries":
             shown.click()
             shown.wait_for_element_state("hidden")
         if page.locator("#more-tries").is_visible():
             page.locator("#more-tries").click()
-            page.get_by_role("menuitem", name="All scenarios…").click()
+            page.get_by_role("menuitem", name="All scenarios").click()
         else:
             self.press("All scenarios…")
 
