@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pickle
+
 import pytest
 
 from server.run.hops import hop_at
@@ -96,6 +98,29 @@ def test_a_switchover_isnt_told_as_an_outage(settings: Settings) -> None:
     while run.now_us < 10 * SECOND and run.step():
         assert "There's no" not in says(run)
     assert says(run).startswith("B ")
+
+
+def test_a_later_loss_also_gives_the_total() -> None:
+    run = calm({"failover": "manual"})
+    do(
+        run,
+        "partition A",
+        "write x 2",
+        2,
+        "kill A",
+        "promote B",
+        "partition B",
+        "write x 3 to B",
+        2,
+        "kill B",
+    )
+    assert do(run, "promote C", 2).endswith("x=3 got an OK, but C doesn't have it. That makes 2 writes lost.")
+
+
+def test_a_checkpoint_keeps_it() -> None:
+    run = calm()
+    do(run, "cut client 1 A")
+    assert do(pickle.loads(pickle.dumps(run)), 5) == says(run)
 
 
 def test_background_traffic_leaves_it_alone() -> None:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.commands import Write
+from server.cluster.commands import Command, Write
 from server.language.facts import replicas_of
 from server.run.hops import hop_at
+from server.run.moments.names import involves_other_client
 from server.run.scenario import Scenario, ScriptLine
 from server.run.start import CALM, OWN
 
@@ -25,9 +26,12 @@ def calm_scenario(version: int) -> Scenario:
 
 
 def begins_calmly(scenario: Scenario, scenario_id: str | None) -> bool:
-    """Return whether a run is a calm start, or a link or file that was made from one."""
-    first = [line.action for line in scenario.script[:1]]
-    return scenario_id in (CALM, OWN) and first == [FIRST_WRITE.action] and "clients" not in scenario.settings
+    """Return whether a run is a calm start, or a link or file that could have been made from one."""
+    given = [line.action for line in scenario.script if isinstance(line.action, Command)]
+    if scenario_id not in (CALM, OWN) or "clients" in scenario.settings:
+        return False
+    is_first = given[:1] == [FIRST_WRITE.action] and not scenario.script[0].at_us
+    return is_first and not any(map(involves_other_client, given))
 
 
 def settle(run: Run) -> None:

@@ -125,9 +125,9 @@ class Run:
         self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""
         self.moments = moments(self.picture.state, self.pacer is not None)
-        self.summarizer = Summarizer(self.picture.state, self.system.wording)
         self._moment: Hop | None = None
         self.judges = Judges()
+        self.summarizer = Summarizer(self.picture.state, self.judges, self.system.wording)
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
         self.meter = Meter(self.picture, self.judges, Demand(self.picture.state, simulated, self.system))
         self.narrator = Narrator(self.judges)

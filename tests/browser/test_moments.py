@@ -35,10 +35,10 @@ def caption(visitor: Visitor) -> Locator:
 def write_slowly(visitor: Visitor) -> None:
     """Write a value at normal speed and watch until the client gets its OK."""
     visitor.go_at("1")
-    visitor.write("x", "1")
+    visitor.write("x", "2")
     visitor.play()
-    expect(caption(visitor)).to_have_text("Client 1 asks A to write x=1.")
-    expect(caption(visitor)).to_contain_text("Client 1 gets its OK")
+    expect(caption(visitor)).to_have_text("You ask A to write x=2.")
+    expect(caption(visitor)).to_contain_text("You get your OK")
 
 
 def captions(visitor: Visitor) -> list[str]:
@@ -49,20 +49,40 @@ def captions(visitor: Visitor) -> list[str]:
 
 
 def test_a_write_is_told_hop_by_hop(quiet: Visitor) -> None:
-    """Time slows down during a write, and the caption is also announced. The narrator waits for its end."""
+    """Time slows down during a write, and the narrator repeats the caption. The next write isn't slowed."""
     page = quiet.page
     quiet.go_at("1")
-    quiet.write("x", "1")
+    quiet.write("x", "2")
     quiet.play()
-    expect(caption(quiet)).to_have_text("Client 1 asks A to write x=1.")
-    expect(page.locator("#spoken")).to_have_text("Client 1 asks A to write x=1.")
+    expect(caption(quiet)).to_have_text("You ask A to write x=2.")
+    expect(page.locator("#spoken")).to_have_text("You ask A to write x=2.")
     expect(page.locator("#pace")).to_have_text(re.compile(r"^0\.\d+×$"))
-    expect(page.locator("#narration")).to_have_class(re.compile("waits"))
-    expect(caption(quiet)).to_contain_text("Client 1 gets its OK")
+    expect(page.locator("#narration-text")).to_have_text("A says OK without waiting for B and C.")
+    expect(caption(quiet)).to_contain_text("You get your OK")
     expect(caption(quiet)).to_be_hidden()
     expect(page.locator("#pace")).to_have_text("1×")
-    expect(page.locator("#narration-text")).to_contain_text("x=1")
+    expect(page.locator("#narration-text")).to_have_text("x=2 is on all three nodes.")
     expect(page.locator("#speed")).to_have_value("1")
+    page.evaluate(WATCH)
+    quiet.do("write")
+    expect(page.locator("#narration-text")).to_have_text("x=3 is on all three nodes.")
+    assert captions(quiet) == []
+
+
+def test_slow_motion_can_be_skipped(visitor: Visitor) -> None:
+    """After *Skip*, the election has no captions. The narrator has the result, also after a reload."""
+    page, says = visitor.page, visitor.page.locator("#narration-text")
+    expect(says).to_have_text("x=1 is on all three nodes.")
+    expect(page.locator("#diagram .client:visible")).to_have_count(1)
+    visitor.do("kill")
+    visitor.press("Skip slow motion")
+    expect(visitor.button("Skip slow motion")).to_be_hidden()
+    page.evaluate(WATCH)
+    result = re.compile(r"^[BC] is the new leader, and it has x=1\.$")
+    expect(says).to_have_text(result)
+    assert captions(visitor) == []
+    page.reload()
+    expect(says).to_have_text(result)
 
 
 def test_time_keeps_its_pace_if_the_visitor_wants(make_context: MakeContext) -> None:
@@ -78,12 +98,12 @@ def test_time_keeps_its_pace_if_the_visitor_wants(make_context: MakeContext) -> 
     expect(other.page.locator("#follow")).to_have_attribute("aria-checked", "false")
     visitor.page.bring_to_front()
     visitor.go_at("1")
-    visitor.write("x", "1")
-    expect(caption(visitor)).to_have_text("Client 1 asks A to write x=1.")
+    visitor.write("x", "2")
+    expect(caption(visitor)).to_have_text("You ask A to write x=2.")
     visitor.page.evaluate(WATCH)
     visitor.play()
     expect(visitor.client("1")).to_contain_text("OK")
-    assert captions(visitor) in ([], ["Client 1 asks A to write x=1."]), "others would be gone too soon"
+    assert captions(visitor) in ([], ["You ask A to write x=2."]), "others would be gone too soon"
 
 
 def test_a_moment_is_replayed_from_its_first_hop(quiet: Visitor) -> None:
@@ -99,8 +119,8 @@ def test_a_moment_is_replayed_from_its_first_hop(quiet: Visitor) -> None:
     expect(quiet.button("Play")).to_be_attached()
     expect(page.locator("#time")).to_have_text(end)
     told = captions(quiet)
-    assert told[-1].startswith("Client 1 gets its OK")
-    assert "Client 1 asks A to write x=1." in told[:2], "the first may still be the last of the present"
+    assert told[-1].startswith("You get your OK")
+    assert "You ask A to write x=2." in told[:2], "the first may still be the last of the present"
     times = [time for _, _, time in page.evaluate("window.pictures")]
     began = times.index(min(times))
     assert times[began:] == sorted(times[began:])
@@ -112,12 +132,12 @@ def test_the_past_tells_the_hop_under_the_knob(quiet: Visitor) -> None:
     """Scrubbing pauses the run and shows the caption of that time."""
     write_slowly(quiet)
     expect(caption(quiet)).to_be_hidden()
-    operation = quiet.state()["operations"]["1"]
+    operation = quiet.state()["operations"]["2"]
     expect(quiet.page.locator("#scrub")).to_have_attribute("aria-valuetext", re.compile("^now"))
     expect(quiet.page.locator("#scrub")).to_have_attribute("min", "0")
     for at_us, words in (
-        (operation["called_us"] + 100_000, "Client 1 asks A to write x=1."),
-        (operation["returned_us"] + 100_000, re.compile("^Client 1 gets its OK")),
+        (operation["called_us"] + 100_000, "You ask A to write x=2."),
+        (operation["returned_us"] + 100_000, re.compile("^You get your OK")),
         (operation["returned_us"] - 100_000, "A says OK without waiting for B and C."),
     ):
         quiet.page.locator("#scrub").evaluate(
@@ -125,6 +145,7 @@ def test_the_past_tells_the_hop_under_the_knob(quiet: Visitor) -> None:
             str(at_us),
         )
         expect(caption(quiet)).to_have_text(words)
+        expect(quiet.page.locator("#narration-text")).to_have_text(words)
         expect(quiet.button("Play")).to_be_attached()
 
 
@@ -141,7 +162,7 @@ def test_without_motion_each_hop_is_one_picture(make_context: MakeContext) -> No
     expect(visitor.button("Back to now")).to_be_hidden()
     pictures: dict[str, set[str]] = {}
     for words, messages, time in visitor.page.evaluate("window.pictures"):
-        if words and not words.startswith("Client 1 gets") and time:
+        if words and not words.startswith("You get") and time:
             pictures.setdefault(words, set()).add(messages)
     assert len(pictures) > 2
     assert {len(seen) for seen in pictures.values()} == {1}

@@ -48,7 +48,7 @@ def told_of_all_losses(page: Page) -> None:
     until(
         page,
         lambda: any(
-            f"{lost} acknowledged writes are lost so far" in page.evaluate("captions.join(' ')")
+            re.search(rf"\b{lost} writes (got an OK|lost)", page.evaluate("captions.join(' ')"))
             for lost in counts
         ),
     )

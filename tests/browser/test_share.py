@@ -321,7 +321,7 @@ def test_a_recording_plays_from_a_disk(visitor: Visitor, offline: BrowserContext
     expect(page.locator("#narration")).to_contain_text("x=1")
     bar.fill("2600000")
     expect(replay.node("A")).to_have_class(re.compile("dead"))
-    expect(page.locator("#narration")).to_contain_text("A is dead")
+    expect(page.locator("#narration")).to_contain_text(re.compile("A loses power|A is dead|from A"))
     bar.fill("0")
     replay.go_at("20")
     replay.press("Play")

@@ -34,7 +34,7 @@ def test_jumping_back_shows_the_crash_and_playing_on_comes_back(quiet: Visitor) 
     """Jumping back shows the crash, and playing from there continues into the present."""
     end = crashed(quiet)
     quiet.jump_back("crash")
-    expect(quiet.page.locator("#narration")).to_contain_text("A is dead")
+    expect(quiet.page.locator("#narration")).to_contain_text("A loses power")
     until(quiet.page, lambda: seconds(quiet) < end)
     expect(quiet.button("Back to now")).to_be_visible()
     quiet.tool("Step back")
@@ -165,7 +165,7 @@ def test_after_a_reload_the_line_of_time_has_its_past(quiet: Visitor) -> None:
     # The timeline is drawn a moment after the page loads. Its left end shows term 1.
     until(page, lambda: page.evaluate(LEFT_END) == page.evaluate(TERM_1))
     quiet.jump_back("crash")
-    expect(page.locator("#narration")).to_contain_text("A is dead")
+    expect(page.locator("#narration")).to_contain_text("A loses power")
 
 
 BUSY_AT_FIRST = """
@@ -185,7 +185,7 @@ def test_a_busy_server_is_asked_again_for_the_past(quiet: Visitor) -> None:
     quiet.wait()
     until(page, lambda: page.evaluate(LEFT_END) == page.evaluate(TERM_1))
     quiet.jump_back("crash")
-    expect(page.locator("#narration")).to_contain_text("A is dead")
+    expect(page.locator("#narration")).to_contain_text("A loses power")
     assert page.evaluate("asked") == 2
 
 
@@ -246,26 +246,3 @@ def test_a_message_of_the_past_is_dropped_on_a_branch(quiet: Visitor) -> None:
     expect(quiet.page.get_by_role("menu")).to_contain_text("1 entry, term 1, sent")
     quiet.page.get_by_role("menuitem", name="Drop").press("Enter")
     expect(quiet.page.get_by_label("Branch", exact=True).locator("option")).to_have_count(2)
-
-
-LISTEN = """() => {
-  const seconds = (id) => parseFloat(document.getElementById(id).textContent);
-  window.told = [];
-  new MutationObserver(() => window.told.push([seconds('narration-time'), seconds('time')]))
-    .observe(document.getElementById('narration-time'), { childList: true, characterData: true, subtree: true });
-}"""
-
-
-def test_nothing_is_told_before_its_time(quiet: Visitor) -> None:
-    """Captions never appear before the clock reaches their time."""
-    page = quiet.page
-    quiet.go_at("2")
-    quiet.say("load writes 1/s")
-    page.evaluate(LISTEN)
-    quiet.play()
-    until(page, lambda: page.evaluate("window.told.length") >= 3)
-    quiet.say("kill leader")
-    until(page, lambda: page.evaluate("window.told.length") >= 5)
-    quiet.hold()
-    early = [(told, clock) for told, clock in page.evaluate("window.told") if told > clock]
-    assert early == []

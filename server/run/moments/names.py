@@ -1,4 +1,4 @@
-"""What captions call the clients: `client 1`, a name from a lesson, or `you`."""
+"""The clients' names in captions: `client 1`, a name from a lesson, or `you`."""
 
 from __future__ import annotations
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from server.cluster.phrases import assignment, mention, plural, them
+from server.cluster.phrases import assignment, counted, mention, plural, them
 from server.language.facts import replicas_of
 from server.narration.words import listed, opening
 from server.run.moments.names import Naming, Sentence
@@ -111,15 +111,19 @@ def _read(read: Record) -> Status:
 # --- the cluster ---------------------------------------------------------------------------------
 
 
-def loss_status(state: Record, lost: Sequence[str], before: Sequence[str | None]) -> Status:
-    """Say which acknowledged writes are lost. `before` has the leaders before the last fault."""
+def loss_status(state: Record, lost: Sequence[str], total: int, before: Sequence[str | None]) -> Status:
+    """Say which acknowledged writes have just been lost, and the run's `total` if there were others.
+
+    `before` has the leaders before the last fault."""
     leader, got = state["leaders"][0], opening(f"{writes_of(lost)} got an OK")
     if len(state["shards"]) > 1:
-        return Status(f"{got}, but {verb_for('are', lost)} lost.", "bad")
-    if leader is None:
-        return Status(f"{got}, but no running node has {them(lost)}.", "bad")
-    change = "" if leader in before else f"{leader} is the new leader. "
-    return Status(f"{change}{got}, but {leader} doesn't have {them(lost)}.", "bad")
+        text = f"{got}, but {verb_for('are', lost)} lost."
+    elif leader is None:
+        text = f"{got}, but no running node has {them(lost)}."
+    else:
+        change = "" if leader in before else f"{leader} is the new leader. "
+        text = f"{change}{got}, but {leader} doesn't have {them(lost)}."
+    return Status(f"{text} That makes {counted(total, 'write')} lost." if total > len(lost) else text, "bad")
 
 
 def cluster_status(

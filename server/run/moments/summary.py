@@ -11,7 +11,7 @@ from typing import Any
 
 from server.cluster import commands, events
 from server.cluster.events import Event
-from server.guarantees import Finding
+from server.guarantees import Finding, Judges
 from server.narration import Telling
 from server.narration.words import named
 from server.run.moments.names import Naming, Sentence, spellings
@@ -46,13 +46,14 @@ _RELEVANT = frozenset({
 class Summarizer:
     """Keeps the summary of one run. It must see every event after `Picture` and the judges have."""
 
-    def __init__(self, state: Mapping[str, Any], wording: Wording) -> None:
+    def __init__(self, state: Mapping[str, Any], judges: Judges, wording: Wording) -> None:
         self._state = state
+        self._judges = judges
         self._wording = wording
         self.summary: dict[str, Any] | None = None
         """As `SummaryState` in `document.py` describes it. It's the same object until it changes."""
         self._subject = "cluster"
-        """What it's about: the `cluster`, the `operation`, or the `news`."""
+        """It's about the `cluster`, the `operation`, or the `news`."""
         self._command: events.CommandAccepted | None = None
         self._awaits_news = False
         """True if only the narration can say what the last command did, and it hasn't yet."""
@@ -63,8 +64,8 @@ class Summarizer:
         """The last operation that a command started."""
         self._write: int | None = None
         """The last of them that wasn't a read."""
-        self._deed: Sentence = ""
-        """The last fault or repair."""
+        self._deed: str | commands.Cut | commands.Heal = ""
+        """The last fault or repair: its sentence, or its command if that may name a client."""
         self._struck: list[str] = []
         """The nodes that it names."""
         self._leaders: list[str | None] = []
@@ -92,13 +93,13 @@ class Summarizer:
     def _on_command(self, event: events.CommandAccepted) -> None:
         self._command, self._struck = event, []
         self._lost.clear()
-        deed = _network_deed(event.command)
-        self._awaits_news = deed is None and not isinstance(event.command, _OPERATIONS)
-        self._is_aside = self._awaits_news
-        if deed is not None:
-            self._take_deed(deed)
+        self._awaits_news = self._is_aside = not isinstance(event.command, _OPERATIONS)
+        if isinstance(event.command, commands.Partition):
+            self._take_deed("The network is split.")
+        elif isinstance(event.command, commands.Cut | commands.Heal):
+            self._take_deed(event.command)
 
-    def _take_deed(self, deed: Sentence) -> None:
+    def _take_deed(self, deed: str | commands.Cut | commands.Heal) -> None:
         self._subject, self._deed, self._leaders = "cluster", deed, list(self._state["leaders"])
         self._awaits_news = self._is_aside = False
 
@@ -155,13 +156,14 @@ class Summarizer:
     def _status(self) -> Status | None:
         state = self._state
         if self._lost:
-            return loss_status(state, list(self._lost.values()), self._leaders)
+            return loss_status(state, list(self._lost.values()), self._judges.lost_count, self._leaders)
         if self._subject == "news":
             return self._news
         if self._subject == "operation":
             operation = state["operations"].get(str(self._operation))
             return operation and operation_status(state, operation)
-        return cluster_status(state, self._deed, self._leaders, state["operations"].get(str(self._write)))
+        deed = self._deed if isinstance(self._deed, str) else _link_deed(self._deed)
+        return cluster_status(state, deed, self._leaders, state["operations"].get(str(self._write)))
 
     def _update(self, sequence: int) -> bool:
         if (status := self._status()) is None:
@@ -185,12 +187,8 @@ def _is_news(event: Event) -> bool:
     return event.reason != "crash" and any(entry.key is not None for entry in event.entries)
 
 
-def _network_deed(command: commands.Command) -> Sentence | None:
-    """Say what a command does to the network; None for any other command."""
-    if isinstance(command, commands.Partition):
-        return "The network is split."
-    if not isinstance(command, commands.Cut | commands.Heal):
-        return None
+def _link_deed(command: commands.Cut | commands.Heal) -> Sentence:
+    """Say which link a command cuts or repairs."""
     if command.source is None or command.target is None:
         return "The network is repaired."
     ends = command.source, command.target

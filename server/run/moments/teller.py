@@ -20,7 +20,7 @@ REAL_TIME_SCALE = 1000
 
 
 class Topic(NamedTuple):
-    """What a caption explains."""
+    """The thing that a caption explains."""
 
     kind: str
     """The kind of event, such as `election` or `write sync flushed`."""
@@ -37,7 +37,7 @@ class Teller:
         self.hop: Hop | None = None
         """The newest hop, with those that follow it under `then`. It may already be over."""
         self.topic = Topic("", 0)
-        """What that hop explains."""
+        """The topic of that hop."""
         self._shard: int | None = None
         """The shard of the event being followed; None if it's about a whole machine."""
         self._is_about_cluster = False
