@@ -31,8 +31,10 @@ class Availability:
     """Start and end of the last period without a leader."""
     leaderless_count: int = 0
     unanswered_count: int = 0
-    _symptom: str = ""
-    """What became of the `unanswered` operation, in a few words."""
+    _failed: Life | None = None
+    """The `unanswered` operation itself."""
+    _leader_then: str | None = None
+    """Its shard's leader when it failed."""
 
     def leaders_changed(self, at_us: int) -> None:
         """Update the leaders after a role or machine changed."""
@@ -62,11 +64,26 @@ class Availability:
         if self.unanswered is None:
             what = "was refused" if life.outcome == "failed" else "timed out"
             self.unanswered = f"{life.label} {what} at {seconds(life.returned_us or 0)}"
-            self._symptom = _symptom(life)
+            self._failed, self._leader_then = life, self.leaders.get(life.shard)
+
+    @property
+    def is_waiting(self) -> bool:
+        """True if the client has given up on a write for which the leader still awaits its followers."""
+        life = self._failed
+        if self.unanswered is None or life is None or life.outcome == "failed" or self._leader_then is None:
+            return False
+        is_same_leader = self.leaders.get(life.shard) == self._leader_then
+        return is_same_leader and life.present > 0 and life.confirmed_us is None
 
     def trouble(self) -> str:
         """Return in a few words why the cluster isn't available, such as `Writes are waiting`."""
-        return "No leader" if None in self.leaders.values() else self._symptom
+        life = self._failed
+        if life is None or None in self.leaders.values():
+            return "No leader"
+        if self.is_waiting:
+            return "Writes are waiting"
+        kind = "write" if life.is_mutation else "read"
+        return f"A {kind} was refused" if life.outcome == "failed" else f"A {kind} timed out"
 
     def verdict(self) -> Verdict:
         """Return the verdict, with the time since when it holds, so the sentence doesn't change as time
@@ -81,6 +98,7 @@ class Availability:
                 return Verdict(_TITLE, False, says, f"no running leader{where} since {since}")
         if self.unanswered is not None:
             says = f"{self.unanswered}, and nothing has succeeded since."
+            says += " The leader is still waiting for its followers." if self.is_waiting else ""
             return Verdict(_TITLE, False, says, self.unanswered.rpartition(" at ")[0])
         now = (
             f"{self.leaders[0]} leads and answers." if len(self.leaders) == 1 else "Every shard has a leader."
@@ -97,12 +115,3 @@ class Availability:
         if self.unanswered_count:
             parts.append(f"{counted(self.unanswered_count, 'request')} unanswered or refused")
         return f" Earlier: {', '.join(parts)}." if parts else ""
-
-
-def _symptom(life: Life) -> str:
-    """Return what becomes of operations like one that wasn't answered."""
-    kind = "Writes" if life.is_mutation else "Reads"
-    if life.outcome == "failed":
-        return f"{kind} are refused"
-    # The client has given up, but a write that's in the leader's log still waits for the followers.
-    return f"{kind} are waiting" if life.present else f"{kind} time out"
