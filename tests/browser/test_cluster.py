@@ -138,8 +138,8 @@ def test_a_lost_write_is_red_and_explained(visitor: Visitor) -> None:
     page = visitor.page
     visitor.go_at(QUICKLY)
     visitor.scenario("The write that was acknowledged and then vanished")
-    chip = page.get_by_role("group", name="Guarantees of this run").get_by_role("button", name="Durable")
-    expect(chip).to_contain_text("✗ Durable")
+    chip = page.locator("#verdicts")
+    expect(chip).to_contain_text("✗ 1 write lost")
     lost = page.locator(".cell.lost")
     expect(lost).to_have_count(1)
     expect(lost).to_contain_text("x=3")
@@ -147,7 +147,7 @@ def test_a_lost_write_is_red_and_explained(visitor: Visitor) -> None:
     expect(page.locator("#script-lines li:not(.done)")).to_have_count(0)
     visitor.hold()
     chip.click()
-    says = page.get_by_role("region", name="✗ Durable")
+    says = page.locator("[data-promise=durable]")
     expect(says).to_contain_text("1 of 3 acknowledged writes lost")
     expect(visitor.events("1 acknowledged write is lost")).to_have_count(1)
 
@@ -275,7 +275,7 @@ def test_step_by_step(quiet: Visitor) -> None:
     quiet.write("k", "1")
     count = quiet.page.locator("#count")
     before = count.text_content() or ""
-    quiet.press("Step")
+    quiet.tool("Step")
     expect(count).not_to_have_text(before)
     expect(quiet.page.locator("#time")).not_to_have_text("0.00 s")
     expect(quiet.button("Play")).to_be_visible()

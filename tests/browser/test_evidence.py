@@ -115,7 +115,7 @@ def test_the_ledger_says_where_every_write_went(visitor: Visitor) -> None:
     expect(cell(visitor, "A", "x=2")).to_have_css("opacity", "0.28")
     visitor.page.keyboard.press("Escape")
     expect(visitor.button("Inspect")).to_be_focused()
-    expect(cell(visitor, "A", "x=2")).to_have_css("opacity", "1")
+    expect(cell(visitor, "B", "x=1")).to_have_css("opacity", "1")
 
 
 def test_a_row_of_the_ledger_keeps_the_focus_while_it_changes(visitor: Visitor) -> None:

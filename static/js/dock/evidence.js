@@ -51,7 +51,7 @@ export class PromisesTab {
     const keys = Object.keys(verdicts).sort((a, b) => rank(a) - rank(b));
     const broken = keys.filter((key) => verdicts[key].held === false);
     const shown = broken.includes(this.#wanted) ? this.#wanted : broken[0];
-    const rows = keys.map((key) => this.#drawRow(key, verdicts[key], key === shown));
+    const rows = keys.map((key) => this.#drawRow(key, verdicts[key], key === shown, broken.length > 1));
     if (rows.some((row, position) => row !== this.list.children[position]))
       this.list.replaceChildren(...rows);
     if (this.#evidence?.promise !== shown || this.#evidence?.run !== this.page.store.run) {
@@ -65,8 +65,8 @@ export class PromisesTab {
     void this.#evidence?.ask();
   }
 
-  /** @param {string} key @param {Verdict} verdict @param {boolean} isShown true if its evidence is */
-  #drawRow(key, { held, label, title, says }, isShown) {
+  /** @param {string} key @param {Verdict} verdict @param {boolean} isShown true if its evidence is @param {boolean} hasChoice */
+  #drawRow(key, { held, label, title, says }, isShown, hasChoice) {
     const row = this.#rows.get(key) ?? makeRow(key, () => this.enter(key));
     this.#rows.set(key, row);
     row.element.className = held === null ? "open" : held ? "held" : "broken";
@@ -75,7 +75,7 @@ export class PromisesTab {
     setText(row.label, label);
     setText(row.term, title);
     setText(row.says, says);
-    row.show.hidden = held !== false;
+    row.show.hidden = held !== false || !hasChoice;
     row.show.ariaExpanded = String(isShown);
     return row.element;
   }
