@@ -155,6 +155,14 @@ class Checkpoints:
             )
         return None
 
+    def before(self, branches: Branches) -> Checkpoints:
+        """Return the checkpoints that still apply after the branches have gone back to an earlier state."""
+        taken = {
+            number: [each for each in self.taken.get(number, ()) if each.now_us < branch.now_us]
+            for number, branch in branches.records.items()
+        }
+        return replace(self, taken=taken)
+
     def _until(self, branches: Branches, number: int, at_us: int) -> Iterator[Checkpoint]:
         """Yield the checkpoints up to a moment of a branch, including its parents'."""
         branch = branches.records[number]

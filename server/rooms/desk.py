@@ -79,7 +79,7 @@ class Desk:
         answer: Answer = {"ok": True}
         match request:
             case requests.CommandRequest():
-                deliveries = rooms.command(connection, request.text)
+                deliveries = rooms.command(connection, request.text, request.press)
             case requests.PlaybackRequest():
                 deliveries = rooms.playback(connection, request)
             case LessonRequest():
@@ -95,6 +95,8 @@ class Desk:
                 deliveries = yield from rooms.enter(connection, request)
             case requests.RetryRequest():
                 deliveries = rooms.retry(connection, request.result)
+            case requests.UndoRequest():
+                deliveries = yield from rooms.undo(connection)
             case requests.OpenRequest():
                 check = exchange.check_link(request.link, rooms.limits.replayed_events_max)
                 deliveries = rooms.begin(connection, *exchange.open_link(request.link), check)

@@ -26,7 +26,8 @@ from server.rooms.requests import BranchRequest, EnterRequest, PlaybackRequest, 
 from server.rooms.room import Check, Delivery, Replay, Room, RoomLimits, StillLoading, Tab
 from server.rooms.slices import Result, Slice, Slices
 from server.rooms.storage import Storage, StoredRoom
-from server.run.branches import Branches, TimedCommand
+from server.rooms.undo import ANOTHER_RUN
+from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import StepFrame
 from server.run.moments.explained import Explained
@@ -177,6 +178,8 @@ class Rooms:
         branches = Branches(stored.branches, stored.branch)
         for number, commands in stored.commands.items():
             branches.own[number] = list(commands)
+        if stored.start.lesson is None:
+            room.undo.rebuild(branches)
         if (asleep := self._asleep.pop(stored.key, None)) is not None:
             room.start, room.checkpoints = asleep.start, asleep.checkpoints
             room.take_run(asleep.run.restore(), branches, room.number)
@@ -215,11 +218,13 @@ class Rooms:
                 room.touched_at = wall
             return room
 
-    def command(self, connection: str, text: str) -> list[Delivery]:
+    def command(self, connection: str, text: str, press: int | None = None) -> list[Delivery]:
         """Carry out a command in the connection's room now. Raises `CommandRefused`."""
         with self._lock:
             room = self._caught_up(connection)
+            point = room.undo_point(f"“{text}”", press)
             accepted = room.command(text, self._longer_slice())
+            room.undo.push(point)
             self._keep_command(room, accepted)
             if room.is_held:
                 room.play()
@@ -269,7 +274,7 @@ class Rooms:
             )  # fmt: skip
             if request.look_us is not None:
                 return self.begin(connection, start, request.look_us)
-            return self._urgent(self._begin(old, start))
+            return self._urgent(self._begin(old, start, request.press))
 
     def begin(
         self,
@@ -319,6 +324,7 @@ class Rooms:
                 room.speed = plan.speed
             results = room.run.results
             if plan.line is not None:
+                room.undo.points.clear()  # Going back would take the learner's answer or experiment with it.
                 self._keep_command(room, room.command(plan.line, self._longer_slice()))
             is_playing = room.run.lesson is not None and room.run.lesson["playing"] is not None
             if room.run.results != results or (request.still and not is_playing):
@@ -356,7 +362,7 @@ class Rooms:
     def _started(self, start: Start) -> Generator[None, None, AnyRun]:
         return (yield from self.slices.cut(self.catalogue.start_slowly(start)))
 
-    def _begin(self, old: Room, start: Start) -> Room:
+    def _begin(self, old: Room, start: Start, press: int | None = None) -> Room:
         """Replace a room's run with a new one."""
         wall = self._clock()
         start = replace(start, kept=_kept(old, start))
@@ -365,17 +371,25 @@ class Rooms:
         if prepared_start != start:
             run = self.catalogue.start_run(start)
         room = Room(old.key, start, run, self.limits, wall=wall, seen_at=wall)
+        room.skip_opening()
+        # A lesson has its own ways back, and real servers have none.
+        if old.start.lesson is None and start.lesson is None and old.run.real_now_us is None:
+            old.undo.push(old.undo_point(ANOTHER_RUN, press), old.start)
+            room.undo = old.undo
+        self._replace(old, room)
+        return room
+
+    def _replace(self, old: Room, room: Room) -> None:
+        """Put a room in the place of another one, with the same tabs and speed."""
         room.number = room.asked = self._take_number()
         room.speed, room.skips_idle, room.follows = old.speed, old.skips_idle, old.follows
         room.explained = old.explained and old.explained.for_another_run()
         room.tabs = old.tabs
-        room.skip_opening()
         for tab in room.tabs.values():
             tab.start_anew()
             self._watching[tab.connection] = room
         self._rooms[room.key] = room
         self.keeper.keep(room, lambda: self.store.begin(room.stored()))
-        return room
 
     def look(self, key: str) -> Room:
         """Return a room. Raises `CommandRefused` if it isn't open in any tab or is still loading."""
@@ -403,7 +417,8 @@ class Rooms:
         with self._lock:
             room = self._caught_up(connection)
             room.check_ready()
-            room.branches.check_room_for_one()
+            if not request.resumes:
+                room.branches.check_room_for_one()
             if request.at_us > room.run.now_us:
                 raise CommandRefused("A branch can only start at a moment that has already happened.")
             commands = [each for each in room.commands() if each.at_us <= request.at_us]
@@ -415,10 +430,16 @@ class Rooms:
             text = None if request.text is None else canonical_line(request.text)
             if request.text is not None:
                 run.command(request.text)
-            room.stored()  # Records how far the current branch has come.
+            point = room.undo_point("the new timeline" if text is None else f"“{text}”", request.press)
+            room.undo.push(replace(point, was_playing=room.playing or request.resumes))
             self._note(room)
+            if len(room.branches.records) >= BRANCHES_MAX:
+                room.branches = room.branches.without_oldest()
+                room.checkpoints = room.checkpoints.before(room.branches)
+                self.keeper.keep(room, lambda: self.store.begin(room.stored()))
             room.branches.add(text, request.at_us)
             room.take_run(run, room.branches, self._take_number())
+            room.playing = request.resumes and not room.is_over
             self._note(room)
             if text is not None:
                 accepted = TimedCommand(request.at_us, text)
@@ -436,23 +457,61 @@ class Rooms:
             branch = room.branches.find(request.branch)
             number = room.number
             self._note(room)
-            commands = room.branches.commands(branch.number)
-            checkpoint = room.checkpoints.find(
-                room.branches, branch.number, branch.now_us, branch.events or None
-            )
-            is_far = branch.events - (checkpoint.events if checkpoint else 0) > self.limits.events_kept
-        if is_far:  # The request would time out, so the room does the replay.
-            run = yield from self._resumed(room, checkpoint)
-        else:
-            run = yield from self._played(room, checkpoint, commands, branch.now_us, branch.events)
+        run, rest = yield from self._approached(room, branch.number)
         with self._lock:
             self._check_unchanged(room, number)
+            room.undo.push(room.undo_point("the switch to another timeline"))
             room.branches.shown = branch.number
             room.take_run(run, room.branches, self._take_number())
-            if is_far:
-                room.replay_branch(still_to_give(commands, checkpoint), playing=False)
+            if rest is not None:
+                room.replay_branch(rest, playing=False)
             self._note(room)
             return self._urgent(room)
+
+    def undo(self, connection: str) -> Generator[None, None, list[Delivery]]:
+        """Return to the moment before the visitor last did something. Raises `CommandRefused`."""
+        with self._lock:
+            old = self._caught_up(connection)
+            if old.replay is not None:
+                raise StillLoading
+            self._note(old)  # A goal may have been reached just now.
+            point, number = old.undo.newest, old.number
+            if point is None:
+                raise CommandRefused(old.undo_frame()["why_not"])
+            wall = self._clock()
+            room = Room(old.key, point.start or old.start, old.run, self.limits, wall, wall, tabs=old.tabs)
+            room.branches, room.undo = point.branches(), old.undo
+            if point.start is None:
+                room.checkpoints = old.checkpoints.before(room.branches)
+        run, rest = yield from self._approached(room, room.branches.shown)
+        with self._lock:
+            self._check_unchanged(old, number)
+            if old.undo.newest is not point:
+                raise CommandRefused("Something else has happened in the meantime. Try again.")
+            old.undo.points.pop()
+            room.take_run(run, room.branches, number)
+            room.wall, room.is_held = self._clock(), point.was_held
+            room.playing = not point.was_held and (old.playing or point.was_playing)
+            if rest is not None:
+                room.replay_branch(rest, playing=room.playing)
+            self._replace(old, room)
+            return self._urgent(room)
+
+    def _approached(
+        self, room: Room, number: int
+    ) -> Generator[None, None, tuple[AnyRun, Sequence[TimedCommand] | None]]:
+        """Return a new run where a branch was left, and None.
+
+        If that's so far that the request would time out, return an earlier run, and the commands for the room
+        to replay."""
+        with self._lock:
+            branch, commands = room.branches.records[number], room.branches.commands(number)
+            checkpoint = room.checkpoints.find(room.branches, number, branch.now_us, branch.events or None)
+        if branch.events - (checkpoint.events if checkpoint else 0) > self.limits.events_kept:
+            return (yield from self._resumed(room, checkpoint)), still_to_give(commands, checkpoint)
+        return (
+            yield from self._played(room, checkpoint, commands, branch.now_us, branch.events or None)
+        ), None
 
     def history(self, key: str) -> Generator[None, None, dict[str, Any] | None]:
         """Return a room's past: the state before the first step, and the steps that its pages apply to it.
@@ -743,7 +802,10 @@ class Rooms:
     def _note(self, room: Room) -> None:
         room.noted_at = self._clock()
         if room.replay is None and not room.is_stand_in:  # Otherwise, the store already has the right place.
-            save = self.store.begin if resuming.update_bookmark(room) else self.store.note
+            save = self.store.note
+            if resuming.update_bookmark(room):
+                save = self.store.begin
+                room.undo.points.clear()  # What the learner has achieved stays.
             self.keeper.keep(room, lambda: save(room.stored()))
 
     def _note_now_and_then(self, room: Room) -> None:

@@ -30,6 +30,8 @@ Moment = Annotated[int, Interval(ge=0, le=LIMITS.time_us_max)]
 
 Values = Annotated[dict[Word, Annotated[str, MaxLen(60)] | Whole | bool], MaxLen(SETTINGS_MAX)]
 """Settings by name."""
+Press = Whole | None
+"""Names the click or key press behind a request. *Undo* takes back the requests of one press together."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +39,7 @@ class CommandRequest:
     """Carry out a command now."""
 
     text: Line
+    press: Press = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +64,7 @@ class RestartRequest:
     """The settings of each run in a comparison."""
     look_us: Moment | None = None
     """The moment at which the new run is paused, or None to play it from the start."""
+    press: Press = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,6 +105,15 @@ class BranchRequest:
 
     at_us: Whole
     text: Line | None = None
+    press: Press = None
+    resumes: bool = False
+    """True for a visitor who just acts in the past: the run plays on, and at the limit of branches the oldest
+    one makes room."""
+
+
+@dataclass(frozen=True, slots=True)
+class UndoRequest:
+    """Take back the last thing that the visitor did."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,6 +157,7 @@ Request = (
     | WhyRequest
     | BranchRequest
     | EnterRequest
+    | UndoRequest
     | LessonRequest
     | RetryRequest
 )
@@ -161,6 +175,7 @@ REQUESTS: dict[str, type[Request]] = {
     "why": WhyRequest,
     "branch": BranchRequest,
     "enter": EnterRequest,
+    "undo": UndoRequest,
     "lesson": LessonRequest,
     "retry": RetryRequest,
 }

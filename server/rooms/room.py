@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections import Counter, deque
 from collections.abc import Callable, Generator, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from server.cluster.commands import CommandRefused
@@ -19,10 +19,11 @@ from server.rooms.checkpoints import Checkpoints
 from server.rooms.rate_limit import Bucket, Pace
 from server.rooms.slices import Slice
 from server.rooms.storage import StoredRoom
+from server.rooms.undo import UndoPoint, UndoStack
 from server.run.branches import Branches, TimedCommand
 from server.run.calm import settle
 from server.run.comparison import AnyRun, canonical_line
-from server.run.frames import BranchFrame, Frame, Keyframe, Narrated, StepFrame
+from server.run.frames import BranchFrame, Frame, Keyframe, Narrated, StepFrame, UndoFrame
 from server.run.hops import Hop, hop_at, pace
 from server.run.moments.explained import Explained
 from server.run.replay import play_again
@@ -195,6 +196,7 @@ class Room:
     """When somebody asked for this run, in the order of all requests. An earlier request that took longer
     mustn't replace it."""
     branches: Branches = field(default_factory=Branches)
+    undo: UndoStack = field(default_factory=UndoStack)
     skips_idle: bool = False
     """True if idle time is skipped."""
     follows: bool = True
@@ -218,6 +220,7 @@ class Room:
     """The playing state, speed, notice and number of finished script lines last sent to the tabs."""
     shown_lesson: dict[str, Any] | None = None
     """The lesson progress last sent to the tabs."""
+    shown_undo: UndoFrame | None = None
     noted_at: float = 0.0
     recent: deque[Narrated] = field(default_factory=deque)
     touched_at: float = field(init=False)
@@ -504,6 +507,12 @@ class Room:
         self.pause()
         self.is_held = True
 
+    def undo_point(self, what: str, press: int | None = None) -> UndoPoint:
+        """Return the point to which *Undo* returns if the visitor now does something."""
+        self._note_present()
+        point = UndoPoint.of(self.branches, what, press)
+        return replace(point, was_playing=self.playing, was_held=self.is_held)
+
     def commands(self) -> list[TimedCommand]:
         """Return all commands that led to the run's current state, including those of earlier branches."""
         return self.branches.commands(self.branches.shown)
@@ -539,6 +548,7 @@ class Room:
         if is_hidden or not (is_due or any(tab.needs_keyframe for tab in self.tabs.values())):
             return []
         self.flushed_at, self.shown, self.shown_lesson = wall, shown, lesson
+        shown_undo, self.shown_undo = self.shown_undo, self.undo_frame()
         deliveries = []
         keyframes = 0
         steps_max = min(
@@ -560,8 +570,14 @@ class Room:
                 frame = self._frame(tab, steps)
                 if lesson is not shown_lesson:
                     frame["lesson"] = lesson
+                if self.shown_undo != shown_undo:
+                    frame["undo"] = self.shown_undo
                 deliveries.append(Delivery(tab.connection, "frame", frame))
         return deliveries
+
+    def undo_frame(self) -> UndoFrame:
+        """Return what *Undo* would take back, or why it can't."""
+        return self.undo.frame(is_lesson=self.start.lesson is not None)
 
     def _says(self) -> str | None:
         """Return the current message for the visitor, if any."""
@@ -636,6 +652,7 @@ class Room:
             "branches": self.branch_frames(),
             "branch": self.branches.shown,
             "lesson": self.run.lesson,
+            "undo": self.undo_frame(),
         }
         if (notice := self._says()) is not None:
             keyframe["notice"] = notice

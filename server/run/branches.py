@@ -7,7 +7,7 @@ function of its start and its commands, so a branch needs nothing else.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from server.cluster.commands import CommandRefused
 
@@ -70,6 +70,19 @@ class Branches:
             raise CommandRefused(
                 f"This run already has {BRANCHES_MAX} branches, the maximum. Start a new run to go on."
             )
+
+    def without_oldest(self) -> Branches:
+        """Return these branches without the oldest one besides the first and the one that's shown.
+
+        The branches that left it keep their commands: they now leave its parent."""
+        gone = next(each for each in self.records.values() if each.parent and each.number != self.shown)
+        kept = Branches([replace(each) for each in self.records.values() if each is not gone], self.shown)
+        for branch in kept.records.values():
+            if branch.parent == gone.number:
+                kept.own[branch.number] = [c for c in self.own[gone.number] if c.at_us <= branch.at_us]
+                branch.parent, branch.at_us = gone.parent, min(branch.at_us, gone.at_us)
+            kept.own[branch.number] += self.own[branch.number]
+        return kept
 
     def add(self, name: str | None, at_us: int) -> Branch:
         """Add a branch to the one that's shown, and show the new one."""

@@ -81,6 +81,15 @@ class ScriptFrame(TypedDict):
     """The lines whose expectation failed, counted from 0."""
 
 
+class UndoFrame(TypedDict):
+    """What *Undo* would do."""
+
+    what: str
+    """What it takes back, such as `“kill A”`; empty if there's nothing."""
+    why_not: str
+    """Why it can't be used; empty if it can."""
+
+
 class Frame(TypedDict):
     """The changes since the previous frame."""
 
@@ -103,6 +112,8 @@ class Frame(TypedDict):
     """The learner's progress in a lesson, when it changed."""
     script_broken: NotRequired[list[int]]
     """The lines whose expectation failed, if any, counted from 0."""
+    undo: NotRequired[UndoFrame]
+    """Sent when it changed."""
 
 
 class Keyframe(TypedDict):
@@ -129,4 +140,6 @@ class Keyframe(TypedDict):
     branch: int
     lesson: Lesson | None
     """The learner's progress, when the room is in a lesson."""
+    undo: NotRequired[UndoFrame]
+    """Missing in a recording."""
     notice: NotRequired[str]

@@ -24,6 +24,9 @@ const NO_ANSWER = {
   says: "The server didn’t answer, so this may or may not have happened. Check the diagram before you try again.",
 };
 
+/** Names the latest click or key press. It starts anywhere, so that two tabs don't share a name. */
+let press = Math.floor(Math.random() * 2 ** 48);
+
 /** @param {ConnectionListener} listener @param {string} [page] whose room to open @returns {Connection} */
 export function connect(listener, page = document.body.dataset.page) {
   // In another site's frame there are no cookies, so the page comes with a room token.
@@ -41,6 +44,8 @@ export function connect(listener, page = document.body.dataset.page) {
   /** @type {ClientSocket | null} */
   let socket = null;
   let isClosed = false;
+  // Undo takes back everything that one press has sent.
+  for (const kind of ["click", "keydown", "change"]) addEventListener(kind, () => press++, true);
   // Import by URL, so that the type checker uses `ClientSocket` instead of the client's minified code.
   import(new URL("../../vendor/socket.io.esm.min.js", import.meta.url).href).then(
     (client) => listen((socket = client.io(options))),
@@ -98,9 +103,9 @@ export function connect(listener, page = document.body.dataset.page) {
   }
 
   return {
-    command: (text) => ask("command", { text }),
+    command: (text) => ask("command", { text, press }),
     playback: (action, speed) => ask("playback", speed === undefined ? { action } : { action, speed }),
-    restart: (options) => ask("restart", options),
+    restart: (options) => ask("restart", { ...options, press }),
     complete: (text) => ask("complete", { text }),
     resync: () => void ask("resync", {}),
     ledger: () => ask("ledger", {}),
@@ -113,7 +118,8 @@ export function connect(listener, page = document.body.dataset.page) {
     lesson: (request) => ask("lesson", request),
     open: (link) => ask("open", { link }),
     share: (look_us) => ask("share", look_us === undefined ? {} : { look_us }),
-    branch: (at_us, text) => ask("branch", text === undefined ? { at_us } : { at_us, text }),
+    branch: (at_us, text) => ask("branch", { at_us, text, press, resumes: text !== undefined }),
+    undo: () => ask("undo", {}),
     enter: (branch) => ask("enter", { branch }),
     async history() {
       const history = await replay("history.json?");

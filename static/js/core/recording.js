@@ -118,6 +118,7 @@ export function connect(listener) {
     lesson: refuse,
     branch: refuse,
     enter: refuse,
+    undo: refuse,
     open: refuse,
     share: refuse,
     track: refuse,

@@ -110,6 +110,8 @@ export class Store {
   branches = [];
   /** The branch that is shown. */
   branch = 1;
+  /** What *Undo* would take back. @type {UndoFrame} */
+  undo = { what: "", why_not: "There’s nothing to undo yet." };
   /** True if playback skips stretches in which nothing is narrated. */
   skipsIdle = false;
   /** True if `steps` starts with the run's first event. */
@@ -320,6 +322,7 @@ export class Store {
     this.speed = frame.speed;
     this.rate = frame.rate;
     this.follows = frame.follows;
+    this.undo = frame.undo ?? this.undo;
     this.#hurriedUntilUs = frame.hurried_until_us;
     pageState = this.newest;
     for (const listener of this.#listeners) listener();

@@ -121,10 +121,12 @@ interface Connection {
   open(link: string): Promise<Answer>;
   /** Ask for a link to the current run, or to a moment of it. */
   share(look_us?: number): Promise<Answer>;
-  /** Continue from a past moment on a new branch, optionally with a command. */
+  /** Continue from a past moment on a new branch. With a command, the run plays on. */
   branch(at_us: number, text?: string): Promise<Answer>;
   /** Switch to another branch. */
   enter(branch: number): Promise<Answer>;
+  /** Take back the last thing that the visitor did. */
+  undo(): Promise<Answer>;
   history(): Promise<RunHistory | null>;
   /** Find the setting that prevents a result. Return null if the server doesn't answer. A recording can't. */
   cure?(result: number): Promise<Cure | { error: Refusal } | null>;
@@ -192,6 +194,10 @@ interface Page {
   command(text: string): Promise<Answer>;
   playback(action: PlaybackAction, speed?: number): void;
   restart(options: StartOptions): Promise<boolean>;
+  /** Take back the last press. */
+  undo(): void;
+  /** Return to a calm cluster of the same system. */
+  startOver(): void;
   connection: Connection;
   /** True if the diagram hides lost writes: the home page asks about them first. */
   keepsLosses: boolean;
@@ -211,7 +217,7 @@ interface Page {
   offers(text: string): boolean;
   /** Return whether a command can help reach this step's goal. */
   allows(text: string): boolean;
-  open(what: "palette" | "help" | "table" | "ledger"): void;
+  open(what: "palette" | "help" | "table"): void;
   /** Show the evidence for or against a guarantee. */
   judge(promise: string): void;
   /** Return the actions available for a node in its current state. */

@@ -638,6 +638,14 @@ interface Script {
   broken: number[];
 }
 
+/** What *Undo* would do. */
+interface UndoFrame {
+  /** What it takes back, such as `“kill A”`; empty if there's nothing. */
+  what: string;
+  /** Why it can't be used; empty if it can. */
+  why_not: string;
+}
+
 /** The changes since the previous frame. */
 interface Frame {
   number: number;
@@ -659,6 +667,8 @@ interface Frame {
   lesson?: LessonState | null;
   /** The lines whose expectation failed, if any, counted from 0. */
   script_broken?: number[];
+  /** Sent when it changed. */
+  undo?: UndoFrame;
 }
 
 /** The whole visible state, for a page that has just opened. */
@@ -684,6 +694,8 @@ interface RunKeyframe {
   branch: number;
   /** The learner's progress, when the room is in a lesson. */
   lesson: LessonState | null;
+  /** Missing in a recording. */
+  undo?: UndoFrame;
   notice?: string;
 }
 
@@ -1045,4 +1057,5 @@ interface StartOptions {
   lanes?: (Record<string, string | number | boolean>)[] | null;
   /** The moment at which the new run is paused, or None to play it from the start. */
   look_us?: number | null;
+  press?: number | null;
 }

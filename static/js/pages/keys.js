@@ -54,6 +54,7 @@ export const keysOf = (page) => [
     says: "Leave a field, clear the selection or close a panel",
     run: { Escape: () => page.select(null) },
   },
+  { keys: "Ctrl Z", says: "Undo the last thing you did", run: {} },
   { keys: "Ctrl K or /", says: "Type a command", run: { "/": () => page.open("palette") } },
   { keys: "t", says: "Switch between diagram and table", run: { t: () => page.open("table") } },
   { keys: "i", says: "Open or close Inspect", run: { i: () => page.toggleInspect() } },
@@ -96,6 +97,13 @@ export const keysAreOn = {
   set: (/** @type {boolean} */ isOn) => localStorage.setItem("keys", isOn ? "on" : "off"),
 };
 
+/** Return whether a key means *Undo*. A text field has its own. @param {KeyboardEvent} event @param {Element} target */
+const isUndo = ({ ctrlKey, metaKey, shiftKey, altKey, key, repeat }, target) =>
+  (ctrlKey || metaKey) &&
+  !(shiftKey || altKey || repeat) &&
+  key.toLowerCase() === "z" &&
+  !target.closest("input:not([type=radio], [type=range], [type=checkbox]), textarea, dialog");
+
 /** Run the shortcut for a key, unless a field or a widget needs that key. @param {Page} page @param {KeyboardEvent} event */
 export function pressKey(page, event) {
   const target = event.target instanceof Element ? event.target : document.body;
@@ -103,6 +111,10 @@ export function pressKey(page, event) {
     event.preventDefault();
     page.open("palette");
     return;
+  }
+  if (isUndo(event, target)) {
+    event.preventDefault();
+    return page.undo();
   }
   if (isShortcut(event) || (event.repeat && !REPEATED.includes(event.key)) || !keysAreOn.get()) return;
   if (event.key === "Escape" && target instanceof HTMLInputElement && !target.closest("dialog"))

@@ -12,6 +12,7 @@ import { Inspect } from "../panels/inspect.js";
 import { Narrator } from "../panels/narrator.js";
 import { Promises } from "../panels/promises.js";
 import { Transport } from "../panels/transport.js";
+import { Undo } from "../panels/undo.js";
 import { nodeActions } from "../panels/node-actions.js";
 import { keysAreOn, keysOf, pressKey } from "./keys.js";
 import { Clock, Playback } from "../core/playback.js";
@@ -121,6 +122,8 @@ const page = {
     document.querySelector(".side")?.scrollTo({ top: 0 });
     return report(await page.connection.restart(options));
   },
+  undo: () => void undo?.undo(),
+  startOver: () => void undo?.startOver(),
   subject() {
     if (store.state === null) return null;
     if (page.selected !== null && store.state.nodes[page.selected]) return page.selected;
@@ -169,6 +172,8 @@ const inspect = new Inspect(page);
 const transport = new Transport(page);
 const narrator = new Narrator(page);
 panels.push(transport, new Promises(page), inspect);
+const undo = document.getElementById("undo") && new Undo(page);
+if (undo) panels.push(undo);
 
 /** @param {Answer} answer */
 function report(answer) {
