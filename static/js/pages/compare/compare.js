@@ -74,7 +74,7 @@ const page = /** @type {Page} */ (
 );
 const transport = new Transport(page);
 new Inspect(page, { hasViews: false });
-const verbs = new Verbs(send);
+const verbs = new Verbs(page, send);
 
 /** @returns {Comparison | null} */
 const shown = () => /** @type {Comparison | null} */ (/** @type {unknown} */ (store.state));

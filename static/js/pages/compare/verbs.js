@@ -3,7 +3,9 @@
 import { block, byId, makeButton, replaceKeepingFocus, setText } from "../../core/dom.js";
 import { quoted, spelled } from "../../core/phrases.js";
 import { field } from "../../panels/fields.js";
+import { promotions } from "../../panels/verbs.js";
 
+const SLOW_US = 1_500_000;
 const NO_LEADER = "There’s no leader right now.";
 
 /** @param {string} verb */
@@ -15,8 +17,9 @@ export class Verbs {
   /** The runs by name. @type {Record<string, ClusterState>} */
   #runs = {};
 
-  /** @param {(...commands: string[]) => Promise<boolean>} send */
-  constructor(send) {
+  /** @param {Page} page @param {(...commands: string[]) => Promise<boolean>} send */
+  constructor(page, send) {
+    this.page = page;
     this.send = send;
     buttonOf("write").addEventListener("click", () => this.#write());
     buttonOf("read").addEventListener("click", () => send(`read ${quoted(typed("key"))} from any`));
@@ -26,7 +29,7 @@ export class Verbs {
         ? send("heal")
         : send(...this.#where(hasLeader, "isolate leader")),
     );
-    byId("slow").addEventListener("click", () => send("latency all 1500ms"));
+    byId("slow").addEventListener("click", () => send(`latency all ${SLOW_US / 1000}ms`));
     byId("options").addEventListener("input", () => this.draw());
     byId("command-form").addEventListener("submit", async (event) => {
       event.preventDefault();
@@ -60,33 +63,57 @@ export class Verbs {
     setText(buttonOf("read"), `Read ${key}`);
     block(buttonOf("read"), key === "" ? missing("key") : "");
     block(byId("send"), typed("command") === "" ? "Type a command first." : "");
+    const isSlow = states.every(({ settings }) => settings.latency === SLOW_US);
+    block(byId("slow"), isSlow ? "They’re slow already. Start over to make them fast again." : "");
     const noLeader = states.some(hasLeader) ? "" : NO_LEADER;
     block(buttonOf("kill"), noLeader);
-    const isFaulty = states.some(({ groups, links }) => groups !== null || Object.keys(links).length > 0);
-    byId("split").dataset.verb = isFaulty ? "heal" : "split";
-    setText(byId("split"), isFaulty ? "Heal" : "Split network");
-    block(byId("split"), isFaulty ? "" : noLeader);
+    const isCut = states.some(({ groups, links }) => groups !== null || Object.values(links).some(({ cut }) => cut));
+    byId("split").dataset.verb = isCut ? "heal" : "split";
+    setText(byId("split"), isCut ? "Heal" : "Split network");
+    block(byId("split"), isCut ? "" : noLeader);
     this.#drawRepairs();
   }
 
-  #drawRepairs() {
-    const dead = Object.values(this.#runs).flatMap((state) =>
-      Object.keys(state.nodes).filter((node) => isDead(state, node)),
+  /** Return what the runs need now: a person's promotion, and a restart of the dead. */
+  #repairs() {
+    const runs = Object.entries(this.#runs);
+    const promoted = runs.flatMap(([name, state]) =>
+      promotions(this.page, state, 0).map(({ label, commands = [] }) => ({
+        label,
+        commands: commands.map((command) => `${name}: ${command}`),
+      })),
     );
-    const nodes = [...new Set(dead)].sort();
-    const host = byId("repairs");
-    if (host.dataset.for === nodes.join()) return;
-    host.dataset.for = nodes.join();
-    const restart = () =>
-      this.send(...nodes.flatMap((node) => this.#where((state) => isDead(state, node), `restart ${node}`)));
-    const label = `Restart ${nodes.length > 1 ? "all" : nodes[0]}`;
-    const hadFocus = host.contains(document.activeElement);
-    replaceKeepingFocus(
-      host,
-      nodes.length > 0 ? [makeButton(label, restart, { "data-verb": "restart" })] : [],
-    );
-    if (hadFocus && nodes.length === 0) byId("split").focus();
+    const nodes = new Set(runs.flatMap(([, state]) => Object.keys(state.nodes)));
+    const restarted = [...nodes].map((node) => ({
+      label: `Restart ${node}`,
+      commands: this.#where((state) => isDead(state, node), `restart ${node}`),
+    }));
+    return [joined("promote", "Promote", promoted), joined("restart", "Restart all", restarted)].flat();
   }
+
+  #drawRepairs() {
+    const repairs = this.#repairs();
+    const host = byId("repairs");
+    if (host.dataset.for === JSON.stringify(repairs)) return;
+    host.dataset.for = JSON.stringify(repairs);
+    const hadFocus = host.contains(document.activeElement);
+    const buttons = repairs.map(({ verb, label, commands }) =>
+      makeButton(label, () => this.send(...commands), { "data-verb": verb }),
+    );
+    replaceKeepingFocus(host, buttons);
+    if (hadFocus && buttons.length === 0) byId("split").focus();
+  }
+}
+
+/**
+ * Return one verb that does all actions of a kind, or none if there's nothing to do.
+ * @param {string} verb @param {string} general its label if theirs differ @param {{ label: string, commands: string[] }[]} actions
+ */
+function joined(verb, general, actions) {
+  const needed = actions.filter(({ commands }) => commands.length > 0);
+  if (needed.length === 0) return [];
+  const label = needed.every((each) => each.label === needed[0].label) ? needed[0].label : general;
+  return [{ verb, label, commands: needed.flatMap(({ commands }) => commands) }];
 }
 
 /** @param {ClusterState} state */
