@@ -7,8 +7,9 @@ import { connect, request } from "../../core/connection.js";
 import { block, byId, isShortcut, make, setText } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { Clock, Playback } from "../../core/playback.js";
-import { firstAfter, hopAt, ofShard, paceOf, seconds, Store } from "../../core/store.js";
+import { CALM, hopAt, ofShard, paceOf, seconds, Store } from "../../core/store.js";
 import { Diagram } from "../../diagram/diagram.js";
+import { sentenceOf } from "../../diagram/wording.js";
 import "../../lessons/theme.js";
 import { field } from "../../panels/fields.js";
 import { Inspect } from "../../panels/inspect.js";
@@ -24,7 +25,6 @@ const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
 const THIRD = { replication: "sync" };
 /** The scenario in which async loses acknowledged writes with any seed, while quorum and sync don't. */
 const STORY = "power-failure";
-const CALM = "calm-start";
 /** Under load, the verdict changes faster than a screen reader can say it. */
 const SPOKEN_EVERY_MS = 3000;
 
@@ -99,14 +99,19 @@ function showBanner(says) {
   setText(byId("banner"), words);
 }
 
-/** Send commands until one is refused. If the past is shown, the first starts a new branch. @param {...string} commands */
+/** Send commands, and return whether all were accepted. If the past is shown, they start a new branch. @param {...string} commands */
 async function send(...commands) {
-  for (const [place, text] of commands.entries()) {
-    const atUs = place === 0 ? store.viewUs : null;
-    if (!report(await (atUs === null ? connection.command(text) : connection.branch(atUs, text))))
-      return false;
+  if (store.viewUs !== null) {
+    const [first, ...rest] = commands;
+    if (!report(await connection.branch(store.viewUs, first))) return false;
+    commands = rest;
   }
-  return true;
+  // Time stands still between them, so that no run gets a head start.
+  const mustPause = store.isPlaying && commands.length > 1;
+  if (mustPause) void connection.playback("pause");
+  const answers = Promise.all(commands.map((text) => connection.command(text)));
+  if (mustPause) void connection.playback("play");
+  return (await answers).every(report);
 }
 
 /** Return the initial settings of each run. */
@@ -185,10 +190,11 @@ function change() {
     if (choice.value !== chosen && document.activeElement !== choice) choice.value = chosen;
     const differs = difference?.at_us === store.viewUs ? difference.says[name] : "";
     root.classList.toggle("differs", differs !== "");
-    setText(told, differs || latestOf(name));
+    const { summary } = comparison.lanes[name];
+    setText(told, differs || (summary ? sentenceOf(summary) : ""));
   }
   const isPlayable = isTextbook(laneSettings());
-  block(byId("power-failure"), isPlayable ? "" : "For real systems, see “The same failure” under Systems.");
+  block(byId("power-failure"), isPlayable ? "" : "This is written for the textbook. For real systems, open Same failure.");
   setText(byId("lane-count"), names.length === 3 ? "Remove the third run" : "Add a third run");
   showVerdict(comparison);
   showFigures(comparison.figures, store.shownUs);
@@ -199,16 +205,6 @@ function change() {
   timeline ??= new Timeline(page);
   timeline.change();
   redraw();
-}
-
-/** Return the latest sentence about one run. @param {string} name */
-function latestOf(name) {
-  const { steps } = store;
-  for (let place = firstAfter(steps, store.shownUs) - 1; place >= Math.max(0, steps.length - 4000); place--) {
-    const { text, lane, name: event } = steps[place];
-    if (text !== null && lane === name && /^(operation|node)\.|^leader\.started/.test(event)) return text;
-  }
-  return "";
 }
 
 /** @param {Comparison} comparison */
