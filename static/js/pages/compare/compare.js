@@ -194,7 +194,10 @@ function change() {
     setText(told, differs || (summary ? sentenceOf(summary) : ""));
   }
   const isPlayable = isTextbook(laneSettings());
-  block(byId("power-failure"), isPlayable ? "" : "This is written for the textbook. For real systems, open Same failure.");
+  block(
+    byId("power-failure"),
+    isPlayable ? "" : "This is written for the textbook. For real systems, open Same failure.",
+  );
   setText(byId("lane-count"), names.length === 3 ? "Remove the third run" : "Add a third run");
   showVerdict(comparison);
   showFigures(comparison.figures, store.shownUs);

@@ -67,7 +67,9 @@ export class Verbs {
     block(byId("slow"), isSlow ? "They’re slow already. Start over to make them fast again." : "");
     const noLeader = states.some(hasLeader) ? "" : NO_LEADER;
     block(buttonOf("kill"), noLeader);
-    const isCut = states.some(({ groups, links }) => groups !== null || Object.values(links).some(({ cut }) => cut));
+    const isCut = states.some(
+      ({ groups, links }) => groups !== null || Object.values(links).some(({ cut }) => cut),
+    );
     byId("split").dataset.verb = isCut ? "heal" : "split";
     setText(byId("split"), isCut ? "Heal" : "Split network");
     block(byId("split"), isCut ? "" : noLeader);
