@@ -5,7 +5,6 @@
  * (`preload.js`).
  */
 import { byId, isShortcut, make, makeButton, offerTheme } from "../core/dom.js";
-import "../core/fonts.js";
 import { connect } from "../core/connection.js";
 import { Diagram, stillness } from "../diagram/diagram.js";
 import { Inspect } from "../panels/inspect.js";
