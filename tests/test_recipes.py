@@ -18,7 +18,7 @@ MEASURED = {
     "get-two-leaders": "leaders == 2 and op(2).acked and op(3).acked and op(2).node != op(3).node",
     "fail-over-postgresql": "leader == B and store(B).x == 1 and lost == 0",
 }
-"""What each recipe promises, in terms that don't depend on the card."""
+"""The promise of each recipe, in terms that don't depend on the card."""
 
 
 @pytest.mark.parametrize("pause_seconds", [0.5, 7, 70])

@@ -35,7 +35,7 @@ TOO_LONG = "This run is too long to replay under other settings. Start over to t
 
 
 class CureFrame(TypedDict):
-    """What replaying a result under other settings has shown."""
+    """The outcome of replaying a result under other settings."""
 
     label: str | None
     """The setting that prevents it, or `None` if none was found."""

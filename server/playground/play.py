@@ -34,7 +34,7 @@ class PlaygroundRun(Run):
     def __init__(self, scenario: Scenario, scenario_id: str | None = None) -> None:
         self.card = Results(self, is_story=any(isinstance(line.action, Expect) for line in scenario.script))
         self.cures: dict[int, Cure] = {}
-        """What replaying each result under other settings has shown."""
+        """The outcome of replaying each result under other settings."""
         self._findings: list[Finding] = []
         super().__init__(scenario=scenario, scenario_id=scenario_id)
 
@@ -78,7 +78,7 @@ class RecipeRun(PlaygroundRun):
 
     @property
     def script_frame(self) -> ScriptFrame | None:
-        """None, because the setup isn't a story to follow."""
+        """Always `None`, because the setup isn't a story to follow."""
         return None
 
     @property

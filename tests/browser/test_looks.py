@@ -26,11 +26,11 @@ SURFACES: dict[str, Callable[[Visitor], object]] = {
     "options": partial(Visitor.options, verb="write"),
     "palette": lambda visitor: type_nonsense(visitor),
     "help": lambda visitor: visitor.page.keyboard.press("?"),
-    "menu": lambda visitor: visitor.scenarios(),
     "evidence": lambda visitor: visitor.page.locator("#verdicts.broken").click(),
     "ledger": lambda visitor: visitor.dock("Ledger"),
     **{name: partial(Visitor.dock, name=name) for name in DOCK},
     "table": lambda visitor: visitor.page.keyboard.press("t"),
+    "menu": Visitor.scenarios,
 }
 """Everything that can be opened in the playground, with a function that opens it."""
 

@@ -33,7 +33,7 @@ export class Card {
       this.#dismissed = keyOf(page.store.whole?.result);
       this.change();
     });
-    press("scenarios", () => this.#showMenu([], byId("scenarios")));
+    for (const id of ["scenarios", "other-scenarios"]) press(id, () => this.#showMenu([], byId(id)));
     press("more-tries", () => this.#showMenu(this.#items.slice(2), byId("more-tries")));
     press("close-card", () => this.#setOpen(false, byId("open-card")));
     press("open-card", () => this.#setOpen(true, byId("close-card")));
