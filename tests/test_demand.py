@@ -48,7 +48,7 @@ def test_shards_relieve_an_overload_until_one_key_is_hot(system: str) -> None:
     assert [each["served"] for each in seen] == pytest.approx([50, 100, 120, 58, 120], rel=0.08)
     assert seen[0]["remedy"] == seen[0]["offers"][0]
     assert "at most 9" in seen[2]["offers"][0]["refusal"]
-    assert "the key x gets" in seen[3]["says"]
+    assert "most of them are for the key x" in seen[3]["says"]
 
 
 @pytest.mark.parametrize("system", sorted(set(SYSTEMS) - {"textbook", "kafka"}))
@@ -69,9 +69,11 @@ def test_a_system_without_shards_is_overloaded_and_says_why_it_stays_so(system: 
         (OVERLOAD, ["load writes 70/s"], "capacity", "the leader, A, is at capacity"),
         (SMALL, ["load reads 60/s"], "reads-at-leader", "followers, which have time to spare"),
         (f"{SMALL}, shards: 2, nodes: 4, replication-factor: 2, placement: even", ["load writes 60/s on y"],
-         "hot-key", "the key y gets 100%"),
+         "hot-key", "all of them are for the key y"),
         (f"{SMALL}, shards: 2, nodes: 4, replication-factor: 2, placement: even",
          ["load writes 65/s"], "few-keys", "With only 3 keys"),
+        (f"{OVERLOAD}, nodes: 4, shards: 2, replication-factor: 2", ["load writes 70/s"],
+         "uneven", "less than their share"),
         (QUICK, ["set capacity 10/s on A", "load writes 30/s"], "slow-node", "A, is at capacity"),
         (f"{QUICK}, failover: manual", ["load reads 20/s", "kill A"], "no-leader", "there's no leader"),
         (f"{QUICK}, replication: sync", ["load writes 20/s", "kill C"], "follower", "writes wait for C"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from contextlib import suppress
 from random import Random
 
@@ -232,7 +233,7 @@ def test_a_follower_answers_no_read_before_it_has_the_moved_keys() -> None:
     )  # fmt: skip
 
 
-def random_line(stream: Random, run: Run) -> str:
+def random_line(stream: Random, run: Run, more: Sequence[str] = ()) -> str:
     node, other = stream.sample(list(run.state["nodes"]), 2)
     key, shard = stream.choice(["x", "y", "z", "k4"]), stream.randrange(4)
     return stream.choice([
@@ -240,11 +241,11 @@ def random_line(stream: Random, run: Run) -> str:
         f"partition {node}", "heal", "heal", "loss clients 20%", f"latency {node} {other} 2s",
         *[f"set shards {shard + 1}"] * 4, f"set sharding {stream.choice(['hash', 'consistent', 'range'])}",
         f"move shard {shard} to {node}", "rebalance", f"delete {key}", f"cas {key} none c{run.now_us}",
-        f"remove {node}", f"add {run.state['next_node']}",
+        f"remove {node}", f"add {run.state['next_node']}", *more,
     ])  # fmt: skip
 
 
-def through_faults(seed: int, replication: str = "quorum") -> Run:
+def through_faults(seed: int, replication: str = "quorum", more: Sequence[str] = ()) -> Run:
     """Reshard under load and random faults, then repair everything and let the cluster settle."""
     stream = Random(seed)
     run = played(
@@ -255,7 +256,7 @@ def through_faults(seed: int, replication: str = "quorum") -> Run:
     )  # fmt: skip
     for _ in range(40):
         with suppress(CommandRefused):
-            run.command(random_line(stream, run))
+            run.command(random_line(stream, run, more))
         run.advance(run.now_us + stream.randrange(2_000_000))
     for line in (
         "heal",

@@ -21,7 +21,6 @@ from server.cluster.protocols.primary.replica import PrimaryReplica
 from server.cluster.quoting import invisible_character
 from server.cluster.settings import LIMITS, NODE_LETTERS, SETTINGS, Settings, check_value
 from server.cluster.shards.routing import no_such_shard
-from server.cluster.shards.spreading import even_leaders
 
 if TYPE_CHECKING:
     from server.cluster.client import Client
@@ -204,9 +203,9 @@ class Controller:
         self.simulation.accept(command)
         self.simulation.remove_node(node.name)
 
-    @staticmethod
-    def _refuse_if_changing(nodes: Iterable[Node]) -> None:
+    def _refuse_if_changing(self, nodes: Iterable[Node]) -> None:
         """Refuse a second change while one isn't complete (Raft thesis §4.1)."""
+        self._refuse_if_rebalancing()
         for node in nodes:
             if node.is_leaving or not all(each.placement.nodes[node.name] for each in node.replicas.values()):
                 doing = "leaving" if node.is_leaving else "catching up"
@@ -404,11 +403,23 @@ class Controller:
         self._hand_over(command, {command.shard: command.node})
 
     def rebalance(self, command: commands.Rebalance) -> None:
-        """Spread the leaderships evenly over the running nodes. Shards without a leader are left alone."""
-        placements = self.simulation.placements[: self.simulation.settings.shards]
-        leaders = {each.shard: leader.machine.name for each in placements if (leader := each.leader())}
-        wanted = even_leaders(leaders, {each.shard: each.running_voters() for each in placements})
-        self._hand_over(command, {shard: node for shard, node in wanted.items() if node != leaders[shard]})
+        """Spread the leaderships evenly over the running nodes, and the replicas too if placement is even."""
+        simulation, rebalancer = self.simulation, self.simulation.rebalancer
+        self._refuse_if_rebalancing()
+        if not (moves := rebalancer.plan()):
+            return self._hand_over(command, rebalancer.successors())
+        self._refuse_if_changing(simulation.nodes.values())
+        self._refuse_if_resharding()
+        simulation.accept(command)
+        rebalancer.begin(moves)
+
+    def _refuse_if_rebalancing(self) -> None:
+        if self.simulation.rebalancer.moves:
+            refuse("Replicas are still moving between nodes. Wait until they've all arrived.")
+
+    def _refuse_if_resharding(self) -> None:
+        if self.simulation.router.moves:
+            refuse("Keys are still moving between shards. Wait until they've all arrived.")
 
     def _hand_over(self, command: Command, successors: Mapping[int, str]) -> None:
         pairs = [
@@ -564,8 +575,8 @@ class Controller:
         simulation = self.simulation
         if settings.routing == simulation.router.routing:
             return
-        if simulation.router.moves:
-            refuse("Keys are still moving between shards. Wait until they've all arrived.")
+        self._refuse_if_resharding()
+        self._refuse_if_rebalancing()
         if settings.shards > len(simulation.placements):
             self._refuse_if_changing(simulation.nodes.values())
             needed = settings.replication_factor or len(simulation.nodes)

@@ -72,3 +72,8 @@ class Disk:
         if not self._targets and self._flush is not None:
             self._flush.cancel()
             self._flush = None
+
+    def release(self, replica: Replica) -> None:
+        """Leave a replica out of all flushes."""
+        self._targets.pop(replica, None)
+        self._waiting.pop(replica, None)

@@ -130,13 +130,22 @@ class ActorAdded(Event):
 
 @dataclass(slots=True)
 class ReplicaAdded(Event):
-    """A machine got an empty replica: of a new shard or, without a vote at first, in place of a machine that
-    leaves."""
+    """A machine got an empty replica: of a new shard or, without a vote at first, in place of another
+    machine's. If it had this shard before, it gets that replica back."""
 
     name = "replica.added"
     node: NodeId
     shard: int
     is_voter: bool
+
+
+@dataclass(slots=True)
+class ReplicaRemoved(Event):
+    """A machine gave up a replica, because the shard has moved to another one."""
+
+    name = "replica.removed"
+    node: NodeId
+    shard: int
 
 
 @dataclass(slots=True)

@@ -84,6 +84,8 @@ class Inbox:
         """Handle an item, at the end of its service time if it's an operation."""
         action: Callable[[], None]
         if isinstance(item, Envelope):
+            if item.shard not in self.machine.replicas:  # It has moved away while this message waited.
+                return self.simulation.network.drop(item, "dead")
             self.simulation.network.deliver(item)
             replica, message = self.machine.replicas[item.shard], item.message
             count = int(isinstance(message, ClientRequest) and replica.role.serves(message))

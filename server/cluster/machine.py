@@ -13,7 +13,7 @@ from math import floor
 from typing import TYPE_CHECKING
 
 from server.cluster.disk import Disk
-from server.cluster.events import NodeKilled, NodePaused, NodeRestarted, NodeResumed
+from server.cluster.events import NodeKilled, NodePaused, NodeRestarted, NodeResumed, ReplicaRemoved
 from server.cluster.inbox import Inbox
 from server.cluster.messages import Address, Message, NodeId
 from server.cluster.network import Envelope
@@ -54,12 +54,25 @@ class Node:
         self.disk = Disk(self)
         self.replicas: dict[int, Replica] = {}
         """By shard."""
+        self._retired: dict[int, Replica] = {}
+        """Replicas that have moved away. If one comes back, it still has its log and its votes: without them,
+        it could help elect a node that still counts by the old members."""
         self._limit_capacity()
 
     def host(self, shard: int) -> Replica:
-        """Add an empty replica of a shard, and return it."""
-        self.replicas[shard] = replica_class(self.settings)(self, shard)
+        """Add a replica of a shard, and return it. It's empty, unless this machine has had it before."""
+        retired = self._retired.pop(shard, None)
+        self.replicas[shard] = retired or replica_class(self.settings)(self, shard)
         return self.replicas[shard]
+
+    def retire(self, shard: int) -> None:
+        """Stop a replica that has moved to another machine."""
+        replica = self._retired[shard] = self.replicas.pop(shard)
+        replica.retire()
+        self.record(ReplicaRemoved(self.name, shard))
+        cause = self.simulation.cause
+        self.simulation.network.forget_replica(self.name, shard)
+        self.simulation.cause = cause
 
     # --- services for replicas ------------------------------------------------------------------------
 

@@ -203,6 +203,8 @@ class Network:
                 simulation.actors[link.target].receive(link.source, envelope.shard, envelope.message)
             else:
                 self.drop(envelope, "dead")
+        elif envelope.shard not in node.replicas:
+            self.drop(envelope, "dead")
         elif node.is_deferring:
             envelope.has_arrived = True
             node.defer(envelope)
@@ -309,11 +311,12 @@ class Network:
         self.simulation.record(NodeFenced(name))
         self._drop_unhandled(lambda link: link.source == name, "fenced")
 
-    def _drop_unhandled(self, is_on: Callable[[Link], bool], reason: str) -> None:
-        """Drop the messages of some links, whether they're in flight or waiting at their target."""
+    def _drop_unhandled(self, is_on: Callable[[Link], bool], reason: str, shard: int | None = None) -> None:
+        """Drop the messages of some links, in flight or waiting at their target; all, or one shard's."""
         inboxes = [node.inbox for node in self.simulation.nodes.values() if node.inbox is not None]
         queued = [each for inbox in inboxes for each in inbox.waiting if isinstance(each, Envelope)]
         lost = [each for each in (*self.in_flight.values(), *queued) if is_on(each.link)]
+        lost = [each for each in lost if shard in (None, each.shard)]
         for node in self.simulation.nodes.values():
             node.backlog = [each for each in node.backlog if each not in lost]
         for inbox in inboxes:
@@ -330,6 +333,10 @@ class Network:
             if name in (link.source, link.target):
                 self.heal(link.source, link.target)
                 self.change(link.source, link.target, None, 0)
+
+    def forget_replica(self, name: Address, shard: int) -> None:
+        """Drop the messages to other nodes from a replica that has moved away."""
+        self._drop_unhandled(lambda link: link.source == name and not link.is_to_client, "dead", shard)
 
     def heal_all(self) -> None:
         """Reset every link: no cuts, no loss, and the latency from the settings."""

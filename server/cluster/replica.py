@@ -49,7 +49,7 @@ from server.cluster.messages import (
     Signal,
     TimeoutNow,
 )
-from server.cluster.role import Role
+from server.cluster.role import Retired, Role
 from server.cluster.settings import LIMITS, Settings
 
 if TYPE_CHECKING:
@@ -466,6 +466,17 @@ class Replica:
         self._apply = None  # The machine has stopped its timers.
         if self.log.last_index > self.log.flushed_index:
             self.truncate_from(self.log.flushed_index + 1, "crash")
+
+    def retire(self) -> None:
+        """Stop all work, and keep the log."""
+        if self.role.name == "leader":
+            self.follow(None, "removed")
+        self.become(Retired(self))
+        self._waiting_reads = []
+        self.machine.disk.release(self)
+        if self._apply is not None:
+            self._apply.cancel()
+            self._apply = None
 
     def recover(self) -> None:
         """Start up after a crash, with what's on disk."""

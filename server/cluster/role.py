@@ -100,3 +100,10 @@ class Role:
 
     def stop(self) -> None:
         """End the role: cancel its timers."""
+
+
+class Retired(Role):
+    """The role of a replica that has moved to another machine."""
+
+    def on_client_request(self, source: Address, request: ClientRequest) -> None:
+        """Ignore a request that the machine had already begun to work on."""

@@ -33,6 +33,7 @@ from server.cluster.protocols import replica_class
 from server.cluster.replica import Replica
 from server.cluster.settings import NODE_LETTERS, Settings
 from server.cluster.shards.placement import Placement
+from server.cluster.shards.rebalancing import Rebalancer
 from server.cluster.shards.resharding import Router
 from server.cluster.shards.spreading import even_replicas, first_replicas, more_replicas
 
@@ -105,6 +106,7 @@ class Simulation(Chronicle):
         self.actors: dict[Address, Actor] = {}
         """The actors that are neither nodes nor clients."""
         self.router = Router(self)
+        self.rebalancer = Rebalancer(self)
         self.network = Network(self)
         self.controller = Controller(self)
         self._times_us: list[int] = []
@@ -298,10 +300,17 @@ class Simulation(Chronicle):
         self.take_away_if_released(node)
         for shard, replica in node.replicas.items():
             if (spare := self.spare_node(shard)) is not None:
-                replica.placement.nodes[spare.name] = False
-                self.record(ReplicaAdded(spare.name, shard, is_voter=False))
-                spare.host(shard).join(self.leadership.leader(shard))
+                self.add_replica(spare, shard)
             replica.placement.ask_leader()
+
+    def add_replica(self, node: Node, shard: int) -> None:
+        """Give a running machine a replica. It has no vote until the shard's leader has been asked."""
+        self.placements[shard].nodes[node.name] = False
+        self.record(ReplicaAdded(node.name, shard, is_voter=False))
+        replica = node.host(shard)
+        replica.join(self.leadership.leader(shard))
+        if replica.log.last_index:
+            replica.flush()
 
     def spare_node(self, shard: int) -> Node | None:
         """Return the running machine with the fewest replicas among those that don't hold a shard."""

@@ -33,9 +33,16 @@ def _outside(text: str, barred: Sequence[str], open_to: Sequence[str] | None) ->
         for entry in barred:
             if _begins(words, entry):
                 return entry
-        if open_to is not None and not any(_begins(words, entry) for entry in open_to):
+        if open_to is not None and not _is_open(words, open_to):
             return words[0] if words else ""
     return None
+
+
+def _is_open(words: list[str], open_to: Sequence[str]) -> bool:
+    # A step that allows `add` means nodes. A shard also takes `set shards`, unless the step names it.
+    if words == ["add", "shard"] and "add shard" not in open_to:
+        return _is_open(["add"], open_to) and _is_open(["set", "shards"], open_to)
+    return any(_begins(words, entry) for entry in open_to)
 
 
 def _begins(words: list[str], entry: str) -> bool:

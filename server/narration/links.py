@@ -85,6 +85,7 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     events.LimitReached: lambda event: event.says,
     events.NodeAdded: lambda event: f"{event.node} joins the cluster.",
     events.ActorAdded: lambda event: f"The {event.address} starts.",
+    events.ReplicaRemoved: lambda event: f"{event.node} gives up its replica of shard {event.shard}.",
     events.ReplicaAdded: lambda event: f"{event.node} gets an empty replica of shard {event.shard}.",
     events.ReshardingStarted: lambda event: "Keys begin to move between shards.",
     events.KeysMoved: lambda event: (

@@ -213,6 +213,9 @@ class Memory:
                     self.placed[shard][event.node] = event.is_voter
             case events.ReplicaAdded():
                 self.placed[event.shard][event.node] = event.is_voter
+            case events.ReplicaRemoved():
+                del self.placed[event.shard][event.node]
+                self.leaving.discard(event.node)
             case events.AssignmentChanged():
                 self.assignments[event.shard] = event
             case events.InSyncLearned():

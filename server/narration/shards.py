@@ -35,11 +35,13 @@ def _added(memory: Memory, event: events.NodeAdded) -> Telling | None:
         return info(
             f"{event.node} joins and copies every shard. It gets a vote in each once it has caught up."
         )
-    return info(f"{event.node} joins as a spare. It gets replicas when you add a shard or remove a node.")
+    how = "rebalance" if memory.settings.get("placement") == "even" else "remove a node"
+    return info(f"{event.node} joins as a spare. It gets replicas when you add a shard or {how}.")
 
 
 def _replica_added(memory: Memory, event: events.ReplicaAdded) -> Telling | None:
-    return None if event.is_voter else info(f"{event.node} gets a replica in place of the node that leaves.")
+    other = "the node that leaves" if isinstance(memory.command, commands.RemoveNode) else "another node"
+    return None if event.is_voter else info(f"{event.node} gets a replica in place of {other}.")
 
 
 def _started(memory: Memory, event: events.ReshardingStarted) -> Telling:
@@ -67,6 +69,7 @@ TELLERS: dict[type[Event], Callable[[Memory, Any], Telling | None]] = {
     events.NodeRemoved: lambda memory, event: info(f"{event.node} has left the cluster."),
     events.NodeAdded: _added,
     events.ReplicaAdded: _replica_added,
+    events.ReplicaRemoved: lambda memory, event: info(f"{event.node} gives up its replica."),
     events.ReshardingStarted: _started,
     events.KeysMoved: _moved,
     events.ReshardingEnded: _ended,

@@ -36,7 +36,7 @@ HOT_PERCENT = 90
 CHANGES = frozenset({
     events.LoadChanged, events.SettingChanged, events.ReshardingStarted, events.ReshardingEnded,
     events.LeaderStarted, events.NodeKilled, events.NodePaused, events.NodeRestarted, events.NodeResumed,
-    events.LinkCut, events.LinkHealed, events.NodeAdmitted,
+    events.LinkCut, events.LinkHealed, events.NodeAdmitted, events.ReplicaAdded, events.ReplicaRemoved,
 })  # fmt: skip
 """Events after which earlier measurements no longer describe the cluster."""
 

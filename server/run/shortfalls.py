@@ -139,7 +139,9 @@ def _has_idle_followers(state: Mapping[str, Any], full: Sequence[str]) -> bool:
 
 
 def _hot_key(measures: Measures, because: str) -> Shortfall:
-    share = f"the key {mention(measures.top_key)} gets {measures.top_share:.0%} of them"
+    share = (
+        f"{'all' if measures.key_count == 1 else 'most'} of them are for the key {mention(measures.top_key)}"
+    )
     if measures.state["settings"]["shards"] > 1:
         because = f"{share}. One key lives in one shard, so the other shards can't help."
     else:

@@ -99,6 +99,8 @@ class Picture:
         self._leadership = Leadership()
         self._survey = ShardSurvey(self.state)
         self._is_sharded = False
+        self._retired: dict[tuple[str, int], Document] = {}
+        """The replicas that have moved away, by node and shard. They keep their logs in case they return."""
         self._senders = SenderSurvey(self.state)
         self._gtids: Gtids | None = None
         self._follower_counts: Counter[int] = Counter()
@@ -240,7 +242,16 @@ class Picture:
 
     def _on_replica_added(self, event: events.ReplicaAdded) -> None:
         self._make_room_for(event.shard + 1)
-        self._set(["nodes", event.node, "replicas", event.shard], _empty_replica(event.is_voter))
+        replica = self._retired.pop((event.node, event.shard), None) or _empty_replica(event.is_voter)
+        self._set(["nodes", event.node, "replicas", event.shard], replica)
+        self._note_voter(event.node)
+
+    def _on_replica_removed(self, event: events.ReplicaRemoved) -> None:
+        self._clear_timer(event.node, event.shard)
+        path = ["nodes", event.node, "replicas", event.shard]
+        idle = {"role": "follower", "voter": False, "leaving": False, "votes": [], "follower_number": None}
+        self._retired[event.node, event.shard] = self._at(path) | idle
+        self._set(path, None)
         self._note_voter(event.node)
 
     def _make_room_for(self, shard_count: int) -> None:
@@ -254,6 +265,11 @@ class Picture:
             for name in self.state["clients"]:
                 for field in ("knows", "noticed_us", "cached_until_us"):
                     self._append(["clients", name, field], None)
+
+    def _held(self, node: str, shard: int) -> Document | None:
+        """Return a node's replica, or None if the node has left or the replica has moved."""
+        machine = self.state["nodes"].get(node)
+        return machine["replicas"][shard] if machine else None
 
     def _shards_on(self, node: str) -> list[int]:
         return [shard for shard, replica in enumerate(self.state["nodes"][node]["replicas"]) if replica]
@@ -384,8 +400,8 @@ class Picture:
             shown["routine"] = message.is_routine
         elif not isinstance(message, ImportKeys):
             is_answer = isinstance(message, AppendEntriesReply | RequestVoteReply)
-            speaker = self.state["nodes"].get(event.target if is_answer else event.source)
-            shown["lane"] = speaker["replicas"][event.shard]["lane"] if speaker else None
+            speaker = self._held(event.target if is_answer else event.source, event.shard)
+            shown["lane"] = speaker["lane"] if speaker else None
             shown["term"] = message.term
         if isinstance(message, AppendEntries):
             shown["count"] = self._news(event, message)
@@ -451,9 +467,8 @@ class Picture:
         """Return how many of a message's entries its target neither has nor is about to get.
 
         Entries that were lost on the way only count again once they can get through."""
-        if event.target not in self.state["nodes"]:
+        if (replica := self._held(event.target, event.shard)) is None:
             return 0
-        replica = self.state["nodes"][event.target]["replicas"][event.shard]
         first_index = replica["log"][0]["index"] if replica["log"] else 1
         way = (event.source, event.target, event.shard)
         coming = max(self._carrying[way].values(), default=(0, 0))
@@ -481,9 +496,9 @@ class Picture:
         """Return up to where a follower has told a leader that it holds the log.
 
         This includes answers that are still on their way. A leader that has left knows nothing."""
-        if leader not in self.state["nodes"]:
+        if (replica := self._held(leader, shard)) is None:
             return 0
-        progress = self.state["nodes"][leader]["replicas"][shard]["progress"]
+        progress = replica["progress"]
         known: int = progress.get(follower, {}).get("held", 0)
         way = (follower, leader, shard)
         return max([known, *(each.held_index for each in self._confirming[way].values())])
@@ -551,10 +566,8 @@ class Picture:
         self._set_replica(event.node, event.shard, "ballots", {})
 
     def _on_ballot(self, event: events.VoteGranted | events.VoteRefused) -> None:
-        if event.candidate not in self.state["nodes"]:
-            return
-        candidate = self.state["nodes"][event.candidate]["replicas"][event.shard]
-        if candidate["lane"] is not None and candidate["term"] == event.term:
+        candidate = self._held(event.candidate, event.shard)
+        if candidate and candidate["lane"] is not None and candidate["term"] == event.term:
             path = ["nodes", event.candidate, "replicas", event.shard, "ballots", event.node]
             self._set(path, isinstance(event, events.VoteGranted))
 
@@ -814,6 +827,7 @@ _FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
     events.NodeAdded: Picture._on_node_added,
     events.ActorAdded: lambda picture, event: picture._append(["others"], event.address),
     events.ReplicaAdded: Picture._on_replica_added,
+    events.ReplicaRemoved: Picture._on_replica_removed,
     events.NodeAdmitted: Picture._on_node_admitted,
     events.NodeDismissed: Picture._on_node_dismissed,
     events.NodeRemoved: Picture._on_node_removed,
@@ -873,6 +887,7 @@ _CHANGE_ROLES = frozenset(
     {
         events.NodeAdded,
         events.ReplicaAdded,
+        events.ReplicaRemoved,
         events.NodeRemoved,
         events.NodeKilled,
         events.NodeRestarted,

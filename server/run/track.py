@@ -222,7 +222,7 @@ class _Trial:
             return False
         record = life.records[-1]
         leader = nodes.get(record.created_by)
-        if leader is None or leader["state"] != "up":
+        if leader is None or leader["state"] != "up" or leader["replicas"][life.shard] is None:
             return True
         replica = leader["replicas"][life.shard]
         known = [name for name, each in replica["progress"].items() if each["held"] >= record.index]

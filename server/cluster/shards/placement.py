@@ -30,6 +30,8 @@ class Placement:
         what people see and commands check. Replicas go by the members in their own log."""
         self.released: set[NodeId] = set()
         """The machines that this shard has let go. They stay until their other shards have, too."""
+        self.leaving: NodeId | None = None
+        """The machine that gives up its replica, but stays in the cluster."""
         self.arrival = Seen()
         """The last entry that brought keys from another shard. A replica without it answers no reads."""
         self._issued_terms: dict[int, None] = {}
@@ -97,7 +99,15 @@ class Placement:
         lost with its leader is asked of the next one."""
         if leader != self.simulation.leadership.leader(self.shard):
             return None
-        return tuple(name for name in self.nodes if not self.simulation.nodes[name].is_leaving)
+        return tuple(name for name in self.nodes if not self._is_leaving(name))
+
+    def _is_leaving(self, name: NodeId) -> bool:
+        return name == self.leaving or self.simulation.nodes[name].is_leaving
+
+    def dismiss(self, name: NodeId) -> None:
+        """Ask the leader to do without a machine's replica."""
+        self.leaving = name
+        self.ask_leader()
 
     def present_members(self) -> Members:
         """Return all nodes of the shard. Those that are still catching up are learners."""
@@ -116,12 +126,18 @@ class Placement:
             if is_voter and not was_voter:
                 simulation.record(NodeAdmitted(name, self.shard))
             elif was_voter and not is_voter:
-                simulation.record(NodeDismissed(name, self.shard, simulation.nodes[name].is_leaving))
+                simulation.record(NodeDismissed(name, self.shard, self._is_leaving(name)))
 
     def release(self, members: Members) -> None:
         """Let the operator take away the machines that have left, now that it's certain who stays."""
         for name in list(self.nodes):
             node = self.simulation.nodes[name]
-            if node.is_leaving and name not in members.voters and name not in members.learners:
+            if name in members.voters or name in members.learners:
+                continue
+            if name == self.leaving:
+                self.leaving = None
+                del self.nodes[name]
+                node.retire(self.shard)
+            elif node.is_leaving:
                 self.released.add(name)
                 self.simulation.take_away_if_released(node)

@@ -69,6 +69,29 @@ def _beginning_at(nodes: Sequence[NodeId], place: int) -> tuple[NodeId, ...]:
     return (*nodes[place:], *nodes[:place])
 
 
+def replica_moves(
+    placed: Mapping[int, Sequence[NodeId]], nodes: Sequence[NodeId], leaders: Mapping[int, NodeId]
+) -> list[tuple[int, NodeId, NodeId]]:
+    """Return the fewest moves, as shard, source and target, after which no machine has two more replicas than
+    another."""
+    holds = {node: [shard for shard, each in placed.items() if node in each] for node in nodes}
+    moves: list[tuple[int, NodeId, NodeId]] = []
+    moved: Counter[int] = Counter()
+    while holds:
+        source = max(nodes, key=lambda node: len(holds[node]))
+        target = min(nodes, key=lambda node: len(holds[node]))
+        if len(holds[source]) - len(holds[target]) < 2:
+            break
+        # Different shards move at the same time, and a follower needs no hand-over.
+        able = (shard for shard in holds[source] if shard not in holds[target])
+        shard = min(able, key=lambda each: (moved[each], leaders[each] == source))
+        holds[source].remove(shard)
+        holds[target].append(shard)
+        moved[shard] += 1
+        moves.append((shard, source, target))
+    return moves
+
+
 def even_leaders(leaders: Mapping[int, NodeId], able: Mapping[int, Sequence[NodeId]]) -> dict[int, NodeId]:
     """Return a leader for each shard, out of those `able` to lead it, as evenly as possible."""
     chosen = dict(leaders)

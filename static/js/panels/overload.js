@@ -42,9 +42,9 @@ export class LoadCard {
       "section",
       { className: "load-card" },
       make("h2", { tabIndex: -1 }, "How much gets through"),
-      this.list,
-      this.limit,
       make("div", { className: "offers" }, ...this.buttons.map(({ root }) => root), stop),
+      this.limit,
+      this.list,
     );
   }
 

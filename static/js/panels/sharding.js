@@ -53,7 +53,7 @@ export function showSharding(page) {
     draw();
   });
   byId("sharding").append(
-    make("div", { "data-commands": "add shard" }, grow),
+    make("div", { "data-commands": "set shards 2" }, grow),
     make("div", { className: "row count-row", "data-commands": "set shards 2" }, fewer, count, more, spread),
     make(
       "label",

@@ -80,7 +80,8 @@ class Primary(Leader):
 
     def _count_standbys(self) -> None:
         replica = self.replica
-        has_data = replica.log.flushed_index > 0
+        # A rebalancing can't wait for a first write to an empty shard.
+        has_data = replica.log.flushed_index > 0 or bool(self.machine.simulation.rebalancer.moves)
         level = [
             name
             for name in self.progress

@@ -167,6 +167,13 @@ class RaftLeader(Leader):
         if self.successor is not None:
             self._maybe_hand_over()
 
+    def on_flushed(self) -> None:
+        """Go on with a change of members if no follower is left whose answer would. Runs with staggered
+        placement never have, and their links must stay the same."""
+        super().on_flushed()
+        if self.is_changing and not self.progress and self.machine.settings.placement == "even":
+            self._change_members()
+
     def on_members_wanted(self) -> None:
         """Begin a change of the members, or remember it until the last one is certain."""
         self.is_changing = True
