@@ -151,17 +151,81 @@ def test_a_text_can_point_at_an_entry(page: Page, style: str) -> None:
         assert ring[1] < top < bottom < ring[3]
 
 
-def test_the_legend_explains_only_what_is_there(page: Page) -> None:
-    """A mark is explained once it has appeared on the diagram."""
-    visitor = Visitor(page).open()
-    visitor.begin_quietly()
-    marks = page.get_by_role("list", name="Marks on the diagram").get_by_role("listitem")
-    expect(marks).to_have_count(0)
-    visitor.write("x", "1")
-    visitor.go_at(QUICKLY)
-    visitor.play()
-    expect(marks.filter(has_text="committed")).to_be_visible()
-    expect(marks.filter(has_text="empty entry")).to_have_count(0)
+def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:
+    """A tip stands by a mark that's there. Afterwards, hovering and the keyboard explain it again."""
+    page = visitor.page
+    tip = page.locator(".legend")
+    expect(page.locator(".click-hint")).to_be_visible()
+    expect(tip).to_be_hidden()
+    # The tip leaves by itself, so note what it said and what was drawn at that moment.
+    page.evaluate("""() => {
+      const tip = document.querySelector('.legend');
+      new MutationObserver(() => {
+        if (!tip.hidden) window.said ??= [tip.textContent, document.querySelectorAll('.cell.flushed').length];
+      }).observe(tip, { attributes: true });
+    }""")
+    visitor.say("set latency 200ms")
+    until(page, lambda: page.evaluate("window.said"))
+    assert page.evaluate("window.said") == ["Solid outline: on disk.", 3]
+    assert ".cell.flushed" in page.evaluate("localStorage['marks-explained']")
+    visitor.hold()
+    visitor.cell("B", "x=1").hover()
+    expect(page.locator("#provenance")).to_contain_text("Tick: committed.")
+    expect(page.locator("#provenance")).not_to_contain_text("empty entry")
+    expect(tip).to_be_hidden()
+    visitor.node("B").hover()
+    expect(tip).to_have_text("Ring: the election timer. Each heartbeat refills it.")
+
+
+MEANT = """(id) => {
+  const [from, to] = id.split('-').map((node) => document.querySelector(`.grip[data-id="${node}"]`));
+  const centre = ({ left, width }) => left + width / 2;
+  const { top, height } = document.querySelector(`.link[data-id="A-C"] .box`).getBoundingClientRect();
+  const [left, right] = [from, to].map((grip) => centre(grip.getBoundingClientRect()));
+  return [0.2, 0.5, 0.8].flatMap((part) => [-11, 11].map((off) => ({
+    x: left + part * (right - left), y: top + height / 2 + off,
+  })));
+}"""
+"""JavaScript that returns points on both edges of the lane between two nodes."""
+
+
+def test_each_stretch_of_a_lane_means_one_link(visitor: Visitor) -> None:
+    """A wire is 24 px wide all along. It names its link, and the first click ends the hint."""
+    page = visitor.page
+    expect(page.locator(".click-hint")).to_be_visible()
+    visitor.hold()
+    page.locator(".messages").evaluate("(layer) => layer.remove()")  # A heartbeat may be in the way.
+    for stretch, link in (("A-B", "A – B"), ("B-C", "A – C")):
+        for point in page.evaluate(MEANT, stretch):
+            page.mouse.move(**point)
+            expect(page.locator(".wire .ends:visible")).to_have_text(link)
+    page.mouse.click(**point)
+    page.get_by_role("menu", name="Link between A and C").get_by_role("menuitem", name="Cut").first.click()
+    expect(page.locator(".slashes:visible")).to_have_count(1)
+    expect(page.locator('.link[data-id="A-C"] .slashes')).to_be_visible()
+    expect(page.locator(".click-hint")).to_have_count(0)
+
+
+def test_a_person_chooses_the_sides(visitor: Visitor) -> None:
+    """The picture previews a split, in which its nodes change sides. Nothing is cut until it's confirmed."""
+    page = visitor.page
+    visitor.hold()
+    sides = page.locator(".region:visible")
+    visitor.do("split")
+    expect(sides).to_have_text(["no majority", "majority"])
+    page.keyboard.press("Escape")
+    expect(sides).to_have_count(0)
+    expect(visitor.verb("split")).to_be_focused()
+    visitor.do("split")
+    visitor.button("A").click()
+    expect(visitor.button("Split")).to_have_attribute("aria-description", "Put someone on each side.")
+    for node in "BC":
+        visitor.node(node).click()
+    page.get_by_label("can reach").select_option(label="only B, C")
+    expect(sides.filter(has_text="you")).to_have_text("majority · you")
+    visitor.press("Split")
+    expect(visitor.verb("heal")).to_be_visible()
+    assert visitor.state()["groups"] == [["B", "C", "1"], ["A"]]
 
 
 def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Visitor) -> None:

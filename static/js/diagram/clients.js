@@ -41,14 +41,15 @@ export class Clients {
 
 // --- links ---------------------------------------------------------------------------------------
 
-/** Return the link that a client uses, and those that are cut. Of a partition's many, the one to its leader is enough. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink[]} */
+/** Return the link that a client uses, and those that are cut. For a partition, it's enough that the client stands on its side, or else one link. @param {ClusterState} state @param {Layout} layout @param {string} client @returns {ClientLink[]} */
 function linksOf(state, layout, client) {
   const used = linkOf(state, layout, client);
   const cut = Object.keys(layout.nodes).filter(
     (node) =>
       node !== used?.node &&
       troubleBetween(state, client, node).isCut &&
-      (!isWalled(state, client, node) || (used === null && node === state.clients[client].knows[0])),
+      (!isWalled(state, client, node) ||
+        (used === null && !layout.sidesY && node === state.clients[client].knows[0])),
   );
   return [
     ...cut.map((node) => ({ client, node, look: "idle", isCut: true, tag: "" })),
@@ -121,7 +122,12 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout) {
     d: "M-5,-9h10l-5,9z",
     transform: `translate(${end.x.toFixed(1)},${end.y.toFixed(1)}) rotate(${turn.toFixed(0)})`,
   });
-  const middle = `translate(${path[path.length - 2].x},${((before.y + end.y) / 2).toFixed(1)})`;
+  // Clients' links run side by side near a node, so the mark stands on the way across, if there is one.
+  const [from, to] =
+    path.length > 3 && Math.abs(path[2].x - path[1].x) > 2 * TAG_ASIDE
+      ? path.slice(1)
+      : path.slice(path.length > 3 ? 2 : 0);
+  const middle = `translate(${(from.x + to.x) / 2},${((from.y + to.y) / 2).toFixed(1)})`;
   for (const part of [figure.gap, figure.slashes]) {
     show(part, isCut);
     set(part, { transform: middle });

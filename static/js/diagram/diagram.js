@@ -4,24 +4,27 @@
  * upper one holds everything that moves with time (messages, election rings), so that a frame repaints only
  * that. The diagram knows nothing about the socket, the panels or the rules of replication.
  */
-import { lastIndex, majority, replicaOf, skinOf } from "../core/store.js";
+import { lastIndex, replicaOf, skinOf } from "../core/store.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
-import { layOut, SIDE_NAME_HEIGHT } from "./layout.js";
+import { layOut } from "./layout.js";
 import { Logs } from "./logs.js";
 import { Messages } from "./messages.js";
 import { isLimited, Nodes } from "./nodes.js";
-import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
-import { clientName, clientsShown, sideLabel, wording } from "./wording.js";
+import { Regions } from "./regions.js";
+import { Keyed, set, shape } from "./svg.js";
+import { clientsShown } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./layout.js").LogStyle} LogStyle */
 /** @typedef {{ of(state: ClusterState): ClusterState, choose(target: Target): unknown }} Preview */
 /** @typedef {{ root: SVGElement, ring: SVGElement, node: string, replica: Replica | null, left: string }} RingFigure */
-/** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} RegionFigure */
 
 /** Matches if the visitor has turned animations off. */
 export const stillness = matchMedia("(prefers-reduced-motion: reduce)");
+
+/** With more messages in flight, the logs are drawn a frame after them: together they'd make one long frame. */
+const CROWDED_FROM = 40;
 
 /** Stands in for the logs where they aren't drawn. */
 const NO_LOGS = { draw() {}, boxOf: () => null };
@@ -37,6 +40,7 @@ export class Diagram {
   #cast = "";
   #isStale = true;
   #isExcerpt = false;
+  #areLogsDue = false;
   /** @type {Preview | null} */
   #preview = null;
   /** The caption shown. @type {MomentState | null} */
@@ -79,8 +83,7 @@ export class Diagram {
     const layer = (/** @type {SVGElement} */ svg, /** @type {string} */ name) =>
       shape("g", { class: name }, svg);
     this.glow = layer(this.below, "glow");
-    /** @type {Keyed<RegionFigure>} */
-    this.regions = new Keyed(makeRegion(layer(this.below, "regions")));
+    this.regions = new Regions(layer(this.below, "regions"));
     const links = (this.linkLayer = layer(this.below, "links"));
     this.flowLayer = layer(this.below, "flows");
     const boxes = layer(this.below, "clients");
@@ -240,6 +243,7 @@ export class Diagram {
     const isOther = state !== this.#state || this.#isStale || isStill !== this.#isStill;
     this.#isStill = isStill;
     if (this.#hasRoom && (isOther || selected !== this.#selected)) this.#drawState(state, selected);
+    else if (this.#areLogsDue && this.#layout) this.#drawLogs(state, this.#layout);
     if (isOther || hop !== this.hop) this.#tell(state, hop);
     this.messages.move(timeUs);
     if (!this.#isStill) this.#flows?.move(timeUs);
@@ -259,23 +263,18 @@ export class Diagram {
   /** @param {ClusterState} state @param {string | null} selected */
   #drawState(state, selected) {
     const network = this.#preview?.of(state) ?? state;
+    const before = this.#layout;
     const layout = this.#layoutFor(network);
     this.#state = state;
     this.#selected = selected;
     this.#isStale = false;
-    this.regions.update(
-      regionsOf(network, layout),
-      (region) => region.key,
-      (figure, region) => drawRegion(figure, region),
-    );
+    this.regions.draw(network, layout);
     this.clients.draw(network, layout);
     this.byRoads.draw(network, layout);
     this.lanes.draw(network, layout);
     this.nodes.draw(state, layout, selected);
-    this.logs.draw(state, layout, this.#emphasised);
     this.host.classList.toggle("skinned", skinOf(state) !== undefined);
     this.#extras?.actors.draw(network, layout);
-    this.#extras?.positions.draw(state, layout, this.logs);
     this.rings.update(
       Object.keys(state.nodes).filter((node) => hasRing(state, node)),
       (node) => node,
@@ -291,6 +290,17 @@ export class Diagram {
     );
     this.#drawFlows(state, layout);
     this.messages.draw(state, layout, this.#isStill, this.lanes.hubsShown(layout));
+    const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
+    if (!isCrowded || this.#areLogsDue) return this.#drawLogs(state, layout);
+    this.#areLogsDue = true;
+    this.listener.redraw();
+  }
+
+  /** Finish the picture with the logs and what points at them. @param {ClusterState} state @param {Layout} layout */
+  #drawLogs(state, layout) {
+    this.#areLogsDue = false;
+    this.logs.draw(state, layout, this.#emphasised);
+    this.#extras?.positions.draw(state, layout, this.logs);
     this.#pointer?.draw(state, layout, this.logs, this.#emphasised);
     this.host.dispatchEvent(new Event("drawn"));
   }
@@ -424,66 +434,4 @@ function hasRing(state, node) {
   const { election_at_us, role } = replicaOf(state, node);
   if (role === "candidate" && Object.values(state.messages).some(isAsking)) return false;
   return state.nodes[node].state === "up" && election_at_us !== null;
-}
-
-// --- regions of a partition ----------------------------------------------------------------------
-
-/** @typedef {{ key: string, x: number, y: number, width: number, height: number, group: number, name: string }} Region */
-
-/** @param {Element} layer @returns {() => RegionFigure} */
-const makeRegion = (layer) => () => {
-  const root = shape("g", {}, layer);
-  return { root, area: shape("rect", { rx: 16 }, root), name: shape("text", {}, root) };
-};
-
-/** @param {RegionFigure} figure @param {Region} region */
-function drawRegion(figure, region) {
-  set(figure.root, { class: `region group-${(region.group % 3) + 1}` });
-  set(figure.area, { x: region.x, y: region.y, width: region.width, height: region.height });
-  write(figure.name, fit(region.name, region.width - 16, `600 11px ${SANS}`));
-  set(figure.name, { x: region.x + 12, y: region.y + region.height - SIDE_NAME_HEIGHT / 2 + 3 });
-}
-
-/** Return one box for each run of neighbouring nodes that can reach each other. @param {ClusterState} state @param {Layout} layout @returns {Region[]} */
-function regionsOf(state, layout) {
-  const { groups } = state;
-  if (groups === null) return [];
-  const { needed } = majority(state);
-  const groupOf = (/** @type {string} */ node) => groups.findIndex((group) => group.includes(node));
-  const sides = [...new Set(Object.keys(state.nodes).map(groupOf))]; // Numbered from the left.
-  const top = layout.sidesY ?? layout.y - layout.radius - 14;
-  /** @type {Region[]} */
-  const regions = [];
-  for (const node of Object.keys(state.nodes)) {
-    const { x } = layout.nodes[node];
-    const group = groupOf(node);
-    const newest = regions[regions.length - 1];
-    if (newest && newest.group === group) newest.width = x + layout.column / 2 - 4 - newest.x;
-    else {
-      const voters = (groups[group] ?? []).filter((member) => state.nodes[member]?.replicas[0]?.voter);
-      const isAlive = voters.filter((member) => state.nodes[member].state === "up").length >= needed;
-      const clients = (groups[group] ?? []).filter((member) => member in state.clients);
-      const words = [
-        `side ${sides.indexOf(group) + 1}`,
-        ...(state.settings.protocol === "votes"
-          ? [voters.length < needed ? "no majority" : isAlive ? "majority" : "majority, too few up"]
-          : []),
-        ...state.others.filter((actor) => groups[group]?.includes(actor)),
-        ...clients.map((client) => clientName(state, client)),
-      ];
-      // A story names a side after its client, or else by what it can do.
-      const plain =
-        clients.length === 1 ? [sideLabel(state, clients[0])] : words.slice(words.length > 1 ? 1 : 0);
-      regions.push({
-        key: node,
-        group,
-        name: (wording.isPlain ? plain : words).join(" · "),
-        x: x - layout.column / 2 + 4,
-        y: top,
-        width: layout.column - 8,
-        height: layout.bottom - top,
-      });
-    }
-  }
-  return regions;
 }

@@ -338,8 +338,11 @@ function drawDrop(wire, drop, layout, state) {
   set(figure.tag, { x, y: tagY(layout, lane) + 4 });
 }
 
-/** Labels stand beyond the messages that ride on the lane's outer side. @param {Layout} layout @param {number} lane */
-const tagY = (layout, lane) => laneY(layout, lane) + sideOf(lane) * (measuresOf(layout, lane).ride + 20);
+/** Labels stand beyond the messages that ride on the lane's outer side, as far as the clients allow. @param {Layout} layout @param {number} lane */
+function tagY(layout, lane) {
+  const { ride, hub } = measuresOf(layout, lane);
+  return laneY(layout, lane) + sideOf(lane) * (ride + (hub > 0 ? 20 : 11));
+}
 
 /** @param {Element} layer @returns {HubFigure} */
 function makeHub(layer) {

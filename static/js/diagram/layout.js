@@ -81,7 +81,7 @@ const HUB_GAP = 4;
 /** Role and term fit inside circles from this radius, and below them in columns from this width. */
 const LABELS_INSIDE_FROM = 39;
 const LABELS_BELOW_FROM = 64;
-const LABELS_HEIGHT = 32;
+const LABELS_HEIGHT = 36;
 const LABELS_GAP = 16;
 export const TRAY_HEIGHT = 38;
 const SHARES_HEIGHT = 34;

@@ -118,6 +118,7 @@ export class Messages {
           1,
         );
       },
+      (token, { kind }) => token.message?.kind === kind, // Another kind would restyle all of its parts.
     );
     if (isStill) this.#place();
     if (focused && !this.tokens.used.get(String(focused.id))?.path)

@@ -2,8 +2,8 @@
 /** Helpers for drawing with SVG: creating, updating and reusing elements, and fitting text. */
 import { setText } from "../core/dom.js";
 
-export { MONO, SANS } from "../core/fonts.js";
-export { setText as write };
+import { MONO, SANS } from "../core/fonts.js";
+export { MONO, SANS, setText as write };
 
 /** @typedef {{ width: number, height: number }} Extent */
 
@@ -51,11 +51,14 @@ export function makeGrip(name, root, kind) {
   );
 }
 
-/** Set only the attributes that differ: an unchanged picture costs no repaint. @param {Element} element @param {Record<string, string | number>} attributes */
+/** The attributes that `set` has given an element. Reading them back from the page is much slower. */
+const GIVEN = Symbol("given");
+
+/** Set only the attributes that differ: an unchanged picture costs no repaint. @param {Element & { [GIVEN]?: Record<string, string | number> }} element @param {Record<string, string | number>} attributes */
 export function set(element, attributes) {
+  const given = (element[GIVEN] ??= {});
   for (const key in attributes) {
-    const value = String(attributes[key]);
-    if (element.getAttribute(key) !== value) element.setAttribute(key, value);
+    if (given[key] !== attributes[key]) element.setAttribute(key, String((given[key] = attributes[key])));
   }
 }
 
@@ -70,8 +73,11 @@ let pen = null;
 /** @type {Map<string, number>} */
 const widths = new Map();
 
-/** Return a text's width in pixels without touching the page's layout. @param {string} text @param {string} font as in CSS */
+/** Return a text's width in pixels without touching the page's layout. @param {string} text @param {string} font as in CSS @returns {number} */
 export function textWidth(text, font) {
+  // Under load, every label is new. In a monospaced face, one measured letter is enough for them all.
+  if (text.length > 1 && font.endsWith(MONO) && /^[ -~…]*$/.test(text))
+    return text.length * textWidth("0", font);
   const key = font + text;
   let width = widths.get(key);
   if (width === undefined) {
@@ -143,10 +149,10 @@ export class Keyed {
    * @param {Iterable<I>} items
    * @param {(item: I) => string} keyOf
    * @param {(figure: F & { root: SVGElement }, item: I, isNew: boolean) => void} draw
+   * @param {(figure: F, item: I) => boolean} [isAlike] picks a spare figure that needs few changes
    */
-  update(items, keyOf, draw) {
+  update(items, keyOf, draw, isAlike) {
     const wanted = new Map([...items].map((item) => [keyOf(item), item]));
-    const hidden = this.spare.length;
     for (const [key, figure] of this.used) {
       if (wanted.has(key)) continue;
       this.used.delete(key);
@@ -157,12 +163,13 @@ export class Keyed {
       const isNew = figure === undefined;
       if (figure === undefined) {
         // Figures that are still shown are reused first: that's cheaper than hiding one and showing another.
-        figure = this.spare.pop() ?? this.make();
+        const alike = isAlike ? this.spare.findLastIndex((spare) => isAlike(spare, item)) : -1;
+        figure = this.spare.splice(alike, 1)[0] ?? this.make();
         this.used.set(key, figure);
         show(figure.root, true);
       }
       draw(figure, item, isNew);
     }
-    for (const { root } of this.spare.slice(hidden)) show(root, false);
+    for (const { root } of this.spare) show(root, false);
   }
 }
