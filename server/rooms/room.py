@@ -202,7 +202,7 @@ class Room:
     follows: bool = True
     """True if time slows down at key moments."""
     explained: Explained | None = None
-    """What slow motion needn't explain again; None if it explains everything every time."""
+    """The events that slow motion has explained; None if it explains everything every time."""
     is_stored: bool = True
     """True if all of the room's commands are in the store."""
     can_be_stored: bool = True

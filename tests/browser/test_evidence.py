@@ -77,7 +77,7 @@ def test_why_is_offered_where_a_loss_is_met(visitor: Visitor) -> None:
         expect(opener).to_be_focused()
     narration = page.locator("#narration")
     why = visitor.button("Why did this happen?")
-    while "acknowledged write is lost" not in (narration.text_content() or ""):
+    while "got an OK, but" not in (narration.text_content() or ""):
         shown = page.locator("#time").text_content() or ""
         page.locator("#step-back").click()
         expect(page.locator("#time")).not_to_have_text(shown)

@@ -28,7 +28,7 @@ def test_the_arrow_keys_lead_through_a_write(visitor: Visitor, axe: str) -> None
     opener.click()
     dialog = track(visitor)
     says, hub = dialog.get_by_role("status").last, dialog.locator(".hubs text").first
-    expect(says).to_contain_text("You ask A to write x=7.")
+    expect(says).to_contain_text("Client 1 asks A to write x=7.")
     page.keyboard.press("ArrowLeft")
     expect(dialog.get_by_role("radio", name="Client asks", exact=True)).to_be_checked()
     page.keyboard.press("ArrowRight")
