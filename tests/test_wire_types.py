@@ -14,7 +14,7 @@ from server.playground import cures
 from server.rooms import desk
 from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
-from server.run import document, frames, stops, track
+from server.run import document, frames, stops, track, verdict
 from server.run.document import ClusterState
 from server.run.start import Start
 from tests.serving import ROOT
@@ -42,7 +42,7 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 KINDS = {
     CALLED.get(name, name): kind
-    for module in (document, frames, stops, track, shown, film, desk, cures)
+    for module in (document, frames, stops, track, verdict, shown, film, desk, cures)
     for name, kind in vars(module).items()
     if is_typeddict(kind) and kind.__module__ == module.__name__
 } | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest}

@@ -736,6 +736,33 @@ interface WriteTrack {
   policies: PolicyTrack[];
 }
 
+/** What one run of a comparison has cost and lost so far. */
+interface Figures {
+  /** Its name in a sentence, such as `Quorum` or `Kafka`. */
+  title: string;
+  acknowledged: number;
+  lost: number;
+  stale_reads: number;
+  answered: number;
+  ended: number;
+  /** Writes that were refused or timed out. */
+  unanswered_writes: number;
+  unanswered_reads: number;
+  write_median_us: number | null;
+  write_p95_us: number | null;
+  /** The length of all periods without a running leader that are over. */
+  leaderless_us: number;
+  leaderless_since_us: number | null;
+  messages: number;
+}
+
+/** The most important result of a comparison, and the rest. */
+interface ComparisonVerdict {
+  headline: string;
+  detail: string;
+  is_bad: boolean;
+}
+
 /** One command of what is being played. */
 interface Line {
   text: string;
@@ -1025,7 +1052,7 @@ interface Answer {
   chain?: Reason[];
 }
 
-/** What replaying a result under other settings has shown. */
+/** The outcome of replaying a result under other settings. */
 interface Cure {
   /** The setting that prevents it, or `None` if none was found. */
   label: string | null;

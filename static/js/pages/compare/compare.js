@@ -15,10 +15,11 @@ import { field } from "../../panels/fields.js";
 import { Inspect } from "../../panels/inspect.js";
 import { Timeline } from "../../panels/timeline.js";
 import { showTransport, Transport } from "../../panels/transport.js";
+import { Undo } from "../../panels/undo.js";
 import { isWide, showFigures } from "./figures.js";
 import { buttonOf, isDead, Verbs } from "./verbs.js";
 
-/** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, import("./figures.js").Figures>, verdict: { headline: string, detail: string, is_bad: boolean }, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
+/** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, verdict: ComparisonVerdict, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
 /** @typedef {{ root: HTMLElement, diagram: Diagram, choice: HTMLSelectElement, told: HTMLElement }} Lane */
 
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
@@ -52,7 +53,7 @@ const connection = connect({
 });
 const playback = new Playback(store, clock, connection, report);
 
-/** The part of `Page` that the playback bar needs. */
+/** The part of `Page` that the playback bar and *Undo* need. */
 const page = /** @type {Page} */ (
   /** @type {unknown} */ ({
     store,
@@ -70,10 +71,14 @@ const page = /** @type {Page} */ (
     recall: () => playback.recall(),
     play: () => playback.play(),
     pause: () => playback.pause(),
+    select() {},
+    undo: () => void undo.undo(),
+    startOver: () => begin({ scenario: CALM }),
   })
 );
 const transport = new Transport(page);
 new Inspect(page, { hasViews: false });
+const undo = new Undo(page);
 const verbs = new Verbs(page, send);
 
 /** @returns {Comparison | null} */
@@ -202,6 +207,7 @@ function change() {
   showVerdict(comparison);
   showFigures(comparison.figures, store.shownUs);
   verbs.draw(comparison.lanes);
+  undo.change();
   showTransport(store, playback.isPlaying);
   setText(byId("seed"), `seed ${store.start.seed}`);
   showBanner("");
@@ -255,7 +261,6 @@ setInterval(() => {
 const PRESSES = {
   "open-palette": typeCommand,
   "power-failure": () => begin({ scenario: STORY }),
-  "start-over": () => begin({ scenario: CALM }),
   "new-seed": () => begin({ seed: store.start.seed + 1 }),
   "lane-count": () =>
     begin({ lanes: laneSettings().length === 3 ? laneSettings().slice(0, 2) : [...laneSettings(), THIRD] }),
@@ -273,10 +278,11 @@ const KEYS = {
   k: () => buttonOf("kill").click(),
 };
 /** With Ctrl or Command. @type {Record<string, () => unknown>} */
-const SHORTCUTS = { k: typeCommand };
+const SHORTCUTS = { k: typeCommand, z: page.undo };
 document.addEventListener("keydown", (event) => {
   const isTaken =
     event.target instanceof Element && event.target.closest("input, select, button, [tabindex]");
+  if (event.target instanceof HTMLInputElement && event.key === "z") return; // A field has its own undo.
   const press = isShortcut(event) ? SHORTCUTS[event.key] : isTaken ? undefined : KEYS[event.key];
   if (press === undefined) return;
   event.preventDefault();

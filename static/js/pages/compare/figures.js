@@ -3,8 +3,6 @@
 import { byId, make } from "../../core/dom.js";
 import { seconds } from "../../core/store.js";
 
-/** @typedef {{ title: string, acknowledged: number, lost: number, stale_reads: number, answered: number, ended: number, write_median_us: number | null, write_p95_us: number | null, leaderless_us: number, leaderless_since_us: number | null, messages: number }} Figures */
-
 const duration = (/** @type {number | null} */ us) =>
   us === null ? "–" : us < 1e6 ? `${Number((us / 1000).toPrecision(3))} ms` : seconds(us);
 
