@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.conftest import MakeContext
 from tests.browser.course import as_shown, shipped
 from tests.browser.test_looks import sideways
-from tests.browser.visitor import WHOLE, hurry, until
+from tests.browser.visitor import QUICKLY, WHOLE, hurry, until
 
 LONG_MS = 120_000
 LESSON = shipped("lost-after-ok")
@@ -208,6 +208,20 @@ def test_settings_to_try_keep_their_results(page: Page) -> None:
         expect(page.locator(".try-says")).to_have_text(f"{verdict}. {as_shown(option.why)}")
     expect(page.locator(f"[data-item={wrong.id}] .measured")).to_have_text(re.compile(r"^3\b"))
     expect(following).to_be_visible()
+
+
+def test_a_guess_can_be_skipped_to_its_result(page: Page) -> None:
+    """The result is measured as usual, and the next guess plays at the step's own speed."""
+    page.goto("/lessons/lost-after-ok?step=fix")
+    skip, speed = page.get_by_role("button", name="Skip to the result"), page.locator("#speed")
+    page.locator(".step[data-step=fix] [data-item=alone] button").click()
+    expect(skip).to_be_visible()
+    usual = speed.input_value()
+    skip.click()
+    expect(page.locator("[data-item=alone] .measured")).to_have_text(re.compile(r"^3\b"))
+    expect(skip).to_be_hidden()
+    expect(speed).to_have_value(usual)
+    assert usual != QUICKLY
 
 
 def test_no_loss_is_not_marked_as_a_loss(page: Page) -> None:

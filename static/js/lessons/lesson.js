@@ -12,6 +12,7 @@ import { followFilms, setPlain } from "./plain-mode.js";
 import { markAll, offerPointing, words } from "./marks.js";
 import { NEWER_VERSION, fromNewerVersion, learn, keyOf, stepRecord, update } from "./progress.js";
 import { Question, told, tongue, verdictOf } from "./questions.js";
+import { offerSkip } from "./skip.js";
 
 /** The script of each kind of block that has one. @type {Record<string, () => Promise<{ start(root: HTMLElement, lesson: string, page: Page): void }>>} */
 const BLOCK_SCRIPTS = { rubric: () => import("./rubric.js"), track: () => import("./track.js") };
@@ -73,6 +74,7 @@ export class Panel {
     offerPointing(page, this.root);
     setPlain(this.#isPlain);
     if (this.#isPlain) followFilms(page);
+    if (this.#isPlain && !this.isOnWall) offerSkip(page);
     this.#listen();
     void this.#addWays();
   }
