@@ -120,11 +120,10 @@ export class Operations {
   }
 }
 
-/** Return the number after the highest one that's been written to a key. @param {ClusterState} state @param {string} key */
-function nextValue({ operations, nodes }, key) {
+/** Return the number after the highest one that a person has written to a key. @param {ClusterState} state @param {string} key */
+function nextValue({ operations }, key) {
   const asked = Object.values(operations).filter((each) => each.key === key && !each.background);
-  const stored = Object.values(nodes).flatMap(({ replicas }) => replicas.map((each) => each?.store[key]));
-  const numbers = [...asked, ...stored].map((each) => each?.value ?? "").filter((text) => NUMBER.test(text));
+  const numbers = asked.map(({ value }) => value ?? "").filter((text) => NUMBER.test(text));
   return Math.max(0, ...numbers.map(Number)) + 1;
 }
 
