@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from server.playground.recipes import RECIPES, VARIANTS
-from server.rooms.requests import BranchRequest
+from server.rooms.catalogue import ours
+from server.rooms.registry import Rooms
 from server.run.document import ClusterState
 from server.run.scenario import finish
 from server.systems import SYSTEMS
@@ -66,14 +67,27 @@ def test_play_lets_time_go_on_and_the_card_admits_that_the_chance_has_passed() -
     assert player.run.now_us > held_us
 
 
-def test_going_back_returns_to_the_earlier_step() -> None:
+def test_undo_returns_to_the_earlier_step_and_waits_there() -> None:
     player = Player("try-lose-a-write-textbook")
     player.press("write")
+    player.wait_until(lambda: player.state["recipe"]["press"] == "kill")
     player.press("kill")
-    killed_us = player.run.now_us
     player.wait_until(lambda: player.state["recipe"] is None)
-    finish(player.rooms.branch("tab", BranchRequest(killed_us - 1)))
-    player.play()
+    for verb in ("kill", "write"):
+        finish(player.rooms.undo("tab"))
+        player.wait(20)
+        assert player.state["recipe"]["press"] == verb
+        assert player.state.get("result") is None
+
+
+def test_a_recipe_goes_on_after_the_server_has_restarted() -> None:
+    player = Player("try-lose-a-write-textbook")
+    player.press("write")
+    player.wait_until(lambda: player.state["recipe"]["press"] == "kill")
+    player.rooms.save()
+    player.rooms = Rooms(ours(), player.rooms.store, lambda: player.wall)
+    player.rooms.open("visitor", "tab")
     player.wait(20)
-    assert player.state["recipe"]["press"] == "kill"
-    assert player.state.get("result") is None
+    player.press("kill")
+    player.wait_until(lambda: player.state["recipe"] is None)
+    assert player.state["result"]["kind"] == "lost"

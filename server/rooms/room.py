@@ -421,6 +421,8 @@ class Room:
         self.commands_count = len(self.commands())
         self.target_us, self.told_at_us = float(self.run.now_us), self.run.now_us
         self.playing = replay.playing
+        if isinstance(self.run, RecipeRun) and self.run.awaits_delivery:
+            self.hold()  # The store only knows that it was paused.
         self.replay = None
         self._note_progress()
 

@@ -1,7 +1,7 @@
 // @ts-check
 /** The card beside the diagram: what to try, the step that's next, and then what happened. */
 import { byId, setText } from "../core/dom.js";
-import { CALM, worded } from "../core/store.js";
+import { worded } from "../core/store.js";
 
 const CLOSED = "card-closed";
 
@@ -28,7 +28,7 @@ export class Card {
       byId(id).addEventListener("click", action);
     for (const item of this.#items) item.addEventListener("click", () => this.#start(item.dataset.recipe));
     press("repeat-recipe", () => this.#start(page.store.whole?.recipe?.id));
-    for (const id of ["end-recipe", "end-script"]) press(id, () => this.#leave());
+    for (const id of ["end-recipe", "end-script"]) press(id, () => page.startOver());
     press("dismiss-result", () => {
       this.#dismissed = keyOf(page.store.whole?.result);
       this.change();
@@ -55,11 +55,6 @@ export class Card {
     const systems = systemsOf(this.#items.find(({ dataset }) => dataset.recipe === recipe));
     const system = systems.includes(this.#system) ? this.#system : systems[0];
     await page.restart({ scenario: `try-${recipe}-${system}` });
-  }
-
-  #leave() {
-    const system = this.#system;
-    void this.page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } });
   }
 
   /** @param {HTMLElement[]} items @param {HTMLElement} button */
