@@ -1,4 +1,4 @@
-"""What a newcomer comes to do in the playground: each task takes at most three clicks, and no scrolling."""
+"""A newcomer's tasks in the playground: each takes at most three clicks, and no scrolling."""
 
 from __future__ import annotations
 

@@ -16,6 +16,8 @@ const typed = (id) => field(id).value.trim();
 export class Operations {
   /** True once the person has typed a value. Until then, it's the next unused number. */
   #hasOwnValue = false;
+  /** The highest number written to each key. Heavy traffic pushes old operations out of the state. @type {Map<string, number>} */
+  #highest = new Map();
   #run = -1;
 
   /** @param {Page} page */
@@ -59,6 +61,7 @@ export class Operations {
 
   #reset() {
     this.#hasOwnValue = false;
+    this.#highest.clear();
     field("key").value = field("key").defaultValue;
     field("expected").value = list("reads").value = list("write-to").value = "";
     list("clients").selectedIndex = 0;
@@ -95,7 +98,10 @@ export class Operations {
       return this.#reset();
     }
     fillRoutes(state);
-    if (!this.#hasOwnValue) field("value").value = String(nextValue(state, typed("key")));
+    for (const { key, value, background } of Object.values(state.operations))
+      if (!background && NUMBER.test(value ?? ""))
+        this.#highest.set(key, Math.max(Number(value), this.#highest.get(key) ?? 0));
+    if (!this.#hasOwnValue) field("value").value = String((this.#highest.get(typed("key")) ?? 0) + 1);
     const [key, value, expected] = ["key", "value", "expected"].map((id) => typed(id) && spelled(typed(id)));
     const [clients, to, from] = [list("clients"), list("write-to").value, list("reads").value];
     const by = clients.selectedIndex > 0 ? ` as client ${clients.value}` : "";
@@ -118,13 +124,6 @@ export class Operations {
     }
     byId("cas-form").hidden = !page.offers("cas x 1 2");
   }
-}
-
-/** Return the number after the highest one that a person has written to a key. @param {ClusterState} state @param {string} key */
-function nextValue({ operations }, key) {
-  const asked = Object.values(operations).filter((each) => each.key === key && !each.background);
-  const numbers = asked.map(({ value }) => value ?? "").filter((text) => NUMBER.test(text));
-  return Math.max(0, ...numbers.map(Number)) + 1;
 }
 
 /** Offer the run's clients and nodes. A choice that's gone gives way to the first one. @param {ClusterState} state */
