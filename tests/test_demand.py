@@ -46,6 +46,7 @@ def test_shards_relieve_an_overload_until_one_key_is_hot(system: str) -> None:
         seen.append(measured(run))
     assert [each["cause"] for each in seen] == ["capacity", "capacity", None, "hot-key", None]
     assert [each["served"] for each in seen] == pytest.approx([50, 100, 120, 58, 120], rel=0.08)
+    assert seen[1]["says"].endswith(": A and D are at capacity.")
     assert seen[0]["remedy"] == seen[0]["offers"][0]
     assert "at most 9" in seen[2]["offers"][0]["refusal"]
     assert "most of them are for the key x" in seen[3]["says"]

@@ -98,7 +98,7 @@ def _at_capacity(measures: Measures) -> Shortfall | None:
     if not full:
         return None
     leaders = state["leaders"][: settings["shards"]]
-    who = f"the leader, {full[0]}," if leaders == full else listed(full)
+    who = f"the leader, {full[0]}," if len(leaders) == 1 and leaders == full else listed(full)
     because = f"{who} {conjugated(len(full), 'are')} at capacity."
     slow = [name for name in full if "capacity" in nodes[name]["settings"]]
     if slow and not 0 < settings["capacity"] <= nodes[slow[0]]["settings"]["capacity"]:

@@ -10,6 +10,8 @@ from playwright.sync_api import Page, expect
 from tests.browser.test_looks import VIOLATIONS
 from tests.browser.visitor import Visitor, until
 
+SLOW_MS = 60_000
+"""Long enough for several seconds of heavy traffic on a busy machine."""
 OVERLOADED = (
     "/play?v=1&set=capacity:20/s,queue:10,outstanding:none,apply:0ms,reads:B,client-latency:1ms"
     "&do=0:load+writes+5/s;0:load+reads+10/s+from+A;0:load+reads+40/s+by+2&end=4100&look=4100"
@@ -79,3 +81,21 @@ def test_one_client_gets_its_own_route(quiet: Visitor) -> None:
     state = quiet.state()
     assert state["clients"]["2"]["load_commands"]["read"] == "load reads 2/s from nearest by 2"
     assert state["settings"]["discovery"] == "proxy"
+
+
+def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: Page) -> None:
+    """Each press waits for the measurement before it, so the card ends up with a row for each."""
+    visitor = Visitor(page).open()
+    page.locator("#overload").click()
+    expect(page.locator(".lid:visible")).to_contain_text("Queue is full", timeout=SLOW_MS)
+    card = page.locator(".load-card")
+    for label in ("Add a shard and 3 nodes", "Add a shard and 3 nodes", "Make one key hot"):
+        card.get_by_role("button", name=label).click(timeout=SLOW_MS)
+        expect(card.locator("li[aria-current]")).to_contain_text("measuring")
+    expect(page.get_by_text("One key lives in one shard").first).to_be_visible(timeout=SLOW_MS)
+    visitor.hold()
+    served = [int(each.split()[0]) for each in card.locator("li b").all_inner_texts()]
+    assert served == pytest.approx([50, 100, 120, 60], rel=0.1)
+    expect(page.locator(".overview .client")).to_contain_text(["Client 1", "120 writes/s"])
+    visitor.press("Stop the load")
+    expect(page.locator("#overload")).to_be_visible()

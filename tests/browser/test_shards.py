@@ -40,7 +40,7 @@ def test_a_running_cluster_gets_a_second_shard_and_gives_it_up(quiet: Visitor) -
     quiet.play()
     expect(page.locator("#diagram .cell .told").first).to_be_visible()
     page.locator("#sharding summary").click()
-    quiet.press("Add a shard")
+    quiet.press("Add a shard on these nodes")
     expect(page.locator(".overview .headline")).to_contain_text("moved (")
     expect(page.locator(".overview .value").nth(1)).to_have_text("1 moved here")
     quiet.press("Remove a shard")

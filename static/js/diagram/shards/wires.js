@@ -7,16 +7,16 @@ import { Keyed, set, shape } from "../svg.js";
 const WIDTH_MIN = 2;
 const WIDTH_MAX = 12;
 
-/** Return a client's wires: to the leaders that it knows, and to any node that it sends traffic. @param {ClusterState} state @param {string} client */
+/** Return a client's wires: to the nodes that it sends traffic, or else to the leaders that it knows. @param {ClusterState} state @param {string} client */
 function wiresOf(state, client) {
   const { knows, last } = state.clients[client];
   /** @type {Map<string, Wire>} */
   const wires = new Map();
-  for (const node of last === null ? [] : knows.slice(0, state.shards.length))
-    if (node !== null) wires.set(node, { client, node, kind: "idle", rate: 0 });
   // Writes are sorted after reads, so a wire with both has the colour of writes.
   for (const { source, target: node, kind, rate } of state.traffic?.flows ?? [])
     if (source === client) wires.set(node, { client, node, kind, rate: rate + (wires.get(node)?.rate ?? 0) });
+  for (const node of last === null || wires.size > 0 ? [] : knows.slice(0, state.shards.length))
+    if (node !== null) wires.set(node, { client, node, kind: "idle", rate: 0 });
   return [...wires.values()].filter(({ node }) => node in state.nodes);
 }
 
