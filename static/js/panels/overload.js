@@ -36,6 +36,7 @@ export class LoadCard {
     this.page = page;
     this.list = make("ol");
     this.limit = make("p", { className: "hint" });
+    this.reason = make("p", { className: "hint" });
     this.buttons = [0, 1, 2].map(() => makeOfferButton((offer) => this.#take(offer)));
     const stop = makeButton("Stop the load", () => page.send("load stop"));
     this.root = make(
@@ -45,6 +46,7 @@ export class LoadCard {
       make("div", { className: "offers" }, ...this.buttons.map(({ root }) => root), stop),
       this.limit,
       this.list,
+      this.reason,
     );
   }
 
@@ -67,6 +69,8 @@ export class LoadCard {
       [this.#run, this.#isContinued, this.#present] = [run, false, { setup: "", name: "" }];
     }
     this.#drawRows(describe(whole), demand);
+    // The narrator gives the reason, unless it's following something that the person did.
+    setText(this.reason, demand.cause && whole.summary?.is_aside === false ? demand.says : "");
     this.#drawOffers(demand, Number(whole.settings.shards));
   }
 
