@@ -408,7 +408,7 @@ class RunFacts(TypedDict):
     modified: list[str]
     """The safety switches that are off."""
     names: NotRequired[dict[str, str]]
-    """What to call the clients that have a name: `Ann`, `the shop`, or `you` for the only one in use."""
+    """The names of the clients that have one: `Ann`, `the shop`, or `you` for the only one in use."""
     title: NotRequired[str]
     """Under a preset: the system's name, as people write it."""
     words: NotRequired[dict[str, str]]
@@ -444,7 +444,7 @@ class MomentState(TypedDict):
 
 
 class SummaryState(TypedDict):
-    """What a person or a script last did, and what has come of it."""
+    """The last thing that a person or a script did, and what has come of it."""
 
     sequence: int
     """The event that made it true."""

@@ -14,8 +14,6 @@ export const CALM = "calm-start";
 const STEPS_PER_KEYFRAME = 250;
 /** Steps to keep before the oldest are dropped. */
 const STEPS_MAX = 20_000;
-/** How many sentences to return for a moment of the past. */
-const TELLINGS_SHOWN = 300;
 /** The page's newest document. It decides how precise times are, and whose words are used. @type {ClusterState | null} */
 let pageState = null;
 
@@ -95,7 +93,7 @@ const MARKS = {
 };
 
 /**
- * The run as the server sent it, step by step. `state` and `tellings` belong to the moment shown: the latest
+ * The run as the server sent it, step by step. `state` belongs to the moment shown: the latest
  * one, unless `view` has selected an earlier one.
  */
 export class Store {
@@ -130,8 +128,6 @@ export class Store {
   #hurriedUntilUs;
   /** The sequence number of the latest event applied; -1 before the first. */
   sequence = -1;
-  /** @type {Telling[]} narrated sentences, oldest first */
-  #told = [];
   /** @type {RunKeyframe["start"]} */
   start = { seed: 1, settings: {}, scenario: null };
   /** @type {Script | null} */
@@ -190,13 +186,6 @@ export class Store {
     return this.viewUs ?? this.nowUs;
   }
 
-  /** The sentences narrated by the moment shown, oldest first. */
-  get tellings() {
-    if (this.viewUs === null) return this.#told;
-    const end = firstAfter(this.#told, this.viewUs);
-    return this.#told.slice(Math.max(0, end - TELLINGS_SHOWN), end);
-  }
-
   /** Show a moment of the past, or the latest one for null. @param {number | null} us */
   view(us) {
     this.viewUs = us === null || us >= this.nowUs ? null : Math.max(us, this.earliestUs);
@@ -219,7 +208,6 @@ export class Store {
     this.branch = keyframe.branch;
     if (!isSame) this.viewUs = null;
     if (!continues) this.#beginAt(keyframe.state, keyframe.sequence < 0);
-    if (!continues) this.#told = [...keyframe.recent];
     this.#takeTime(keyframe);
   }
 
@@ -248,7 +236,6 @@ export class Store {
     const isComplete = (steps[0]?.sequence ?? 0) === 0;
     this.#beginAt(state, isComplete);
     this.lacksPast = false; // The server has nothing older.
-    this.#told = [];
     this.newest = this.#fold(state, [...older, ...known]);
     for (const listener of this.#listeners) listener();
     return true;
@@ -288,7 +275,6 @@ export class Store {
       for (const patch of step.patches) state = applyPatch(state, patch, fresh);
       this.steps.push(step);
       this.sequence = step.sequence;
-      if (step.text !== null) this.#told.push(/** @type {Telling} */ (step));
       for (const kind of marksOf(step)) this.marks.push({ kind, at_us: step.at_us, sequence: step.sequence });
       if (this.steps.length - this.#keyframes[this.#keyframes.length - 1].position >= STEPS_PER_KEYFRAME) {
         this.#keyframes.push({ position: this.steps.length, state });
@@ -307,7 +293,6 @@ export class Store {
     const { at_us } = this.steps[dropped];
     this.steps = this.steps.slice(dropped);
     this.marks = this.marks.filter((mark) => mark.at_us >= at_us);
-    this.#told = this.#told.filter((telling) => telling.at_us >= at_us);
     this.#keyframes = this.#keyframes
       .slice(kept)
       .map((keyframe) => ({ ...keyframe, position: keyframe.position - dropped }));

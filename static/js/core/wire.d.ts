@@ -350,7 +350,7 @@ interface RunFacts {
   seed: number;
   /** The safety switches that are off. */
   modified: string[];
-  /** What to call the clients that have a name: `Ann`, `the shop`, or `you` for the only one in use. */
+  /** The names of the clients that have one: `Ann`, `the shop`, or `you` for the only one in use. */
   names?: Record<string, string>;
   /** Under a preset: the system's name, as people write it. */
   title?: string;
@@ -385,7 +385,7 @@ interface MomentState {
   then: MomentState | null;
 }
 
-/** What a person or a script last did, and what has come of it. */
+/** The last thing that a person or a script did, and what has come of it. */
 interface SummaryState {
   /** The event that made it true. */
   sequence: number;

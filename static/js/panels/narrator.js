@@ -5,6 +5,7 @@
  */
 import { byId, make, setText } from "../core/dom.js";
 import { aroundData } from "../core/phrases.js";
+import { CALM } from "../core/store.js";
 import { sentenceOf } from "../diagram/wording.js";
 
 /** A screen reader can't keep up with a script, so summaries are announced at most this often. */
@@ -79,7 +80,8 @@ export class Narrator {
     this.#offerSkip(hop !== null && isLive && this.#isPlayground && store.rate < store.speed);
     const [before, line] = [this.#line, lineOf(state, hop, store.lesson === null)];
     this.#line = line;
-    byId("narration-tools").hidden = line.sequence === undefined;
+    const isOpening = store.start.scenario === CALM && line.operation === 1; // Nobody has acted yet.
+    byId("narration-tools").hidden = isOpening || line.sequence === undefined;
     if (line.text === before.text) return;
     if (line.load !== undefined && this.#isPlayground) this.#remedy ??= this.#offerRemedy();
     byId("narration-remedy").hidden = line.load === undefined;
