@@ -29,6 +29,7 @@ export class Work {
   draw(state, layout) {
     const longest = Math.max(...Object.values(state.nodes).map((node) => node.requests_waiting));
     const scale = trayScale(Number(state.settings.queue), longest);
+    const hasReads = Object.values(state.clients).some(({ load }) => load.read !== null);
     this.figures.update(
       this.nodes.figures.used,
       ([name]) => name,
@@ -40,7 +41,7 @@ export class Work {
         drawLevel(writeLevel, layout.radius - 2, 0, writes);
         drawLevel(readLevel, layout.radius - 2, writes, busy);
         set(figure.root, { transform: `translate(${layout.nodes[name].x},0)`, "data-node": name });
-        drawShares(figure, writes, busy - writes, layout);
+        drawShares(figure, writes, busy - writes, hasReads, layout);
         show(figure.tray, isWorking);
         const half = isWorking
           ? drawTray(figure, node.requests_waiting, scale, layout.width - layout.nodes[name].x, layout)
@@ -83,16 +84,19 @@ export function drawLevel(level, radius, from, to) {
   set(level, { d: `M${low}${arc} ${high}L-${high}${arc} -${low}Z` });
 }
 
-/** Name both parts of the fill below the circle, in the same order. @param {WorkFigure} figure @param {number} writes @param {number} reads @param {Layout} layout */
-function drawShares(figure, writes, reads, { sharesY, column }) {
+/** Name the parts of the fill below the circle, in the same order. @param {WorkFigure} figure @param {number} writes @param {number} reads @param {boolean} hasReads whether any client reads in the background @param {Layout} layout */
+function drawShares(figure, writes, reads, hasReads, { sharesY, column }) {
   for (const [line, kind] of /** @type {const} */ (["reads", "writes"]).entries()) {
-    show(figure[kind], sharesY !== null && writes + reads > 0);
+    show(figure[kind], sharesY !== null && writes + reads > 0 && (hasReads || kind === "writes"));
     const percent = kind === "reads" ? reads : writes;
     write(
       figure[kind],
       column < 70 ? `${percent} ${kind[0]}` : `${percent}% ${column < 130 ? "" : "on "}${kind}`,
     );
-    set(figure[kind], { y: (sharesY ?? 0) + 12 + 16 * line, "font-size": column < 100 ? 11 : 14 });
+    set(figure[kind], {
+      y: (sharesY ?? 0) + 12 + (hasReads ? 16 * line : 4),
+      "font-size": column < 100 ? 11 : 14,
+    });
   }
 }
 
