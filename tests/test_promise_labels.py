@@ -35,6 +35,7 @@ def headlines(replication: str, *lines: str | int) -> list[str]:
             ["Stale read", "Own write missing"],
         ),
         ("sync", ("kill C", "write x 2", 30), ["Writes are waiting"]),
+        ("sync", ("kill C", "write x 2", 30, "restart C", 10), ["A write timed out"]),
         ("sync", ("kill C", "write x 2", 30, "restart C", 10, "write x 3", 5), []),
     ],
 )

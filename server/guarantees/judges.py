@@ -336,6 +336,8 @@ class Judges:
         if record is None and event.index <= shard.settled_index:
             return  # The client gave up long ago.
         if life is not None:
+            if self.availability.is_waiting:
+                self._verdicts = None  # This may be the write that the leader was waiting for.
             self.ledger.confirmed(shard, life, event.node, event.at_us, record)
         own_policy = None if life is None else life.replication
         self._findings += self.invariants.acknowledged(event.node, event.operation, record, own_policy)

@@ -95,7 +95,6 @@ def test_a_counterexample_can_be_followed(visitor: Visitor) -> None:
     expect(visitor.page.locator("[data-promise]")).to_have_count(14)
     expect(promise(visitor, "durable").get_by_role("button")).to_have_count(0)  # It holds.
     expect(promise(visitor, "linearizable")).to_contain_text(re.compile("^✗Reads are freshLinearizable"))
-    promise(visitor, "linearizable").get_by_role("button", name="Evidence").click()
     steps = visitor.page.get_by_role("list", name="Operations, oldest first").get_by_role("listitem")
     expect(steps).to_have_count(4)
     for step, words in enumerate(["x=1", "found x = 1", "x=2", "found x = 1"]):

@@ -104,14 +104,40 @@ def test_acting_in_the_past_makes_a_branch(quiet: Visitor) -> None:
     expect(branches.locator("option")).to_have_count(2)
     expect(branches.locator("option").last).to_contain_text("write y 7")
     expect(quiet.page.locator(".node.dead")).to_have_count(0)
-    quiet.play()
-    expect(quiet.cell("C", "y=7")).to_be_visible()
+    expect(quiet.cell("C", "y=7")).to_be_visible()  # The run plays on by itself.
     quiet.hold()
     branches.select_option("1")
     expect(quiet.page.locator(".node.dead")).to_have_count(1)
     expect(quiet.cell("C", "y=7")).to_have_count(0)
     branches.select_option("2")
     expect(quiet.cell("C", "y=7")).to_be_visible()
+
+
+def test_undo_takes_back_one_press_at_a_time(visitor: Visitor) -> None:
+    """Undo works by button and by key, also after a reload, and takes back *Start over* too."""
+    page, undo = visitor.page, visitor.button("Undo")
+    dead = page.locator(".node.dead")
+    expect(undo).to_have_accessible_description(re.compile("nothing to undo"))
+    visitor.do("kill")
+    visitor.say("kill B")
+    expect(dead).to_have_count(2)
+    visitor.press("Start over")
+    expect(dead).to_have_count(0)
+    page.reload()
+    visitor.wait()
+    undo.click()
+    expect(dead).to_have_count(2)
+    field = visitor.palette()
+    field.press("Control+z")  # A text field has its own.
+    field.press("Escape")
+    visitor.settle()
+    expect(dead).to_have_count(2)
+    page.keyboard.press("Control+z")
+    expect(dead).to_have_count(1)
+    undo.click()
+    expect(dead).to_have_count(0)
+    expect(undo).to_be_disabled()
+    expect(visitor.button("Pause playback")).to_be_visible()
 
 
 def test_a_page_that_came_late_goes_back_to_the_beginning(quiet: Visitor) -> None:

@@ -24,10 +24,9 @@ export class Promises {
     chip.hidden = document.body.dataset.page === "embed";
     chip.dataset.verdict = key;
     chip.className = `verdicts ${broken.length > 0 ? "broken" : "held"}`;
-    setText(
-      chip,
-      `${broken.length > 0 ? "✗" : "✓"} ${headline}${others.length > 0 ? ` +${others.length}` : ""}`,
-    );
-    chip.ariaLabel = `Promises: ${headline}${others.length > 0 ? `, and ${others.length} more broken` : ""}`;
+    const words = `${broken.length > 0 ? "✗" : "✓"} ${headline}${others.length > 0 ? ` +${others.length}` : ""}`;
+    setText(chip, words);
+    chip.ariaLabel = `Promises: ${words}`;
+    chip.title = others.length > 0 ? `${broken.length} promises are broken` : "";
   }
 }

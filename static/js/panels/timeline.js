@@ -42,6 +42,8 @@ export class Timeline {
   #source = "";
   #isDragged = false;
   #drawn = "";
+  /** @type {Record<string, string>} by theme and name */
+  #colours = {};
   #paintedAtMs = -Infinity;
   /** The size of the picture, remembered because asking for it costs a layout. */
   #size = { width: 0, height: 0 };
@@ -180,6 +182,12 @@ export class Timeline {
     if (this.#bands.length > BANDS_MAX) this.#bands.splice(0, this.#bands.length - BANDS_MAX);
   }
 
+  /** Return a colour of the theme. Reading one restyles the whole page, so each is read once. @param {string} name */
+  #colour(name) {
+    const read = () => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
+    return (this.#colours[`${isDark()} ${name}`] ||= read());
+  }
+
   /** @param {number} shownUs */
   #paint(shownUs) {
     const { store } = this.page;
@@ -207,8 +215,7 @@ export class Timeline {
     canvas.height = height * scale;
     const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
     context.scale(scale, scale);
-    const style = getComputedStyle(document.documentElement);
-    const colour = (/** @type {string} */ name) => style.getPropertyValue(name).trim() || "#888";
+    const colour = (/** @type {string} */ name) => this.#colour(name);
     const from = store.earliestUs;
     const span = Math.max(1, store.nowUs - from);
     // Align the picture with the middle of the slider's thumb.
