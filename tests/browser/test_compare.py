@@ -55,6 +55,8 @@ def test_a_persons_own_failure_ends_in_a_verdict(page: Page) -> None:
     visitor.press("Back to now")
     visitor.do("restart")
     expect(page.locator(".lane .node.dead")).to_have_count(0)
+    visitor.press("Undo")
+    expect(page.locator(".lane .node.dead")).to_have_count(3)
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (390, 844)], ids=lambda size: f"{size[0]}")
@@ -67,7 +69,7 @@ def test_one_press_shows_what_async_loses(make_context: MakeContext, axe: str, s
     expect(page.locator("#verdict")).to_contain_text("Quorum and Sync lost none, but gave no OK for 3 writes")
     expect(figures(page, LOST)).to_have_text(["3", "0", "0"])
     visitor.hold()
-    whole = ".lane .node, #figures" if size[0] > 900 else ".lane:first-child .node"
+    whole = ".lane .node, #figures" if size[0] > 900 else ".lane:nth-child(-n + 2) .node"
     for part in page.locator(f"{whole}, #verdict, .verbs, .bar").all():
         expect(part).to_be_in_viewport(ratio=WHOLE)
     page.evaluate(axe)
@@ -90,6 +92,9 @@ def test_choosing_other_settings_begins_anew(page: Page) -> None:
     page.get_by_label("Replication of run 3").select_option("postgresql")
     expect(page.locator("#figures tbody th")).to_have_text(["Async", "Semi-sync", "PostgreSQL"])
     expect(visitor.button("Play: the leader loses power")).to_be_disabled()
+    visitor.do("kill")
+    visitor.press("Promote B")
+    expect(page.locator(".lane").last.locator(".node.leader")).to_contain_text("B")
 
 
 def test_a_refused_command_says_why(page: Page) -> None:

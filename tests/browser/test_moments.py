@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 from typing import Any
 
+import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import Visitor
+from tests.browser.visitor import Visitor, until
 
 WATCH = """() => {
   window.pictures = [];
@@ -25,6 +26,23 @@ WATCH = """() => {
   look();
 }"""
 """JavaScript that records each frame: the caption, where the messages are, and the time shown."""
+LISTEN = """() => {
+  window.texts = {};
+  for (const id of ['narration-text', 'spoken', 'pace']) {
+    const element = document.getElementById(id);
+    const seen = (window.texts[id] = []);
+    new MutationObserver(() => seen.push(element.textContent))
+      .observe(element, { childList: true, characterData: true, subtree: true });
+  }
+}"""
+"""JavaScript that records passing texts by id, so that a test doesn't have to look at the right moment."""
+
+
+@pytest.fixture
+def quiet(visitor: Visitor) -> Visitor:
+    """Return a visitor with the calm start, paused."""
+    visitor.hold()
+    return visitor
 
 
 def caption(visitor: Visitor) -> Locator:
@@ -33,12 +51,21 @@ def caption(visitor: Visitor) -> Locator:
 
 
 def write_slowly(visitor: Visitor) -> None:
-    """Write a value at normal speed and watch until the client gets its OK."""
+    """Write a value at normal speed and watch until its captions are over."""
     visitor.go_at("1")
     visitor.write("x", "2")
-    visitor.play()
     expect(caption(visitor)).to_have_text("You ask A to write x=2.")
-    expect(caption(visitor)).to_contain_text("You get your OK")
+    visitor.play()
+    expect(visitor.page.locator("#narration-text")).to_have_text("x=2 is on all three nodes.")
+    expect(caption(visitor)).to_be_hidden()
+
+
+def replay(visitor: Visitor) -> None:
+    """Press R in a paused run, and record every frame until the present is back."""
+    visitor.page.evaluate(WATCH)
+    visitor.page.keyboard.press("r")
+    until(visitor.page, lambda: captions(visitor))
+    expect(visitor.button("Back to now")).to_be_hidden()
 
 
 def captions(visitor: Visitor) -> list[str]:
@@ -51,17 +78,15 @@ def captions(visitor: Visitor) -> list[str]:
 def test_a_write_is_told_hop_by_hop(quiet: Visitor) -> None:
     """Time slows down during a write, and the narrator repeats the caption. The next write isn't slowed."""
     page = quiet.page
-    quiet.go_at("1")
-    quiet.write("x", "2")
-    quiet.play()
-    expect(caption(quiet)).to_have_text("You ask A to write x=2.")
-    expect(page.locator("#spoken")).to_have_text("You ask A to write x=2.")
-    expect(page.locator("#pace")).to_have_text(re.compile(r"^0\.\d+×$"))
-    expect(page.locator("#narration-text")).to_have_text("A says OK without waiting for B and C.")
-    expect(caption(quiet)).to_contain_text("You get your OK")
-    expect(caption(quiet)).to_be_hidden()
+    page.evaluate(LISTEN)
+    page.evaluate(WATCH)
+    write_slowly(quiet)
+    texts = page.evaluate("window.texts")
+    assert "You ask A to write x=2." in texts["spoken"]
+    assert "A says OK without waiting for B and C." in texts["narration-text"]
+    assert any(pace.startswith("0.") for pace in texts["pace"])
+    assert captions(quiet)[-1].startswith("You get your OK")
     expect(page.locator("#pace")).to_have_text("1×")
-    expect(page.locator("#narration-text")).to_have_text("x=2 is on all three nodes.")
     expect(page.locator("#speed")).to_have_value("1")
     page.evaluate(WATCH)
     quiet.do("write")
@@ -89,7 +114,7 @@ def test_time_keeps_its_pace_if_the_visitor_wants(make_context: MakeContext) -> 
     """The switch works for the whole room, also on a phone: time doesn't slow down any more."""
     context = make_context(viewport={"width": 390, "height": 844})
     visitor = Visitor(context.new_page()).open()
-    visitor.begin_quietly()
+    visitor.hold()
     other = Visitor(context.new_page()).open()
     switch = visitor.page.locator("#follow")
     expect(switch).to_have_attribute("aria-checked", "true")
@@ -112,15 +137,12 @@ def test_a_moment_is_replayed_from_its_first_hop(quiet: Visitor) -> None:
     write_slowly(quiet)
     quiet.hold()
     end = page.locator("#time").text_content() or ""
-    page.evaluate(WATCH)
-    page.keyboard.press("r")
-    expect(quiet.button("Back to now")).to_be_visible()
-    expect(quiet.button("Back to now")).to_be_hidden()
+    replay(quiet)
     expect(quiet.button("Play")).to_be_attached()
     expect(page.locator("#time")).to_have_text(end)
     told = captions(quiet)
     assert told[-1].startswith("You get your OK")
-    assert "You ask A to write x=2." in told[:2], "the first may still be the last of the present"
+    assert told[0] == "You ask A to write x=2."
     times = [time for _, _, time in page.evaluate("window.pictures")]
     began = times.index(min(times))
     assert times[began:] == sorted(times[began:])
@@ -131,7 +153,6 @@ def test_a_moment_is_replayed_from_its_first_hop(quiet: Visitor) -> None:
 def test_the_past_tells_the_hop_under_the_knob(quiet: Visitor) -> None:
     """Scrubbing pauses the run and shows the caption of that time."""
     write_slowly(quiet)
-    expect(caption(quiet)).to_be_hidden()
     operation = quiet.state()["operations"]["2"]
     expect(quiet.page.locator("#scrub")).to_have_attribute("aria-valuetext", re.compile("^now"))
     expect(quiet.page.locator("#scrub")).to_have_attribute("min", "0")
@@ -153,13 +174,10 @@ def test_without_motion_each_hop_is_one_picture(make_context: MakeContext) -> No
     """With animations turned off, nothing moves during a hop: the picture changes with the caption."""
     context = make_context(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")
     visitor = Visitor(context.new_page()).open()
-    visitor.begin_quietly()
+    visitor.hold()
     write_slowly(visitor)
     visitor.hold()
-    visitor.page.evaluate(WATCH)
-    visitor.page.keyboard.press("r")
-    expect(visitor.button("Back to now")).to_be_visible()
-    expect(visitor.button("Back to now")).to_be_hidden()
+    replay(visitor)
     pictures: dict[str, set[str]] = {}
     for words, messages, time in visitor.page.evaluate("window.pictures"):
         if words and not words.startswith("You get") and time:
