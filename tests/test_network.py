@@ -19,6 +19,7 @@ from server.cluster.events import (
     MessageSent,
     OperationEnded,
 )
+from server.run.run import Run
 from tests.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
 
 
@@ -465,3 +466,21 @@ def test_what_a_cut_link_swallowed_delays_nothing_afterwards() -> None:
     ]
     assert arrivals
     assert max(arrivals) < 1 * SECOND
+
+
+@pytest.mark.parametrize(
+    ("lines", "groups"),
+    [
+        (("cut A -> B", "partition C | A B"), [["C"], ["A", "B"]]),
+        (("partition A | B C", "heal A B"), [["A"], ["B", "C"]]),
+        (("partition A | B C", "cut B C", "heal A B", "heal A C"), None),
+    ],
+)
+def test_the_sides_are_shown_while_a_link_between_them_is_cut(
+    lines: tuple[str, ...], groups: list[list[str]] | None
+) -> None:
+    """Cuts within a side neither end a partition nor keep it alive."""
+    run = Run(1, {})
+    for line in lines:
+        run.command(line)
+    assert run.picture.state["groups"] == groups

@@ -12,7 +12,7 @@ from server import paths
 from server.run.scenario import read_scenario
 from tests.browser.conftest import MakeContext
 from tests.browser.test_lessons import LESSONS, Learner
-from tests.browser.visitor import QUICKLY, Visitor, hurry
+from tests.browser.visitor import QUICKLY, Visitor, hurry, until
 
 OVERLAPS = """async (moments) => {
   const scrub = document.querySelector('#scrub');
@@ -152,7 +152,7 @@ def test_a_text_can_point_at_an_entry(page: Page, style: str) -> None:
 
 
 def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:
-    """A tip stands by a mark that's there. Afterwards, hovering and the keyboard explain it again."""
+    """A tip stands by a mark that's there. Afterwards, hovering explains it again."""
     page = visitor.page
     tip = page.locator(".legend")
     expect(page.locator(".click-hint")).to_be_visible()

@@ -150,10 +150,11 @@ function offerHint({ diagram, store }, done) {
     const { layout } = diagram;
     const { state, showsAll } = store;
     const [speaker, rival] = state && !showsAll ? speakersOf(state) : [];
-    // It stands above the lane, where captions and the labels of broken links have priority.
+    // It stands above the lane, where captions, traffic and the labels of broken links have priority.
     const isFree =
       speaker?.lane === 0 && !rival && !diagram.hop && Object.keys(state?.links ?? {}).length === 0;
-    hint.hidden = !isFree || !layout?.above.hub || !(speaker.node in layout.nodes);
+    const isLoaded = Object.values(state?.clients ?? {}).some(({ load }) => load.write || load.read);
+    hint.hidden = !isFree || isLoaded || !layout?.above.hub || !(speaker.node in layout.nodes);
     if (hint.hidden || !layout) return;
     const { scale, width, above } = layout;
     const { x } = hubAt(layout, speaker.node, 0);

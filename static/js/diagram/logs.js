@@ -234,7 +234,10 @@ function drawLog(figure, node, state, layout, common) {
     });
   }
   const store = `${skinOf(state) ? "readers see" : "store"} ${stored}`;
-  write(figure.store, lines.includes("store") ? fit(store, width + 2 * slack, `11px ${MONO}`) : "");
+  write(
+    figure.store,
+    lines.includes("store") ? fit(store, Math.max(width, layout.column - 22), `11px ${MONO}`) : "",
+  );
   const storeWidth = textWidth(figure.store.textContent ?? "", `11px ${MONO}`);
   set(figure.store, { x: Math.min(0, (width - storeWidth) / 2), y: lineY("store") });
   drawTray(

@@ -29,7 +29,7 @@ function drawRegion(figure, region) {
   set(figure.root, { class: `region group-${(region.group % 3) + 1}` });
   set(figure.area, { x: region.x, y: region.y, width: region.width, height: region.height });
   write(figure.name, fit(region.name, region.width - 16, `600 11px ${SANS}`));
-  set(figure.name, { x: region.x + 12, y: region.y + region.height - SIDE_NAME_HEIGHT / 2 + 3 });
+  set(figure.name, { x: region.x + 12, y: region.y + region.height - SIDE_NAME_HEIGHT / 2 });
 }
 
 /** Return one box for each run of neighbouring nodes that can reach each other. @param {ClusterState} state @param {Layout} layout @returns {Region[]} */
