@@ -129,7 +129,7 @@ def run_first_option(page: Page, address: str) -> None:
     """Open a step, choose its first option, and wait for the verdict."""
     page.goto(f"/lessons/{address}")
     step = page.locator(".step:not([hidden])")
-    expect(page.locator("body[data-connection=open]")).to_be_attached()
+    expect(step).to_have_attribute("data-step", address.partition("step=")[2], timeout=LONG_MS)
     step.locator(".option label").first.click()
     step.locator(".run-it").click()
     hurry(page)
