@@ -15,7 +15,7 @@ SENTENCES_MAX = 2
 
 
 class Figures(TypedDict):
-    """What one run of a comparison has cost and lost so far."""
+    """The costs and losses of one run of a comparison so far."""
 
     title: str
     """Its name in a sentence, such as `Quorum` or `Kafka`."""
@@ -67,7 +67,7 @@ def verdict(figures: Mapping[str, Figures]) -> ComparisonVerdict:
         *_counts(runs, lambda run: run["stale_reads"], "served", "stale read"),
         *_counts(runs, lambda run: run["unanswered_reads"], "didn't answer", "read"),
     ]
-    # What sets the runs apart comes first. Beside bad news, a cost that they share isn't worth telling.
+    # Differences come first. A cost that all runs share isn't worth telling beside bad news.
     bad = [*losses, *_leaderless(runs), *sorted(failures, key=lambda each: len(each.titles) == len(runs))]
     costs = [each for each in (*_outages(runs), *_latencies(runs)) if not bad or len(each.titles) < len(runs)]
     if bad:

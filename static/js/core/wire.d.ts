@@ -736,7 +736,7 @@ interface WriteTrack {
   policies: PolicyTrack[];
 }
 
-/** What one run of a comparison has cost and lost so far. */
+/** The costs and losses of one run of a comparison so far. */
 interface Figures {
   /** Its name in a sentence, such as `Quorum` or `Kafka`. */
   title: string;
