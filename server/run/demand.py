@@ -47,7 +47,7 @@ class Demand:
     def __init__(self, state: Mapping[str, Any], simulation: Simulation | None, system: System) -> None:
         self._state = state
         self._simulation = simulation
-        """None if the nodes are real servers."""
+        """The simulation, or None if the nodes are real servers."""
         self._system = system
         self._loads: dict[tuple[str, str], StartLoad] = {}
         """The steady traffic that was last asked for, by client and kind."""

@@ -53,6 +53,8 @@ const OUTCOMES = { pending: "…", ok: "OK", failed: "refused", unknown: "no ans
 export class Overview {
   /** @type {Grid | null} */
   #grid = null;
+  /** The box's height, and whether it asked for an excerpt at that height. */
+  #box = { height: 0, isExcerpt: false };
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -68,7 +70,9 @@ export class Overview {
 
   /** @param {ClusterState} state all shards @param {{ width: number, height: number }} size @param {Spot | null} spot */
   draw(state, size, spot) {
-    const grid = (this.#grid = gridOf(state, size));
+    if (size.height !== this.#box.height)
+      this.#box = { ...size, isExcerpt: getComputedStyle(this.root).getPropertyValue("--excerpt") !== "" };
+    const grid = (this.#grid = gridOf(state, size, this.#box.isExcerpt));
     const { width, height } = grid;
     set(this.root, { viewBox: `0 0 ${width} ${height}` });
     this.root.classList.toggle("narrow", grid.isNarrow);
@@ -114,16 +118,18 @@ export class Overview {
   }
 }
 
-/** @param {ClusterState} state @param {{ width: number, height: number }} size */
-function gridOf(state, size) {
+/** @param {ClusterState} state @param {{ width: number, height: number }} size @param {boolean} isExcerpt true to leave out the clients */
+function gridOf(state, size, isExcerpt) {
   const [nodes, count] = [Object.keys(state.nodes), state.shards.length];
   const clients = clientsShown(state);
   const least = HEAD_MIN + ROW_SQUEEZED * count;
-  const hasClients = size.height >= SCALE_WITH_CLIENTS_MIN * (least + CLIENTS_HEIGHT);
+  const hasClients = !isExcerpt && size.height >= SCALE_WITH_CLIENTS_MIN * (least + CLIENTS_HEIGHT);
   const above = HEADLINE_HEIGHT + (hasClients ? CLIENTS_HEIGHT : 0);
-  const roomy = { width: 760, height: above + 130 + 46 * count };
+  const roomy = { width: 760, height: above + 110 + ROW_MIN * count };
   const scale = scaleToFit(size, roomy, least + above - HEADLINE_HEIGHT);
-  const [width, room] = [size.width / scale, size.height / scale - above];
+  // A picture that's narrower than its box is centred.
+  const width = Math.min(size.width / scale, Math.max(roomy.width, 246 + 160 * nodes.length));
+  const room = size.height / scale - above;
   const isNarrow = width < 640;
   const left = isNarrow ? 108 : 240;
   const column = Math.min(190, (width - left - 6) / nodes.length);
