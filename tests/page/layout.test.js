@@ -111,7 +111,7 @@ test("a second lane and a partition change neither the scale nor the circles", (
 test("the picture is large on a laptop and on the wall, and still legible in a low box", () => {
   const cast = { nodes: ["A", "B", "C"], clients: ["1"], lanes: 1 };
   const laptop = layOut({ width: 1000, height: 480 }, cast);
-  assert.ok(laptop.scale > 1.1 && laptop.radius * laptop.scale >= 60);
+  assert.ok(laptop.scale > 1.1 && laptop.radius * laptop.scale >= 60 && !laptop.isCompact);
   assert.ok(layOut({ width: 1920, height: 970 }, cast).scale > 2);
   assert.ok(layOut({ width: 1000, height: 230 }, cast).scale > 0.85);
 });

@@ -179,7 +179,9 @@ function measure(room, cast) {
     heightsOf(cast, size, lanes, hasOthersRow).sum;
   // The largest size gives way to the next one while there's a second lane.
   const steadyHeightOf = (/** @type {Size} */ size) =>
-    part === "all" ? heightOf(size === SIZES[0] ? SIZES[1] : size, 2) : heightOf(size);
+    part === "all"
+      ? Math.max(heightOf(size, 1), heightOf(size === SIZES[0] ? SIZES[1] : size, 2))
+      : heightOf(size);
   const circles = part === "rows" ? 0 : 2;
   const rowsGrowth =
     logs === "rows" && part !== "nodes" ? nodes.length * (rowPitchFor(nodes.length) - ROW_PITCH.least) : 0;
