@@ -148,7 +148,7 @@ export class Diagram {
     if (element instanceof SVGElement) element.focus({ preventScroll: true });
   }
 
-  /** Where everything was last drawn. */
+  /** The layout that was drawn last. */
   get layout() {
     return this.#layout;
   }

@@ -246,7 +246,7 @@ export function layOut(room, cast) {
   const approach = strip + (part === "all" ? spend(44, 0.5) : 0);
   const lowerDrop = lanes > 1 ? spend(14, 0.5) : 0;
 
-  // What's left centres the picture. A part that isn't wanted lies outside the box.
+  // The rest centres the picture. A part that isn't wanted lies outside the box.
   const toCircles = heights.boxes + approach + heights.over + drop + radius;
   const toLogs = toCircles + radius + under + lowerDrop + (hasLog ? 2 : SIDE_NAME_HEIGHT);
   const start = Math.round(EDGE + spare / 2 - { all: 0, nodes: heights.boxes, rows: toLogs }[part]);

@@ -1,5 +1,5 @@
 // @ts-check
-/** What each mark on the diagram means. Help lists them all, and `legend.js` explains them where they appear. */
+/** The meaning of each mark on the diagram. Help lists them all, and `legend.js` explains them where they appear. */
 
 /** Each mark's CSS selector and explanation. Of several new marks, the earlier one is explained first. */
 export const MARKS = Object.entries({

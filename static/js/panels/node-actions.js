@@ -91,7 +91,7 @@ function separation(state, node) {
   const sides = sidesOf(state);
   const size = (/** @type {string[]} */ side) => side.filter((end) => end in state.nodes).length;
   const own = sides.find((side) => side.includes(node)) ?? [];
-  // Of two sides with as many nodes, the later one is the rest of the cluster: isolated nodes go first.
+  // In a tie, the later side is the rest of the cluster: isolated nodes go first.
   const [home, ...others] = sides
     .filter((side) => side !== own)
     .reverse()
