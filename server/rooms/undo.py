@@ -1,4 +1,4 @@
-"""What *Undo* can take back in a room.
+"""The presses that *Undo* can take back in a room.
 
 A run is a pure function of its start and its commands, so a point to return to is only a note of how many
 commands each branch had. Points stay in memory. A room that's restored from the store gets one for each
@@ -26,7 +26,7 @@ class UndoPoint:
     """A room just before the visitor did something."""
 
     what: str
-    """What the visitor did: a command, or a few words."""
+    """The visitor's command, or a few words for another action."""
     press: int | None
     """The click or key press that it came from."""
     start: Start | None

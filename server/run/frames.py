@@ -82,10 +82,10 @@ class ScriptFrame(TypedDict):
 
 
 class UndoFrame(TypedDict):
-    """What *Undo* would do."""
+    """The state of the *Undo* button."""
 
     what: str
-    """What it takes back, such as `“kill A”`; empty if there's nothing."""
+    """The action it takes back, such as `“kill A”`; empty if there's nothing."""
     why_not: str
     """Why it can't be used; empty if it can."""
 

@@ -638,9 +638,9 @@ interface Script {
   broken: number[];
 }
 
-/** What *Undo* would do. */
+/** The state of the *Undo* button. */
 interface UndoFrame {
-  /** What it takes back, such as `“kill A”`; empty if there's nothing. */
+  /** The action it takes back, such as `“kill A”`; empty if there's nothing. */
   what: string;
   /** Why it can't be used; empty if it can. */
   why_not: string;

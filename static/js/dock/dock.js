@@ -43,7 +43,7 @@ export class Dock {
   #name = "narration";
   /** The view that's drawn: that tab, or an explanation in its place. @type {DockTab | null} */
   #shown = null;
-  /** What to return to after an explanation. @type {{ wasOpen: boolean, origin: Element | null } | null} */
+  /** The place to return to after an explanation. @type {{ wasOpen: boolean, origin: Element | null } | null} */
   #before = null;
   #isAsked = false;
   /** The run that was drawn last. */

@@ -1,5 +1,5 @@
 // @ts-check
-/** What the dock's reports share: the promises and the ledger ask the server again as the run goes on. */
+/** Keeps the promises and the ledger up to date: they ask the server again as the run goes on. */
 
 const REFRESH_MS = 500;
 

@@ -1,4 +1,4 @@
-/** What the page offers for Inspect. */
+/** The page's interface to Inspect. */
 
 type DockTabName =
   "narration" | "promises" | "ledger" | "space-time" | "operations" | "logs" | "charts" | "load" | "events";
