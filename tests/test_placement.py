@@ -132,15 +132,17 @@ def test_a_move_is_called_off_if_its_target_dies() -> None:
 def test_moving_replicas_keeps_every_promise_through_random_faults(seeds: range) -> None:
     more = ["set placement even", "rebalance"] * 4 + ["add shard", "add E", "add F", "set capacity 20/s"]
     more += ["write x 1", "write y 2", "read y from any"] * 2
+    # The faults begin while replicas are on their way to E.
+    first = ["set placement even", "set shards 4", "wait 8s", "add E", "wait 5s", "rebalance"]
     move_count = 0
     for seed in seeds:
-        run = through_faults(seed, more=more)
+        run = through_faults(seed, more=more, first=first)
         assert run.evaluate("lost == 0 and violations == 0"), seed
         assert None in run.state["leaders"] or not run.simulation.rebalancer.moves, seed
         history = [as_history(life) for life in run.judges.ledger.lives.values()]
         assert all(verdict.held for verdict in check_history(history, 500_000)), seed
         move_count += sum(isinstance(event, events.ReplicaRemoved) for event in run.simulation.trace)
-    assert move_count > len(seeds) / 3
+    assert move_count > len(seeds) / 2
 
 
 @pytest.mark.parametrize(

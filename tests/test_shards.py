@@ -245,14 +245,16 @@ def random_line(stream: Random, run: Run, more: Sequence[str] = ()) -> str:
     ])  # fmt: skip
 
 
-def through_faults(seed: int, replication: str = "quorum", more: Sequence[str] = ()) -> Run:
+def through_faults(
+    seed: int, replication: str = "quorum", more: Sequence[str] = (), first: Sequence[str] = ()
+) -> Run:
     """Reshard under load and random faults, then repair everything and let the cluster settle."""
     stream = Random(seed)
     run = played(
         f"nodes: 4, shards: 2, replication-factor: {stream.choice(['all', 3, 3, 2, 1])}, keys: 6, "
         "retries: 2, "
         f"replication: {replication}, leader-reads: read-index, session: both, latency: 100ms, pre-vote: on",
-        "load writes 2/s", "load reads 2/s by 2", seed=seed,
+        "load writes 2/s", "load reads 2/s by 2", *first, seed=seed,
     )  # fmt: skip
     for _ in range(40):
         with suppress(CommandRefused):
