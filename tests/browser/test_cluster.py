@@ -158,7 +158,7 @@ def test_a_partition_has_two_sides(quiet: Visitor) -> None:
     quiet.settings()
     quiet.press("Isolate")
     regions = quiet.page.locator(".region:visible")
-    expect(regions).to_have_text([re.compile("side 1 · no majority"), re.compile("side 2 · majority")])
+    expect(regions).to_have_text(["no majority", "majority"])
     quiet.play()
     expect(quiet.page.locator(".node.leader")).to_have_count(2)
     expect(quiet.node("A")).to_contain_text("Old leader")

@@ -246,7 +246,7 @@ def test_background_load_is_somebody_elses(quiet: Visitor) -> None:
     quiet.go_at("5")
     quiet.play()
     quiet.settings()
-    quiet.radio("Background load", "Busy").check()
+    quiet.radio("Background load", "Gentle").check()
     expect(quiet.page.locator("#load-hint")).to_contain_text("Client 2")
     expect(quiet.log("C")).to_contain_text(re.compile(r"y=\d"))
     quiet.radio("Background load", "Off").check()
@@ -286,6 +286,7 @@ def test_the_table_breaks_no_word(make_context: MakeContext, width: int) -> None
     visitor = Visitor(make_context(viewport={"width": width, "height": 900}).new_page()).open()
     page = visitor.page
     visitor.go_at(QUICKLY)
+    visitor.say("load writes 2/s on y by 2", "load reads 2/s on y by 2")
     expect(visitor.log("C")).to_contain_text(re.compile(r"y=\d\d"))
     visitor.hold()
     page.keyboard.press("t")

@@ -98,7 +98,7 @@ def test_a_moment_is_shown_to_somebody_else(quiet: Visitor, make_context: MakeCo
     quiet.write("x", "1")
     quiet.play()
     expect(quiet.cell("C", "x=1")).to_be_visible()
-    quiet.press("Kill A")
+    quiet.do("kill")
     expect(quiet.node("A")).to_have_class(re.compile("dead"))
     quiet.hold()
     quiet.jump_back("crash")

@@ -120,6 +120,8 @@ def see_reviews(program: Program, browser: Browser) -> dict[str, Any]:
 def see_choices(program: Program, browser: Browser) -> dict[str, Any]:
     with returning_learner(program, browser) as page:
         open_cluster(page, "/play")
+        if page.locator("#inspect").count():  # Earlier releases show the tabs in the bar.
+            page.locator("#inspect").click()
         page.locator("#tab-events").click()
         expect(page.locator(".dock-handle[aria-valuenow]")).to_be_visible()
         height = page.locator(".dock-handle").get_attribute("aria-valuenow")

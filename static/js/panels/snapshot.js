@@ -49,7 +49,8 @@ export function drawing(page) {
  * @param {SVGSVGElement[]} layers @param {string} title @param {[string, string]} caption @returns {SVGElement}
  */
 export function standalone(layers, title, [sentence, origin]) {
-  const { width, height } = layers[0].viewBox.baseVal;
+  const box = layers[0].viewBox.baseVal;
+  const [width, height] = [Math.ceil(box.width), Math.ceil(box.height)]; // A PNG has whole pixels.
   const style = getComputedStyle(document.documentElement);
   const colour = (/** @type {string} */ name) => style.getPropertyValue(name).trim();
   const root = make("svg", {

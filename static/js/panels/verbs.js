@@ -54,11 +54,11 @@ export class Verbs {
       `kill ${leader ?? "leader"}`,
       leader ? "" : worded("There’s no leader right now."),
     );
-    const isCut = state.groups !== null || Object.values(state.links).some(({ cut }) => cut);
+    const heals = isCut(state);
     const split = byId("split");
-    split.dataset.verb = isCut ? "heal" : "split";
-    setText(split, isCut ? "Heal" : "Split network");
-    offer(page, split, isCut ? "heal" : "partition A | B");
+    split.dataset.verb = heals ? "heal" : "split";
+    setText(split, heals ? "Heal" : "Split network");
+    offer(page, split, heals ? "heal" : "partition A | B");
     this.#drawRepairs(state);
   }
 
@@ -86,6 +86,9 @@ export class Verbs {
     });
   }
 }
+
+/** @param {ClusterState} state */
+const isCut = ({ links }) => Object.values(links).some(({ cut }) => cut);
 
 /** Return the nodes that lead what the picture shows: one shard, or all. @param {Page} page */
 function leadersOf({ store }) {
@@ -144,7 +147,8 @@ function repairs(page, state) {
     const all = { label: `${kind} all`, commands: each.flatMap(({ commands = [] }) => commands) };
     return [{ verb, label: `${kind}…`, more: [...each, all] }];
   });
-  const isStuck = state.verdicts.available?.held === false;
-  const cancels = isStuck ? (skinOf(state)?.cancelActions(state) ?? []) : [];
+  // In a healthy cluster, a write waits too briefly for a button.
+  const isBroken = needed.length > 0 || isCut(state);
+  const cancels = isBroken ? (skinOf(state)?.cancelActions(state) ?? []) : [];
   return [...needed, ...cancels.map((action) => ({ ...action, verb: "cancel" }))];
 }

@@ -8,7 +8,7 @@ import { CALM } from "../../core/store.js";
 const MAIN_COUNT = 2;
 
 /** @param {string} value */
-const shown = (value) => value || "''";
+const shown = (value) => value || "'' (empty)";
 
 export class Parameters {
   #drawn = "";
