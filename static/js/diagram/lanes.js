@@ -341,7 +341,8 @@ function drawDrop(wire, drop, layout, state) {
 /** Labels stand beyond the messages that ride on the lane's outer side, as far as the clients allow. @param {Layout} layout @param {number} lane */
 function tagY(layout, lane) {
   const { ride, hub } = measuresOf(layout, lane);
-  return laneY(layout, lane) + sideOf(lane) * (ride + (hub > 0 ? 20 : 11));
+  const least = sideOf(lane) < 0 ? 28 : 0; // Above the cross of a lost message.
+  return laneY(layout, lane) + sideOf(lane) * Math.max(least, ride + (hub > 0 ? 20 : 11));
 }
 
 /** @param {Element} layer @returns {HubFigure} */

@@ -264,7 +264,7 @@ export function layOut(room, cast) {
     above: { ...size.above, drop: size.above.drop + tray + drop },
     below: { ...size.below, drop: size.below.drop + lowerDrop },
     tray,
-    sharesY: lanes > 1 ? null : y + radius + gapBelow(radius, column) + 6,
+    sharesY: lanes > 1 ? null : y + radius + gapBelow(radius, column) + 2,
     busY: top + size.client + 18,
     busPitch: clamp(3, (start + heights.boxes + approach - top - size.client - 22) / clients.length, 9),
     logY,

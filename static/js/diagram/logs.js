@@ -234,10 +234,9 @@ function drawLog(figure, node, state, layout, common) {
     });
   }
   const store = `${skinOf(state) ? "readers see" : "store"} ${stored}`;
-  write(
-    figure.store,
-    lines.includes("store") ? fit(store, Math.max(width, layout.column - 22), `11px ${MONO}`) : "",
-  );
+  // The gap to the neighbour's line must be much wider than a space, or they read as one.
+  const storeRoom = Math.max(width, layout.column - Math.max(22, layout.column / 5));
+  write(figure.store, lines.includes("store") ? fit(store, storeRoom, `11px ${MONO}`) : "");
   const storeWidth = textWidth(figure.store.textContent ?? "", `11px ${MONO}`);
   set(figure.store, { x: Math.min(0, (width - storeWidth) / 2), y: lineY("store") });
   drawTray(

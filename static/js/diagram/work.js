@@ -94,7 +94,7 @@ function drawShares(figure, writes, reads, hasReads, { sharesY, column }) {
       column < 70 ? `${percent} ${kind[0]}` : `${percent}% ${column < 130 ? "" : "on "}${kind}`,
     );
     set(figure[kind], {
-      y: (sharesY ?? 0) + 12 + (hasReads ? 16 * line : 4),
+      y: (sharesY ?? 0) + 12 + (hasReads ? 15 * line : 8),
       "font-size": column < 100 ? 11 : 14,
     });
   }
