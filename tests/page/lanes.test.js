@@ -72,6 +72,20 @@ test("a candidate counts its own vote and those it has heard of", () => {
   assert.deepEqual([tally.kind, tally.count, tally.needed], ["votes", 1, 3]);
 });
 
+test("a settled leader's votes aren't shown while a write is on its way to it", () => {
+  const kindOf = (commit_index, operation) => {
+    const log = [{ index: 1, term: 1, operation: null }];
+    const leader = node("up", { role: "leader", lane: 0, votes: ["A", "B"], log, commit_index });
+    const state = cluster({ A: leader, B: node("up"), C: node("up") }, operation);
+    state.clients[1].last = 1;
+    return tallyOf(state, "A")?.kind;
+  };
+  assert.equal(kindOf(1, { kind: "write", outcome: "pending" }), undefined);
+  assert.equal(kindOf(0, { kind: "write", outcome: "pending" }), "votes"); // It has only just won.
+  assert.equal(kindOf(1, { kind: "write", outcome: "ok" }), "votes");
+  assert.equal(kindOf(1, { kind: "read", outcome: "pending" }), "votes");
+});
+
 test("a dead leader keeps its lane until another node speaks", () => {
   const dead = node("dead", { role: "leader", term: 1 });
   const older = node("dead", { role: "leader", term: 0 });

@@ -341,7 +341,7 @@ function drawDrop(wire, drop, layout, state) {
 /** Labels stand beyond the messages that ride on the lane's outer side, as far as the clients allow. @param {Layout} layout @param {number} lane */
 function tagY(layout, lane) {
   const { ride, hub } = measuresOf(layout, lane);
-  const least = sideOf(lane) < 0 ? 28 : 0; // Above the cross of a lost message.
+  const least = sideOf(lane) < 0 ? 27 : 0; // Above the cross of a lost message.
   return laneY(layout, lane) + sideOf(lane) * Math.max(least, ride + (hub > 0 ? 20 : 11));
 }
 
@@ -418,7 +418,8 @@ export class ByRoads {
         const room = layout.column - 2 * lean;
         const { isCut, tag } = troubleBetween(state, a, b, room);
         const [from, to] = [layout.nodes[a].x, layout.nodes[b].x];
-        const [top, y] = [layout.y + layout.radius * 0.86, layout.y + layout.radius + 11];
+        const sag = layout.hasLabelsInside ? 11 : 5; // It passes above labels that stand below the circles.
+        const [top, y] = [layout.y + layout.radius * 0.86, layout.y + layout.radius + sag];
         const corners = [
           [from + lean, top],
           [from + lean + 10, y],
@@ -511,7 +512,7 @@ const isSilent = (state, node) =>
 export function tallyOf(state, speaker) {
   const replica = replicaOf(state, speaker);
   const entry = replica.role === "leader" ? newestWrite(state, replica) : undefined;
-  if (entry === undefined && replica.votes.length === 0) return null;
+  if (entry === undefined && (replica.votes.length === 0 || isWriteDue(state, replica))) return null;
   const { voters, needed } = majority(state);
   /** @type {Record<string, Mark>} */
   const marks = {};
@@ -540,6 +541,16 @@ export function tallyOf(state, speaker) {
     operation,
     isMet,
   };
+}
+
+/** Return whether a settled leader is about to get a write, so that its votes would pass for copies. @param {ClusterState} state @param {Replica} replica */
+function isWriteDue({ clients, operations }, { role, log, term, commit_index }) {
+  if (role !== "leader" || !log.some((entry) => entry.term === term && entry.index <= commit_index))
+    return false;
+  return Object.values(clients).some(({ load, last }) => {
+    const operation = last === null ? undefined : operations[last];
+    return load.write === null && operation?.outcome === "pending" && operation.kind !== "read";
+  });
 }
 
 /** Return a leader's newest write in its own term that isn't background traffic. @param {ClusterState} state @param {Replica} replica */

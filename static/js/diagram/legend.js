@@ -144,7 +144,11 @@ class Legend {
 /** Say that nodes and wires can be clicked, until one has been. @param {Page} page @param {() => void} done */
 function offerHint({ diagram, store }, done) {
   const verb = matchMedia("(pointer: coarse)").matches ? "Tap" : "Click";
-  const hint = make("p", { className: "click-hint", hidden: true }, `${verb} a node or a wire to break it.`);
+  const hint = make(
+    "p",
+    { className: "click-hint", hidden: true },
+    make("span", {}, `${verb} a node or a wire to break it.`),
+  );
   diagram.host.append(hint);
   const place = () => {
     const { layout } = diagram;

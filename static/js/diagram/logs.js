@@ -206,9 +206,8 @@ function drawLog(figure, node, state, layout, common) {
     view.first > 1 && textWidth(long, `11px ${SANS}`) <= width + slack - lagWidth ? long : title,
   );
   write(figure.lag, lag);
-  set(figure.lag, {
-    x: Math.round(Math.max(width, textWidth(figure.title.textContent ?? "", `11px ${SANS}`) + lagWidth)),
-  });
+  // It follows the title: at the log's far end, it would seem to belong to the neighbour.
+  set(figure.lag, { x: Math.round(textWidth(figure.title.textContent ?? "", `11px ${SANS}`) + lagWidth) });
 
   drawTerms(figure, layout.logLines > 0 ? replica.log : [], view, state);
   const lostAt = drawCells(figure, replica, state, layout, view);

@@ -3,7 +3,7 @@
 import { counted } from "../core/phrases.js";
 import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../core/store.js";
 import { apartWords } from "./logs.js";
-import { clamp, Keyed, makeGrip, set, shape, show, write } from "./svg.js";
+import { clamp, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
@@ -112,11 +112,17 @@ function drawNode(figure, node, state, label, layout, selected) {
   else {
     const roleY = isInside ? Math.round((isLeading ? 25 : 20) * scale) : radius + (isLeading ? 22 : 18);
     set(figure.role, { x: 0, y: roleY, "font-size": roleSize });
-    set(figure.term, {
-      y: isInside ? Math.round((isLeading ? 41 : 36) * scale) : roleY + 13,
-      "font-size": isInside ? clamp(10, Math.round(11 * scale), 13) : 10.5,
-    });
-    write(figure.term, termLine(state, node, layout));
+    const words = termLine(state, node, layout);
+    const y = isInside ? Math.round((isLeading ? 41 : 36) * scale) : roleY + 13;
+    const size = isInside ? clamp(10, Math.round(11 * scale), 13) : 10.5;
+    // A status that would cross the outline stands below the circle.
+    const isTooWide =
+      isInside &&
+      isLoose &&
+      layout.tray === 0 &&
+      Math.hypot(textWidth(words, `${size}px ${SANS}`) / 2, y) > radius - 2;
+    set(figure.term, { y: isTooWide ? radius + 14 : y, "font-size": size });
+    write(figure.term, words);
   }
 }
 
