@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Reque
 
 from tests.__main__ import CHROMIUM, installed_browser
 from tests.browser.hosting import other_site
-from tests.browser.visitor import QUICKLY, Visitor
+from tests.browser.visitor import PATIENCE_MS, QUICKLY, Visitor
 from tests.serving import ROOT, Server
 
 FLAGS = [
@@ -127,7 +127,7 @@ def make_context(chromium: Browser, server: Server, request: pytest.FixtureReque
 
     def make(**options: object) -> BrowserContext:
         context = chromium.new_context(base_url=server.url, **options)  # type: ignore[arg-type]
-        context.set_default_timeout(10_000)
+        context.set_default_timeout(PATIENCE_MS)
         context.add_init_script(FEWER_FRAMES)
         context.on("page", watcher.watch)
         if times := request.config.getoption("--slow-browser"):

@@ -589,6 +589,7 @@ def test_home_and_header_lead_to_the_lessons(page: Page) -> None:
     page.goto("/lessons")
     page.get_by_role("link", name="Start with the first lesson").click()
     expect(page.locator("#lesson-title")).to_have_text(shipped(LESSONS[0]).title)
+    expect(page).to_have_url(re.compile("step="))  # Only an opened step counts as progress.
     page.goto("/")
     page.get_by_role("link", name="Learn", exact=True).click()
     expect(page.get_by_role("link", name=f"Continue with {shipped(LESSONS[0]).title}")).to_be_visible()

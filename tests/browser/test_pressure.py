@@ -14,7 +14,7 @@ from tests.browser.visitor import QUICKLY, Visitor, until
 from tests.serving import Server
 
 IS_AT_REST = """performance.getEntriesByType('resource')
-  .filter(({ name }) => /built.(preload|why)[.]js|dock[.]css/.test(name)).length >= 3"""
+  .filter(({ name }) => /built.(preload|settings)[.]js|dock[.]css/.test(name)).length >= 3"""
 """JavaScript that checks whether the page has finished prefetching."""
 
 

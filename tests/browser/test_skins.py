@@ -19,6 +19,7 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     expect(visitor.radio("Replication", "Async")).to_be_hidden()
 
     visitor.tool("Slow down at key moments")  # Without slow motion, a write takes a millisecond.
+    visitor.press("Inspect")  # A low picture leaves out what readers see.
     visitor.say("kill B")
     visitor.write("x", "2")
     expect(visitor.log("C")).to_contain_text("readers see x=2")

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import WHOLE, Visitor
+from tests.browser.visitor import PATIENCE_MS, WHOLE, Visitor
 
 LAPTOP = {"width": 1366, "height": 768}
 PHONE = {"width": 390, "height": 844}
@@ -41,7 +41,8 @@ class Newcomer(Visitor):
 
     def sees(self, selector: str, text: str | re.Pattern[str]) -> None:
         """Wait until something in view has a text."""
-        expect(self.page.locator(selector, has_text=text).locator("visible=true").first).to_be_in_viewport()
+        found = self.page.locator(selector, has_text=text).locator("visible=true").first
+        expect(found).to_be_in_viewport(timeout=4 * PATIENCE_MS)  # Heavy load takes long to simulate.
 
 
 def write(person: Newcomer) -> None:
@@ -131,8 +132,8 @@ def add_shards(person: Newcomer) -> None:
 ON_A_PHONE = [write, stale_read, failover, bring_it_back, async_and_sync, lose_a_write]
 ON_A_LAPTOP = [*ON_A_PHONE, partition, five_nodes, undo_and_start_over]
 ON_A_LAPTOP += [postgresql_failover, kafka_failover, overload, add_shards]
-REPEATED = [write, failover, overload]
-"""These are the start of another task, so they only run alone at night."""
+REPEATED = [write, failover, overload, add_shards]
+"""Another task or `test_load.py` covers these, so they only run at night."""
 
 
 @pytest.mark.parametrize(

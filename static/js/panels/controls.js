@@ -42,11 +42,13 @@ export class Panel {
   #offerDrawer() {
     const [button, drawer] = [byId("more-settings"), byId("settings")];
     button.addEventListener("click", () => void this.showSettings(Boolean(drawer.hidden)));
-    drawer.addEventListener("keydown", (event) => {
-      if (event.key !== "Escape" || event.target instanceof HTMLInputElement) return;
-      void this.showSettings(false);
-      button.focus();
-    });
+    for (const element of [button, drawer])
+      element.addEventListener("keydown", ({ key, target }) => {
+        const isTyping = target instanceof HTMLInputElement && target.type !== "radio";
+        if (key !== "Escape" || isTyping) return;
+        void this.showSettings(false);
+        button.focus();
+      });
     const reveal = async () => {
       if (location.hash !== "#switches") return;
       await this.showSettings(true);

@@ -111,7 +111,7 @@ export function promotions(page, state, shard = page.store.shard) {
   const isKept = leader !== null && state.nodes[leader].state === "up";
   if (best === undefined || (isKept && 2 * (others.length + 1) < Object.keys(state.nodes).length)) return [];
   // A real system's replicas don't find the new leader by themselves.
-  const followers = skinOf(state) ? others.filter((node) => sideOf(node) === sideOf(best)) : [];
+  const followers = state.run.words ? others.filter((node) => sideOf(node) === sideOf(best)) : [];
   return [
     {
       verb: "promote",
@@ -139,7 +139,7 @@ function repairs(page, state) {
   );
   const needed = Object.entries(REPAIRS).flatMap(([kind, verb]) => {
     // A textbook leader that was replaced finds out by itself.
-    if (kind === "Rejoin" && !skinOf(state)) return [];
+    if (kind === "Rejoin" && !state.run.words) return [];
     const each = actions
       .filter(({ action }) => action.label === kind)
       .map(({ node, action }) => ({ ...action, verb, label: `${kind} ${node}` }));
