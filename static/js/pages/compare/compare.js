@@ -84,6 +84,12 @@ const verbs = new Verbs(page, send);
 /** @returns {Comparison | null} */
 const shown = () => /** @type {Comparison | null} */ (/** @type {unknown} */ (store.state));
 
+/** Return the first difference, if it has happened by the moment shown. The server may only notice it a little later. */
+function firstDifference() {
+  const difference = /** @type {Comparison | null} */ (/** @type {unknown} */ (store.newest))?.difference;
+  return difference && difference.at_us <= store.shownUs ? difference : null;
+}
+
 /** @param {Answer} answer */
 function report(answer) {
   if (!answer.ok) say(answer.error?.says ?? "The server refused this without giving a reason.");
@@ -188,7 +194,7 @@ function change() {
     lanes.clear();
     for (const name of names) lanes.set(name, makeLane(name));
   }
-  const { difference } = comparison;
+  const difference = firstDifference();
   for (const [name, { root, choice, told }] of lanes) {
     const own = laneSettings()[Number(name) - 1];
     const chosen = String(own?.system ?? comparison.lanes[name].settings.replication ?? own?.replication);
@@ -217,7 +223,8 @@ function change() {
 }
 
 /** @param {Comparison} comparison */
-function showVerdict({ verdict, difference }) {
+function showVerdict({ verdict }) {
+  const difference = firstDifference();
   byId("verdict").classList.toggle("bad", verdict.is_bad);
   setText(byId("verdict-headline"), verdict.headline);
   setText(byId("verdict-detail"), verdict.detail);
@@ -264,7 +271,7 @@ const PRESSES = {
   "new-seed": () => begin({ seed: store.start.seed + 1 }),
   "lane-count": () =>
     begin({ lanes: laneSettings().length === 3 ? laneSettings().slice(0, 2) : [...laneSettings(), THIRD] }),
-  difference: () => playback.seek(shown()?.difference?.at_us ?? null),
+  difference: () => playback.seek(firstDifference()?.at_us ?? null),
 };
 for (const [id, press] of Object.entries(PRESSES)) byId(id).addEventListener("click", press);
 
