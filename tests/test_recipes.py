@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from server.playground.recipes import RECIPES, VARIANTS
@@ -47,6 +49,17 @@ def test_a_recipe_works_for_people_who_dont_wait(name: str) -> None:
         player.press(step.press)
     player.wait_until(lambda: player.state["recipe"] is None)
     assert player.state["result"]["kind"] == variant.result
+
+
+@pytest.mark.parametrize("name", VARIANTS)
+def test_a_step_that_takes_time_says_what_to_wait_for(name: str) -> None:
+    """A statement about where a message is would stop being true before the step ends."""
+    player = Player(name)
+    for step in VARIANTS[name].steps:
+        player.wait_until(lambda: player.state["recipe"]["press"] is not None)
+        player.press(step.press)
+        if (recipe := player.state["recipe"]) is not None and recipe["press"] is None:
+            assert re.fullmatch(r"(Follow|Wait|Watch) [^.]+\.", recipe["says"])
 
 
 def test_two_presses_are_enough_in_the_textbook() -> None:

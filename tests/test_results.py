@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pickle
 import random
+import re
 from contextlib import suppress
 from typing import Any
 
@@ -113,7 +114,7 @@ def test_the_card_says_what_happened_and_what_happens_instead() -> None:
         f"A said OK to x=2 before any follower had it. Then A died, and {new} took over without it."
     )
     assert player.cure()["says"] == (
-        "With Sync, nothing is lost. x=2 is never told OK: the client gets no answer."
+        "With Sync, nothing is lost. The client never gets an OK for x=2: it gives up waiting."
     )
     assert "before any standby had it" in played(PROMOTE, "postgresql").state["result"]["says"]
 
@@ -188,6 +189,41 @@ def test_a_write_stops_waiting_for_a_leader_once_there_is_one() -> None:
     assert player.state["result"] is None
 
 
+def test_a_write_stops_waiting_for_followers_once_its_leader_is_dead() -> None:
+    player = played(BLOCK, replication="sync")
+    assert player.state["result"]["kind"] == "waiting"
+    player.give("kill A")
+    assert player.state["result"] is None
+
+
+@pytest.mark.parametrize(
+    ("lines", "words"),
+    [
+        (["write x 2", "kill A", "wait 6", "until leader != none", "restart A"], "gave up on x=2"),
+        (
+            ["kill A,B,C", "write x 2", "wait 6", "restart A,B,C", "until leader != none"],
+            "There was no running",
+        ),
+        (
+            [
+                "set quorum-check off",
+                "partition A client 1 | B C",
+                "until leaders == 2",
+                "write x 2 to A",
+                "wait 2",
+                "heal",
+                "wait 3",
+            ],
+            "A didn't know",
+        ),
+    ],
+)
+def test_a_result_that_stays_speaks_of_the_past(lines: list[str], words: str) -> None:
+    says = played(lines).state["result"]["says"]
+    assert words in says
+    assert not re.search(r"There's|is the leader|doesn't|goes on", says)
+
+
 def test_the_cure_isnt_followed_by_a_complaint_about_the_same_write() -> None:
     player = played(LOSE, "kafka", acks="1")
     player.cure()
@@ -247,9 +283,9 @@ def test_the_table_covers_every_judge_and_system() -> None:
 
 
 MOVES = (
-    "write x {n}", "write y {n} by 2", "write x {n} to {node}", "read x from {node}", "read x by 2", "delete x",
-    "cas x 1 {n}", "kill {node}", "kill leader", "restart A,B,C", "restart {node}", "pause {node}",
-    "resume {node}", "isolate {node}", "cut A {node}", "heal", "promote {node}", "rejoin {node}",
+    "write x {n}", "write y {n} by 2", "write x {n} to {node}", "read x from {node}", "read x by 2",
+    "delete x", "cas x 1 {n}", "kill {node}", "kill leader", "restart A,B,C", "restart {node}",
+    "pause {node}", "resume {node}", "isolate {node}", "cut A {node}", "heal", "promote {node}", "rejoin {node}",
     "rewind {node}", "add D", "remove {node}", "set replication sync", "set failover manual", "set shards 2",
     "load writes 1/s by 2", "cancel operation 3",
 )  # fmt: skip

@@ -134,6 +134,9 @@ class Results:
             return shown.operations[-1].operation not in self.run.judges.lost
         if shown.kind == "waiting" and isinstance(event, events.LeaderStarted):
             return event.shard == shown.operations[-1].shard
+        if shown.kind == "waiting" and isinstance(event, events.NodeKilled | events.LeaderStepped):
+            cluster, held = self.run.judges.cluster, shown.operations[-1]
+            return bool(held.records) and cluster.live_leader(cluster.shard(held.shard)) is None
         if shown.kind == "rivals":
             return not any(map(self._rival, self.run.judges.cluster.shards))
         if shown.kind in OUTAGES and isinstance(event, events.OperationEnded):

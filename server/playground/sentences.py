@@ -1,4 +1,7 @@
-"""Says what happened to a write or a read, from the judges' records, in the textbook's words."""
+"""Says what happened to a write or a read, from the judges' records, in the textbook's words.
+
+A result stays on the card while the run goes on, so its sentences are in the past tense.
+"""
 
 from __future__ import annotations
 
@@ -46,31 +49,31 @@ def two_leaders(write: Life, new: str, rival_write: Life | None) -> str:
     old = write.confirmed_by
     both = f"{new} said OK to {rival_write.noun}, and " if rival_write else ""
     return (
-        f"{old} doesn't know that {new} has taken over. {both}{old} said OK to {write.noun}. The cluster "
-        f"goes on with {new}'s log, so {write.noun} is lost."
+        f"{old} didn't know that {new} had taken over. {both}{old} said OK to {write.noun}. The cluster "
+        f"went on with {new}'s log, so {write.noun} is lost."
     )
 
 
 def stale(read: Life, missed: Life) -> str:
     """Say which write a read missed."""
-    node = read.answered_by
+    node, leader = read.answered_by, missed.confirmed_by or "the leader"
     return (
-        f"{node} answered {value_text(read.key, read.result)}, although {missed.noun} had already been told "
-        f"OK. {node} hadn't applied it yet."
+        f"{node} answered {value_text(read.key, read.result)}, although {leader} had already said OK to "
+        f"{missed.noun}. {node} hadn't applied it yet."
     )
 
 
 def unanswered(judges: Judges, write: Life, target: str | None, awaited: str) -> str:
-    """Say why a write to `target` wasn't told OK. `awaited` names the followers that it was waiting for."""
+    """Say why a write to `target` got no OK. `awaited` names the followers that it was waiting for."""
     leader = judges.cluster.live_leader(judges.cluster.shard(write.shard))
-    why = "There's no running leader. " if leader is None else ""
+    why = "There was no running leader. " if leader is None else ""
     if leader is not None and awaited:
         why = f"{leader.node} was waiting for {awaited}. "
     elif leader is not None and target not in (None, leader.node):
-        why = f"The write went to {target}, but {leader.node} is the leader. "
+        why = f"The write went to {target}, but {leader.node} was the leader. "
     if write.outcome == "failed":
         if leader is not None and write.answered_by not in (None, leader.node):
-            why = f"Only the leader, {leader.node}, takes writes. "
+            why = f"Only the leader takes writes, and that was {leader.node}. "
         return f"{why}{write.answered_by or 'The cluster'} refused {write.noun}, so it wasn't saved."
     waited = _span((write.returned_us or 0) - write.called_us)
     return f"{why}The client gave up on {write.noun} after {waited}. It may or may not have been saved."
@@ -107,18 +110,18 @@ def instead(judges: Judges, operation: Life, missed: Life | None) -> str:
     if operation.outcome == "failed":
         return f"{noun} is refused"
     if operation.outcome != "ok" and operation.is_mutation:
-        how = "keeps waiting" if operation.outcome == "pending" else "gets no answer"
-        return f"{noun} is never told OK: the client {how}"
+        how = "keeps waiting" if operation.outcome == "pending" else "gives up waiting"
+        return f"the client never gets an OK for {noun}: it {how}"
     if operation.outcome != "ok":
         return "the read gets no answer at all, rather than an old one"
     if operation.is_mutation:
         copies = (each for record in operation.records for each in record.copies.items())
         holders = sorted({node for node, copy in copies if copy.gone_us is None})
         kept = f"but only {holders[0]} has it" if len(holders) == 1 else f"and {listed(holders)} have it"
-        return f"{noun} is told OK after {waited}" + (f", {kept}" if holders else "")
+        return f"{noun} gets its OK after {waited}" + (f", {kept}" if holders else "")
     answer = value_text(operation.key, operation.result)
     if missed is not None and not (
         missed.is_acknowledged and (missed.returned_us or 0) <= operation.called_us
     ):
-        return f"{missed.noun} hasn't been told OK yet when the read is sent, so {answer} is a fair answer"
+        return f"the read is sent before {missed.noun} gets its OK, so {answer} is a fair answer"
     return f"{operation.answered_by} answers {answer} after {waited}"
