@@ -64,6 +64,7 @@ def test_a_calm_start_says_where_x_is(settings: Settings) -> None:
         ),
         ({}, ["partition C"], "The network is split. A still leads, but it's cut off from C."),
         ({}, ["partition C", "heal"], "The network is repaired. A is the leader."),
+        ({}, ["cut A B", "cut A C"], "2 links are cut. A still leads, but it's cut off from B and C."),
         ({}, ["cut client 1 A"], "The link between you and A is cut. A is the leader."),
         ({"system": "postgresql"}, ["kill A", "restart A", 5], "A is back. A is the primary."),
         ({"shards": 3}, ["kill B"], "B is dead. Shard 1 has no leader."),

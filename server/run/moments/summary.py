@@ -68,6 +68,8 @@ class Summarizer:
         """The last fault or repair: its sentence, or its command if that may name a client."""
         self._struck: list[str] = []
         """The nodes that it names."""
+        self._has_more_cuts = False
+        """True if a link was cut at the same moment, just before it."""
         self._leaders: list[str | None] = []
         """The leaders before it."""
         self._lost: dict[int, str] = {}
@@ -91,13 +93,15 @@ class Summarizer:
         return self._update(event.sequence)
 
     def _on_command(self, event: events.CommandAccepted) -> None:
-        self._command, self._struck = event, []
+        before, self._command, self._struck = self._command, event, []
         self._lost.clear()
         self._awaits_news = self._is_aside = not isinstance(event.command, _OPERATIONS)
         if isinstance(event.command, commands.Partition):
             self._take_deed("The network is split.")
         elif isinstance(event.command, commands.Cut | commands.Heal):
             self._take_deed(event.command)
+            is_together = before is not None and before.at_us == event.at_us
+            self._has_more_cuts = is_together and isinstance(before and before.command, commands.Cut)
 
     def _take_deed(self, deed: str | commands.Cut | commands.Heal) -> None:
         self._subject, self._deed, self._leaders = "cluster", deed, list(self._state["leaders"])
@@ -163,6 +167,9 @@ class Summarizer:
             operation = state["operations"].get(str(self._operation))
             return operation and operation_status(state, operation)
         deed = self._deed if isinstance(self._deed, str) else _link_deed(self._deed)
+        if isinstance(self._deed, commands.Cut) and self._has_more_cuts:
+            cuts = {frozenset(ends.split(">")) for ends, link in state["links"].items() if link["cut"]}
+            deed = f"{len(cuts)} links are cut." if len(cuts) > 1 else deed
         return cluster_status(state, deed, self._leaders, state["operations"].get(str(self._write)))
 
     def _update(self, sequence: int) -> bool:
