@@ -52,6 +52,18 @@ def test_shards_relieve_an_overload_until_one_key_is_hot(system: str) -> None:
     assert "most of them are for the key x" in seen[3]["says"]
 
 
+def test_a_new_shard_makes_no_shard_hot_and_the_refusals_go_on() -> None:
+    run = played(OVERLOAD, "load writes 120/s by 2")
+    taken(run, measured(run)["remedy"])
+    for _ in range(24):
+        run.advance(run.now_us + SECOND // 4)
+        assert run.state["traffic"]["demand"]["headline"] == "Writes are refused"
+        assert not any(each["is_hot"] for each in run.state["shards"])
+    run.command("load writes 40/s on x by 2")
+    assert measured(run)["headline"] == ""
+    assert any(each["is_hot"] for each in run.state["shards"])
+
+
 @pytest.mark.parametrize("system", sorted(set(SYSTEMS) - {"textbook", "kafka"}))
 def test_a_system_without_shards_is_overloaded_and_says_why_it_stays_so(system: str) -> None:
     demand = measured(played(f"system: {system}, {OVERLOAD}", "load writes 120/s by 2"))

@@ -52,6 +52,8 @@ class Demand:
         self._loads: dict[tuple[str, str], StartLoad] = {}
         """The steady traffic that was last asked for, by client and kind."""
         self._changed_us = 0
+        self._failures = ""
+        """How requests were failing in the newest sample."""
         self._answered: deque[float] = deque(maxlen=SMOOTHED_SAMPLES)
         """Answers a second in the newest samples; empty until the rates have settled."""
 
@@ -73,6 +75,7 @@ class Demand:
             for kind in ("write", "read")
         }
         if not (offered := float(f"{sum(rates.values()):.3g}")):
+            self._failures = ""
             return None
         noun = "requests" if all(rates.values()) else "writes" if rates["write"] else "reads"
         asked = f"{_number(offered)} {noun} a second"
@@ -80,6 +83,7 @@ class Demand:
         top_key, top_count = keys.most_common(1)[0] if keys else ("", 0)
         is_hot = any(load.key or load.hot_percent > 100 * HOT_SHARE for load in loads)
         add_shard, spread = self._add_shard(loads), self._spread_keys(loads)
+        self._failures = self._failures if sample is None else _failures(sample, offered)
         served, shortfall = None, no_leader(self._state)
         if sample is not None and not self._is_moving and self._has_settled(sample):
             share = top_count / (keys.total() or 1)
@@ -91,6 +95,7 @@ class Demand:
             "offered": offered, "served": served, "has_hot_key": is_hot,
             "cause": shortfall.cause if shortfall else None,
             "says": self._system.wording.say(self._sentence(asked, served, shortfall)),
+            "headline": "" if no_leader(self._state) else self._failures,  # That has its own verdict.
             "remedy": shortfall.remedy if shortfall else None,
             "offers": [add_shard, spread if is_hot else self._heat_key(loads)],
         }  # fmt: skip
@@ -180,6 +185,17 @@ class Demand:
         hot = (replace(load, hot_key=FIRST_KEYS[0], hot_percent=HOT_PERCENT) for load in loads)
         refusal = "" if loads else "This burst will be over in a moment. Start steady traffic first."
         return offer("Make one key hot", *map(print_command, hot), refusal=refusal)
+
+
+def _failures(sample: TrafficSample, offered: float) -> str:
+    """Return a few words for requests that keep failing, even if others succeed in between."""
+    rate, words = max(
+        (sample["write"]["refused"], "Writes are refused"),
+        (sample["write"]["unanswered"], "Writes time out"),
+        (sample["read"]["refused"], "Reads are refused"),
+        (sample["read"]["unanswered"], "Reads time out"),
+    )
+    return words if rate > FAILED_SHARE * offered else ""
 
 
 def _number(rate: float) -> str:

@@ -359,6 +359,8 @@ class DemandState(TypedDict):
     cause: str | None
     """Why the rate isn't reached, such as `capacity`, `hot-key`, `clients-wait` or `no-leader`."""
     says: str
+    headline: str
+    """A few words if requests keep failing, such as `Writes are refused`; otherwise empty."""
     remedy: OfferState | None
     offers: list[OfferState]
     """Other things to try: one more shard, and other keys."""

@@ -34,6 +34,8 @@ class ShardSurvey:
         self._newest: Counter[tuple[int, str]] = Counter()
         self._measure_at_us = MEASURE_US
         self._arrived: Counter[int] = Counter()
+        self._uneven_until_us: float = 0
+        """Until then, the rates include requests from before keys had moved, so they can't be compared."""
 
     def observe(self, event: Event) -> bool:
         """Take in an event. Return whether it's time to show the shards anew."""
@@ -52,6 +54,7 @@ class ShardSurvey:
     def _note_moves(self, event: Event) -> None:
         if isinstance(event, events.ReshardingStarted):
             self._arrived.clear()
+            self._uneven_until_us = inf
             self.resharding = {"shards_before": event.shards_before, "moved": 0, "keys": 0, "is_done": False}
         elif self.resharding is not None and isinstance(event, events.KeysMoved):
             self._arrived[event.target_shard] += len(event.keys)
@@ -59,6 +62,7 @@ class ShardSurvey:
         elif self.resharding is not None and isinstance(event, events.ReshardingEnded):
             keys = sum(key_count(self._state, shard) for shard in range(event.shards))
             self.resharding = {**self.resharding, "keys": keys, "is_done": True}
+            self._uneven_until_us = self._measure_at_us + (MEASURES + 1) * MEASURE_US
 
     def shards(self) -> list[ShardState]:
         """Return the shards that are in use."""
@@ -69,7 +73,8 @@ class ShardSurvey:
         for measure in self._requests:
             for (shard, key), times in measure.items():
                 requests[shard][key] += times
-        hot_from = _hot_from([each.total() for each in requests[:count]])
+        is_comparable = self._measure_at_us >= self._uneven_until_us
+        hot_from = _hot_from([each.total() for each in requests[:count]]) if is_comparable else inf
         return [self._shard(shard, requests[shard], hot_from) for shard in range(count)]
 
     def _shard(self, shard: int, requests: Counter[str], hot_from: float) -> ShardState:

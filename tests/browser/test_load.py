@@ -89,8 +89,16 @@ def test_one_client_gets_its_own_route(quiet: Visitor) -> None:
 def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: Page) -> None:
     """Each press waits for the measurement before it, so the card ends up with a row for each."""
     visitor = Visitor(page).open()
+    page.locator("#narration-text").evaluate(
+        """(line) => {
+          window.told = [];
+          new MutationObserver(() => told.push(line.textContent)).observe(line, { childList: true });
+        }"""
+    )
     page.locator("#overload").click()
     expect(page.locator(".lid:visible")).to_contain_text("Queue is full", timeout=SLOW_MS)
+    expect(page.locator("#verdicts")).to_have_text("✗ Writes are refused", timeout=SLOW_MS)
+    assert "The setting" not in page.evaluate("told.join()")
     card = page.locator(".load-card")
     for label in ("Add a shard and 3 nodes", "Add a shard and 3 nodes", "Make one key hot"):
         card.get_by_role("button", name=label).click(timeout=SLOW_MS)

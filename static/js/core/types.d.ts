@@ -201,6 +201,8 @@ interface Page {
   connection: Connection;
   /** True if the diagram hides lost writes: the home page asks about them first. */
   keepsLosses: boolean;
+  /** The `set` commands that only prepared for the last command. The narrator leaves them out. */
+  preparations: string[];
   /** True if only the diagram's marks for lost writes are held back. */
   delaysLosses?: boolean;
   /** Return the node that panels describe: the selected one, or else the leader. */

@@ -306,6 +306,8 @@ interface DemandState {
   /** Why the rate isn't reached, such as `capacity`, `hot-key`, `clients-wait` or `no-leader`. */
   cause: string | null;
   says: string;
+  /** A few words if requests keep failing, such as `Writes are refused`; otherwise empty. */
+  headline: string;
   remedy: OfferState | null;
   /** Other things to try: one more shard, and other keys. */
   offers: OfferState[];

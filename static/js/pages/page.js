@@ -69,11 +69,15 @@ const page = {
   }),
   async send(...texts) {
     for (const text of texts) {
-      if (!report(await page.command(text))) return false;
+      const reply = page.command(text);
+      page.preparations = texts.slice(0, -1).filter((each) => each.startsWith("set "));
+      if (!report(await reply)) return false;
     }
     return true;
   },
+  preparations: [],
   command(text) {
+    page.preparations = [];
     changeDue = true;
     document.dispatchEvent(new CustomEvent("page:act"));
     // A command given in the past starts a branch, so that the original run stays as it was.

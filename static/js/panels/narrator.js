@@ -73,7 +73,8 @@ export class Narrator {
 
   /** Show the sentence of the moment that's painted. @param {ClusterState} state @param {MomentState | null} hop */
   tell(state, hop) {
-    const { store } = this.page;
+    const { store, preparations } = this.page;
+    if (hop === null && state.summary?.is_aside && preparations.includes(state.command ?? "")) return;
     if (hop !== null) this.#captionAtMs = performance.now();
     else if (this.page.isPlaying && performance.now() - this.#captionAtMs < GAP_MS_MAX) return;
     const isLive = store.viewUs === null && store.isPlaying;

@@ -93,10 +93,9 @@ export class Progress {
 
 /** Return a scenario's progress or, at the end, how many of its expectations held. @param {Script} script @returns {{ says: string, tone: string }} */
 function scriptResult({ lines, broken }) {
-  const done = lines.filter((line) => line.done).length;
-  if (done < lines.length)
+  if (lines.some((line) => !line.done))
     return {
-      says: `${done} of ${lines.length} lines done${broken.length > 0 ? `, ${broken.length} not as expected` : ""}`,
+      says: `In progress${broken.length > 0 ? `, ${broken.length} not as expected` : ""}`,
       tone: broken.length > 0 ? "bad" : "info",
     };
   const expected = lines.filter(
@@ -105,12 +104,7 @@ function scriptResult({ lines, broken }) {
   if (broken.length > 0)
     return { says: `Finished: ${broken.length} of ${expected} expectations failed`, tone: "bad" };
   return {
-    says:
-      expected === 0
-        ? "Finished: every line was done"
-        : expected === 1
-          ? "Finished: its one expectation held"
-          : `Finished: all ${expected} expectations held`,
+    says: expected > 1 ? `Finished: all ${expected} expectations held` : "Finished as expected",
     tone: "good",
   };
 }
