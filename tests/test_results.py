@@ -285,9 +285,9 @@ def test_the_table_covers_every_judge_and_system() -> None:
 MOVES = (
     "write x {n}", "write y {n} by 2", "write x {n} to {node}", "read x from {node}", "read x by 2",
     "delete x", "cas x 1 {n}", "kill {node}", "kill leader", "restart A,B,C", "restart {node}",
-    "pause {node}", "resume {node}", "isolate {node}", "cut A {node}", "heal", "promote {node}", "rejoin {node}",
-    "rewind {node}", "add D", "remove {node}", "set replication sync", "set failover manual", "set shards 2",
-    "load writes 1/s by 2", "cancel operation 3",
+    "pause {node}", "resume {node}", "isolate {node}", "cut A {node}", "heal", "promote {node}",
+    "rejoin {node}", "rewind {node}", "add D", "remove {node}", "set replication sync", "set failover manual",
+    "set shards 2", "load writes 1/s by 2", "cancel operation 3",
 )  # fmt: skip
 
 
