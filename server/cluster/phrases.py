@@ -2,8 +2,8 @@
 
 A key or value gets into a sentence only through `mention`, `assignment` or `entry_label`. They spell it so
 that `DATA` finds it again, or else it has none of the `RESERVED` words. Code that rewords a sentence goes
-through `outside_data`, so it can't change what a person typed. `static/js/core/phrases.js` does the same in the
-page.
+through `outside_data`, so it can't change what a person typed. `static/js/core/phrases.js` does the same in
+the page.
 """
 
 from __future__ import annotations
