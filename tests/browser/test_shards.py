@@ -22,7 +22,7 @@ def test_the_overview_leads_into_one_shard_and_back(page: Page, axe: str) -> Non
     row.press("Enter")
     expect(visitor.button("← All shards")).to_be_focused()
     expect(page.locator("#diagram .node:visible")).to_have_count(3)
-    expect(page.get_by_role("button", name="Node C, Leader, term 1, 1 entries")).to_be_visible()
+    expect(page.get_by_role("button", name="Node C, Leader, term 1, 1 entry")).to_be_visible()
     visitor.press("← All shards")
     expect(row).to_be_focused()
 

@@ -165,5 +165,5 @@ function nodeName(state, node, label) {
   const { busy_percent: busy, requests_waiting: queue } = state.nodes[node];
   const work = isLimited(state, node) && condition !== "dead" ? `, ${busy}% busy, ${queue} waiting` : "";
   const votes = replica.role === "candidate" ? `, ${counted(replica.votes.length, "vote")}` : "";
-  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}, ${statusOf(state, node)}${votes}, ${lastIndex(replica)} entries${late === "" ? "" : `, ${late}`}${work}`;
+  return `Node ${node}, ${label}${condition === "paused" ? ", paused" : ""}${state.nodes[node].fenced ? ", fenced" : ""}, ${statusOf(state, node)}${votes}, ${counted(lastIndex(replica), "entry")}${late === "" ? "" : `, ${late}`}${work}`;
 }
