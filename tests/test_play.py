@@ -8,6 +8,7 @@ from random import Random
 import pytest
 
 from server.cluster.commands import CommandRefused
+from server.playground.play import PlaygroundRun
 from server.rooms.catalogue import complete, describe_language, ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
@@ -35,7 +36,7 @@ def play_in_pieces(play: Run, until_us: int, seed: int) -> None:
 @pytest.mark.parametrize("name", tiers.scenes())
 def test_a_scenario_goes_the_same_way_however_time_is_cut(name: str) -> None:
     """A scenario produces the same trace in one go as in uneven ticks and single steps."""
-    whole = Run(scenario=ours().scenarios[name])
+    whole = PlaygroundRun(ours().scenarios[name])
     whole.play_script()
     whole.advance(max(END_US, whole.now_us))
     for seed in (1, 2):

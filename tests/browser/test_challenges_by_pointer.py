@@ -16,6 +16,11 @@ from tests.browser.visitor import WHOLE, Visitor, hurry, until
 LOCKED = "Locked: solve this one without it."
 
 
+def one_way(source: str, target: str) -> str:
+    """Return the menu item that cuts one direction of a link."""
+    return f"Cut only {source} → {target}"
+
+
 class Player(Visitor):
     """A visitor who never types a command. Playback is paused while they choose."""
 
@@ -83,7 +88,7 @@ def no_crash(player: Player) -> None:
 
 
 def by_hand(player: Player) -> None:
-    player.choose("A-C", "Cut only A → C")
+    player.choose("A-C", one_way("A", "C"))
     player.pass_time(4)
     player.choose("C", "Promote")
 
@@ -109,7 +114,7 @@ def split_vote(player: Player) -> None:
 
 def mute_followers(player: Player) -> None:
     for node in "BC":
-        player.choose(f"A-{node}", f"Cut only {node} → A")
+        player.choose(f"A-{node}", one_way(node, "A"))
     player.do("write")
 
 
