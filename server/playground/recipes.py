@@ -44,7 +44,7 @@ class RecipeStep:
     aim: Mapping[str, str] = field(default_factory=dict)
     """The `client` and the `node` of a write or a read."""
     holds: bool = False
-    """True if time stands still until the press, because the chance would pass."""
+    """True if time stops until the press, because the chance would pass."""
 
 
 @dataclass(frozen=True)

@@ -805,7 +805,7 @@ class Rooms:
             save = self.store.note
             if resuming.update_bookmark(room):
                 save = self.store.begin
-                room.undo.points.clear()  # What the learner has achieved stays.
+                room.undo.points.clear()  # Undo never takes back progress in a lesson.
             self.keeper.keep(room, lambda: save(room.stored()))
 
     def _note_now_and_then(self, room: Room) -> None:

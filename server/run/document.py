@@ -602,7 +602,7 @@ class RecipeState(TypedDict):
     aim: dict[str, str] | None
     """The verb, client and node of the next press."""
     holds: bool
-    """True if time stands still until the press."""
+    """True if time stops until the press."""
     is_missed: bool
     """True if the cluster is no longer set up for this step."""
 

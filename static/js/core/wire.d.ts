@@ -219,30 +219,7 @@ interface MessageState {
   shard: number;
   /** The lane of the leader or candidate that sent it, or that it answers, when it was sent. */
   lane: number | null;
-  kind:
-    | "append"
-    | "heartbeat"
-    | "reply"
-    | "vote-request"
-    | "vote"
-    | "hand-over"
-    | "read-index"
-    | "keys"
-    | "fetch"
-    | "records"
-    | "alter"
-    | "metadata"
-    | "connect"
-    | "close"
-    | "lease"
-    | "position"
-    | "write"
-    | "read"
-    | "cas"
-    | "delete"
-    | "cancel"
-    | "ok"
-    | "refused";
+  kind: "append" | "heartbeat" | "reply" | "vote-request" | "vote" | "hand-over" | "read-index" | "keys" | "fetch" | "records" | "alter" | "metadata" | "connect" | "close" | "lease" | "position" | "write" | "read" | "cas" | "delete" | "cancel" | "ok" | "refused";
   source: string;
   target: string;
   sent_us: number;
@@ -554,7 +531,7 @@ interface RecipeState {
   press: string | null;
   /** The verb, client and node of the next press. */
   aim: Record<string, string> | null;
-  /** True if time stands still until the press. */
+  /** True if time stops until the press. */
   holds: boolean;
   /** True if the cluster is no longer set up for this step. */
   is_missed: boolean;
@@ -645,7 +622,7 @@ interface StartFrame {
   settings: Record<string, string | number | boolean>;
   scenario: string | null;
   /** The settings of each run, for a comparison. */
-  lanes?: Record<string, string | number | boolean>[];
+  lanes?: (Record<string, string | number | boolean>)[];
 }
 
 /** One line of the scenario being played. */
@@ -1086,19 +1063,7 @@ interface Cure {
 
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
-  action:
-    | "open"
-    | "next"
-    | "answer"
-    | "run"
-    | "hint"
-    | "show"
-    | "refute"
-    | "sentence"
-    | "restore"
-    | "explore"
-    | "again"
-    | "leave";
+  action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";
   lesson?: string | null;
   step?: string | null;
   question?: string | null;
@@ -1118,7 +1083,7 @@ interface StartOptions {
   settings?: Record<string, string | number | boolean> | null;
   scenario?: string | null;
   /** The settings of each run in a comparison. */
-  lanes?: Record<string, string | number | boolean>[] | null;
+  lanes?: (Record<string, string | number | boolean>)[] | null;
   /** The moment at which the new run is paused, or None to play it from the start. */
   look_us?: number | null;
   press?: number | null;

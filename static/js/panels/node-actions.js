@@ -1,5 +1,5 @@
 // @ts-check
-/** What a person can do to a node of the textbook cluster. */
+/** The actions for a node of the textbook cluster. */
 import { duration, slowed } from "../core/store.js";
 import { isWalled } from "../diagram/lanes.js";
 

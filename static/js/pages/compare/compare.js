@@ -117,7 +117,7 @@ async function send(...commands) {
     if (!report(await connection.branch(store.viewUs, first))) return false;
     commands = rest;
   }
-  // Time stands still between them, so that no run gets a head start.
+  // The clock stops between them, so that no run gets a head start.
   const mustPause = store.isPlaying && commands.length > 1;
   if (mustPause) void connection.playback("pause");
   const answers = Promise.all(commands.map((text) => connection.command(text)));
