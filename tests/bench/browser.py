@@ -40,7 +40,7 @@ FONTS_KB_MAX = 70
 
 TURNS = 4
 CLICKS_PER_TURN = 10
-CLICK_MILLISECONDS = 50.0
+CLICK_RATIO = 1.5
 
 SEEKS = 60
 SEEK_EVENTS = 10_000
@@ -256,8 +256,8 @@ def _click_row(browser: Browser, ours: str, bare: str) -> Row:
         f"{late:.0f} ms",
         f"{bare_late:.0f} ms, bare echo",
         late / bare_late,
-        f"< {CLICK_MILLISECONDS:g} ms",
-        late < CLICK_MILLISECONDS,
+        f"≤ {CLICK_RATIO:g}×",
+        late <= CLICK_RATIO * bare_late,
     )
 
 
@@ -326,8 +326,8 @@ def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
             f"{max(lengths):.0f} ms",
             f"{max(bare_lengths):.0f} ms, 100 bare groups",
             max(lengths) / max(bare_lengths),
-            f"≤ {FRAME_MILLISECONDS:g} ms",
-            max(lengths) <= FRAME_MILLISECONDS,
+            f"< {FRAME_MILLISECONDS:g} ms",
+            max(lengths) < FRAME_MILLISECONDS,
         ),
         *_shard_rows(browser, ours, bare_rate),
     ]

@@ -70,7 +70,7 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
         visitor.page.keyboard.press("Escape")
         with Server(tmp_path, port=port):
             expect(banner).not_to_be_visible()
-            expect(visitor.log("C")).to_contain_text("store k=7")
+            expect(visitor.cell("C", "k=7")).to_be_visible()
             expect(visitor.page.locator("#time")).to_have_text(time)
             expect(visitor.button("Play")).to_be_visible()
             assert visitor.seed() == seed

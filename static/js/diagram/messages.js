@@ -63,6 +63,8 @@ const GAP = 3;
 const DOT_SIZE = 9;
 /** The most answers that queue: one from each other node. More would be pushed out of the picture. */
 const QUEUE_MAX = 8;
+/** A crowd of messages begins above the first count, and ends below the second. Nobody could read their words. */
+const [CROWD_FROM, CROWD_UNTIL] = [60, 40];
 
 export class Messages {
   /** @param {Element} layer @param {(node: string) => void} onGone called with the target of a focused message that has disappeared */
@@ -72,6 +74,7 @@ export class Messages {
     this.onGone = onGone;
     this.isStill = false;
     this.isRealTime = false;
+    this.isCrowded = false;
     /** The labels that messages keep clear of. @type {Words[]} */
     this.tags = [];
     // In Chromium, an SVG element that listens for the focus becomes a tab stop itself.
@@ -149,10 +152,14 @@ export class Messages {
 
   #place() {
     const tokens = [...this.tokens.used.values()].filter(({ path }) => path !== null);
-    if (!this.isStill) join(tokens);
-    tokens.forEach(leaveHub);
-    queue(tokens);
-    separate(tokens, this.tags, this.isStill);
+    this.isCrowded = !this.isStill && tokens.length > (this.isCrowded ? CROWD_UNTIL : CROWD_FROM);
+    if (this.isCrowded) thin(tokens);
+    else {
+      if (!this.isStill) join(tokens);
+      tokens.forEach(leaveHub);
+      queue(tokens);
+      separate(tokens, this.tags, this.isStill);
+    }
     for (const token of tokens) place(token);
   }
 }
@@ -372,6 +379,14 @@ function leaveHub(token) {
   if (way * (clear - at.x) > 0 && way * (path[1].x - clear) > -DOT_SIZE) at.x = clear;
 }
 
+/** Draw a crowd as dots of one size, which are cheap to move. @param {Token[]} tokens */
+function thin(tokens) {
+  for (const token of tokens) {
+    token.isDot = true;
+    token.size = 1;
+  }
+}
+
 /** Let copies of one message travel as one until there's room between them. @param {Token[]} tokens */
 function join(tokens) {
   /** @type {Map<string, Token[]>} */
@@ -473,6 +488,7 @@ function place(token) {
   if (words === token.drawn) return;
   token.drawn = words;
   write(text, words);
+  show(text, words !== "");
   const [width, height] = isDot ? [DOT_SIZE, DOT_SIZE] : [token.width, token.height];
   // Beside the words, so that you can still read what was lost.
   set(token.cross, { transform: isDot ? "" : `translate(${(width / 2 + 3).toFixed(1)},0)` });
