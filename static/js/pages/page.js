@@ -26,7 +26,7 @@ const CAPTION_MS_MIN = 700;
 const STILL_PART = 0.55;
 /** How long to wait before loading the timeline: it has nothing to show any sooner. */
 const TIMELINE_AFTER_MS = 1000;
-/** How long to wait before preloading the rest: by then the page has everything it needs to start. */
+/** How long the page must be left alone before it preloads the rest. */
 const LATER_AFTER_MS = 4000;
 
 const store = new Store();
@@ -390,5 +390,19 @@ panels.push(new Panel(page));
 if (card !== null) panels.push(new (await card).Card(page));
 refresh();
 // A recording already contains everything.
-if (document.body.dataset.page !== "replay")
-  setTimeout(() => need(import("./preload.js"), () => {}), LATER_AFTER_MS);
+if (document.body.dataset.page !== "replay") preloadWhenQuiet();
+
+/** Preload the rest once nothing has been pressed for a while and the picture isn't busy: it would delay both. */
+function preloadWhenQuiet() {
+  let isQuiet = true;
+  const pressed = () => void (isQuiet = false);
+  document.addEventListener("page:act", pressed);
+  const timer = setInterval(() => {
+    const isDue = isQuiet && !(page.isPlaying && diagram.messages.isCrowded);
+    isQuiet = true;
+    if (!isDue) return;
+    clearInterval(timer);
+    document.removeEventListener("page:act", pressed);
+    need(import("./preload.js"), () => {});
+  }, LATER_AFTER_MS);
+}
