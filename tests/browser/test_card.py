@@ -62,3 +62,17 @@ def test_the_other_items_end_as_they_promise(visitor: Visitor) -> None:
     visitor.press("Try something else")
     follow(visitor, "Get two primaries", "kill", "promote", "restart", "write", "write")
     expect(title).to_have_text("Two primaries said OK")
+
+
+def test_a_new_seed_starts_calmly_and_inspect_says_who_you_are(visitor: Visitor) -> None:
+    page, seed = visitor.page, visitor.seed()
+    visitor.settings()
+    visitor.press("New seed")
+    expect(page.locator("#seed")).to_have_text(f"seed {seed + 1}")
+    expect(page.locator("#diagram .cell.flushed:visible")).to_have_text(["x=1"] * 3)
+    names = page.locator("#diagram .client .name:visible")
+    expect(names).to_have_text(["You"])
+    visitor.inspect()
+    expect(names).to_have_text(["You (client 1)"])
+    visitor.press("Inspect")
+    expect(names).to_have_text(["You"])

@@ -31,6 +31,16 @@ EACH_LOOK = pytest.mark.parametrize(
 )
 """Each window width and theme. Two of the four are enough by day."""
 
+WITHOUT_SCENARIO = """() => {
+  const send = WebSocket.prototype.send;
+  WebSocket.prototype.send = function (text) {
+    const bare = text.replace?.(/(?<="restart",{)"scenario":"[^"]*",/, '') ?? text;
+    if (bare !== text) WebSocket.prototype.send = send;
+    send.call(this, bare);
+  };
+}"""
+"""JavaScript that makes the page's next restart ask for an empty cluster, which no button does."""
+
 expect.set_options(timeout=PATIENCE_MS)
 
 
@@ -109,11 +119,12 @@ class Visitor:
         self.see()
 
     def begin_quietly(self) -> None:
-        """Start a new run without background load, paused at the beginning."""
+        """Start a new run with empty logs and two clients, paused at the beginning."""
         self.hold()
         seed, speed = self.seed(), self.page.locator("#speed").input_value()
         self.go_at(SLOWLY)  # A new run plays until it's paused.
         self.settings()
+        self.page.evaluate(WITHOUT_SCENARIO)
         self.press("New seed")
         self.press("More settings")
         expect(self.page.locator("#seed")).to_have_text(f"seed {seed + 1}")

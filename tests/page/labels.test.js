@@ -7,6 +7,7 @@ import {
   clientLabel,
   clientsShown,
   messageWords,
+  numberedLabel,
   sideLabel,
   wording,
 } from "../../static/js/diagram/wording.js";
@@ -25,6 +26,14 @@ test("a name fits its label, and other clients keep their numbers", () => {
   assert.equal(sideLabel(state, "2"), "The shop’s side");
   wording.hasNames = false;
   assert.equal(clientLabel(state, "1"), "Client 1");
+});
+
+test("a named client can also show its number", () => {
+  const state = withNames({ 1: "you", 2: "the shop" });
+  assert.deepEqual(
+    ["1", "2", "3"].map((id) => numberedLabel(state, id)),
+    ["You (client 1)", "Shop (client 2)", "Client 3"],
+  );
 });
 
 test("while there's only you, no other client is drawn", () => {

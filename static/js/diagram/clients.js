@@ -5,7 +5,7 @@ import { awaited, isFlow, operationWords, seconds, worded } from "../core/store.
 import { isWalled, makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { clientLabel, clientsShown, wording } from "./wording.js";
+import { clientLabel, clientsShown, numberedLabel, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
@@ -185,7 +185,10 @@ export function drawClient(figure, id, state, layout) {
     "data-operation": last ?? "",
     "aria-label": `${clientLabel(state, id)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
   });
-  write(figure.name, layout.isNarrow && width < 62 ? `Cl. ${id}` : clientLabel(state, id));
+  const numbered = numberedLabel(state, id);
+  const hasNumber = wording.hasNumbers && textWidth(numbered, `600 13px ${SANS}`) <= width - 10;
+  const name = hasNumber ? numbered : clientLabel(state, id);
+  write(figure.name, layout.isNarrow && width < 62 ? `Cl. ${id}` : name);
   set(figure.name, { y: -height * 0.06, "font-size": 13 });
   write(figure.last, text);
   set(figure.last, { y: height * 0.31, "font-size": 11 });

@@ -14,6 +14,8 @@ export const wording = {
   isBare: false,
   /** False if clients keep their numbers even if they have names: commands need the numbers. */
   hasNames: true,
+  /** True if a named client's box also has its number, because a text beside it uses numbers. */
+  hasNumbers: false,
 };
 
 /** Return the clients to draw. While there's only "you", the others have no part yet. @param {ClusterState} state */
@@ -27,6 +29,10 @@ export function clientLabel(state, id) {
   const name = clientName(state, id);
   return capital(name.startsWith("the ") ? name.slice("the ".length) : name);
 }
+
+/** Return a client's name with the number that commands and Inspect use: `You (client 1)`, `Client 2`. @param {ClusterState} state @param {string} id */
+export const numberedLabel = (state, id) =>
+  clientLabel(state, id) + (clientName(state, id) === `client ${id}` ? "" : ` (client ${id})`);
 
 /** Return the label of a client's side of a split network. @param {ClusterState} state @param {string} id */
 export const sideLabel = (state, id) =>

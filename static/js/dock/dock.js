@@ -5,6 +5,7 @@
  */
 import { byId, isShortcut, loadStyles, make } from "../core/dom.js";
 import { skinOf } from "../core/store.js";
+import { wording } from "../diagram/wording.js";
 import { storage } from "../panels/inspect.js";
 import { explanation } from "../panels/why.js";
 import { ChartsTab } from "./charts.js";
@@ -148,6 +149,7 @@ export class Dock {
       this.body.replaceChildren(view?.element ?? "");
     }
     this.host.hidden = view === null;
+    wording.hasNumbers = view !== null && !wording.isPlain; // The picture is redrawn, because its size changes.
     this.instruments.hidden = !isOpen;
     byId("inspect").ariaExpanded = String(isOpen);
     this.#markTabs(view === null || this.#before !== null ? null : this.#name);

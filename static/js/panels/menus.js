@@ -6,7 +6,7 @@
 import { loadStyles, LOCKED, make } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { duration, roleLabels, seconds, skinOf, slowed, termWords, worded } from "../core/store.js";
-import { clientsShown } from "../diagram/wording.js";
+import { clientsShown, numberedLabel } from "../diagram/wording.js";
 import { isolationCommands, spoken } from "./node-actions.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
@@ -27,7 +27,7 @@ export function openTargetMenu(page, target, at, element) {
     case "client":
       return void openMenu(
         page,
-        `Client ${target.id}${beliefOf(state, target.id)}`,
+        numberedLabel(state, target.id) + beliefOf(state, target.id),
         clientActions(target.id, state),
         at,
         element,

@@ -3,6 +3,7 @@
 import { byId, placeBeside, setText } from "../core/dom.js";
 import { quoted, spelled } from "../core/phrases.js";
 import { worded } from "../core/store.js";
+import { numberedLabel } from "../diagram/wording.js";
 import { field, fill, list, offer, READ_ROUTES } from "./fields.js";
 
 /** A value that *Write* can count on from. */
@@ -127,12 +128,13 @@ export class Operations {
 }
 
 /** Offer the run's clients and nodes. A choice that's gone gives way to the first one. @param {ClusterState} state */
-function fillRoutes({ clients, nodes, settings }) {
+function fillRoutes(state) {
+  const { clients, nodes, settings } = state;
   const names = Object.keys(nodes).map((node) => [node, node]);
   const usual = String(settings.reads);
   const others = ["leader", "any"].filter((route) => route !== usual);
   const options = {
-    clients: Object.keys(clients).map((client) => [client, `Client ${client}`]),
+    clients: Object.keys(clients).map((client) => [client, numberedLabel(state, client)]),
     "write-to": [["", worded("the leader it knows")], ...names],
     reads: [
       ["", worded(READ_ROUTES[usual] ?? usual)],

@@ -8,6 +8,7 @@ import { make } from "../core/dom.js";
 import { spelled } from "../core/phrases.js";
 import { awaited, duration, operationWords, seconds, skinOf, worded } from "../core/store.js";
 import { meaningsOf } from "../diagram/marks.js";
+import { numberedLabel } from "../diagram/wording.js";
 
 const SESSION_PROMISES = [
   "read_your_writes",
@@ -37,7 +38,8 @@ export function provenance(operation, state) {
     lost_because,
     attempts,
   } = operation;
-  const asked = `Client ${client}, ${operationWords(operation)}, asked at ${seconds(called_us)}${attempts > 1 ? ` (${attempts} tries)` : ""}.`;
+  const who = state ? numberedLabel(state, client) : `Client ${client}`;
+  const asked = `${who}, ${operationWords(operation)}, asked at ${seconds(called_us)}${attempts > 1 ? ` (${attempts} tries)` : ""}.`;
   if (outcome === "pending") return [asked, ...awaiting(operation, state)];
   if (outcome === "unknown") return [asked, "No answer came: it may or may not have happened."];
   const at = returned_us === null ? "" : ` at ${seconds(returned_us)}`;

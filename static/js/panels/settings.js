@@ -24,7 +24,7 @@ export class Settings {
     onChange("clock", (percent) => set(`set clock ${percent} on ${page.subject()}`));
     byId("heal").addEventListener("click", () => void page.send("heal"));
     document.getElementById("new-seed")?.addEventListener("click", () => {
-      void page.restart({ seed: store.start.seed + 1, settings: store.start.settings });
+      void page.restart({ scenario: CALM, seed: store.start.seed + 1, settings: store.start.settings });
     });
     document.getElementById("reset")?.addEventListener("click", () => {
       const { scenario, seed, settings } = store.start;
