@@ -283,7 +283,7 @@ def serve(
         eventlet.spawn(real.allow(app).keep_sweeping)
     start_playing(app)
     connections = eventlet.GreenPool(listening.make_room())
-    door = listening.Door(listener, lambda: connections.free() > 0)
+    door = listening.Listener(listener, lambda: connections.free() > 0)
     signals = heed_signals()
     print(f"Follow the Leader is running at {address(listener)} (press Ctrl-C to stop).", flush=True)
     serving = eventlet.spawn(
@@ -292,7 +292,7 @@ def serve(
         app,
         log=Ignored(),
         environ={"wsgi.errors": Ignored()},
-        protocol=type("Protocol", (Courtesy, eventlet.wsgi.HttpProtocol), {"silent": door.silent}),
+        protocol=type("Protocol", (IdleConnectionMixin, eventlet.wsgi.HttpProtocol), {"silent": door.silent}),
         custom_pool=connections,
         socket_timeout=REQUEST_SECONDS,
         debug=False,
@@ -350,7 +350,7 @@ class Ignored(io.TextIOBase):
         return len(text)
 
 
-class Courtesy:
+class IdleConnectionMixin:
     """A mixin for the web server's connection handler that tracks connections without a request."""
 
     silent: dict[socket.socket, None]

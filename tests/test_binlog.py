@@ -7,8 +7,8 @@ import pytest
 
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
-from server.run.document import ClusterState
 from server.run.run import Run
+from server.view.schema import ClusterState
 from tests.wire_types import misfits
 
 SEMI_SYNC = {"mysql": "rpl_semi_sync_source_enabled", "mariadb": "rpl_semi_sync_master_enabled"}

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from server.captions.cues import cue_at
 from server.language.facts import replicas_of
 from server.rooms.catalogue import ours
 from server.run.calm import settle
-from server.run.hops import hop_at
 from server.run.run import Run
 from server.run.start import CALM, Start
 from server.sharing import exchange
@@ -39,7 +39,7 @@ def test_x_is_on_every_node_and_nothing_else_is_going_on(settings: Settings) -> 
     [write] = run.state["operations"].values()
     assert write["outcome"] == "ok"
     assert {each["store"]["x"]["value"] for each in replicas_of(run.state, write["shard"]).values()} == {"1"}
-    assert hop_at(run.moment, run.now_us) is None
+    assert cue_at(run.moment, run.now_us) is None
     assert run.script_frame is None
     assert run.now_us < 3_000_000
     run.advance(30_000_000)

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from server.cluster import CommandRefused, Settings, Simulation, commands
 from server.cluster.events import CommitAdvanced, LeaderStarted
-from server.run.state import Picture
+from server.view.state import StateProjection
 from tests import random_runs
 
 pytestmark = pytest.mark.slow
@@ -168,7 +168,7 @@ def test_after_a_restart_a_follower_ends_where_it_would_have_been(
 def test_the_picture_shows_what_the_actors_hold(settings: Settings, seed: int, script: Script) -> None:
     """The picture built from events matches the simulation's actual state after every step."""
     run = Simulation(settings, seed)
-    picture = Picture(seed)
+    picture = StateProjection(seed)
     seen = 0
     for _ in play(run, script):
         for event in run.trace[seen:]:
@@ -177,7 +177,7 @@ def test_the_picture_shows_what_the_actors_hold(settings: Settings, seed: int, s
         check_picture(picture, run)
 
 
-def check_picture(picture: Picture, run: Simulation) -> None:
+def check_picture(picture: StateProjection, run: Simulation) -> None:
     """Check that the picture matches the simulation's nodes, messages, links, clients and operations."""
     assert list(picture.state["nodes"]) == list(run.nodes)
     leader = run.leader()

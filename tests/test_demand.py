@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from server.run.demand import SETTLING_US
 from server.run.run import Run
 from server.systems import SYSTEMS
+from server.view.demand import SETTLING_US
 from tests.test_shards import QUICK, played
 
 SECOND = 1_000_000

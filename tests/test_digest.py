@@ -9,7 +9,7 @@ import pytest
 
 from server.cluster import CommandRefused
 from server.rooms.catalogue import ours
-from server.rooms.desk import Desk
+from server.rooms.dispatcher import Dispatcher
 from server.rooms.registry import Rooms
 from server.rooms.requests import OpenRequest, PlaybackRequest
 from server.rooms.room import RoomLimits
@@ -36,7 +36,7 @@ def opened(link: str, timer: FakeTimer | None = None) -> House:
     clock = FakeClock()
     house = House(Rooms(ours(), Store(None), clock, RoomLimits(), timer=timer), clock)
     house.open()
-    house.take(finish(Desk(house.rooms).carry_out("tab", OpenRequest(link=link))).deliveries)
+    house.take(finish(Dispatcher(house.rooms).carry_out("tab", OpenRequest(link=link))).deliveries)
     return house
 
 

@@ -13,7 +13,8 @@ from server.explore.sweeps import results
 from server.explore.sweeps.command import play_one
 from server.explore.sweeps.sweep import load_sweep
 from server.lessons.library import Library
-from server.web import experiments, turns
+from server.web import experiments
+from server.web import scheduler as turns
 from tests.serving import ROOT
 from tests.test_web_lessons import browser_of
 

@@ -18,10 +18,10 @@ from server.cluster.protocols.fetch.replica import FetchReplica
 from server.explore import POLICIES, play_seed
 from server.narration import describe
 from server.rooms.catalogue import ours
-from server.run.document import ClusterState
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.exports import export
+from server.view.schema import ClusterState
 from tests.wire_types import misfits
 
 C_IS_OUT = "cut A C; write x 1; wait until last_write.ok"

@@ -158,7 +158,7 @@ def test_special_modules_stay_where_they_belong() -> None:
 def test_the_core_is_deterministic() -> None:
     """Code that affects a trace doesn't use global randomness, `hash`, `id` or the order of a set."""
     for path in server_files():
-        if part(path) not in ("cluster", "guarantees", "narration", "language", "run"):
+        if part(path) not in ("cluster", "guarantees", "narration", "language", "view", "captions", "run"):
             continue
         for item in syntax(path):
             where = f"{path.relative_to(ROOT)}:{getattr(item, 'lineno', 0)}"

@@ -7,13 +7,13 @@ from itertools import groupby
 
 import pytest
 
+from server.captions.cues import cue_at, pace, reading_ms
 from server.lessons.blocks.tries import Tries
 from server.lessons.check.player import Player
 from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson, Step
 from server.lessons.session import Act
 from server.rooms.catalogue import ours
-from server.run.hops import hop_at, pace, reading_ms
 
 SILENCE_MS_MAX = 2_600
 READ_SHARE_MIN = 0.6
@@ -28,7 +28,7 @@ def stretches(play: LessonPlay, act: Act, speed: float) -> Iterator[tuple[str, f
         captions, paces = play.moment, play.state.get("pace")
         play.step()
         while at_us < play.now_us:
-            hop, own = hop_at(captions, at_us), hop_at(paces, at_us)
+            hop, own = cue_at(captions, at_us), cue_at(paces, at_us)
             until_us = min([play.now_us, *(each["until_us"] for each in (hop, own) if each)])
             rate = speed * own["rate"] if own else pace(hop, speed) if hop else speed
             yield hop["text"] if hop else "", (until_us - at_us) / 1000 / rate

@@ -8,7 +8,7 @@ from server.lessons.play import LessonPlay
 from server.lessons.requests import start_of
 from server.lessons.session import Act
 from server.rooms.catalogue import ours
-from server.run.document import ClusterState
+from server.view.schema import ClusterState
 from tests.wire_types import misfits
 
 

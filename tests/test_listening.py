@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from server.web.listening import Door
+from server.web.listening import Listener
 
 
 class Refusing:
@@ -23,9 +23,9 @@ class Refusing:
         return ("a connection", "from somewhere")
 
 
-def door(*errors: int) -> Door:
+def door(*errors: int) -> Listener:
     listener: Any = Refusing(*errors)
-    return Door(listener, lambda: True)
+    return Listener(listener, lambda: True)
 
 
 @pytest.mark.parametrize("error", [errno.EMFILE, errno.ENFILE, errno.ENOMEM, errno.ECONNABORTED, errno.EPIPE])

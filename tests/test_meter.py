@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from server.run.meter import SAMPLE_US, SAMPLES_SHOWN
 from server.run.run import Run
+from server.view.traffic import SAMPLE_US, SAMPLES_SHOWN
 from tests.test_balancing import played
 
 

@@ -6,8 +6,8 @@ import itertools
 
 import pytest
 
+from server.captions.cues import Cue, cue_at, pace, reading_ms
 from server.rooms.requests import PlaybackRequest
-from server.run.hops import Hop, hop_at, pace, reading_ms
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from tests.conftest import House, MakeHouse
@@ -15,14 +15,14 @@ from tests.conftest import House, MakeHouse
 SECOND = 1_000_000
 
 
-def hops(script: str, settings: str = "nodes: 3", until_s: float = 8) -> list[Hop]:
+def hops(script: str, settings: str = "nodes: 3", until_s: float = 8) -> list[Cue]:
     """Play a script and return the hops as a page shows them, one after the other."""
     run = Run(scenario=read_scenario(f"{{settings: {{{settings}}}, script: [{script}]}}", "test"))
-    shown: list[Hop] = []
+    shown: list[Cue] = []
     while run.now_us < until_s * SECOND:
         run.step()
         at_us, next_us = run.now_us, run.next_at_us() or 0
-        while at_us < next_us and (hop := hop_at(run.moment, at_us)) is not None:
+        while at_us < next_us and (hop := cue_at(run.moment, at_us)) is not None:
             if not shown or (shown[-1]["sequence"], shown[-1]["text"]) != (hop["sequence"], hop["text"]):
                 shown.append(hop)
             at_us = hop["until_us"]

@@ -10,7 +10,7 @@ from server.cluster import events
 from server.cluster.commands import CommandRefused
 from server.guarantees import Judges
 from server.narration import Narrator
-from server.narration.surroundings import TELLERS as SURROUNDINGS
+from server.narration.environment import TELLERS as SURROUNDINGS
 from tests.stories import SECOND, Story
 
 pytestmark = pytest.mark.slow

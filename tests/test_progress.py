@@ -17,7 +17,7 @@ from server.web import app as web
 from server.web import transfer as progress
 from server.web.app import open_rooms
 from server.web.store import Store
-from server.web.transfer import DAY_SECONDS, KEPT_DAYS, LETTERS, Shelf, read_code, read_document
+from server.web.transfer import DAY_SECONDS, KEPT_DAYS, LETTERS, TransferStore, read_code, read_document
 from tests.conftest import FakeClock
 
 STEP = {"done": True, "tries": 1, "hints": 0, "prediction": '"some"', "seen": 2, "at": 1_700_000_000_000}
@@ -200,7 +200,7 @@ def test_the_oldest_makes_place(monkeypatch: pytest.MonkeyPatch) -> None:
     """Saving progress beyond the limit deletes the oldest, even if it was all saved at the same time."""
     monkeypatch.setattr(progress, "KEPT_MAX", 3)
     store = Store(None)
-    shelf = Shelf(store)
+    shelf = TransferStore(store)
     body = json.dumps(WHOLE).encode()
     codes = [shelf.keep("me", body, 1000.0) for _ in range(5)]
     assert stored(store) == 3
@@ -210,7 +210,7 @@ def test_the_oldest_makes_place(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_who_is_too_fast_waits(clock: FakeClock) -> None:
     """Fetching progress is rate-limited for each visitor and for all visitors together."""
-    shelf = Shelf(Store(None))
+    shelf = TransferStore(Store(None))
 
     def tries(visitor: str, at: float = 0.0) -> str:
         with pytest.raises(CommandRefused) as refused:
@@ -229,7 +229,7 @@ def test_who_is_too_fast_waits(clock: FakeClock) -> None:
 def test_only_so_many_visitors_are_remembered(monkeypatch: pytest.MonkeyPatch) -> None:
     """The server remembers a limited number of visitors and forgets the least recently active one."""
     monkeypatch.setattr(progress, "VISITORS_MAX", 3)
-    shelf = Shelf(Store(None))
+    shelf = TransferStore(Store(None))
     for visitor in ("a", "b", "a", "c", "d"):
         with pytest.raises(CommandRefused):
             shelf.fetch(visitor, "ABCDEFGH", 0.0)
@@ -245,10 +245,10 @@ def test_it_survives_a_restart_and_an_older_file(tmp_path: Path) -> None:
         database.executescript("DROP TABLE progress; PRAGMA user_version = 2;")
     database.close()
     again = Store(tmp_path)
-    code = Shelf(again).keep("me", json.dumps(WHOLE).encode(), 1000.0)
+    code = TransferStore(again).keep("me", json.dumps(WHOLE).encode(), 1000.0)
     again.close()
     later = Store(tmp_path)
-    assert json.loads(Shelf(later).fetch("me", code, 2000.0)) == WHOLE
+    assert json.loads(TransferStore(later).fetch("me", code, 2000.0)) == WHOLE
     assert later.secret() == secret
     later.close()
 

@@ -9,9 +9,9 @@ import pytest
 from server.playground.recipes import RECIPES, VARIANTS
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
-from server.run.document import ClusterState
 from server.run.scenario import finish
 from server.systems import SYSTEMS
+from server.view.schema import ClusterState
 from tests.playground import Player
 from tests.wire_types import misfits
 

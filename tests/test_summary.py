@@ -6,7 +6,7 @@ import pickle
 
 import pytest
 
-from server.run.hops import hop_at
+from server.captions.cues import cue_at
 from server.run.run import Run
 from tests.test_calm_start import EACH_SYSTEM, Settings, calm
 
@@ -84,7 +84,7 @@ def test_it_never_denies_a_leader_that_the_caption_has_named(settings: Settings)
         assert "no leader" in says(run) or "got an OK" in says(run)
         run.step()
     [leader] = run.state["leaders"]
-    caption = hop_at(run.moment, run.now_us)
+    caption = cue_at(run.moment, run.now_us)
     assert caption is not None
     assert leader in caption["text"]
     assert do(run, 30) == f"{leader} is the new leader. x=2 got an OK, but {leader} doesn't have it."

@@ -10,7 +10,7 @@ import pytest
 
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
-from server.rooms.desk import Desk
+from server.rooms.dispatcher import Dispatcher
 from server.rooms.registry import Rooms
 from server.rooms.room import Room, RoomLimits
 from server.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
@@ -32,7 +32,7 @@ def opened(store: Store | None = None, **limits: Any) -> House:
 
 def send(house: House, name: str, **payload: Any) -> None:
     """Carry out a message as if the tab had sent it."""
-    work = Desk(house.rooms).carry_out("tab", read_request(name, payload))
+    work = Dispatcher(house.rooms).carry_out("tab", read_request(name, payload))
     try:
         while True:
             next(work)

@@ -10,7 +10,7 @@ from werkzeug.test import EnvironBuilder, run_wsgi_app
 from server.rooms.catalogue import ours
 from server.web import app as web
 from server.web.app import open_rooms
-from server.web.gate import is_from_here
+from server.web.middleware import is_from_here
 from server.web.store import Store
 
 OWN = [

@@ -28,8 +28,9 @@ from server.run.scenario import read_scenario
 from server.sharing import exchange, exports
 from server.sharing import links as sharing
 from server.web import app as web
+from server.web import scheduler as turns
 from server.web import sharing as web_sharing
-from server.web import turns, visitors
+from server.web import visitors
 from server.web.app import open_rooms
 from server.web.store import Store
 from tests.conftest import FakeClock

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from server.web import turns as web_turns
-from server.web.turns import Busy, Turns, json_pieces, share_sockets
+from server.web import scheduler as web_turns
+from server.web.scheduler import Busy, Turns, json_pieces, share_sockets
 
 # --- sockets -------------------------------------------------------------------------------------
 

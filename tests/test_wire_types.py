@@ -6,17 +6,18 @@ from typing import is_typeddict
 
 import pytest
 
-from server.lessons import shown
+from server.lessons import schema as shown
 from server.lessons.requests import LessonRequest
-from server.lessons.shown import LessonState
+from server.lessons.schema import LessonState
 from server.lessons.stories import film
 from server.playground import cures
-from server.rooms import desk
+from server.rooms import dispatcher as desk
 from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
-from server.run import document, frames, stops, track, verdict
-from server.run.document import ClusterState
+from server.run import frames, stops, track, verdict
 from server.run.start import Start
+from server.view import schema as document
+from server.view.schema import ClusterState
 from tests.serving import ROOT
 from tests.wire_types import declarations, misfits
 

@@ -15,10 +15,10 @@ from random import Random
 from typing import Protocol
 
 from server.cluster.actors import Actor
-from server.cluster.chronicle import Chronicle
 from server.cluster.client import Client
 from server.cluster.commands import Command
 from server.cluster.controller import Controller
+from server.cluster.event_log import EventLog
 from server.cluster.events import (
     ActorAdded,
     Event,
@@ -89,7 +89,7 @@ class Snapshot:
     trace: list[Event]
 
 
-class Simulation(Chronicle):
+class Simulation(EventLog):
     """One cluster, its network and its clients."""
 
     def __init__(self, settings: Settings | None = None, seed: int = 1) -> None:

@@ -13,10 +13,10 @@
 
 from server.explore.case import Case, Played, play_seed, replay
 from server.explore.chaos import disturb
+from server.explore.counterexample import is_reproduced, write_story
 from server.explore.promises import POLICIES, PROMISES, ROWS, row_of
 from server.explore.report import main
 from server.explore.shrink import shrink
-from server.explore.story import is_reproduced, write_story
 
 __all__ = [
     "POLICIES", "PROMISES", "ROWS", "Case", "Played", "disturb", "is_reproduced", "main", "play_seed",

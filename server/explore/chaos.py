@@ -12,8 +12,8 @@ from random import Random
 
 from server.cluster import Settings
 from server.cluster.settings import MILLISECOND, SECOND
+from server.explore.fault_sequences import Storms
 from server.explore.moves import Target, pick
-from server.explore.storms import Storms
 
 MANUAL_SHARE = 8
 """One run in this many uses manual failover."""

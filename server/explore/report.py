@@ -16,9 +16,9 @@ from server.cluster.phrases import counted, plural
 from server.cluster.protocols import PROTOCOLS
 from server.cluster.settings import NOT_IN_FETCH, SAFETY_SWITCHES
 from server.explore.case import Case, Played, play_seed
+from server.explore.counterexample import is_reproduced, write_story
 from server.explore.promises import POLICIES, PROMISES, ROWS, SENTENCES
 from server.explore.shrink import shrink
-from server.explore.story import is_reproduced, write_story
 from server.run.scenario import SEED_MAX
 
 ALL_HELD, BROKEN, BAD_USE = 0, 1, 2

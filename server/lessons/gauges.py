@@ -5,7 +5,7 @@ from __future__ import annotations
 from server.cluster import Simulation, events
 from server.cluster.protocols.votes.leader import RaftLeader
 from server.cluster.shards.routing import Routing, ring_position
-from server.run.document import GaugesState, LeaseState, RingKeyState, RingPointState
+from server.view.schema import GaugesState, LeaseState, RingKeyState, RingPointState
 
 RING_POINTS_MAX = 100
 RING_KEYS_MAX = 200

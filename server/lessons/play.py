@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from copy import deepcopy
 from typing import Any
 
+from server.captions.cues import Cue
 from server.cluster import Simulation
 from server.cluster.commands import CommandRefused, SetSetting
 from server.cluster.events import Event
@@ -27,7 +28,6 @@ from server.lessons.records import Lesson, Step
 from server.lessons.session import Act, Session
 from server.lessons.subtitles import Subtitles
 from server.run.frames import ScriptFrame
-from server.run.hops import Hop
 from server.run.run import END_US, Run
 from server.run.scenario import Expectation, ScriptLine, ScriptPlayer
 from server.run.start import Start
@@ -81,7 +81,7 @@ class LessonPlay(Run):
     def _first_names(self) -> dict[str, str]:
         return self._names
 
-    def _captions(self, event: Event) -> Hop | None:
+    def _captions(self, event: Event) -> Cue | None:
         if self._subtitles is None or self.session.act is None:
             return self.moments.hop
         lines = self.script.script[self.script.next_line :]

@@ -6,12 +6,12 @@ click did. In a lesson, playback slows almost to a stop until the sentence has b
 
 from __future__ import annotations
 
+from server.captions.cues import Cue, chained, make_cue, reading_ms, remaining
+from server.captions.pacing import WAITING_RATE
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import AppendEntries, AppendEntriesReply, ClientRequest
 from server.language import Wait
-from server.run.hops import Hop, chained, make_hop, reading_ms, remaining
-from server.run.pacing import WAITING_RATE
 from server.run.run import END_US
 from server.run.scenario import ScriptLine
 
@@ -32,18 +32,18 @@ class Subtitles:
         """With `is_brief`, leave out the steps that every operation takes."""
         self._is_real_time = is_real_time
         self._is_brief = is_brief
-        self._shown: Hop | None = None
+        self._shown: Cue | None = None
         self._at_us = -1
-        self._before: list[Hop] = []
+        self._before: list[Cue] = []
         """The captions as they were before anything happened at that moment."""
-        self._told: Hop | None = None
-        self._left_out: Hop | None = None
+        self._told: Cue | None = None
+        self._left_out: Cue | None = None
         self._line: ScriptLine | None = None
         """The last wait that had a caption."""
         self._authored = ""
         """Its caption, until the run has something new to tell."""
 
-    def follow(self, event: Event, told: Hop | None, wait: ScriptLine | None) -> Hop | None:
+    def follow(self, event: Event, told: Cue | None, wait: ScriptLine | None) -> Cue | None:
         """Return the captions after an event: the same object unless they've changed.
 
         `told` has the run's own, and `wait` is the line that the script waits on next."""
@@ -66,12 +66,12 @@ class Subtitles:
         self._told, self._line = told, line
         if self._authored:
             from_us = hops[-1]["until_us"] if hops else event.at_us
-            own = make_hop(event.sequence, 0, self._authored, (), from_us, END_US, "info", is_quiet=False)
+            own = make_cue(event.sequence, 0, self._authored, (), from_us, END_US, "info", is_quiet=False)
             hops.append({**own, "rate": WAITING_RATE if self._is_real_time else 1.0})
         self._shown = chained(self._after_unread(hops))
         return self._shown
 
-    def _after_unread(self, hops: list[Hop]) -> list[Hop]:
+    def _after_unread(self, hops: list[Cue]) -> list[Cue]:
         """Return new captions, after those that they would cut short."""
         at_us = self._at_us
         unread = [
@@ -94,7 +94,7 @@ class Subtitles:
         return [*moved, *hops[1:]]
 
 
-def _is_routine(hop: Hop, event: Event) -> bool:
+def _is_routine(hop: Cue, event: Event) -> bool:
     """Return whether a hop is new, and only tells of a step that every operation takes."""
     if hop["sequence"] != event.sequence or hop["tone"] == "bad":
         return False
@@ -110,7 +110,7 @@ def _is_routine(hop: Hop, event: Event) -> bool:
     return False
 
 
-def _within(hop: Hop, wait: ScriptLine | None) -> Hop:
+def _within(hop: Cue, wait: ScriptLine | None) -> Cue:
     """Slow a caption about a long wait down, if the script is going to end that wait early."""
     if wait is None or not isinstance(wait.action, Wait):
         return hop
@@ -118,17 +118,17 @@ def _within(hop: Hop, wait: ScriptLine | None) -> Hop:
     return {**hop, "rate": min(hop["rate"], rate_max)}
 
 
-def _left_ms(hop: Hop, at_us: int) -> float:
+def _left_ms(hop: Cue, at_us: int) -> float:
     """Return how much longer a caption would be on the screen."""
     return float((hop["until_us"] - max(hop["from_us"], at_us)) / 1000 / hop["rate"])
 
 
-def _rate(hop: Hop, at_us: int, length_us: int) -> float:
+def _rate(hop: Cue, at_us: int, length_us: int) -> float:
     """Return the rate that keeps a caption on the screen just as long in another stretch of virtual time."""
     return float(hop["rate"]) if length_us >= WAIT_US_MIN else length_us / 1000 / _left_ms(hop, at_us)
 
 
-def _continues(new: Hop, old: Hop) -> bool:
+def _continues(new: Cue, old: Cue) -> bool:
     """Return whether a caption is the same as another, or only names more nodes."""
     has_grown = len(old["place"]) > 1 and set(old["place"]) < set(new["place"]) and new["tone"] == old["tone"]
     return bool(has_grown or new["text"] == old["text"])

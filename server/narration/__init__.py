@@ -5,9 +5,9 @@
 lists and times. `links` has a sentence for every event, and `courses` tells the story of one write.
 """
 
-from server.narration.courses import course
-from server.narration.links import describe
+from server.narration.descriptions import describe
 from server.narration.narrator import Narrator
 from server.narration.words import Telling
+from server.narration.write_history import course
 
 __all__ = ["Narrator", "Telling", "course", "describe"]

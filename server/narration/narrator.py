@@ -10,19 +10,21 @@ from collections.abc import Iterable
 
 from server.cluster.events import Event, OperationEnded
 from server.guarantees import Finding, Judges
-from server.narration import agents, binlog, fetching, operations, replication, shards, standbys, surroundings
+from server.narration import agents, binlog, operations, replication, shards, standbys
+from server.narration import environment
+from server.narration import fetch
 from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.words import Telling
 
 _TELLERS = {
-    **surroundings.TELLERS,
+    **environment.TELLERS,
     **replication.TELLERS,
     **operations.TELLERS,
     **standbys.TELLERS,
     **agents.TELLERS,
 }
 _SHARDED_TELLERS = {**_TELLERS, **shards.TELLERS}
-_TOLD = frozenset({*_SHARDED_TELLERS, *fetching.TELLERS})
+_TOLD = frozenset({*_SHARDED_TELLERS, *fetch.TELLERS})
 
 
 class Narrator:
@@ -60,7 +62,7 @@ class Narrator:
 
     def _caption(self, event: Event) -> Telling | None:
         memory = self.memory
-        own = fetching.TELLERS.get(type(event)) if memory.assignments else None
+        own = fetch.TELLERS.get(type(event)) if memory.assignments else None
         if not memory.is_sharded:
             teller = own or _TELLERS.get(type(event))
             return teller(memory, event) if teller is not None else None

@@ -10,15 +10,15 @@ from server.cluster import events
 from server.cluster.commands import CommandRefused
 from server.guarantees import Finding
 from server.language import Expect, Expression, compile_condition, parse
+from server.narration.client_names import YOU
 from server.playground.recipes import VERBS, RecipeStep, Variant
 from server.playground.results import WATCHED, Results
 from server.run.calm import SETTLING_EVENTS_MAX
-from server.run.document import RecipeState
 from server.run.frames import ScriptFrame
-from server.run.moments.names import YOU
 from server.run.run import Run
 from server.run.scenario import Scenario
-from server.run.state import Patch
+from server.view.schema import RecipeState
+from server.view.state import Patch
 
 if TYPE_CHECKING:
     from server.playground.cures import Cure

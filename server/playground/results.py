@@ -9,8 +9,8 @@ from server.guarantees import Finding, Life
 from server.narration.waiting import awaited_for, out_of_reach
 from server.playground import sentences
 from server.playground.promises import LESSONS, OUTAGES, TITLES
-from server.run.document import ResultState
 from server.run.run import Run
+from server.view.schema import ResultState
 
 KEPT_MAX = 50
 """How many earlier results can still be asked about."""

@@ -22,10 +22,10 @@ from server.lessons.library import Library
 from server.lessons.records import Lesson, Step
 from server.run.branches import Branches, TimedCommand
 from server.run.comparison import AnyRun
+from server.run.recording import Recording
 from server.run.start import Start
-from server.run.tape import Tape
 
-SHARED = (Library, Lesson, Step, Question, Option, Measure, Tape, Kind)
+SHARED = (Library, Lesson, Step, Question, Option, Measure, Recording, Kind)
 """Types whose objects no run changes, so that all copies of a run can share them."""
 NEWEST_KEPT = 4
 """The newest checkpoints of a branch are all kept. Of the older ones, only one in this many is."""

@@ -14,13 +14,14 @@ from dataclasses import replace
 from threading import RLock
 from typing import Any
 
+from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
 from server.lessons.requests import LessonRequest, Plan
 from server.playground.cures import CureFrame, find_cure, find_result
 from server.rooms import resuming
 from server.rooms.catalogue import Catalogue
 from server.rooms.checkpoints import Asleep, Checkpoint, RunCopy, still_to_give
-from server.rooms.keeping import GAVE_PLACE, Keeper, least_missed
+from server.rooms.persistence import GAVE_PLACE, RoomSaver, least_missed
 from server.rooms.rate_limit import Bucket
 from server.rooms.requests import BranchRequest, EnterRequest, PlaybackRequest, RestartRequest
 from server.rooms.room import Check, Delivery, Replay, Room, RoomLimits, StillLoading, Tab
@@ -30,7 +31,6 @@ from server.rooms.undo import ANOTHER_RUN
 from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import StepFrame
-from server.run.moments.explained import Explained
 from server.run.replay import play_again
 from server.run.start import OWN, Start
 from server.run.track import Begin, TrackFrame, find_write, track
@@ -86,7 +86,7 @@ class Rooms:
         self.backlog: Callable[[str], int] = lambda connection: 0
         """Returns how many packets are waiting for a connection. The web layer sets this."""
         self.store = store
-        self.keeper = Keeper(store, clock)
+        self.keeper = RoomSaver(store, clock)
         self.slices = Slices(timer or clock, self.limits.slice_seconds)
         self.catalogue = catalogue
         self._clock = clock

@@ -12,6 +12,8 @@ from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from server.captions.cues import Cue, cue_at, pace
+from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import LIMITS as RUN_LIMITS
 from server.playground.play import RecipeRun
@@ -24,8 +26,6 @@ from server.run.branches import Branches, TimedCommand
 from server.run.calm import settle
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import BranchFrame, Frame, Keyframe, Narrated, StepFrame, UndoFrame
-from server.run.hops import Hop, hop_at, pace
-from server.run.moments.explained import Explained
 from server.run.replay import play_again
 from server.run.run import Run
 from server.run.start import CALM, Start
@@ -258,7 +258,7 @@ class Room:
                 self.target_us = min(self.target_us, hop["until_us"])
 
     @property
-    def _pace(self) -> Hop | None:
+    def _pace(self) -> Cue | None:
         """The newest hop that may set the pace. A run in real time slows down at any speed."""
         if not self.follows or self.run.real_now_us is not None:
             return None
@@ -269,7 +269,7 @@ class Room:
     def _hurries(self) -> bool:
         """Return whether the current caption gets no time to be read. In a lesson or a script, all do."""
         run = self.run
-        if self.explained is None or not isinstance(run, Run) or hop_at(run.moment, run.now_us) is None:
+        if self.explained is None or not isinstance(run, Run) or cue_at(run.moment, run.now_us) is None:
             return False
         if self.start.lesson is not None or run.feed is not None or self.replay is not None:
             return False
@@ -279,9 +279,9 @@ class Room:
             run.script.is_done and self.explained.hurries(run.moments.topic)
         )
 
-    def _hop(self, at_us: float) -> Hop | None:
+    def _hop(self, at_us: float) -> Cue | None:
         """Return the key moment that sets the pace, if there is one."""
-        return hop_at(self._pace, at_us)
+        return cue_at(self._pace, at_us)
 
     def _rate(self, at_us: float) -> float:
         """Return how many virtual seconds pass in a second."""
@@ -610,7 +610,7 @@ class Room:
 
     def _hurried_until_us(self) -> int | None:
         """Return when the pace may change next, if the current caption is hurried."""
-        hop = self._hurries() and (self._hop(self.run.now_us) or hop_at(self.run.moment, self.run.now_us))
+        hop = self._hurries() and (self._hop(self.run.now_us) or cue_at(self.run.moment, self.run.now_us))
         return hop["until_us"] if hop else None
 
     def _frame(self, tab: Tab, steps: list[StepFrame]) -> Frame:

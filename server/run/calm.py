@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from server.captions.cues import cue_at
 from server.cluster.commands import Command, Write
 from server.language.facts import replicas_of
-from server.run.hops import hop_at
-from server.run.moments.names import involves_other_client
+from server.narration.client_names import involves_other_client
 from server.run.scenario import Scenario, ScriptLine
 from server.run.start import CALM, OWN
 
@@ -40,7 +40,7 @@ def settle(run: Run) -> None:
         if (next_us := run.next_at_us()) is None or next_us > SETTLING_US_MAX:
             break
         run.advance(next_us)
-    if (hop := hop_at(run.moment, run.now_us)) is not None and _is_everywhere(run):
+    if (hop := cue_at(run.moment, run.now_us)) is not None and _is_everywhere(run):
         run.advance(hop["until_us"])
 
 

@@ -14,13 +14,13 @@ from dataclasses import dataclass, field, replace
 from statistics import median
 from typing import Any
 
+from server.captions.cues import Cue
+from server.captions.pacing import slowest
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital
 from server.language import parse_saved, print_command
 from server.narration import describe
 from server.run.frames import StartFrame, StepFrame
-from server.run.hops import Hop
-from server.run.pacing import slowest
 from server.run.run import Run
 from server.run.start import Start
 from server.run.verdict import Figures, verdict
@@ -154,7 +154,7 @@ class Lanes:
             raise CommandRefused(f"You can compare {LANES_MIN} or {LANES_MAX} runs, not {len(start.lanes)}.")
         self.given = start
         self.notice: str | None = None
-        self.moment: Hop | None = None
+        self.moment: Cue | None = None
         """A comparison has no captions, because its runs have their key moments at different times."""
         # A comparison has no script, and it's part of no lesson.
         self.script_frame, self.script_done, self.script_broken = None, 0, list[int]()

@@ -14,7 +14,7 @@ Patches = Annotated[list[Any], "Patch[]"]
 State = Annotated[dict[str, Any], "ClusterState"]
 """The visible state, as `document.py` describes it."""
 Lesson = Annotated[dict[str, Any], "LessonState"]
-"""A learner's progress, as `lessons/shown.py` describes it."""
+"""A learner's progress, as `lessons/schema.py` describes it."""
 Tone = Annotated[str, "Tone"]
 
 

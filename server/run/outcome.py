@@ -12,7 +12,7 @@ from server.cluster import Simulation
 from server.cluster.commands import CommandRefused
 from server.cluster.replica import Replica
 from server.language.facts import replicas_of
-from server.run.feed import Feed
+from server.run.recorded_source import RecordedSource
 from server.run.run import Run
 from server.run.scenario import load_scenario
 
@@ -23,7 +23,7 @@ def outcome_of(run: Run, trace_sha256: str | None = None) -> dict[str, Any]:
     Computing the trace's hash is slow for a long run, so you can pass it in.
     """
     simulation = run.simulation
-    if isinstance(simulation, Feed):
+    if isinstance(simulation, RecordedSource):
         shards = [_watched_document(run.state)]
     else:
         shards = [_shard_document(run, simulation, each) for each in range(simulation.router.shard_count)]

@@ -11,6 +11,12 @@ from dataclasses import replace
 from itertools import chain
 from typing import Any, Protocol
 
+from server.captions.cues import Cue
+from server.captions.fetch import FetchMoments
+from server.captions.moments import Moments
+from server.captions.pacing import Pacer, slowest
+from server.captions.streaming import StreamingMoments
+from server.captions.summary import Summarizer
 from server.cluster import Simulation
 from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting, StartLoad
 from server.cluster.events import (
@@ -38,26 +44,20 @@ from server.language import (
 )
 from server.language.facts import Facts
 from server.narration import Narrator, Telling, course, describe
+from server.narration.client_names import YOU, involves_other_client
 from server.narration.words import joined
 from server.run.branches import TimedCommand
 from server.run.calm import begins_calmly
-from server.run.demand import Demand
-from server.run.document import ConfigurationState
-from server.run.feed import Feed
-from server.run.fetching import FetchPicture
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
-from server.run.hops import Hop
-from server.run.meter import Meter
-from server.run.moments import Moments
-from server.run.moments.fetching import FetchMoments
-from server.run.moments.names import YOU, involves_other_client
-from server.run.moments.streaming import StreamingMoments
-from server.run.moments.summary import Summarizer
-from server.run.pacing import Pacer, slowest
+from server.run.recorded_source import RecordedSource
 from server.run.scenario import Scenario, ScriptPlayer
-from server.run.state import Patch, Picture
 from server.systems import TEXTBOOK, System, system_of
 from server.systems.versions import VERSION
+from server.view.demand import Demand
+from server.view.fetch import FetchProjection
+from server.view.schema import ConfigurationState
+from server.view.state import Patch, StateProjection
+from server.view.traffic import Meter
 
 LEDGER_LINES = 100
 """The most writes in a ledger."""
@@ -115,17 +115,17 @@ class Run:
         """Settings that commands no longer change, because this run measures what they do."""
         self.plain_operation: int | None = None
         """The operation that loses its own acknowledge policy, because this run measures another one."""
-        self.feed = None if self.scenario.tape is None else Feed(self.scenario.tape)
+        self.feed = None if self.scenario.tape is None else RecordedSource(self.scenario.tape)
         """The events of real servers, if they take the simulation's place."""
         self.simulation = self.feed or Simulation(self.scenario.first_settings, self.scenario.seed)
         is_fetch = self.simulation.settings.protocol == "fetch"
-        picture, moments = (FetchPicture, FetchMoments) if is_fetch else (Picture, Moments)
+        picture, moments = (FetchProjection, FetchMoments) if is_fetch else (StateProjection, Moments)
         moments = StreamingMoments if self.simulation.settings.streaming else moments
         self.picture = picture(self.scenario.seed, self.scenario.system, operations_shown)
         self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""
         self.moments = moments(self.picture.state, self.pacer is not None)
-        self._moment: Hop | None = None
+        self._moment: Cue | None = None
         self.judges = Judges()
         self.summarizer = Summarizer(self.picture.state, self.judges, self.system.wording)
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
@@ -272,13 +272,13 @@ class Run:
         return self.picture.state
 
     @property
-    def moment(self) -> Hop | None:
+    def moment(self) -> Cue | None:
         """The newest key moment, with what follows it. It may already be over."""
         return self._moment
 
     def blank_state(self) -> dict[str, Any]:
         """Return the visible state before the first event."""
-        return Picture(self.scenario.seed, self.scenario.system).state
+        return StateProjection(self.scenario.seed, self.scenario.system).state
 
     @property
     def script_frame(self) -> ScriptFrame | None:
@@ -549,11 +549,11 @@ class Run:
         is_alone = self.simulation.settings.clients == 1 or begins_calmly(self.scenario, self.scenario_id)
         return {"1": YOU} if is_alone else {}
 
-    def _captions(self, event: Event) -> Hop | None:
+    def _captions(self, event: Event) -> Cue | None:
         """Return the captions to show after an event."""
         return self.moments.hop
 
-    def _reworded(self, hop: Hop | None) -> Hop | None:
+    def _reworded(self, hop: Cue | None) -> Cue | None:
         """Return a key moment in the system's words."""
         return hop and {
             **hop,

@@ -48,10 +48,10 @@ from server.language import (
     spoken_time,
 )
 from server.language.words import TwoReadings
-from server.run.state import Picture
-from server.run.tape import FORMAT, SUFFIX, Tape, read_line
+from server.run.recording import FORMAT, SUFFIX, Recording, read_line
 from server.systems import TEXTBOOK, System, system_named, system_of
 from server.systems.versions import FIRST_VERSION, VERSION, read_version, settings_in
+from server.view.state import StateProjection
 
 if TYPE_CHECKING:
     from server.run.run import Run
@@ -95,7 +95,7 @@ class Scenario:
     """Stored values by public name, already checked. They include `system` and its parameters, so that
     whatever can vary a setting can also vary the system."""
     script: tuple[ScriptLine, ...] = ()
-    tape: Tape | None = None
+    tape: Recording | None = None
     """The events of real servers, if the run plays those instead of simulating."""
     version: int = FIRST_VERSION
     """The version whose defaults apply to whatever `settings` leaves out."""
@@ -123,10 +123,10 @@ def load_scenario(path: Path) -> Scenario:
     return read_scenario(load_text(path), path.name)
 
 
-def begin_recording(fields: Mapping[str, Any]) -> tuple[Scenario, Tape]:
+def begin_recording(fields: Mapping[str, Any]) -> tuple[Scenario, Recording]:
     """Return a scenario with these fields and its tape, which is still empty. Raises `CommandRefused`."""
     scenario = finish(building_scenario(fields, tuple(FORMAT)))
-    tape = Tape(system_of(scenario.settings), scenario.first_settings)
+    tape = Recording(system_of(scenario.settings), scenario.first_settings)
     return replace(scenario, tape=tape), tape
 
 
@@ -143,7 +143,7 @@ def read_recording(text: str, name: str) -> Scenario:
             tape.add(read_line(line))
     except CommandRefused as problem:
         raise CommandRefused(f"{name}, line {number}: {problem}") from None
-    picture = Picture(scenario.seed)
+    picture = StateProjection(scenario.seed)
     with suppress(LookupError, TypeError, ValueError, AttributeError):
         for event in tape.trace:
             picture.observe(event)

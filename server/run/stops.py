@@ -17,10 +17,10 @@ from server.cluster.events import Event
 from server.cluster.messages import Address, NodeId
 from server.guarantees import Life
 from server.language.facts import replicas_of
+from server.narration.client_names import naming
+from server.narration.operation_words import ending, request_of
 from server.narration.words import listed
 from server.run.frames import StepFrame
-from server.run.moments.names import naming
-from server.run.moments.words import ending, request_of
 from server.run.run import Run
 
 _NAMES: dict[type[Event], str] = {

@@ -19,8 +19,8 @@ from server.narration.waiting import awaited_for
 from server.narration.words import spoken
 from server.run.branches import TimedCommand
 from server.run.comparison import AnyRun
-from server.run.feed import UNCHANGEABLE
 from server.run.frames import State, StepFrame
+from server.run.recorded_source import UNCHANGEABLE
 from server.run.replay import give
 from server.run.run import Run
 from server.run.stops import StopFrame, applied_us, deciding, running_holders, stops

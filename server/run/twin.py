@@ -19,10 +19,10 @@ from server.cluster.phrases import mention
 from server.cluster.quoting import in_quotes
 from server.guarantees import Finding
 from server.language import parse, print_command, spoken_time
+from server.run.recording import Recording
 from server.run.run import Run
 from server.run.scenario import Scenario, ScriptLine
-from server.run.state import Document, Patch, Picture
-from server.run.tape import Tape
+from server.view.state import Document, Patch, StateProjection
 
 TWIN = "-twin"
 """Added to the name of a real run, it names the twin."""
@@ -62,10 +62,10 @@ class TwinCompared(Remark):
 class Twin(Run):
     """A simulated run that follows a tape and never gets ahead of it."""
 
-    def __init__(self, real: Scenario, tape: Tape, scenario_id: str | None = None) -> None:
+    def __init__(self, real: Scenario, tape: Recording, scenario_id: str | None = None) -> None:
         self.tape = tape
         self.differences: tuple[Difference, ...] = ()
-        self._real = Picture(real.seed)
+        self._real = StateProjection(real.seed)
         self._read_count = self._given_count = 0
         """How many of the tape's events and commands it has taken in."""
         self._compare_at_us = COMPARE_US

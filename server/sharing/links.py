@@ -41,7 +41,7 @@ from server.cluster.quoting import QUOTED
 from server.cluster.settings import LIMITS, SAFETY_SWITCHES, SETTINGS
 from server.language import Wait, parse, parse_saved, print_command, print_value, read_time
 from server.run.branches import TimedCommand
-from server.run.feed import Feed
+from server.run.recorded_source import RecordedSource
 from server.run.run import Run
 from server.run.scenario import LINES_MAX, Scenario, ScriptLine, check_seed, read_settings
 from server.sharing.digest import DIGITS, digest_of
@@ -106,7 +106,7 @@ def _without_defaults(values: Mapping[str, str | int | bool], version: int) -> d
     return {name: value for name, value in given.items() if value != defaults.value(name)}
 
 
-def _given(feed: Feed) -> tuple[TimedCommand, ...]:
+def _given(feed: RecordedSource) -> tuple[TimedCommand, ...]:
     """Return the commands that real servers have had so far."""
     given = (each for each in feed.tape.commands if each.sequence < feed.event_count)
     return tuple(TimedCommand(each.at_us, print_command(each.command)) for each in given)

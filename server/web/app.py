@@ -28,9 +28,9 @@ from server.rooms.storage import Storage
 from server.run.start import CALM, Start
 from server.run.track import TrackFrame
 from server.web import experiments, lessons, pages, progress, real, reviews, sharing, static_files, systems
-from server.web.gate import Gate
+from server.web.middleware import Gate
+from server.web.scheduler import RETRY_SECONDS, Busy, Turns, written
 from server.web.sockets import Sockets, make_socketio
-from server.web.turns import RETRY_SECONDS, Busy, Turns, written
 from server.web.visitors import UNKNOWN_ROOM, Visitors
 
 MESSAGE_BYTES_MAX = 64 * 1024

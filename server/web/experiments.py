@@ -22,7 +22,7 @@ from server.lessons.library import Library, scene_id
 from server.run.scenario import load_text
 from server.sharing.links import shared_run, write_link
 from server.web import pages
-from server.web.turns import Busy
+from server.web.scheduler import Busy
 from server.web.visitors import Visitors
 
 STEPS_PER_PAUSE = 30

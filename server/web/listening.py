@@ -99,7 +99,7 @@ class Connection(socket.socket):
             self.turn_began_at = now
 
 
-class Door:
+class Listener:
     """A listening socket whose `accept` waits and tries again where an error would otherwise end the server.
 
     When the server is full, it closes connections that haven't sent a request, oldest first."""

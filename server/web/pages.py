@@ -10,7 +10,7 @@ from werkzeug.exceptions import BadHost, HTTPException, NotFound, TooManyRequest
 
 from server import paths
 from server.web import static_files
-from server.web.turns import RETRY_SECONDS, Busy
+from server.web.scheduler import RETRY_SECONDS, Busy
 from server.web.visitors import COOKIE, COOKIE_SECONDS, Visitors
 
 THEMES = ("light", "dark")

@@ -12,10 +12,10 @@ from collections.abc import Callable
 import flask
 
 from server.cluster.commands import CommandRefused
-from server.rooms.desk import refused
+from server.rooms.dispatcher import refused
 from server.rooms.registry import Rooms
 from server.rooms.storage import StoreUnusable
-from server.web.transfer import DOCUMENT_BYTES_MAX, KEPT_DAYS, Shelf
+from server.web.transfer import DOCUMENT_BYTES_MAX, KEPT_DAYS, TransferStore
 from server.web.visitors import COOKIE, Visitors
 
 log = logging.getLogger(__name__)
@@ -29,7 +29,7 @@ CODE_BYTES_MAX = 200
 
 def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
     """Add the two routes. The visitor's key is used only for rate limiting and is never stored."""
-    shelf = Shelf(rooms.store)
+    shelf = TransferStore(rooms.store)
 
     def known() -> str:
         key = visitors.key(flask.request.cookies.get(COOKIE))

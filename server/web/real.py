@@ -16,7 +16,7 @@ import flask
 from server.cluster.commands import CommandRefused
 from server.real.drivers import DRIVERS
 from server.real.live.hosting import Hosting
-from server.rooms.desk import Answer, refused
+from server.rooms.dispatcher import Answer, refused
 from server.systems import SYSTEMS
 from server.web import pages
 from server.web.sockets import Sockets

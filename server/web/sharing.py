@@ -22,8 +22,8 @@ from server.rooms.room import Room, StillLoading
 from server.sharing import exchange, recording
 from server.web import lessons
 from server.web.pages import THEMES, refusal
+from server.web.scheduler import RETRY_SECONDS, Busy, gathered, json_pieces
 from server.web.sockets import Sockets
-from server.web.turns import RETRY_SECONDS, Busy, gathered, json_pieces
 from server.web.visitors import Visitors
 
 FILE_BYTES_MAX = 200 * 1024

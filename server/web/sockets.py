@@ -14,12 +14,12 @@ from socketio.packet import EVENT, Packet
 
 from server.cluster.commands import CommandRefused
 from server.lessons.library import Library
-from server.rooms.desk import Answer, Desk, Done, refused
+from server.rooms.dispatcher import Answer, Dispatcher, Done, refused
 from server.rooms.registry import TICK_SECONDS, Rooms, rest_seconds
 from server.rooms.room import Delivery
 from server.web import lessons, protocol
-from server.web.gate import is_from_here
-from server.web.turns import share_sockets
+from server.web.middleware import is_from_here
+from server.web.scheduler import share_sockets
 from server.web.visitors import COOKIE, FIRST_STARTS, UNKNOWN_ROOM, Visitors
 
 log = logging.getLogger(__name__)
@@ -92,7 +92,7 @@ class Sockets:
     def __init__(self, socketio: SocketIO, rooms: Rooms, library: Library, visitors: Visitors) -> None:
         self.socketio = socketio
         self.rooms = rooms
-        self.desk = Desk(rooms)
+        self.desk = Dispatcher(rooms)
         self.library = library
         self.visitors = visitors
         self.tick_seconds = TICK_SECONDS

@@ -17,7 +17,7 @@ from server.lessons.stories.findings import TOPICS
 from server.lessons.stories.story import SystemsStory
 from server.systems import SYSTEMS
 from server.web import pages
-from server.web.turns import Busy
+from server.web.scheduler import Busy
 from server.web.visitors import Visitors
 
 VOCABULARY = "vocabulary"

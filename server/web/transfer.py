@@ -124,7 +124,7 @@ def read_code(text: str) -> str:
     return code
 
 
-class Shelf:
+class TransferStore:
     """Documents waiting to be fetched by another device.
 
     Callers must hold the registry's turn (`Rooms.turn`), which also provides the wall time."""

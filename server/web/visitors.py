@@ -13,7 +13,7 @@ import flask
 
 from server.run.start import CALM, Start
 from server.run.twin import TWIN
-from server.web.turns import Turns
+from server.web.scheduler import Turns
 
 Result = TypeVar("Result")
 

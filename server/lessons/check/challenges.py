@@ -22,7 +22,7 @@ from server.lessons.fields import Commands
 from server.lessons.play import LessonPlay
 from server.lessons.records import Step
 from server.lessons.session import Act
-from server.run.feed import UNCHANGEABLE, Feed
+from server.run.recorded_source import UNCHANGEABLE, RecordedSource
 
 if TYPE_CHECKING:
     from server.lessons.check.player import Player
@@ -154,7 +154,7 @@ class _Hand:
 
     def __init__(self, play: LessonPlay) -> None:
         self.play = play
-        if isinstance(play.simulation, Feed):
+        if isinstance(play.simulation, RecordedSource):
             raise CommandRefused(UNCHANGEABLE)
         self.simulation = play.simulation
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Generator, Iterator, Sequence
 from itertools import groupby, pairwise
 
+from server.captions.pacing import FLIGHT_SHOWN_US, WAITING_RATE
 from server.cluster import events
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import outside_data
@@ -22,10 +23,9 @@ from server.lessons.stories.film import (
     FilmMoment,
     FilmPanel,
 )
-from server.lessons.stories.findings import COLUMNS, NOTICEABLE_US, TOPICS, Onlooker, label
+from server.lessons.stories.findings import COLUMNS, NOTICEABLE_US, TOPICS, RunObserver, label
 from server.lessons.stories.sketch import REMOVED_SHOWN_US, sketch
 from server.lessons.stories.story import StoryPanel, SystemsStory
-from server.run.pacing import FLIGHT_SHOWN_US, WAITING_RATE
 from server.run.run import Run
 from server.sharing.links import shared_run, write_link
 
@@ -35,14 +35,14 @@ QUIET_SHOWN_US_MIN = 7_000_000
 """Even a short story takes this long to play, not counting its messages and rests."""
 
 
-class Camera:
+class FrameRecorder:
     """Plays one system's run, and keeps a frame whenever the page would look different."""
 
     def __init__(self, story: SystemsStory, panel: StoryPanel) -> None:
         self.story = story
         self.topic = TOPICS[story.topic]
         self.run = Run(scenario=panel.scenario)
-        self.seen = Onlooker(self.run)
+        self.seen = RunObserver(self.run)
         self.moments: list[FilmMoment] = []
         self._frames: dict[int, FilmFrame] = {}
         self._flights: dict[int, FilmFlight] = {}
@@ -178,7 +178,7 @@ def filming(story: SystemsStory, *, is_tour: bool = False) -> Generator[None, No
     ]
     panels = []
     for panel in story.panels:
-        camera = Camera(story, panel)
+        camera = FrameRecorder(story, panel)
         panels.append((yield from camera.play()))
         moments += camera.moments
     moments.sort(key=lambda moment: moment["at_us"])

@@ -10,8 +10,8 @@ from server.cluster.commands import Rewind
 from server.cluster.phrases import assignment, spelled
 from server.lessons.stories.film import FilmLabel, Mood
 from server.narration.words import listed, named, spoken
-from server.run.document import ClusterState, EntryState, Operation, ReplicaState
 from server.run.run import Run
+from server.view.schema import ClusterState, EntryState, Operation, ReplicaState
 
 FIRST = "A"
 """The node that leads at the start of every run."""
@@ -24,7 +24,7 @@ def label(text: str, mood: Mood = "plain") -> FilmLabel:
     return {"text": text, "mood": mood}
 
 
-class Onlooker:
+class RunObserver:
     """Watches a run, and remembers the few things that its visible state doesn't keep."""
 
     def __init__(self, run: Run) -> None:
@@ -112,7 +112,7 @@ def reply(operation: Operation) -> FilmLabel:
     }[operation["outcome"]]
 
 
-def summary(seen: Onlooker, operation: Operation) -> FilmLabel:
+def summary(seen: RunObserver, operation: Operation) -> FilmLabel:
     """Return a request together with its reply: `x=1 OK` or `reads x=1`."""
     told = reply(operation)
     if operation["kind"] != "read" or operation["outcome"] != "ok":
@@ -122,13 +122,13 @@ def summary(seen: Onlooker, operation: Operation) -> FilmLabel:
     return label(f"reads {told['text']}", "bad" if misses_a_write else told["mood"])
 
 
-def delay(seen: Onlooker, operation: Operation) -> str:
+def delay(seen: RunObserver, operation: Operation) -> str:
     """Return ` after 10 s` for an operation that ended after a noticeable wait, or else nothing."""
     waited_us = seen.waited_us(operation)
     return f" after {spoken(waited_us)}" if waited_us and operation["outcome"] != "pending" else ""
 
 
-def _told(seen: Onlooker) -> str:
+def _told(seen: RunObserver) -> str:
     """Return what the newest write was told, and what a read after it returned."""
     write = next((each for each in reversed(seen.operations) if each["kind"] != "read"), None)
     if write is None:
@@ -144,7 +144,7 @@ def _told(seen: Onlooker) -> str:
 # --- verdicts ------------------------------------------------------------------------------------
 
 
-def _judge_writes(seen: Onlooker) -> FilmLabel | None:
+def _judge_writes(seen: RunObserver) -> FilmLabel | None:
     writes = [each for each in seen.operations if each["kind"] != "read"]
     if lost := [request(each) for each in writes if each["lost"]]:
         return label(f"Loses {listed(lost)}", "bad")
@@ -159,7 +159,7 @@ def _judge_writes(seen: Onlooker) -> FilmLabel | None:
     return label("Falls back", "risky") if gave_up else None
 
 
-def _judge_reads(seen: Onlooker) -> FilmLabel | None:
+def _judge_reads(seen: RunObserver) -> FilmLabel | None:
     for last in seen.operations[-1:]:
         if last["outcome"] == "pending" and seen.waited_us(last):
             return label("Waits", "waiting")
@@ -168,7 +168,7 @@ def _judge_reads(seen: Onlooker) -> FilmLabel | None:
     return None
 
 
-def standing(seen: Onlooker) -> FilmLabel:
+def standing(seen: RunObserver) -> FilmLabel:
     """Return what the first leader does now."""
     replica = seen.replica(FIRST)
     if seen.is_dead(FIRST):
@@ -182,7 +182,7 @@ def standing(seen: Onlooker) -> FilmLabel:
     return label("connects")
 
 
-def _judge_return(seen: Onlooker) -> FilmLabel | None:
+def _judge_return(seen: RunObserver) -> FilmLabel | None:
     if FIRST in seen.removed_us:
         return label("You rewind it", "odd") if seen.rewound else label("Truncates it", "bad")
     mood = standing(seen)["mood"]
@@ -190,7 +190,7 @@ def _judge_return(seen: Onlooker) -> FilmLabel | None:
     return label(verdicts[mood], mood) if mood in verdicts else None
 
 
-def _lost_writes(seen: Onlooker) -> str:
+def _lost_writes(seen: RunObserver) -> str:
     lost = [each for each in seen.operations if each["lost"]]
     return " ".join(f"{request(each)} is {_whereabouts(seen, each)['text']}." for each in lost)
 
@@ -199,9 +199,9 @@ class StoryTopic(NamedTuple):
     """The question that a story asks of each system."""
 
     question: str
-    answer: Callable[[Onlooker], str]
-    judge: Callable[[Onlooker], FilmLabel | None]
-    phase: Callable[[Onlooker], FilmLabel] | None = None
+    answer: Callable[[RunObserver], str]
+    judge: Callable[[RunObserver], FilmLabel | None]
+    phase: Callable[[RunObserver], FilmLabel] | None = None
     """The state that the timeline shows besides operations."""
 
 
@@ -215,7 +215,7 @@ TOPICS = {
 # --- the table -----------------------------------------------------------------------------------
 
 
-def _survival(seen: Onlooker, write: Operation) -> FilmLabel:
+def _survival(seen: RunObserver, write: Operation) -> FilmLabel:
     """Return what becomes of a write if the first leader is lost for good now."""
     if write["outcome"] != "ok":
         words = {"pending": "no OK yet", "failed": "refused", "unknown": "never told OK"}
@@ -224,20 +224,20 @@ def _survival(seen: Onlooker, write: Operation) -> FilmLabel:
     return label(f"safe on {', '.join(others)}", "good") if others else label("told OK, lost", "bad")
 
 
-def _whereabouts(seen: Onlooker, write: Operation) -> FilmLabel:
+def _whereabouts(seen: RunObserver, write: Operation) -> FilmLabel:
     holders = seen.holders(write)
     if len(holders) == 1:
         return label(f"only on {holders[0]}", "odd")
     return label(f"on {listed(holders)}", "good") if holders else label("gone", "bad")
 
 
-def _remover(seen: Onlooker, write: Operation) -> FilmLabel:
+def _remover(seen: RunObserver, write: Operation) -> FilmLabel:
     if FIRST in seen.holders(write):
         return label("nobody")
     return label("you" if seen.rewound else f"{FIRST}, by itself")
 
 
-def _chooser(seen: Onlooker, _: Operation) -> FilmLabel | None:
+def _chooser(seen: RunObserver, _: Operation) -> FilmLabel | None:
     if seen.successor is None:
         return None
     if seen.successor.votes:
@@ -245,14 +245,14 @@ def _chooser(seen: Onlooker, _: Operation) -> FilmLabel | None:
     return label(named(seen.state["others"][0]) if seen.state["others"] else "you")
 
 
-def _freshness(_: Onlooker, read: Operation) -> FilmLabel:
+def _freshness(_: RunObserver, read: Operation) -> FilmLabel:
     told = reply(read)
     if read["outcome"] != "ok":
         return told
     return label(f"{told['text']}, {'stale' if read['stale'] else 'fresh'}", told["mood"])
 
 
-def _cost(seen: Onlooker, read: Operation) -> FilmLabel | None:
+def _cost(seen: RunObserver, read: Operation) -> FilmLabel | None:
     """Return who paid for a read: the write before it, the read itself, or the node that answered."""
     if read["outcome"] != "ok":
         return None
@@ -262,7 +262,7 @@ def _cost(seen: Onlooker, read: Operation) -> FilmLabel | None:
     return label(f"{read['node']} serves reads")
 
 
-COLUMNS: dict[str, Callable[[Onlooker, Operation], FilmLabel | None]] = {
+COLUMNS: dict[str, Callable[[RunObserver, Operation], FilmLabel | None]] = {
     "survival": _survival,
     "whereabouts": _whereabouts,
     "remover": _remover,

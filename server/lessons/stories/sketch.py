@@ -6,15 +6,15 @@ from collections.abc import Iterator
 
 from server.cluster.phrases import capital
 from server.lessons.stories.film import FilmBox, FilmCell, FilmLink, FilmNode, FilmSketch
-from server.lessons.stories.findings import FIRST, Onlooker, label, summary
+from server.lessons.stories.findings import FIRST, RunObserver, label, summary
 from server.narration.words import listed
-from server.run.document import EntryState
+from server.view.schema import EntryState
 
 REMOVED_SHOWN_US = 1_400_000
 """How long a removed write stays in the picture, struck through."""
 
 
-def sketch(seen: Onlooker, has_boxes: bool) -> FilmSketch:
+def sketch(seen: RunObserver, has_boxes: bool) -> FilmSketch:
     """Return the diagram of this moment."""
     nodes = [_node(seen, name) for name in seen.state["nodes"]]
     boxes = list(_boxes(seen)) if has_boxes else []
@@ -31,7 +31,7 @@ def _described(node: FilmNode) -> str:
     return f"{node['name']}: {node['role'].lower()}, with {listed(cells or ['no writes'])}."
 
 
-def _node(seen: Onlooker, name: str) -> FilmNode:
+def _node(seen: RunObserver, name: str) -> FilmNode:
     replica, say = seen.replica(name), seen.run.system.wording.say
     has_transactions = "gtids" in replica
     is_relaying = has_transactions and replica["role"] != "leader" and name != FIRST
@@ -47,7 +47,7 @@ def _node(seen: Onlooker, name: str) -> FilmNode:
     }
 
 
-def _cells(seen: Onlooker, name: str) -> list[FilmCell]:
+def _cells(seen: RunObserver, name: str) -> list[FilmCell]:
     replica, errant = seen.replica(name), seen.errant(name)
     is_recent = name in seen.removed_us and seen.run.now_us < seen.removed_us[name] + REMOVED_SHOWN_US
     removed: list[EntryState] = [*replica["discarded"]] if is_recent else []
@@ -72,7 +72,7 @@ def _cells(seen: Onlooker, name: str) -> list[FilmCell]:
     return cells
 
 
-def _boxes(seen: Onlooker) -> Iterator[FilmBox]:
+def _boxes(seen: RunObserver) -> Iterator[FilmBox]:
     state = seen.state
     for address, client in state["clients"].items():
         last = state["operations"].get(str(client["last"]))
@@ -88,7 +88,7 @@ def _boxes(seen: Onlooker) -> Iterator[FilmBox]:
         yield {"address": "you", "name": "You", "says": says, "node": None}
 
 
-def _links(seen: Onlooker) -> Iterator[FilmLink]:
+def _links(seen: RunObserver) -> Iterator[FilmLink]:
     leader = seen.successor.node if seen.successor else FIRST
     for name in (each for each in seen.state["nodes"] if each != leader):
         link = seen.state["links"].get(f"{leader}>{name}")

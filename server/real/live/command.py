@@ -14,9 +14,9 @@ from server.cluster.commands import CommandRefused
 from server.files import console
 from server.language import Expect, Wait, WaitUntil, parse
 from server.real.live.process import STOPPED, LiveCluster
+from server.run.recording import write_event
 from server.run.run import Run
 from server.run.scenario import write_recording
-from server.run.tape import write_event
 from server.run.twin import COMPARE_US, SETTLE_US, Twin
 
 TICK_SECONDS = 0.02

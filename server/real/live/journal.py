@@ -15,7 +15,7 @@ from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import Address, Message
 from server.real.links import ProxyNetwork
-from server.run.tape import write_event, write_line
+from server.run.recording import write_event, write_line
 
 Report = Callable[[], object]
 FLIGHT_US_MIN = 100

@@ -13,7 +13,7 @@ from server.cluster.messages import Address, LogEntry, Message, NodeId
 from server.narration.words import listed
 from server.real.clients import RealOperation
 from server.real.live.journal import Journal
-from server.run.tape import BeliefChanged
+from server.run.recording import BeliefChanged
 
 
 @dataclass(slots=True, eq=False)

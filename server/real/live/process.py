@@ -15,8 +15,8 @@ from server.cluster.commands import CommandRefused
 from server.language import print_command
 from server.real.drivers import locate
 from server.real.problems import ServerProblem
+from server.run.recording import ServersStopped, read_command, read_line
 from server.run.scenario import begin_recording
-from server.run.tape import ServersStopped, read_command, read_line
 
 EVENTS_MAX = 1_000_000
 """A real run can't be played again from its commands, so all its events stay in memory."""

@@ -1,6 +1,6 @@
 """The process that runs one real cluster: `python -m server.real.live.session DRIVER`.
 
-It reads one command a line and writes a recording (`run/tape.py`). Between the events, `{"refusal": …}`
+It reads one command a line and writes a recording (`run/recording.py`). Between the events, `{"refusal": …}`
 answers each command, with null if it was carried out, and `{"problem": …}` says why the process ends early.
 It ends when its input does. However it ends, the guard removes the servers.
 """
@@ -29,7 +29,7 @@ from server.real.live.journal import Journal
 from server.real.live.load import RealLoad
 from server.real.live.watcher import PollWatcher
 from server.real.problems import ServerProblem
-from server.run.tape import FORMAT, ServersStarted, read_command, write_line
+from server.run.recording import FORMAT, ServersStarted, read_command, write_line
 from server.systems import SYSTEMS
 
 WATCHERS = {

@@ -67,7 +67,7 @@ class Done(NamedTuple):
     deliveries: list[Delivery]
 
 
-class Desk:
+class Dispatcher:
     """Carries out each kind of request in the connection's room."""
 
     def __init__(self, rooms: Rooms) -> None:

@@ -16,7 +16,7 @@ FINGERPRINT_EVENTS = 500
 """How many events a fingerprint takes in between two pauses."""
 
 
-class Chronicle:
+class EventLog:
     """A clock and the trace up to it."""
 
     def __init__(self, settings: Settings) -> None:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from server.cluster import commands, events
 from server.cluster.events import AssignmentChanged, Event
 from server.cluster.phrases import assignment, mention
-from server.narration import operations, surroundings
+from server.narration import environment
+from server.narration import operations
 from server.narration.memory import Memory
 from server.narration.waiting import out_of_reach
 from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, spoken, with_more
@@ -82,7 +83,7 @@ def _registration(memory: Memory, event: events.RegistrationChanged) -> Telling:
 def _command(memory: Memory, event: events.CommandAccepted) -> Telling | None:
     if isinstance(event.command, commands.Rebalance):
         return info("Rebalancing: each shard goes back to its first leader, if that one is in sync.")
-    return surroundings.TELLERS[type(event)](memory, event)
+    return environment.TELLERS[type(event)](memory, event)
 
 
 # --- leaders and logs ----------------------------------------------------------------------------
@@ -190,7 +191,7 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
     return bad(f"{who} gets {error} for {operation.noun}. {fate}.", telling.precise)
 
 
-TELLERS: dict[type[Event], operations.Teller] = {
+TELLERS: dict[type[Event], operations.CaptionBase] = {
     AssignmentChanged: lambda memory, event: decision(memory.assignments.get(event.shard), event),
     events.RegistrationChanged: _registration,
     events.CommandAccepted: _command,

@@ -33,10 +33,10 @@ from server.cluster.messages import (
 )
 from server.cluster.settings import NODE_LETTERS, SAFETY_SWITCHES
 from server.language.facts import replicas_of
-from server.run.senders import SenderSurvey
-from server.run.shards import ShardSurvey
-from server.run.transactions import GTID_EVENTS, Gtids
 from server.systems import SYSTEMS
+from server.view.binlog import GTID_EVENTS, Gtids
+from server.view.shards import ShardSurvey
+from server.view.streaming import SenderSurvey
 
 Patch = list[Any]
 Document = dict[str, Any]
@@ -67,7 +67,7 @@ class Confirmation(NamedTuple):
     """… and up to here, it holds it at the level that counts towards an OK."""
 
 
-class Picture:
+class StateProjection:
     """The document and the fold. `operations_shown` and `entries_shown` bound what it keeps."""
 
     def __init__(
@@ -820,60 +820,60 @@ def _shown(entry: LogEntry) -> Document:
     }  # fmt: skip
 
 
-_FOLDS: dict[type[Event], Callable[[Picture, Any], None]] = {
-    events.CommandAccepted: Picture._on_command,
-    events.SettingChanged: Picture._on_setting,
-    events.LoadChanged: Picture._on_load,
-    events.NodeAdded: Picture._on_node_added,
+_FOLDS: dict[type[Event], Callable[[StateProjection, Any], None]] = {
+    events.CommandAccepted: StateProjection._on_command,
+    events.SettingChanged: StateProjection._on_setting,
+    events.LoadChanged: StateProjection._on_load,
+    events.NodeAdded: StateProjection._on_node_added,
     events.ActorAdded: lambda picture, event: picture._append(["others"], event.address),
-    events.ReplicaAdded: Picture._on_replica_added,
-    events.ReplicaRemoved: Picture._on_replica_removed,
-    events.NodeAdmitted: Picture._on_node_admitted,
-    events.NodeDismissed: Picture._on_node_dismissed,
-    events.NodeRemoved: Picture._on_node_removed,
-    events.NodeKilled: Picture._on_node_killed,
-    events.NodeRestarted: Picture._on_node_restarted,
-    events.NodeFenced: Picture._on_node_fenced,
-    events.NodePaused: Picture._on_node_paused,
-    events.NodeResumed: Picture._on_node_resumed,
-    events.LinkCut: Picture._on_link_cut,
-    events.LinkHealed: Picture._on_link_healed,
-    events.LinkChanged: Picture._on_link_changed,
-    events.NetworkPartitioned: Picture._on_partitioned,
-    events.NetworkHealed: Picture._on_network_healed,
-    events.NodeMeasured: Picture._on_measured,
-    events.MessageSent: Picture._on_sent,
-    events.MessageQueued: Picture._on_queued,
-    events.MessageDelivered: Picture._on_delivered,
-    events.MessageDropped: Picture._on_dropped,
-    events.MessageDelayed: Picture._on_delayed,
-    events.TermAdvanced: Picture._on_term,
-    events.ElectionTimerSet: Picture._on_timer,
-    events.PreVoteStarted: Picture._on_pre_vote,
-    events.ElectionStarted: Picture._on_election,
-    events.VoteGranted: Picture._on_ballot,
-    events.VoteRefused: Picture._on_ballot,
-    events.VoteCounted: Picture._on_vote_counted,
-    events.LeaderStarted: Picture._on_leader_started,
-    events.SemiSyncAdjusted: Picture._on_semi_sync_adjusted,
-    events.LeaderStepped: Picture._on_stepped_down,
-    events.LeaderRecognised: Picture._on_recognised,
-    events.HandOverStarted: Picture._on_hand_over_started,
-    events.HandOverEnded: Picture._on_hand_over_ended,
-    events.EntryAppended: Picture._on_entry,
-    events.EntryReceived: Picture._on_entry,
-    events.LogFlushed: Picture._on_flushed,
-    events.CommitAdvanced: Picture._on_commit,
-    events.EntryApplied: Picture._on_applied,
-    events.EntryRevealed: Picture._on_applied,
-    events.LogTruncated: Picture._on_truncated,
-    events.SnapshotInstalled: Picture._on_snapshot,
-    events.StoreRebuilt: Picture._on_rebuilt,
-    events.LeaderLearned: Picture._on_learned,
-    events.OperationStarted: Picture._on_operation_started,
-    events.OperationRetried: Picture._on_retried,
-    events.RequestRefused: Picture._on_refused,
-    events.OperationEnded: Picture._on_operation_ended,
+    events.ReplicaAdded: StateProjection._on_replica_added,
+    events.ReplicaRemoved: StateProjection._on_replica_removed,
+    events.NodeAdmitted: StateProjection._on_node_admitted,
+    events.NodeDismissed: StateProjection._on_node_dismissed,
+    events.NodeRemoved: StateProjection._on_node_removed,
+    events.NodeKilled: StateProjection._on_node_killed,
+    events.NodeRestarted: StateProjection._on_node_restarted,
+    events.NodeFenced: StateProjection._on_node_fenced,
+    events.NodePaused: StateProjection._on_node_paused,
+    events.NodeResumed: StateProjection._on_node_resumed,
+    events.LinkCut: StateProjection._on_link_cut,
+    events.LinkHealed: StateProjection._on_link_healed,
+    events.LinkChanged: StateProjection._on_link_changed,
+    events.NetworkPartitioned: StateProjection._on_partitioned,
+    events.NetworkHealed: StateProjection._on_network_healed,
+    events.NodeMeasured: StateProjection._on_measured,
+    events.MessageSent: StateProjection._on_sent,
+    events.MessageQueued: StateProjection._on_queued,
+    events.MessageDelivered: StateProjection._on_delivered,
+    events.MessageDropped: StateProjection._on_dropped,
+    events.MessageDelayed: StateProjection._on_delayed,
+    events.TermAdvanced: StateProjection._on_term,
+    events.ElectionTimerSet: StateProjection._on_timer,
+    events.PreVoteStarted: StateProjection._on_pre_vote,
+    events.ElectionStarted: StateProjection._on_election,
+    events.VoteGranted: StateProjection._on_ballot,
+    events.VoteRefused: StateProjection._on_ballot,
+    events.VoteCounted: StateProjection._on_vote_counted,
+    events.LeaderStarted: StateProjection._on_leader_started,
+    events.SemiSyncAdjusted: StateProjection._on_semi_sync_adjusted,
+    events.LeaderStepped: StateProjection._on_stepped_down,
+    events.LeaderRecognised: StateProjection._on_recognised,
+    events.HandOverStarted: StateProjection._on_hand_over_started,
+    events.HandOverEnded: StateProjection._on_hand_over_ended,
+    events.EntryAppended: StateProjection._on_entry,
+    events.EntryReceived: StateProjection._on_entry,
+    events.LogFlushed: StateProjection._on_flushed,
+    events.CommitAdvanced: StateProjection._on_commit,
+    events.EntryApplied: StateProjection._on_applied,
+    events.EntryRevealed: StateProjection._on_applied,
+    events.LogTruncated: StateProjection._on_truncated,
+    events.SnapshotInstalled: StateProjection._on_snapshot,
+    events.StoreRebuilt: StateProjection._on_rebuilt,
+    events.LeaderLearned: StateProjection._on_learned,
+    events.OperationStarted: StateProjection._on_operation_started,
+    events.OperationRetried: StateProjection._on_retried,
+    events.RequestRefused: StateProjection._on_refused,
+    events.OperationEnded: StateProjection._on_operation_ended,
 }
 """How each kind of event changes the document; the others change nothing that is seen."""
 

@@ -18,10 +18,10 @@ from server.cluster.inbox import AVERAGE_US
 from server.cluster.messages import ClientRequest, entries_of
 from server.cluster.settings import SECOND
 from server.guarantees import Judges
-from server.run.demand import Demand
-from server.run.document import FlowState, OutcomeRates, RefusalState, TrafficSample, TrafficState
-from server.run.state import Patch, Picture
 from server.systems import TEXTBOOK
+from server.view.demand import Demand
+from server.view.schema import FlowState, OutcomeRates, RefusalState, TrafficSample, TrafficState
+from server.view.state import Patch, StateProjection
 
 SAMPLE_US = SECOND // 2
 SAMPLES_SHOWN = 60
@@ -53,7 +53,7 @@ class Counts:
 class Meter:
     """Keeps `traffic` of the visible state up to date. It sees each event after the judges."""
 
-    def __init__(self, picture: Picture, judges: Judges, demand: Demand | None = None) -> None:
+    def __init__(self, picture: StateProjection, judges: Judges, demand: Demand | None = None) -> None:
         self._demand = demand or Demand(picture.state, None, TEXTBOOK)
         self._picture = picture
         self._judges = judges

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from server.captions.base import CRASH_US
+from server.captions.moments import Moments
+from server.captions.operations import ANSWERING
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import AppendEntriesReply, CancelRequest, ClientReply
 from server.cluster.phrases import mention
 from server.guarantees import Finding
 from server.narration.agents import DEMOTIONS, key_sentence
-from server.run.moments import Moments
-from server.run.moments.names import Sentence
-from server.run.moments.operations import ANSWERING
-from server.run.moments.teller import CRASH_US
+from server.narration.client_names import Sentence
 
 
 class StreamingMoments(Moments):

@@ -43,7 +43,7 @@ def least_missed(rooms: Iterable[Room], wall: float) -> Room | None:
     )
 
 
-class Keeper:
+class RoomSaver:
     """Saves rooms. A failure never makes a command fail."""
 
     def __init__(self, store: Storage, clock: Callable[[], float]) -> None:

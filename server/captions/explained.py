@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from server.run.moments.teller import Topic
+from server.captions.base import Topic
 
 
 @dataclass(slots=True)

@@ -12,7 +12,7 @@ from server.cluster.events import Event
 from server.cluster.settings import MILLISECOND, SECOND
 from server.cluster.shards.routing import Routing
 from server.language.facts import key_count
-from server.run.document import ReshardingState, ShardState
+from server.view.schema import ReshardingState, ShardState
 
 MEASURE_US = 500 * MILLISECOND
 MEASURES = 5

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NoReturn
 
 from server.cluster import events
-from server.cluster.chronicle import Chronicle
 from server.cluster.commands import Command, CommandRefused
+from server.cluster.event_log import EventLog
 from server.cluster.events import Event, Remark
 from server.cluster.leadership import DECISIVE
 from server.narration import Telling
-from server.run.state import Patch, Picture
-from server.run.tape import BeliefChanged, ServersStarted, ServersStopped, Tape
+from server.run.recording import BeliefChanged, Recording, ServersStarted, ServersStopped
+from server.view.state import Patch, StateProjection
 
 UNCHANGEABLE = (
     "This happened on real servers, so it can't be played another way. Try that in a simulated run."
@@ -23,10 +23,10 @@ _CHANGE_TRUTH = DECISIVE | {
 }  # fmt: skip
 
 
-class Feed(Chronicle):
+class RecordedSource(EventLog):
     """Plays a tape, one event at a time."""
 
-    def __init__(self, tape: Tape) -> None:
+    def __init__(self, tape: Recording) -> None:
         super().__init__(tape.settings)
         self.tape = tape
         self._beliefs: dict[str, BeliefChanged] = {}
@@ -68,7 +68,7 @@ class Feed(Chronicle):
             return telling
         return Telling(f"{telling.plain} (Inferred.)", f"{telling.precise} (Inferred.)", telling.tone)
 
-    def amend(self, picture: Picture, event: Event) -> list[Patch]:
+    def amend(self, picture: StateProjection, event: Event) -> list[Patch]:
         """Keep `real` of the visible state up to date, and return what changed."""
         if isinstance(event, ServersStarted):
             lists = {name: list(getattr(event, name)) for name in ("seen", "inferred", "unseen")}

@@ -8,7 +8,7 @@ of its own.
 Only what a person or a script did is told, never background traffic. One chain is told at a time: a crash, an
 election or a loss comes first, then the newest operation.
 
-`Teller` shows captions, `OperationMoments` follows one operation, and `Moments` adds the cluster's events.
+`CaptionBase` shows captions, `OperationMoments` follows one operation, and `Moments` adds the cluster's events.
 `streaming.py` and `fetching.py` adapt that to PostgreSQL and Kafka. `summary.py` has the sentence that stays
 between captions.
 """
@@ -18,6 +18,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from server.captions.base import CRASH_US, HOLD_US, LOSS_US, Topic
+from server.captions.cues import chained, end_us, make_cue, remaining
+from server.captions.operations import OperationMoments
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import (
@@ -29,15 +32,12 @@ from server.cluster.phrases import counted, them
 from server.guarantees import Finding
 from server.language.facts import replicas_of
 from server.narration.binlog import trouble
+from server.narration.operation_words import noun_of, some, verb_for, writes_of
 from server.narration.words import opening
-from server.run.hops import chained, end_us, make_hop, remaining
-from server.run.moments.operations import OperationMoments
-from server.run.moments.teller import CRASH_US, HOLD_US, LOSS_US, Topic
-from server.run.moments.words import noun_of, some, verb_for, writes_of
 
 
 class Moments(OperationMoments):
-    """Adds crashes, elections and losses. It must see every event after `Picture` has."""
+    """Adds crashes, elections and losses. It must see every event after `StateProjection` has."""
 
     def __init__(self, state: Mapping[str, Any], is_real_time: bool = False) -> None:
         super().__init__(state, is_real_time)
@@ -138,7 +138,7 @@ class Moments(OperationMoments):
             return
         if (ring_us := self._first_timeout_us(wait["place"]) or 0) > wait["until_us"]:
             times = max(wait["from_us"], event.at_us), ring_us
-            longer = make_hop(
+            longer = make_cue(
                 event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", True
             )
             self.hop = chained([*hops, longer])

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from server.captions.base import HOLD_US, LOSS_US, CaptionBase, Topic
+from server.captions.cues import Cue
 from server.cluster import commands, events
 from server.cluster.acknowledge import policy_and_level
 from server.cluster.events import Event
@@ -17,11 +19,17 @@ from server.cluster.messages import (
 )
 from server.cluster.phrases import assignment, mention
 from server.language.facts import replicas_of
+from server.narration.client_names import Naming, Sentence
+from server.narration.operation_words import (
+    ending,
+    noun_of,
+    request_of,
+    some,
+    unanswered,
+    verb_for,
+    writes_of,
+)
 from server.narration.standbys import ANSWERS
-from server.run.hops import Hop
-from server.run.moments.names import Naming, Sentence
-from server.run.moments.teller import HOLD_US, LOSS_US, Teller, Topic
-from server.run.moments.words import ending, noun_of, request_of, some, unanswered, verb_for, writes_of
 
 BURST_US = 300_000
 """Operations of the same kind that start closer together than this pass at normal speed."""
@@ -45,7 +53,7 @@ _ASKS_AGAIN = {
 """Another attempt at the same node and at a different one, for each `discovery` that has only one address."""
 
 
-class OperationMoments(Teller):
+class OperationMoments(CaptionBase):
     """Tells of the newest operation that a person or a script started."""
 
     def __init__(self, state: Mapping[str, Any], is_real_time: bool = False) -> None:
@@ -72,7 +80,7 @@ class OperationMoments(Teller):
         self._missed_us = -1
         self._missed: dict[str, list[str]] = {}
         """The writes that each follower missed because of the cuts at one moment."""
-        self._missed_hop: Hop | None = None
+        self._missed_hop: Cue | None = None
         self._too_few_for: int | None = None
         """The operation that was refused because too few replicas are in sync."""
 

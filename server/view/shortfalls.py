@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from server.cluster.phrases import conjugated, counted, mention
 from server.language.facts import replicas_of
 from server.narration.words import listed, spoken
-from server.run.document import OfferState, TrafficSample
+from server.view.schema import OfferState, TrafficSample
 
 FULL_PERCENT = 95
 """A machine that's this busy is at capacity."""

@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 
 from server.cluster.phrases import assignment, counted, mention, plural, them
 from server.language.facts import replicas_of
+from server.narration.client_names import Naming, Sentence
+from server.narration.operation_words import NAMES_MAX, ending, noun_of, request_of, some, verb_for, writes_of
 from server.narration.words import listed, opening
-from server.run.moments.names import Naming, Sentence
-from server.run.moments.words import NAMES_MAX, ending, noun_of, request_of, some, verb_for, writes_of
 
 Record = Mapping[str, Any]
 

@@ -8,10 +8,10 @@ from server.cluster import events
 from server.cluster.acknowledge import Awaited
 from server.cluster.events import Event
 from server.cluster.protocols.fetch.messages import Fetch, Records
-from server.run.state import Document, Patch, Picture
+from server.view.state import Document, Patch, StateProjection
 
 
-class FetchPicture(Picture):
+class FetchProjection(StateProjection):
     """Adds the controller's assignments, and what each leader knows from fetches."""
 
     @cached_property

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from server.captions.cues import Cue, cue_at
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
-from server.run.hops import Hop, hop_at
 
 Pace = dict[str, Any]
 """A stretch of time with one speed, and those that follow it: see `PaceState` in `document.py`."""
@@ -32,7 +32,7 @@ _RENEWING = frozenset({events.CommandAccepted, events.LeaderStarted})
 
 
 class Pacer:
-    """Follows one run in real time. It must see every event after `Picture` has."""
+    """Follows one run in real time. It must see every event after `StateProjection` has."""
 
     def __init__(self, state: Mapping[str, Any]) -> None:
         self._state = state
@@ -92,9 +92,9 @@ class Pacer:
             self._motion = slowest([self._motion, _stretch(from_us, until_us, rate)], from_us)
 
 
-def slowest(paces: Iterable[Pace | Hop | None], from_us: int) -> Pace:
+def slowest(paces: Iterable[Pace | Cue | None], from_us: int) -> Pace:
     """Combine paces from a moment on: at any time, the slowest one applies."""
-    current = [hop for pace in paces if (hop := hop_at(pace, from_us)) is not None]
+    current = [hop for pace in paces if (hop := cue_at(pace, from_us)) is not None]
     if not current:
         return _stretch(from_us, from_us, 1.0)
     until_us = min(hop["until_us"] for hop in current)

@@ -18,8 +18,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.cluster import acknowledge, events, messages
-from server.cluster.chronicle import Chronicle
 from server.cluster.commands import Command, CommandRefused
+from server.cluster.event_log import EventLog
 from server.cluster.events import CommandAccepted, Event, Remark
 from server.cluster.messages import NodeId
 from server.cluster.settings import Settings
@@ -67,7 +67,7 @@ _RECORDS = {
 }
 
 
-class Tape(Chronicle):
+class Recording(EventLog):
     """Everything that one real cluster has done so far. Any number of runs can play it."""
 
     def __init__(self, system: System, settings: Settings) -> None:

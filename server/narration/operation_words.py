@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from server.cluster.phrases import assignment, conjugated, counted, entry_label, mention
+from server.narration.client_names import ClientName, Sentence
 from server.narration.words import listed, spoken
-from server.run.moments.names import ClientName, Sentence
 
 NAMES_MAX = 3
 """A list longer than this is summed up."""

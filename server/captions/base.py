@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
+from server.captions.cues import Cue, chained, end_us, make_cue, remaining
+from server.captions.status import reaches
 from server.cluster.events import Event
 from server.language.facts import replicas_of
-from server.run.hops import Hop, chained, end_us, make_hop, remaining
-from server.run.moments.names import Sentence, spellings
-from server.run.moments.status import reaches
+from server.narration.client_names import Sentence, spellings
 
 HOLD_US = 220_000
 """How long the last hop of a chain lasts, in virtual time."""
@@ -28,13 +28,13 @@ class Topic(NamedTuple):
     """Tells one event of that kind from the next. All of its captions have the same."""
 
 
-class Teller:
+class CaptionBase:
     """Keeps the caption to show next."""
 
     def __init__(self, state: Mapping[str, Any], is_real_time: bool = False) -> None:
         self._state = state
         self._is_real_time = is_real_time
-        self.hop: Hop | None = None
+        self.hop: Cue | None = None
         """The newest hop, with those that follow it under `then`. It may already be over."""
         self.topic = Topic("", 0)
         """The topic of that hop."""
@@ -72,7 +72,7 @@ class Teller:
         self.topic = topic or self._topic_of(event, tone, is_about_cluster)
         texts = spellings(sentence, self._state["run"].get("names", {}))
         times = event.at_us, until_us
-        self.hop = make_hop(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
+        self.hop = make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
 
     def _topic_of(self, event: Event, tone: str, is_about_cluster: bool) -> Topic:
         """Return the topic of a hop that doesn't name its own."""
@@ -85,7 +85,7 @@ class Teller:
         hops = remaining(self.hop, -1)
         sequence, from_us = hops[-1]["sequence"], hops[-1]["until_us"]
         if until_us > from_us:
-            hop = make_hop(sequence, self._shard, text, place, from_us, until_us, tone, is_quiet)
+            hop = make_cue(sequence, self._shard, text, place, from_us, until_us, tone, is_quiet)
             self.hop = chained([*hops, hop])
 
     def _gather(self, topic: tuple[Any, ...], *names: str) -> list[str]:

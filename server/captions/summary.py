@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from server.captions.status import Status, cluster_status, loss_status, operation_status
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.guarantees import Finding, Judges
 from server.narration import Telling
+from server.narration.client_names import Naming, Sentence, spellings
+from server.narration.operation_words import noun_of, some, verb_for
 from server.narration.words import named
-from server.run.moments.names import Naming, Sentence, spellings
-from server.run.moments.status import Status, cluster_status, loss_status, operation_status
-from server.run.moments.words import noun_of, some, verb_for
 from server.systems.wording import Wording
 
 _OPERATIONS = (commands.Write, commands.Read, commands.CompareAndSet, commands.Delete)
@@ -44,7 +44,7 @@ _RELEVANT = frozenset({
 
 
 class Summarizer:
-    """Keeps the summary of one run. It must see every event after `Picture` and the judges have."""
+    """Keeps the summary of one run. It must see every event after `StateProjection` and the judges have."""
 
     def __init__(self, state: Mapping[str, Any], judges: Judges, wording: Wording) -> None:
         self._state = state

@@ -14,9 +14,9 @@ from server.cluster.load import FIRST_KEYS
 from server.cluster.phrases import counted
 from server.cluster.settings import SECOND, Settings
 from server.language import print_command
-from server.run.document import DemandState, OfferState, TrafficSample
-from server.run.shortfalls import HOT_SHARE, Measures, Shortfall, explain, no_leader, offer
 from server.systems import System
+from server.view.schema import DemandState, OfferState, TrafficSample
+from server.view.shortfalls import HOT_SHARE, Measures, Shortfall, explain, no_leader, offer
 
 SETTLING_US = AVERAGE_US + SECOND
 """How long after a change the rates are trusted. They're averages, and answers take a moment."""

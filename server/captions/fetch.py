@@ -6,18 +6,18 @@ from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
+from server.captions.base import CRASH_US
+from server.captions.moments import Moments
+from server.captions.operations import CONFIRMING, COPYING, SAVING
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import ClientReply
 from server.cluster.phrases import assignment, conjugated, mention
 from server.cluster.protocols.fetch.messages import CONTROLLER, Fetch, Records
 from server.guarantees import Finding
-from server.narration.fetching import ERRORS, decision
+from server.narration.client_names import Sentence
+from server.narration.fetch import ERRORS, decision
 from server.narration.words import entry_text, listed
-from server.run.moments import Moments
-from server.run.moments.names import Sentence
-from server.run.moments.operations import CONFIRMING, COPYING, SAVING
-from server.run.moments.teller import CRASH_US
 
 
 class FetchMoments(Moments):
