@@ -8,8 +8,8 @@ of its own.
 Only what a person or a script did is told, never background traffic. One chain is told at a time: a crash, an
 election or a loss comes first, then the newest operation.
 
-`CaptionBase` shows captions, `OperationMoments` follows one operation, and `Moments` adds the cluster's events.
-`streaming.py` and `fetching.py` adapt that to PostgreSQL and Kafka. `summary.py` has the sentence that stays
+`CaptionBase` shows captions, `OperationMoments` follows one operation, and `Moments` adds the cluster's
+events. `streaming.py` and `fetch.py` adapt that to their families. `summary.py` has the sentence that stays
 between captions.
 """
 

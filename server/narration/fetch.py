@@ -5,8 +5,7 @@ from __future__ import annotations
 from server.cluster import commands, events
 from server.cluster.events import AssignmentChanged, Event
 from server.cluster.phrases import assignment, mention
-from server.narration import environment
-from server.narration import operations
+from server.narration import environment, operations
 from server.narration.memory import Memory
 from server.narration.waiting import out_of_reach
 from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, spoken, with_more

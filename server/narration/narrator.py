@@ -10,9 +10,7 @@ from collections.abc import Iterable
 
 from server.cluster.events import Event, OperationEnded
 from server.guarantees import Finding, Judges
-from server.narration import agents, binlog, operations, replication, shards, standbys
-from server.narration import environment
-from server.narration import fetch
+from server.narration import agents, binlog, environment, fetch, operations, replication, shards, standbys
 from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.words import Telling
 

@@ -12,9 +12,9 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Request, sync_playwright
 
 from tests.__main__ import CHROMIUM, installed_browser
-from tests.browser.hosting import other_site
-from tests.browser.visitor import PATIENCE_MS, QUICKLY, Visitor
-from tests.serving import ROOT, Server
+from tests.support.browser.hosting import other_site
+from tests.support.browser.visitor import PATIENCE_MS, QUICKLY, Visitor
+from tests.support.serving import ROOT, Server
 
 FLAGS = [
     "--disable-background-networking",
@@ -64,7 +64,8 @@ def server() -> Iterator[Server]:
 
     It has a sample lesson with every kind of block, so that tests don't depend on what the course says."""
     with Server(
-        program=("-m", "tests.browser.pausable"), flags=("--lessons", str(ROOT / "tests/lessons"))
+        program=("-m", "tests.support.browser.pausable"),
+        flags=("--lessons", str(ROOT / "tests/support/lessons")),
     ) as server:
         yield server
 

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 from tests.bench.browser import first_load
-from tests.serving import Server
+from tests.support.serving import Server
 
 
 @pytest.mark.parametrize("path", ["/", "/play"])

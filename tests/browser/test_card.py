@@ -5,7 +5,7 @@ from __future__ import annotations
 from playwright.sync_api import expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, WHOLE, Visitor
+from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor
 
 
 def follow(visitor: Visitor, item: str, *verbs: str) -> None:

@@ -10,10 +10,10 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.course import shipped
-from tests.browser.test_lessons import LONG_MS, Learner
-from tests.browser.test_looks import VIOLATIONS, sideways
-from tests.browser.visitor import EACH_LOOK, Visitor
+from tests.support.browser.course import shipped
+from tests.support.browser.learner import LONG_MS, Learner
+from tests.support.browser.looks import VIOLATIONS, sideways
+from tests.support.browser.visitor import EACH_LOOK, Visitor
 
 PAGES = ["/challenges", "/challenges/two-leaders", "/challenges/quorum-keeps"]
 

@@ -10,8 +10,8 @@ from playwright.sync_api import Page, expect
 
 from server.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
-from tests.browser.test_lessons import LONG_MS
-from tests.browser.visitor import WHOLE, Visitor, hurry, until
+from tests.support.browser.learner import LONG_MS
+from tests.support.browser.visitor import WHOLE, Visitor, hurry, until
 
 LOCKED = "Locked: solve this one without it."
 

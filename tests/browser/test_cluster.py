@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import QUICKLY, Visitor
+from tests.support.browser.visitor import QUICKLY, Visitor
 
 NODES = "ABC"
 

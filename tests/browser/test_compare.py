@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.test_looks import VIOLATIONS, sideways
-from tests.browser.visitor import QUICKLY, WHOLE, Visitor
+from tests.support.browser.looks import VIOLATIONS, sideways
+from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor
 
 LOST = "Told OK, then lost"
 

@@ -11,8 +11,8 @@ from playwright.sync_api import Page, expect
 from server import paths
 from server.run.scenario import read_scenario
 from tests.browser.conftest import MakeContext
-from tests.browser.test_lessons import LESSONS, Learner
-from tests.browser.visitor import QUICKLY, Visitor, hurry, until
+from tests.support.browser.learner import LESSONS, Learner
+from tests.support.browser.visitor import QUICKLY, Visitor, hurry, until
 
 OVERLAPS = """async (moments) => {
   const scrub = document.querySelector('#scrub');

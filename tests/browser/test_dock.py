@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Locator, Route, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, WHOLE, Visitor, until
+from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor, until
 
 LOSS = "The write that was acknowledged and then vanished"
 

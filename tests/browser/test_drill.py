@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, Playwright, expect
 
 from tests.__main__ import BROWSERS, installed_browser
 from tests.browser.conftest import FLAGS, MakeContext
-from tests.browser.visitor import until
+from tests.support.browser.visitor import until
 
 
 @pytest.fixture(scope="module")

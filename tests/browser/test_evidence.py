@@ -7,9 +7,9 @@ import re
 import pytest
 from playwright.sync_api import Locator, expect
 
-from tests import tiers
-from tests.browser.test_looks import VIOLATIONS
-from tests.browser.visitor import QUICKLY, WHOLE, Visitor
+from tests.support import tiers
+from tests.support.browser.looks import VIOLATIONS
+from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor
 
 LOSS = "The write that was acknowledged and then vanished"
 STALE = "A follower answers with an old value"

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.test_looks import NOT_THERE, VIOLATIONS, sideways
+from tests.support.browser.looks import NOT_THERE, VIOLATIONS, sideways
 
 
 def open_sample(page: Page) -> list[dict[str, float]]:

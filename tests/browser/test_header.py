@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.test_looks import NOT_THERE, sideways
+from tests.support.browser.looks import NOT_THERE, sideways
 
 READ = ["/lessons", "/interview", "/challenges", "/experiments", "/glossary", "/teach", "/lessons/lag/print"]
 PLAYED = ["/", "/play", "/compare", "/lessons/lag", "/interview/write-heavy"]

@@ -7,7 +7,7 @@ import re
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.test_lessons import LONG_MS, Learner
+from tests.support.browser.learner import LONG_MS, Learner
 
 
 def play_sentence(page: Page, number: int) -> None:

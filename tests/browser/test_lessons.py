@@ -7,15 +7,14 @@ import re
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.course import shipped
-from tests.browser.test_looks import VIOLATIONS, sideways
-from tests.browser.visitor import EACH_LOOK, Visitor, hurry, until
-from tests.serving import ROOT
+from tests.support.browser.course import shipped
+from tests.support.browser.learner import LESSONS, LONG_MS, Learner
+from tests.support.browser.looks import VIOLATIONS, sideways
+from tests.support.browser.visitor import EACH_LOOK, until
 
-LESSONS = [re.sub(r"^\d+-", "", path.stem) for path in sorted((ROOT / "lessons").glob("[0-9]*.md"))]
 PAGES = [
     "/lessons",
     "/interview",
@@ -25,132 +24,6 @@ PAGES = [
     "/lessons/lost-after-ok",
     "/interview/explain-leader-follower",
 ]
-LONG_MS = 120_000
-"""An experiment can take up to a minute of simulated time."""
-
-
-class Learner:
-    """A learner who uses only the keyboard."""
-
-    def __init__(self, page: Page) -> None:
-        self.page = page
-        self.visitor = Visitor(page)
-
-    def open(self, path: str) -> Learner:
-        """Open a page and wait until its first step is shown."""
-        self.page.goto(path)
-        expect(self.page.locator("body[data-connection=open]")).to_be_attached()
-        expect(self.page.locator(".steps [aria-current]")).to_have_count(1)
-        self.hurry()
-        return self
-
-    def hurry(self) -> None:
-        """Speed up playback, because a step can set its own speed."""
-        hurry(self.page)
-
-    def press(self, button: Locator) -> None:
-        """Focus a button and press Enter."""
-        expect(button).to_be_enabled()
-        button.focus()
-        self.page.keyboard.press("Enter")
-
-    @property
-    def step(self) -> Locator:
-        """Return the step that's currently shown."""
-        return self.page.locator(".step:not([hidden])")
-
-    def number(self) -> int:
-        """Return the number of the current step, starting from 0."""
-        links = self.page.locator(".steps a")
-        return [link.get_attribute("aria-current") for link in links.all()].index("step")
-
-    def is_done(self, number: int) -> bool:
-        """Return whether the list of steps marks this one as done."""
-        return (self.page.locator(".steps a").nth(number).get_attribute("aria-label") or "").endswith(
-            ", done"
-        )
-
-    def finish(self, number: int) -> None:
-        """Wait until the step is done."""
-        until(self.page, lambda: self.is_done(number))
-
-    def go_on(self) -> None:
-        """Go to the next step."""
-        number = self.number()
-        self.press(self.page.locator("#go-on"))
-        expect(self.page.locator(".steps a").nth(number + 1)).to_have_attribute("aria-current", "step")
-        self.hurry()
-
-    # --- working through a step ---
-
-    def work(self) -> None:
-        """Work through everything in the step, from top to bottom."""
-        for block in self.step.locator("[data-question], .experiment, .task, .tries").all():
-            kind = block.get_attribute("class") or ""
-            if "experiment" in kind:
-                self.run(block)
-            elif "task" in kind:
-                self.watch_solution(block)
-            elif "tries" in kind:
-                self.try_settings(block)
-            elif "quiz" in kind:
-                self.try_all(block)
-            else:
-                self.answer(block)
-        # Some questions can't be answered until their experiment has run.
-        for block in self.step.locator("[data-question].observe:visible").all():
-            if not block.get_attribute("data-result"):
-                self.answer(block)
-
-    def run(self, block: Locator) -> None:
-        """Run an experiment to the end."""
-        self.press(block.get_by_role("button").first)
-        expect(block).to_contain_text("Done. Run it again?", timeout=LONG_MS)
-
-    def watch_solution(self, block: Locator) -> None:
-        """Play the task's solution and wait until it's done."""
-        self.press(self.page.locator("#show-me"))
-        expect(block.locator(".tally")).to_have_text(re.compile(r"^(\d+) of \1 done$"), timeout=LONG_MS)
-        expect(self.page.locator("#played")).to_be_hidden(timeout=LONG_MS)
-
-    def try_settings(self, block: Locator) -> None:
-        """Try every setting in the experiment."""
-        for item in block.locator("[data-item]").all():
-            self.press(item.get_by_role("button"))
-            expect(item.locator(".measured")).to_be_visible(timeout=LONG_MS)
-
-    def answer(self, block: Locator) -> None:
-        """Answer with the first option, the number 1 or the items in their current order."""
-        if not block.is_visible():
-            return
-        choice = block.get_attribute("data-choice")
-        field = block.locator("input").first
-        if choice == "number":
-            field.focus()
-            self.page.keyboard.type("1")
-        elif choice != "order":
-            field.focus()
-            self.page.keyboard.press("Space")
-            expect(field).to_be_checked()
-        check = block.locator(".check")
-        if check.is_visible():
-            self.press(check)
-        expect(block.locator(".pending:visible, .outcome:visible")).not_to_have_count(0)
-
-    def try_all(self, block: Locator) -> None:
-        """Try the options of a quiz until one is right."""
-        for field in block.locator("input").all():
-            field.focus()
-            self.page.keyboard.press("Space")
-            self.press(block.locator(".check"))
-            expect(block.locator(".outcome")).to_be_visible()
-            label = field.get_attribute("value")
-            expect(block.locator(f'[data-option="{label}"]')).to_have_attribute(
-                "data-mark", re.compile("right|wrong")
-            )
-            if block.get_attribute("data-result") == "right":
-                return
-        pytest.fail("no option of the quiz is right")
 
 
 @pytest.fixture

@@ -5,8 +5,8 @@ from __future__ import annotations
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.test_lessons import LONG_MS
-from tests.browser.visitor import Visitor
+from tests.support.browser.learner import LONG_MS
+from tests.support.browser.visitor import Visitor
 
 OTHERS = (
     "#replication-choice",

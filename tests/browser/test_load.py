@@ -7,8 +7,8 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.test_looks import VIOLATIONS
-from tests.browser.visitor import Visitor, until
+from tests.support.browser.looks import VIOLATIONS
+from tests.support.browser.visitor import Visitor, until
 
 SLOW_MS = 60_000
 """Long enough for several seconds of heavy traffic on a busy machine."""

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import Visitor, until
+from tests.support.browser.visitor import Visitor, until
 
 WATCH = """() => {
   window.pictures = [];

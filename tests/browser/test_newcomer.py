@@ -7,9 +7,9 @@ import re
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
-from tests import tiers
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, SLOWLY, WHOLE, Visitor, hurry, until
+from tests.support import tiers
+from tests.support.browser.visitor import QUICKLY, SLOWLY, WHOLE, Visitor, hurry, until
 
 SPLIT = """() => [...document.querySelectorAll('#table td:not(.long), #table th')].filter((cell) => {
   const lines = new Range();

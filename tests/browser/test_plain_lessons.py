@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.course import as_shown, shipped
-from tests.browser.test_looks import sideways
-from tests.browser.visitor import QUICKLY, WHOLE, hurry, until
+from tests.support.browser.course import as_shown, shipped
+from tests.support.browser.looks import sideways
+from tests.support.browser.visitor import QUICKLY, WHOLE, hurry, until
 
 LONG_MS = 120_000
 LESSON = shipped("lost-after-ok")

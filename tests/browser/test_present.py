@@ -7,8 +7,8 @@ import re
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.course import as_shown, shipped
-from tests.browser.visitor import QUICKLY, Visitor, until
+from tests.support.browser.course import as_shown, shipped
+from tests.support.browser.visitor import QUICKLY, Visitor, until
 
 LONG_MS = 120_000
 NOT_VOTED = re.compile(

@@ -10,8 +10,8 @@ from urllib.parse import urlsplit
 from playwright.sync_api import Browser, expect
 
 from tests.browser.conftest import Watcher
-from tests.browser.visitor import QUICKLY, Visitor, until
-from tests.serving import Server
+from tests.support.browser.visitor import QUICKLY, Visitor, until
+from tests.support.serving import Server
 
 IS_AT_REST = """performance.getEntriesByType('resource')
   .filter(({ name }) => /built.(preload|settings)[.]js|dock[.]css/.test(name)).length >= 3"""

@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from server.run.twin import COMPARE_US, SETTLE_US
-from tests.browser.visitor import Visitor, until
-from tests.real_servers import installed
-from tests.serving import Server
+from tests.support.browser.visitor import Visitor, until
+from tests.support.real_servers import installed
+from tests.support.serving import Server
 
 PATIENCE_MS = 120_000
 """Real servers take as long as the machine needs."""
@@ -18,7 +18,7 @@ PATIENCE_MS = 120_000
 
 @pytest.fixture(scope="module")
 def server() -> Iterator[Server]:
-    with Server(program=("-m", "tests.browser.pausable"), flags=("--real",)) as server:
+    with Server(program=("-m", "tests.support.browser.pausable"), flags=("--real",)) as server:
         yield server
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import Visitor
+from tests.support.browser.visitor import Visitor
 
 KILLED = "/play?v=1&set=nodes:6,shards:12,replication-factor:3&do=0:write+z+1;0:write+x+2;2000:kill+B&end=2500&look=2500"
 

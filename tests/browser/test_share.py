@@ -12,28 +12,12 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
 from tests.browser.conftest import FEWER_FRAMES, MakeContext
-from tests.browser.visitor import QUICKLY, SLOWLY, Visitor, keep_messages, until
-from tests.serving import Server
+from tests.support.browser.sharing import dialog, downloaded
+from tests.support.browser.visitor import QUICKLY, SLOWLY, Visitor, keep_messages, until
+from tests.support.serving import Server
 
 LINK = "v=1&seed=4711&set=fencing:off&do=500:write+x+1;2500:kill+A&end=4000"
 HOSTILE = "</script><script>document.title='gone'</script><b>bold</b>"
-
-
-def dialog(visitor: Visitor) -> Locator:
-    """Open the Share dialog and return it."""
-    visitor.press("Share")
-    shown = visitor.page.get_by_role("dialog", name="Share this run")
-    expect(shown.get_by_label("Link to this run")).to_have_value(re.compile(r"/play\?v=1"))
-    return shown
-
-
-def downloaded(visitor: Visitor, label: str, folder: Path) -> Path:
-    """Click a button in the dialog and return the path of the file it saves."""
-    with visitor.page.expect_download() as saving:
-        visitor.page.get_by_role("dialog").get_by_role("button", name=label).click()
-    path = folder / saving.value.suggested_filename
-    saving.value.save_as(path)
-    return path
 
 
 def choose_file(shown: Locator, name: str, body: bytes) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Page, expect
 
-from tests.browser.visitor import Visitor
+from tests.support.browser.visitor import Visitor
 
 
 def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from playwright.sync_api import expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.test_looks import VIOLATIONS, sideways
+from tests.support.browser.looks import VIOLATIONS, sideways
 
 
 def test_a_story_by_keyboard(make_context: MakeContext, axe: str) -> None:

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import PATIENCE_MS, WHOLE, Visitor
+from tests.support.browser.visitor import PATIENCE_MS, WHOLE, Visitor
 
 LAPTOP = {"width": 1366, "height": 768}
 PHONE = {"width": 390, "height": 844}

@@ -8,8 +8,8 @@ from xml.etree import ElementTree
 
 from playwright.sync_api import expect
 
-from tests.browser.test_share import dialog, downloaded
-from tests.browser.visitor import QUICKLY, Visitor
+from tests.support.browser.sharing import dialog, downloaded
+from tests.support.browser.visitor import QUICKLY, Visitor
 
 MARKUP = '</script><b>the "leader"</b>'
 SHOWN = r'__proto__="</script><b>the \"leader\"</b>"'

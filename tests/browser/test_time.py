@@ -7,7 +7,7 @@ from typing import Any
 
 from playwright.sync_api import Locator, Page, Route, expect
 
-from tests.browser.visitor import Visitor, until
+from tests.support.browser.visitor import Visitor, until
 
 
 def crashed(quiet: Visitor) -> float:

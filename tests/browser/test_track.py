@@ -6,8 +6,8 @@ import re
 
 from playwright.sync_api import Locator, expect
 
-from tests.browser.test_looks import VIOLATIONS, sideways
-from tests.browser.visitor import Visitor
+from tests.support.browser.looks import VIOLATIONS, sideways
+from tests.support.browser.visitor import Visitor
 
 
 def track(visitor: Visitor, write: str = "x=7") -> Locator:

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import MakeContext
-from tests.browser.visitor import QUICKLY, Visitor, until
+from tests.support.browser.visitor import QUICKLY, Visitor, until
 
 PHONES = [{"width": 390, "height": 844}, {"width": 360, "height": 640}]
 

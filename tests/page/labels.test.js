@@ -1,4 +1,4 @@
-/** The diagram's labels and the narrator's sentence, built from data. `tests/test_page_modules.py` runs this. */
+/** The diagram's labels and the narrator's sentence, built from data. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test, { beforeEach } from "node:test";
 

@@ -1,4 +1,4 @@
-/** Counting votes and copies: each node's tick, and their sum. `tests/test_page_modules.py` runs this. */
+/** Counting votes and copies: each node's tick, and their sum. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test from "node:test";
 

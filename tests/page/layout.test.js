@@ -1,4 +1,4 @@
-/** The diagram's geometry, for every number of nodes and clients. `tests/test_page_modules.py` runs this. */
+/** The diagram's geometry, for every number of nodes and clients. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test from "node:test";
 

@@ -1,4 +1,4 @@
-/** Key moments: the page's pace, and where captions stand. `tests/test_page_modules.py` runs this. */
+/** Key moments: the page's pace, and where captions stand. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";

@@ -1,4 +1,4 @@
-/** Keys and values in the page stay as they were typed. `tests/test_page_modules.py` runs this. */
+/** Keys and values in the page stay as they were typed. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";

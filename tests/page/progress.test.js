@@ -1,4 +1,4 @@
-/** A learner's progress across rewordings and versions. `tests/test_page_modules.py` runs this. */
+/** A learner's progress across rewordings and versions. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test, { beforeEach } from "node:test";
 

@@ -1,4 +1,4 @@
-/** Logs as rows: which entries their columns hold, and where they stand. `tests/test_page_modules.py` runs this. */
+/** Logs as rows: which entries their columns hold, and where they stand. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test from "node:test";
 

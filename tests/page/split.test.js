@@ -1,4 +1,4 @@
-/** The commands behind Isolate, Reconnect and Split network. `tests/test_page_modules.py` runs this. */
+/** The commands behind Isolate, Reconnect and Split network. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test from "node:test";
 

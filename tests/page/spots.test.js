@@ -1,4 +1,4 @@
-/** Where a text's pointer ends: each spot's box on the diagram. `tests/test_page_modules.py` runs this. */
+/** Where a text's pointer ends: each spot's box on the diagram. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test from "node:test";
 

@@ -1,4 +1,4 @@
-/** The page's copy of a run: patches, and any moment of the past. `tests/test_page_modules.py` runs this. */
+/** The page's copy of a run: patches, and any moment of the past. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";

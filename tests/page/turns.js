@@ -1,4 +1,4 @@
-/** Answers each state on standard input with the home page's turn. `tests/test_home_story.py` runs this. */
+/** Answers each state on standard input with the home page's turn. `tests/page/test_home_story.py` runs this. */
 import { createInterface } from "node:readline";
 
 import { turnOf } from "../../static/js/pages/home.js";

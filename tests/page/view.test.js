@@ -1,4 +1,4 @@
-/** The window of time that the dock's figures share. `tests/test_page_modules.py` runs this. */
+/** The window of time that the dock's figures share. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test from "node:test";
 

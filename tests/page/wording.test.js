@@ -1,4 +1,4 @@
-/** A system's words in the page's labels. `tests/test_page_modules.py` runs this. */
+/** A system's words in the page's labels. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
 import test from "node:test";
 

@@ -10,13 +10,13 @@ from typing import Any
 
 from playwright.sync_api import Browser, FrameLocator, Page, expect
 
-from tests.browser.hosting import other_site
-from tests.browser.visitor import PATIENCE_MS, until
 from tests.released.client import Client, Tab
 from tests.released.comparing import at_least
 from tests.released.corpus import read_json
 from tests.released.program import Program
 from tests.released.rooms import take_step
+from tests.support.browser.hosting import other_site
+from tests.support.browser.visitor import PATIENCE_MS, until
 
 STORAGE_FILE = "browser/storage.json"
 TWO_DAYS_SECONDS = 2 * 24 * 3600

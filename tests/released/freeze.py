@@ -30,7 +30,7 @@ from tests.released.checks import FOLDERS, NAMES_FILE, checks
 from tests.released.client import Client, Refused, Tab
 from tests.released.corpus import CORPORA, HERE, Corpus
 from tests.released.program import Program
-from tests.serving import ROOT, Server
+from tests.support.serving import ROOT, Server
 
 VISITORS_AT_ONCE = 4
 """Rooms fill in real time, so several are filled side by side."""

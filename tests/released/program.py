@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 
 from tests.released.client import PATIENCE_SECONDS, Client, Refused
 from tests.released.corpus import CORPORA, Corpus
-from tests.serving import ROOT, Server
+from tests.support.serving import ROOT, Server
 
 
 class Program(ExitStack):

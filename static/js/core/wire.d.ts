@@ -1,4 +1,4 @@
-/** Made from the server's types by `tests/wire_types.py`. */
+/** Made from the server's types by `tests/support/wire_types.py`. */
 
 /** One entry of a log. */
 interface Entry {

@@ -1,0 +1,127 @@
+"""MySQL and MariaDB: what their cases can't ask a real server, such as GTIDs, captions and verdicts."""
+
+from contextlib import suppress
+from random import Random
+
+import pytest
+
+from server.cluster.commands import CommandRefused
+from server.rooms.catalogue import ours
+from server.run.run import Run
+from server.view.schema import ClusterState
+from tests.support.binlog import play, shown, told
+from tests.support.wire_types import misfits
+
+SEMI_SYNC = {"mysql": "rpl_semi_sync_source_enabled", "mariadb": "rpl_semi_sync_master_enabled"}
+
+
+def after_case(name):
+    run = Run(scenario=ours().library.cases[name])
+    run.play_script()
+    return run
+
+
+@pytest.mark.parametrize(
+    ("case", "node", "retrieved", "executed", "errant", "stopped", "says"),
+    [
+        ("mysql-old-source-returns", "A", "A:1,B:1", "A:1-2,B:1", ["y=2"], None, "A keeps y=2"),
+        ("mariadb-old-primary-returns", "A", "0-1-2", "0-1-2", [], "diverged", "error 1236"),
+        ("mysql-write-on-replica", "B", "A:1-2", "B:1", ["x=1"], "duplicate key", "error 1062"),
+        ("mysql-changed-rows", "C", "A:1-3", "A:1,C:1", ["x✕"], "missing row", "error 1032"),
+        ("mariadb-strict-mode", "B", "0-1-1", "0-2-1", ["x=1"], "out of order", "error 1950"),
+        ("mysql-errant-promoted", "B", "A:1,B:1-2", "A:1,B:1-2", [], None, "offers its replicas x=1"),
+        ("mariadb-errant-promoted", "B", "0-2-2", "0-2-2", ["x=1"], None, "an errant transaction"),
+        ("mariadb-rolls-back", "A", "0-2-2", "0-2-2", [], None, "rolls back y=2"),
+    ],
+)
+def test_a_node_shows_its_gtids_and_its_trouble(case, node, retrieved, executed, errant, stopped, says):
+    run = after_case(case)
+    replica = shown(run, node)
+    assert replica["gtids"] == {"retrieved": retrieved, "executed": executed}
+    assert ([each["label"] for each in replica["errant"]], replica["stopped"]) == (errant, stopped)
+    captions = told(run)
+    assert says in captions
+    assert "term" not in captions
+    assert misfits(run.state, ClusterState) == []
+
+
+@pytest.mark.parametrize("system", SEMI_SYNC)
+def test_an_errant_write_is_lost_until_its_node_leads(system):
+    run = Run(settings={"system": system})
+    play(run, "write x 1 to B", "write y 2 by 2", "read x from B", "read y from B")
+    assert run.evaluate("lost == 1 and op(3).value == 1 and violations == 0")
+    assert play(run, "promote B").evaluate("lost == 0")
+    assert play(run, "promote C").evaluate("lost == 1")
+
+
+def test_a_client_that_looks_for_the_source_never_writes_on_a_replica():
+    run = play(Run(settings={"system": "mysql"}), "kill A", "promote C", "write x 1")
+    assert run.evaluate("op(1).ok and op(1).node == C")
+
+
+def test_a_write_is_committed_without_a_majority_so_a_commit_can_be_lost():
+    assert not after_case("mysql-async-loss").evaluate("committed_never_lost")
+
+
+@pytest.mark.parametrize(("system", "is_off"), [("mysql", True), ("mariadb", False)])
+def test_a_killed_session_runs_into_the_timeout_only_if_it_keeps_waiting(system, is_off):
+    run = Run(settings={"system": system})
+    play(run, "kill followers", "write x 1", f"set {SEMI_SYNC[system]} ON", 11)
+    assert shown(run, "A")["semi_sync"] is None, "an earlier commit doesn't wait"
+    play(run, "write y 2", "cancel operation 2", 11)
+    assert ("falls back" in told(run)) == is_off
+
+
+def test_the_diagram_says_why_the_ok_comes_without_a_copy():
+    run = Run(settings={"system": "mysql", SEMI_SYNC["mysql"]: "ON", "jitter": 0})
+    play(run, "partition A | B C", "write x 1", 9.9906)  # The OK is on its way.
+    assert "stopped waiting" in run.state["moment"]["text"]
+
+
+def test_a_replica_that_needs_purged_transactions_must_be_replaced():
+    run = Run(settings={"system": "mysql", "keep-log": 1})
+    play(run, "kill B", *(f"write x {value}" for value in range(5)), "restart B")
+    assert shown(run, "B")["stopped"] == "purged"
+    with pytest.raises(CommandRefused, match="no tool to rewind"):
+        run.command("rewind B")
+    play(run, "remove B", "add D", 2)
+    assert run.evaluate("store(D) == store(A)")
+    assert shown(run, "D")["gtids"] == shown(run, "A")["gtids"]
+
+
+LINES = (
+    "write {key} {value}", "write {key} {value} to {node}", "write {key} {value} to leader", "kill {node}",
+    "delete {key} to {node}", "cas {key} 1 {value} to {node}", "read {key} from {node}", "restart {node}",
+    "restart {node}", "promote {node}", "rejoin {node}", "rejoin {node}", "switchover {node}", "heal",
+    "cut leader {node}", "pause {node}", "resume {node}", "resume {node}", "cancel operation {last}",
+    "set {parameter}", "set {parameter} on {node}", "set apply-delay {value}s on {node}",
+)  # fmt: skip
+
+
+def check_random_run(system, seed):
+    """Check after each random command that the picture and the ledger agree with the servers."""
+    draw = Random(seed)
+    run = Run(settings={"system": system, "operation-timeout": 2_000_000})
+    parameters = [f"{name} {text}" for name, each in run.system.parameters.items() for text in each.examples]
+    for _ in range(80):
+        words = {"key": draw.choice("xyz"), "value": draw.randrange(3), "node": draw.choice("ABC")}
+        words |= {"last": run.simulation.operation_count, "parameter": draw.choice(parameters)}
+        with suppress(CommandRefused):
+            run.command(draw.choice(LINES).format(**words))
+        play(run, draw.choice((0.0004, 0.001, 0.01, 1)))
+        for name, node in run.simulation.nodes.items():
+            replica, picture = node.replicas[0], shown(run, name)
+            assert {key: tuple(row.values()) for key, row in picture["store"].items()} == replica.store
+            assert [each["operation"] for each in picture["errant"]] == list(replica.errant)
+        if leader := run.simulation.leader():
+            held = {*leader.replicas[0].errant, *leader.replicas[0].log.index_of_operation}
+            lives = run.judges.ledger.lives
+            assert set(run.judges.lost) == {each for each in lives if lives[each].is_acknowledged} - held
+    assert run.evaluate("log_matching and one_leader_per_term")
+
+
+@pytest.mark.parametrize("system", SEMI_SYNC)
+@pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 200), marks=pytest.mark.night)])
+def test_the_picture_and_the_ledger_stay_right_whatever_people_do(system, seeds):
+    for seed in seeds:
+        check_random_run(system, seed)

@@ -1,0 +1,101 @@
+"""Steps and quizzes that were renamed or removed lead to their successors."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+from server.lessons.check.rules import check_course
+from server.lessons.library import Library
+from server.rooms.catalogue import ours
+from tests.support.serving import ROOT
+from tests.support.small_lesson import SMALL, folder
+from tests.support.web_client import browser_of
+
+RELEASED = json.loads((ROOT / "tests/released/c73e251/lesson-ids.json").read_text(encoding="utf-8"))
+
+
+def with_moves(path: Path, table: str) -> Library:
+    """Return a library with the lessons `small` and `other`, and this table."""
+    folder(path, **{"02_other": SMALL.replace("id: small", "id: other")})
+    (path / "moved.yaml").write_text(table, encoding="utf-8")
+    return Library([path])
+
+
+def shown(html: str) -> tuple[str, str]:
+    """Return the lesson and the step that a page opens."""
+    found = re.search(r'data-lesson="([^"]*)".*? data-step="([^"]*)"', html)
+    assert found is not None
+    return found[1], found[2]
+
+
+def test_every_released_step_and_quiz_leads_somewhere() -> None:
+    """Every step and quiz of c73e251 is still there, or has a successor."""
+    library = ours().library
+    steps = [f"{name}/{step}" for name, ids in RELEASED.items() for step in ids["steps"]]
+    quizzes = [f"{name}#{quiz}" for name, ids in RELEASED.items() for quiz in ids["quizzes"]]
+    assert (len(steps), len(quizzes)) == (187, 50)
+    assert [each for each in steps + quizzes if not (library.has(each) or library.successor(each))] == []
+
+
+@pytest.mark.parametrize(
+    ("path", "opens"),
+    [
+        ("/embed/split-brain/heal", ("split-brain", "promote")),
+        ("/embed/lost-after-ok/crash", ("lost-after-ok", "bet")),
+        ("/embed/failover/outage", ("outage", "bet")),
+        ("/embed/failover/outage?step=shorten", ("outage", "shorten")),
+        ("/embed/failover?step=outage", ("outage", "bet")),
+        ("/lessons/split-brain?step=heal", ("split-brain", "promote")),
+        ("/lessons/lost-after-ok?step=timeout", ("retry-a-write", "bet")),
+    ],
+)
+def test_a_former_address_opens_the_successor(path: str, opens: tuple[str, str]) -> None:
+    """Frames and pages follow a step, even into another lesson or an interview question."""
+    assert shown(browser_of(ours().library).get(path, follow_redirects=True).text) == opens
+
+
+def test_a_redirect_keeps_the_rest_of_the_address() -> None:
+    """A presenter's link stays a presenter's link, in its language."""
+    answer = browser_of(ours().library).get("/lessons/one-writer?present&step=move&language=de")
+    assert answer.location == "/lessons/one-writer?step=roles&present&language=de"
+
+
+def test_a_step_can_move_twice_and_a_real_step_wins(tmp_path: Path) -> None:
+    """Rows are followed to the end, but never away from a step that exists."""
+    table = "small/old: small/newer\nsmall/newer: other/bet\nsmall/look: other/look\nsmall#gone: small/old\n"
+    browser = browser_of(with_moves(tmp_path, table))
+    assert shown(browser.get("/embed/small/old").text) == ("other", "bet")
+    assert shown(browser.get("/embed/small/look").text) == ("small", "look")
+    assert browser.get("/embed/small/never").status_code == 404
+    formerly = {"small/old": "bet", "small/newer": "bet", "small#gone": "bet"}
+    assert [each["formerly"] for each in browser.get("/lessons.json").get_json()["lessons"]] == [{}, formerly]
+    assert browser.get("/lessons/other.json").get_json()["formerly"] == formerly
+
+
+def test_the_check_finds_rows_that_lead_nowhere(tmp_path: Path) -> None:
+    """A row that ends at no step, or goes in a circle, is reported."""
+    library = with_moves(tmp_path, "small/a: small/b\nsmall/b: small/a\nsmall/c: nowhere/bet\n")
+    assert [each.says for each in check_course(library) if each.file == "moved.yaml"] == [
+        "small/a: there is no step small/b.",
+        "small/b: there is no step small/a.",
+        "small/c: there is no step nowhere/bet.",
+    ]
+    assert browser_of(library).get("/embed/small/a").status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("table", "says"),
+    [
+        ("old: small/bet", "line 1, old: write a former step as lesson/step"),
+        ("small/old: bet", "line 1, small/old: write the step that replaces it as lesson/step."),
+    ],
+)
+def test_a_row_that_is_no_address_is_explained(tmp_path: Path, table: str, says: str) -> None:
+    """The message names the line, and the lessons still load."""
+    library = with_moves(tmp_path, table)
+    assert says in library.broken[0].says
+    assert list(library.lessons) == ["small", "other"]

@@ -1,0 +1,90 @@
+"""The page's type declarations match the documents that the server sends."""
+
+from __future__ import annotations
+
+from typing import is_typeddict
+
+import pytest
+
+from server.lessons import schema as shown
+from server.lessons.requests import LessonRequest
+from server.lessons.schema import LessonState
+from server.lessons.stories import film
+from server.playground import cures
+from server.rooms import dispatcher as desk
+from server.rooms.catalogue import ours
+from server.rooms.requests import RestartRequest
+from server.run import frames, stops, track, verdict
+from server.run.start import Start
+from server.view import schema as document
+from server.view.schema import ClusterState
+from tests.support.serving import ROOT
+from tests.support.wire_types import declarations, misfits
+
+WIRE = ROOT / "static/js/core/wire.d.ts"
+CALLED = {
+    "AwaitedState": "AwaitedFollowers",
+    "EntryState": "Entry",
+    "ProgressState": "Progress",
+    "ReplicaState": "Replica",
+    "VerdictState": "Verdict",
+    "LineFrame": "ScriptLine",
+    "StepFrame": "Step",
+    "BranchFrame": "Branch",
+    "Narrated": "Telling",
+    "ScriptFrame": "Script",
+    "Keyframe": "RunKeyframe",
+    "StopFrame": "TrackStop",
+    "PolicyFrame": "PolicyTrack",
+    "TrackFrame": "WriteTrack",
+    "CureFrame": "Cure",
+    "RestartRequest": "StartOptions",
+}
+"""Types with a different name in the page, because the browser already uses some of the names."""
+KINDS = {
+    CALLED.get(name, name): kind
+    for module in (document, frames, stops, track, verdict, shown, film, desk, cures)
+    for name, kind in vars(module).items()
+    if is_typeddict(kind) and kind.__module__ == module.__name__
+} | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest}
+
+
+def test_the_pages_types_are_made_from_the_servers(pytestconfig: pytest.Config) -> None:
+    """The page's types match the server's.
+
+    To update them, run `python3 -m tests tests/page/test_wire_types.py --rewrite`."""
+    text = (
+        "/** Made from the server's types by `tests/support/wire_types.py`. */\n\n"
+        + declarations(KINDS)
+        + "\n"
+    )
+    if pytestconfig.getoption("--rewrite"):
+        WIRE.write_text(text, encoding="utf-8")
+    assert WIRE.read_text("utf-8") == text
+
+
+@pytest.mark.parametrize("scenario", ["living-cluster", "async-loss", "partition-heal", "retry-twice"])
+def test_the_visible_state_is_what_its_types_say(scenario: str) -> None:
+    """The visible state matches its declared types throughout a run."""
+    play = ours().start_run(Start(scenario=scenario))
+    for second in range(0, 40, 2):
+        play.advance(second * 1_000_000)
+        assert misfits(play.state, ClusterState) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["lost-after-ok", "lag", "explain-leader-follower", "exactly-one"])
+def test_a_learners_progress_is_what_its_types_say(name: str) -> None:
+    """A learner's progress matches its declared types in every step, before and after answering."""
+    lesson = ours().library.find(name)
+    for step in lesson.steps:
+        play = ours().start_lesson(Start(lesson=name, step=step.id), name)
+        assert misfits(play.lesson, LessonState) == []
+        for question in lesson.questions():
+            play.session.memory.answers[question.id] = question.options[0].id if question.options else 1
+        for run in step.experiments[:1]:
+            planned = ours().plan_lesson(LessonRequest("run", run=run.id), play, {})
+            if planned.line is not None:
+                play.command(planned.line)
+        play.advance(play.now_us + 5_000_000)
+        assert misfits(play.lesson, LessonState) == []

@@ -1,0 +1,106 @@
+"""Tests of the items under *Try this*: each is played in a room, as a person would, at several paces."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from server.playground.recipes import RECIPES, VARIANTS
+from server.rooms.catalogue import ours
+from server.rooms.registry import Rooms
+from server.run.scenario import finish
+from server.systems import SYSTEMS
+from server.view.schema import ClusterState
+from tests.support.playground import Player
+from tests.support.wire_types import misfits
+
+MEASURED = {
+    "lose-a-write": "lost == 1 and last_write.acked and store(leader).x == 1",
+    "read-the-past": "last_read.stale and last_read.value == 1 and last_write.acked",
+    "get-two-leaders": "leaders == 2 and op(2).acked and op(3).acked and op(2).node != op(3).node",
+    "fail-over-postgresql": "leader == B and store(B).x == 1 and lost == 0",
+}
+"""The promise of each recipe, in terms that don't depend on the card."""
+
+
+@pytest.mark.parametrize("pause_seconds", [0.5, 7, 70])
+@pytest.mark.parametrize("name", VARIANTS)
+def test_a_recipe_works_at_the_first_try(name: str, pause_seconds: float) -> None:
+    """However long a person takes over each press, the recipe ends in the result that it promises."""
+    variant, player = VARIANTS[name], Player(name)
+    for step in variant.steps:
+        player.wait_until(lambda: player.state["recipe"]["press"] is not None)
+        player.wait(pause_seconds)
+        assert player.state["recipe"]["press"] == step.press
+        assert misfits(player.state, ClusterState) == []
+        player.press(step.press)
+    player.wait_until(lambda: player.state["recipe"] is None)
+    player.wait(pause_seconds + 3)
+    assert player.state["result"]["kind"] == variant.result
+    assert player.run.evaluate(MEASURED[variant.recipe]) is True
+
+
+@pytest.mark.parametrize("name", VARIANTS)
+def test_a_recipe_works_for_people_who_dont_wait(name: str) -> None:
+    """A press that comes before the card points at it skips ahead to its step."""
+    variant, player = VARIANTS[name], Player(name)
+    for step in variant.steps:
+        player.press(step.press)
+    player.wait_until(lambda: player.state["recipe"] is None)
+    assert player.state["result"]["kind"] == variant.result
+
+
+@pytest.mark.parametrize("name", VARIANTS)
+def test_a_step_that_takes_time_says_what_to_wait_for(name: str) -> None:
+    """A statement about where a message is would stop being true before the step ends."""
+    player = Player(name)
+    for step in VARIANTS[name].steps:
+        player.wait_until(lambda: player.state["recipe"]["press"] is not None)
+        player.press(step.press)
+        if (recipe := player.state["recipe"]) is not None and recipe["press"] is None:
+            assert re.fullmatch(r"(Follow|Wait|Watch) [^.]+\.", recipe["says"])
+
+
+def test_two_presses_are_enough_in_the_textbook() -> None:
+    assert [len(recipe.variants["textbook"].steps) for recipe in RECIPES[:2]] == [2, 2]
+    assert all(system in SYSTEMS for recipe in RECIPES for system in recipe.variants)
+
+
+def test_play_lets_time_go_on_and_the_card_admits_that_the_chance_has_passed() -> None:
+    player = Player("try-lose-a-write-textbook")
+    player.wait(1)
+    held_us = player.run.now_us
+    player.give("set level received")
+    player.wait(5)
+    assert player.run.now_us == held_us
+    player.play()
+    player.wait_until(lambda: player.state["recipe"]["is_missed"])
+    assert player.state["recipe"]["press"] is None
+    assert player.run.now_us > held_us
+
+
+def test_undo_returns_to_the_earlier_step_and_waits_there() -> None:
+    player = Player("try-lose-a-write-textbook")
+    player.press("write")
+    player.wait_until(lambda: player.state["recipe"]["press"] == "kill")
+    player.press("kill")
+    player.wait_until(lambda: player.state["recipe"] is None)
+    for verb in ("kill", "write"):
+        finish(player.rooms.undo("tab"))
+        player.wait(20)
+        assert player.state["recipe"]["press"] == verb
+        assert player.state.get("result") is None
+
+
+def test_a_recipe_goes_on_after_the_server_has_restarted() -> None:
+    player = Player("try-lose-a-write-textbook")
+    player.press("write")
+    player.wait_until(lambda: player.state["recipe"]["press"] == "kill")
+    player.rooms.save()
+    player.rooms = Rooms(ours(), player.rooms.store, lambda: player.wall)
+    player.rooms.open("visitor", "tab")
+    player.wait(20)
+    player.press("kill")
+    player.wait_until(lambda: player.state["recipe"] is None)
+    assert player.state["result"]["kind"] == "lost"

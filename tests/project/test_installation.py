@@ -1,0 +1,174 @@
+"""Hints fit the way the program was installed and started, and its output is sound on any console."""
+
+from __future__ import annotations
+
+import csv
+import io
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+import server
+from server import paths
+from server.__main__ import main
+from server.files import console
+from tests.support.serving import ROOT
+
+MODULE = str(ROOT / "server" / "__main__.py")
+GIT = "git+https://example.org/private.git@v2"
+WITH_REAL = f"'follow-the-leader[real] @ {GIT}'"
+TEXT = "Zoë → 東京 🙂"
+
+
+def start(monkeypatch: pytest.MonkeyPatch, program: str, *typed: str) -> None:
+    """Pretend that the subcommand `real` was started with these words."""
+    monkeypatch.setattr(sys, "argv", [program, "real"])
+    monkeypatch.setattr(sys, "orig_argv", [*typed, "real"])
+
+
+@pytest.mark.parametrize(
+    ("typed", "public"),
+    [
+        ("python3 -m server", "python3 -m server"),
+        (".venv/bin/python -m server", ".venv/bin/python -m server"),
+        ("/srv/private/.venv/bin/python -P -m server", "python -P -m server"),
+        (".venv/bin/follow-the-leader", ".venv/bin/follow-the-leader"),
+        ("/srv/private/bin/follow-the-leader", "follow-the-leader"),
+    ],
+)
+def test_hints_repeat_what_was_typed(monkeypatch: pytest.MonkeyPatch, typed: str, public: str) -> None:
+    """The terminal gets the command as it was typed, and visitors get it without private folders."""
+    start(monkeypatch, MODULE if typed.endswith("server") else typed, *typed.split())
+    assert (paths.command(), paths.command(is_public=True)) == (typed, public)
+
+
+def test_a_command_on_the_path_needs_no_folder(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    """The shell passes the full path of a command that it has looked up; hints use only the name."""
+    (script := tmp_path / "my tools" / "follow-the-leader").parent.mkdir()
+    script.touch(0o755)
+    start(monkeypatch, str(script))
+    assert paths.command() == f"'{script}'"
+    monkeypatch.setenv("PATH", str(script.parent))
+    assert paths.command() == "follow-the-leader"
+
+
+@pytest.mark.parametrize(
+    ("mark", "installer", "public", "line"),
+    [
+        (
+            "archive-v0/1f/pyvenv.cfg",
+            "uv",
+            "uvx --from SOURCE ",
+            f"uvx --from {WITH_REAL} follow-the-leader real",
+        ),
+        (
+            "pipx/1f/pipx_metadata.json",
+            "pip",
+            "pipx run --spec SOURCE ",
+            f"pipx run --spec {WITH_REAL} follow-the-leader real",
+        ),
+        ("venvs/app/pipx_metadata.json", "uv", "", f"pipx install --force {WITH_REAL}"),
+        ("tools/app/uv-receipt.toml", "uv", "", f"uv tool install --force {WITH_REAL}"),
+        ("app/env/pyvenv.cfg", "uv", "", f"uv pip install --python /srv/python {WITH_REAL}"),
+        ("app/env/pyvenv.cfg", "pip", "", "/srv/python -m pip install 'follow-the-leader[real]'"),
+    ],
+)
+def test_each_installer_gets_its_own_line(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, mark: str, installer: str, public: str, line: str
+) -> None:
+    """An extra is installed with the tool and from the source that the package came with."""
+    prefix = (tmp_path / mark).parent
+    (record := prefix / "follow_the_leader-1.dist-info").mkdir(parents=True)
+    (tmp_path / mark).touch()
+    (record / "INSTALLER").write_text(f"{installer}\n", "utf-8")
+    origin = {
+        "url": "https://example.org/private.git",
+        "vcs_info": {"vcs": "git", "requested_revision": "v2"},
+    }
+    (record / "direct_url.json").write_text(json.dumps(origin), "utf-8")
+    monkeypatch.syspath_prepend(prefix)
+    monkeypatch.setattr(paths, "_PACKAGE", prefix / "server")
+    monkeypatch.setattr(sys, "prefix", str(prefix))
+    monkeypatch.setattr(sys, "executable", "/srv/python")
+    start(monkeypatch, str(prefix / "bin/follow-the-leader"))
+    assert paths.install_line("real") == line
+    assert paths.command(is_public=True) == f"{public}follow-the-leader"
+
+
+@pytest.mark.parametrize(
+    ("subcommand", "library", "extra"),
+    [("real", "psutil", "[real]"), ("fidelity", "psutil", "[real]"), ("run", "yaml", "")],
+)
+def test_a_missing_library_gets_an_install_line(subcommand: str, library: str, extra: str) -> None:
+    """A missing library gives one line that installs the checkout with the right extra."""
+    program = (
+        f"import sys; sys.modules[{library!r}] = None; from server.__main__ import main; sys.exit(main())"
+    )
+    done = python("-c", program, subcommand, "postgresql")
+    (line,) = done.stderr.decode().splitlines()
+    assert done.returncode == 2
+    assert line.startswith(f"Couldn't find the Python library {library}. To get it, run: ")
+    assert line.rstrip("'").endswith(f"{ROOT}{extra}")
+
+
+@pytest.mark.parametrize("subcommand", ["real", "fidelity"])
+def test_windows_is_told_to_use_wsl(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], subcommand: str
+) -> None:
+    """On Windows, real servers are refused before any process starts."""
+    assert main([subcommand, "nothing"]) == 2  # Its modules are imported on the true platform.
+    monkeypatch.setattr(sys, "platform", "win32")
+    monkeypatch.setattr(subprocess, "Popen", None)
+    assert main([subcommand, "postgresql"]) == 2
+    assert capsys.readouterr().err.endswith("On Windows, use WSL.\n")
+
+
+def python(*words: str | Path, encoding: str = "utf-8") -> subprocess.CompletedProcess[bytes]:
+    """Run Python in the checkout, on a console with this encoding."""
+    environment = {**os.environ, "PYTHONIOENCODING": encoding}
+    return subprocess.run(
+        [sys.executable, *words], cwd=ROOT, env=environment, capture_output=True, timeout=60
+    )
+
+
+def test_the_version_is_printed() -> None:
+    """`--version` prints the package's version."""
+    assert python("-m", "server", "--version").stdout.decode() == f"follow-the-leader {server.__version__}\n"
+
+
+def test_a_run_is_readable_on_a_windows_console(tmp_path: Path) -> None:
+    """In cp1252, `--json` keeps every character, and the text keeps what it can."""
+    file = tmp_path / "scenario.yaml"
+    file.write_text(f"title: {TEXT}\nscript: [expect leader == A]", "utf-8")
+    assert (
+        json.loads(python("-m", "server", "run", file, "--json", encoding="cp1252").stdout)["title"] == TEXT
+    )
+    lines = python("-m", "server", "run", file, encoding="cp1252").stdout.decode("cp1252").splitlines()
+    assert lines[0] == r"Zoë -> \u6771\u4eac \U0001f642"
+    assert "  + leader == A" in lines
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "ascii", "cp1252", "cp437", "shift_jis", "utf-16"])
+def test_programs_always_get_utf8(monkeypatch: pytest.MonkeyPatch, encoding: str) -> None:
+    """JSON and CSV come back unchanged, whatever the console's encoding."""
+
+    def printed(text: str, **form: bool) -> str:
+        monkeypatch.setattr(sys, "stdout", stream := io.TextIOWrapper(io.BytesIO(), encoding))
+        console.prepare(**form)
+        print(text, flush=True)
+        return stream.buffer.getvalue().decode()
+
+    broken = f"{TEXT} \udc80"  # As in a file name that isn't valid UTF-8.
+    assert json.loads(printed(json.dumps(broken, ensure_ascii=False), as_json=True)) == broken
+    assert list(csv.reader([printed(f"1,{TEXT}", as_csv=True)])) == [["1", TEXT]]
+
+
+@pytest.mark.parametrize("sent", ["utf-8", "utf-8-sig", "cp1252"])
+def test_typed_lines_keep_their_accents(monkeypatch: pytest.MonkeyPatch, sent: str) -> None:
+    """A cp1252 console can type a command itself, or pipe one in from a UTF-8 file."""
+    monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(), "cp1252"))
+    assert console.decode("write x Zoë".encode(sent)) == "write x Zoë"

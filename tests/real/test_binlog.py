@@ -1,0 +1,46 @@
+"""Real MySQL and MariaDB show the GTIDs and the error numbers that the simulator shows."""
+
+import re
+
+import pytest
+
+from server.real.problems import wait_for
+from server.run.run import Run
+from tests.support.binlog import play, shown, told
+from tests.support.real_servers import answer, installed, tell
+
+TROUBLES = {
+    "duplicate key": ("write x 1 to B", "write x 2 to A"),
+    "missing row": ("write x 1", "delete x to B", "write x 2 to A"),
+    "ahead": ("write x 1", "cut A C", "write y 2", "kill A", "promote C", "write z 3 to C", "rejoin B"),
+    "promoted": ("write x 1 to C", "write y 2 to A", "kill A", "promote C", "rejoin B", "write x 3 to C"),
+}
+"""Commands that may stop B."""
+STRICT = ("set gtid_strict_mode ON", "write x 1 to B", "write y 2 to A")
+
+
+@pytest.mark.night
+@pytest.mark.parametrize(
+    ("system", "lines"),
+    [
+        *((system, lines) for system in ("mysql", "mariadb") for lines in TROUBLES.values()),
+        ("mariadb", STRICT),
+    ],
+)
+def test_gtids_and_errors_are_the_servers_own(system, lines):
+    run = Run(settings={"system": system})
+    with installed(system) as cluster:
+        nodes = cluster.nodes if system == "mysql" else ()
+        letters = {cluster.query(node, "select @@server_uuid")[0][0]: node for node in nodes}
+
+        def has_same_gtids(node):
+            gtids = re.sub(r"\s?([\w-]{36})", lambda uuid: letters[uuid[1]], cluster.executed(node))
+            return ",".join(sorted(gtids.split(","))) == shown(run, node)["gtids"]["executed"]
+
+        for line in lines:
+            play(run, line)
+            (answer if line.startswith(("write", "delete")) else tell)(cluster, line)
+            wait_for(lambda: all(map(has_same_gtids, cluster.running())), f"the GTIDs after {line}")
+        numbers = {0, *map(int, re.findall(r"error (\d+)", told(run)))}
+        columns = ("last_io_errno", "last_sql_errno")
+        wait_for(lambda: {cluster.status("B")[each] for each in columns} == numbers, f"the errors {numbers}")

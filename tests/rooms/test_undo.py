@@ -1,0 +1,213 @@
+"""Undo: a room returns to the moment before the visitor last did something."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server.cluster.commands import CommandRefused
+from server.rooms.catalogue import ours
+from server.rooms.dispatcher import Dispatcher
+from server.rooms.registry import Rooms
+from server.rooms.room import Room, RoomLimits
+from server.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
+from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
+from server.web.protocol import read_request
+from server.web.store import Store
+from tests.support.rooms import FakeClock, House
+from tests.support.small_lesson import library
+
+
+def opened(store: Store | None = None, **limits: Any) -> House:
+    """Return a house with one tab, whose run has had time to elect a leader."""
+    clock = FakeClock()
+    house = House(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits)), clock)
+    house.open()
+    house.pass_time(1)
+    return house
+
+
+def send(house: House, name: str, **payload: Any) -> None:
+    """Carry out a message as if the tab had sent it."""
+    work = Dispatcher(house.rooms).carry_out("tab", read_request(name, payload))
+    try:
+        while True:
+            next(work)
+    except StopIteration as end:
+        house.take(end.value.deliveries)
+
+
+def room(house: House) -> Room:
+    return house.rooms._rooms["key"]
+
+
+def commands(house: House) -> list[str]:
+    return [each.text for each in room(house).commands()]
+
+
+def moment(house: House) -> tuple[int, int, str]:
+    """Return all that a page would show."""
+    run = room(house).run
+    return run.now_us, run.event_count, repr(dict(run.state))
+
+
+def offered(house: House) -> dict[str, str]:
+    """Return what the tab was last told about its button."""
+    payloads: list[Any] = [each.payload for each in house.sent["tab"]]
+    return dict([each["undo"] for each in payloads if "undo" in each][-1])
+
+
+def test_each_undo_goes_back_to_just_before_a_command_and_plays_on() -> None:
+    house = opened()
+    assert offered(house) == {"what": "", "why_not": NOTHING}
+    moments = []
+    for text in ("write x 2", "kill A", "write x 3"):
+        moments.append(moment(house))
+        send(house, "command", text=text)
+        house.pass_time(2)
+    assert offered(house) == {"what": "“write x 3”", "why_not": ""}
+    for before in reversed(moments):
+        send(house, "undo")
+        assert moment(house) == before
+        assert house.last()["playing"]
+        house.pass_time(1)
+    assert offered(house)["why_not"] == NOTHING
+    with pytest.raises(CommandRefused, match="nothing to undo"):
+        send(house, "undo")
+
+
+def test_a_paused_run_stays_paused_and_a_refused_command_leaves_nothing_to_undo() -> None:
+    house = opened()
+    send(house, "playback", action="pause")
+    for text in ("kill B", "kill C", "kill Q"):
+        with suppress(CommandRefused):
+            send(house, "command", text=text)
+    send(house, "undo")
+    assert commands(house) == ["kill B"], "commands of the same instant are taken back one by one"
+    assert not house.last()["playing"]
+
+
+def test_one_press_is_one_undo_even_if_it_starts_another_run() -> None:
+    house = opened()
+    send(house, "command", text="kill C", press=1)
+    house.pass_time(1)
+    before = moment(house)
+    send(house, "command", text="kill B", press=2)
+    send(house, "restart", settings={"nodes": 5}, press=2)
+    send(house, "command", text="kill E", press=2)
+    send(house, "undo")
+    assert moment(house) == before
+    assert offered(house)["what"] == "“kill C”"
+
+
+def test_a_restart_is_undone_with_all_its_branches() -> None:
+    store = Store(None)
+    house = opened(store)
+    send(house, "command", text="kill A")
+    house.pass_time(1)
+    send(house, "branch", at_us=500_000, text="kill B", resumes=True)
+    assert house.last()["playing"]
+    house.pass_time(1)
+    before = moment(house)
+    send(house, "restart", settings={"system": "postgresql"})
+    send(house, "undo")
+    assert moment(house) == before
+    assert len(house.last()["branches"]) == 2
+    send(house, "undo")
+    assert (commands(house), len(house.last()["branches"])) == (["kill A"], 1)
+    assert commands(opened(store)) == ["kill A"], "the store has gone back too"
+
+
+def test_a_restored_room_can_undo_its_commands() -> None:
+    store = Store(None)
+    house = opened(store)
+    for text in ("write x 2", "kill A"):
+        send(house, "command", text=text)
+        house.pass_time(1)
+    house.rooms.save()
+    house = opened(store)
+    send(house, "undo")
+    assert commands(house) == ["write x 2"]
+    assert room(house).run.state["nodes"]["A"]["state"] == "up"
+
+
+def test_undo_needs_no_branches_and_its_memory_is_bounded() -> None:
+    house = opened()
+    for _ in range(BRANCHES_MAX + 1):
+        send(house, "command", text="kill A")
+        send(house, "undo")
+    assert len(house.last()["branches"]) == 1
+    for value in range(POINTS_MAX + 5):
+        house.tick()
+        send(house, "command", text=f"write x {value}")
+    assert len(room(house).undo.points) == POINTS_MAX
+
+
+def test_a_long_run_goes_back_without_its_later_checkpoints() -> None:
+    """A checkpoint from after the undone command would bring that command back."""
+    house = opened(events_kept=200, checkpoint_events=100)
+    house.pass_time(30, 0.5)
+    before = moment(house)
+    send(house, "command", text="kill C")
+    house.pass_time(30, 0.5)
+    send(house, "undo")
+    assert moment(house)[:2] == before[:2]
+    house.pass_time(30, 0.5)
+    send(house, "branch", at_us=room(house).run.now_us)
+    assert room(house).run.state["nodes"]["C"]["state"] == "up"
+
+
+def test_acting_in_the_past_never_runs_out_of_branches() -> None:
+    store = Store(None)
+    house = opened(store)
+    writes = [f"write x {value}" for value in range(BRANCHES_MAX + 3)]
+    for text in writes:
+        house.pass_time(0.2)
+        send(house, "branch", at_us=room(house).run.now_us - 1, text=text, resumes=True)
+    assert len(house.last()["branches"]) == BRANCHES_MAX
+    assert commands(house) == commands(opened(store)) == writes
+
+
+def test_branches_keep_their_commands_when_the_oldest_goes() -> None:
+    branches = Branches()
+    branches.own[1] += [TimedCommand(1, "a"), TimedCommand(4, "b")]
+    for parent, at_us, text in ((1, 5, "c"), (2, 2, "d"), (2, 9, "e")):
+        branches.shown = parent
+        branches.own[branches.add(text, at_us).number].append(TimedCommand(at_us, text))
+    kept = branches.without_oldest()
+    assert list(kept.records) == [1, 3, 4]
+    assert all(kept.commands(number) == branches.commands(number) for number in kept.records)
+
+
+@pytest.fixture
+def learner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> House:
+    """Return a house whose tab has left a run with a command for a lesson."""
+    monkeypatch.setattr(ours(), "library", library(tmp_path / "lessons"))
+    house = opened()
+    send(house, "command", text="kill C")
+    send(house, "lesson", action="open", lesson="small")
+    return house
+
+
+def test_a_learner_can_undo_a_command_but_not_leave_the_step(learner: House) -> None:
+    send(learner, "command", text="write z 1")
+    send(learner, "undo")
+    assert (commands(learner), learner.last()["lesson"]["id"]) == ([], "small")
+    assert offered(learner)["why_not"] == IN_LESSON
+
+
+def test_a_reached_goal_is_not_undone(learner: House) -> None:
+    send(learner, "command", text="write y 1")
+    learner.pass_time(3)
+    assert offered(learner)["why_not"] == IN_LESSON
+    with pytest.raises(CommandRefused, match="reached goals stay"):
+        send(learner, "undo")
+
+
+def test_undo_stops_at_what_the_lesson_has_played(learner: House) -> None:
+    send(learner, "command", text="write z 1")
+    send(learner, "lesson", action="show")
+    assert offered(learner)["why_not"] == IN_LESSON

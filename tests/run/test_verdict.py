@@ -1,0 +1,80 @@
+"""The verdict of a comparison says what its runs measured."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from server.rooms.catalogue import ours
+from server.run.start import Start
+from tests.support.comparison import THREE, lanes
+from tests.support.real_rooms import fold
+
+SLOWER = "Quorum and Sync took 0.7 s longer per write than Async."
+NONE_LOST = "No acknowledged write was lost."
+SYSTEMS = [{"system": "postgresql"}, {"system": "raft"}]
+
+
+def test_the_power_failure_ends_in_a_verdict() -> None:
+    """The verdict names the loss and its price, and a page that goes back in time sees the earlier ones."""
+    run = ours().start_run(Start(scenario="power-failure", lanes=THREE))
+    run.advance(30_000_000)
+    steps = run.take_steps()
+
+    def verdict_at(at_us: float) -> Any:
+        return fold(run.blank_state(), [step for step in steps if step["at_us"] <= at_us], len(steps))[
+            "verdict"
+        ]
+
+    assert verdict_at(30e6) == {
+        "headline": "Async lost 3 writes that were told OK.",
+        "detail": "Quorum and Sync lost none, "
+        "but gave no OK for 3 writes and took 0.6 s longer per write than Async.",
+        "is_bad": True,
+    }
+    assert [verdict_at(at_us)["headline"] for at_us in (0, 3e6, 5e6)] == [
+        "No write has been acknowledged yet.",
+        "No run has lost a write.",
+        "All three runs are without a leader.",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("own", "commands", "says"),
+    [
+        (THREE, [], f"No run has lost a write. {SLOWER}"),
+        (THREE, ["cas x 9 3"], f"No run has lost a write. {SLOWER}"),
+        (THREE, ["kill A"], f"No run has lost a write. All three runs went 6.3 s without a leader. {SLOWER}"),
+        (THREE, ["kill B", "write x 2"], f"Sync gave no OK for 1 write. {NONE_LOST} {SLOWER}"),
+        (
+            THREE,
+            ["set client-latency 9s", "read x", "heal", "heal"],
+            f"All three runs didn't answer 1 read. {NONE_LOST} {SLOWER}",
+        ),
+        (
+            THREE[:2],
+            ["isolate C", "write x 2", "read x from C"],
+            f"Both runs served 1 stale read. {NONE_LOST} Quorum took 0.7 s longer per write than Async.",
+        ),
+        (
+            THREE[1:],
+            ["2: set replication quorum", "2: set failover manual", "2: pause A"],
+            f"Quorum (run 2) is without a leader. {NONE_LOST}",
+        ),
+        (
+            SYSTEMS,
+            ["kill A"],
+            f"PostgreSQL is without a leader. {NONE_LOST} "
+            "etcd went 1.2 s without a leader and took 1.3 ms longer per write than PostgreSQL.",
+        ),
+    ],
+)
+def test_whatever_a_person_does_gets_a_verdict(
+    own: list[dict[str, Any]], commands: list[str], says: str
+) -> None:
+    run = lanes(own=own)
+    for line in ("write x 1", *commands):
+        run.command(line)
+        run.advance(run.now_us + 8_000_000)
+    assert "{headline} {detail}".format(**run.state["verdict"]) == says

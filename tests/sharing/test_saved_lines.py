@@ -1,0 +1,94 @@
+"""Whatever line a room accepts is stored, linked and exported in one spelling, and reads back the same."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from random import Random
+from urllib.parse import quote, unquote
+
+import pytest
+
+from server.cluster import CommandRefused
+from server.language import parse, print_command
+from server.rooms.catalogue import ours
+from server.rooms.registry import Rooms
+from server.rooms.requests import RestartRequest
+from server.run.branches import TimedCommand
+from server.run.run import Run
+from server.run.scenario import read_scenario
+from server.run.start import OWN, Start
+from server.sharing import exchange, links
+from server.web.store import Store
+from tests.support.random_lines import random_ordinary_line
+from tests.support.rooms import FakeClock, House
+from tests.support.tiers import seeds
+
+
+def house_on(store: Store, first: Start | None = None) -> House:
+    clock = FakeClock()
+    house = House(Rooms(ours(), store, clock, first_start=first), clock)
+    house.open()
+    return house
+
+
+def stored_lines(store: Store) -> list[str]:
+    return [each.text for each in store.load("key").commands[1]]
+
+
+@seeds(by_day=25, at_night=500)
+def test_any_accepted_line_survives(seeds: range) -> None:
+    """The store, a link and a scenario file each give the same events again."""
+    for seed in seeds:
+        random, store = Random(seed), Store(None)
+        house = house_on(store, Start(seed=seed))
+        for _ in range(14):
+            house.tick(random.random() / 4)
+            with suppress(CommandRefused):
+                house.command(random_ordinary_line(random, "ABC"))
+        house.rooms.save()
+        run = house.rooms.look("key").run
+        assert [print_command(parse(line)) for line in stored_lines(store)] == stored_lines(store)
+        assert house_on(store).rooms.look("key").run.simulation.trace == run.simulation.trace
+        link = exchange.share(run)[0]
+        # Some programs escape a link's punctuation, and some unescape its letters.
+        for passed_on in (
+            quote(link, safe="%&=+"),
+            unquote(link.replace("%2", "%252").replace("%3", "%253")),
+        ):
+            assert links.read_link(passed_on) == links.read_link(link), link
+        for text in (exchange.open_link(link)[0].file, "".join(exchange.export(run, "scenario.yaml")[1])):
+            again = Run(scenario=read_scenario(text, "again.yaml"))
+            again.play_script()
+            again.advance(run.now_us)
+            assert again.simulation.trace == run.simulation.trace, link
+        store.close()
+
+
+def test_one_spelling_is_stored() -> None:
+    store = Store(None)
+    house = house_on(store)
+    house.command("PUT name = “José 100%; a -> b”;")
+    house.command("crash primary")
+    assert stored_lines(store) == ['write name "José 100%; a -> b"', "kill leader"]
+    house.rooms.restart("tab", RestartRequest(lanes=[{}, {}]))
+    house.command("2 : get x")
+    assert stored_lines(store) == ["2: read x"]
+
+
+def test_a_number_with_two_readings_keeps_its_old_one_where_nobody_can_be_asked() -> None:
+    file = "settings: {capacity: 5.000/s}\nscript: [load writes 2.000/s]"
+    with pytest.raises(CommandRefused, match="can be read two ways"):
+        read_scenario(file, "typed.yaml")
+    shared = links.read_link("v=1&set=capacity:5.000/s&do=0:load+writes+2.000/s&end=0")
+    assert (shared.settings, shared.commands[0].text) == ({"capacity": 5}, "load writes 2/s")
+    store = Store(None)
+    house_on(store, Start(scenario=OWN, file=file))
+    store.add("key", 1, 1, TimedCommand(0, "load reads 3.000/s"))
+    run = house_on(store).rooms.look("key").run
+    assert run.state["settings"]["capacity"] == 5
+    assert [each.text for each in run.commands] == ["load writes 2/s", "load reads 3/s"]
+
+
+def test_a_range_can_begin_at_any_letter() -> None:
+    run = Run(scenario=links.scenario_of(links.read_link("v=1&set=sharding:range,splits:é,я"), ""))
+    assert [run.simulation.settings.routing.shard_of(key) for key in ("a", "École", "яблоко")] == [0, 1, 2]

@@ -1,0 +1,21 @@
+"""A comparison of three replication policies."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from server.rooms.catalogue import ours
+from server.run.comparison import Lanes
+from server.run.start import Start
+
+THREE: list[dict[str, str | int | bool]] = [
+    {"replication": "async"},
+    {"replication": "quorum"},
+    {"replication": "sync"},
+]
+
+
+def lanes(seed: int = 7, own: list[dict[str, Any]] | None = None, **settings: Any) -> Lanes:
+    run = ours().start_run(Start(seed, settings, lanes=own or THREE))
+    assert isinstance(run, Lanes)
+    return run

@@ -1,0 +1,19 @@
+"""A test client for the app, with lessons of a test's own."""
+
+from __future__ import annotations
+
+from flask.testing import FlaskClient
+
+from server.lessons.library import Library
+from server.rooms.catalogue import Catalogue, ours
+from server.web import app as web
+from server.web.app import open_rooms
+from server.web.store import Store
+
+
+def browser_of(found: Library) -> FlaskClient:
+    """Return a client for pages that contain only these lessons."""
+    catalogue = Catalogue(found)
+    app = web.create_app(open_rooms(Store(None), ours()), catalogue)
+    app.testing = True
+    return app.test_client()

@@ -1,0 +1,93 @@
+"""Tests of the numbers that the page shows about load."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from server.run.run import Run
+from server.view.traffic import SAMPLE_US, SAMPLES_SHOWN
+from tests.support.load_scripts import played
+
+
+def samples(run: Run) -> list[dict[str, Any]]:
+    """Return the samples, oldest first."""
+    return sorted(run.state["traffic"]["samples"].values(), key=lambda each: each["at_us"])
+
+
+def test_gentle_traffic_is_not_measured() -> None:
+    """Its operations are all in the state."""
+    assert played("load reads 2/s", "wait 2s").state["traffic"] is None
+
+
+def test_rates_are_averages_over_two_and_a_half_seconds() -> None:
+    """A burst of 300 reads counts as 120 a second, though the state lists only 200 operations."""
+    run = played("load reads 5/s", "wait 3s", "load stop", "load reads 1000/s for 300ms", "wait 5s")
+    rates = {each["at_us"]: each["read"]["answered"] for each in samples(run)}
+    assert rates[5_500_000] == pytest.approx(120, rel=0.05)
+    assert rates[6_000_000] == 0
+    assert run.state["traffic"]["flows"] == []
+
+
+def test_reads_are_shared_and_writes_reach_every_node() -> None:
+    """Both the flows and each node's work say so."""
+    run = played("load writes 20/s", "load reads 90/s by 2", "wait 3s", capacity=100, reads="round-robin")
+    flows = {each["source"] + each["target"]: each["rate"] for each in run.state["traffic"]["flows"]}
+    assert flows == pytest.approx({"1A": 20, "AB": 20, "AC": 20, "2A": 30, "2B": 30, "2C": 30}, abs=2)
+    for node in run.state["nodes"].values():
+        assert (node["write_percent"], node["busy_percent"]) == pytest.approx((20, 50), abs=3)
+
+
+def test_an_overloaded_node_refuses_the_rest() -> None:
+    """Those that it accepts wait for a full queue."""
+    run = played("load reads 60/s", "wait 4s", capacity=40, queue=10)
+    read = samples(run)[-1]["read"]
+    assert [read[name] for name in ("started", "answered", "refused")] == pytest.approx([60, 40, 20], abs=3)
+    assert 250_000 <= read["p50_us"] <= 275_000
+    assert run.state["traffic"]["refusals"] == {"A": {"reason": "queue full", "rate": read["refused"]}}
+    assert run.state["nodes"]["A"]["requests_waiting"] in (9, 10)
+
+
+def test_the_warning_comes_before_any_refusal_and_does_not_flicker() -> None:
+    """Between 80 and 85 %, it stays as it was."""
+    run, warnings = played(capacity=100, queue=50), []
+    for rate in (81, 92, 83, 70):
+        run.command(f"load reads {rate}/s")
+        run.advance(run.now_us + 3_000_000)
+        warnings.append(run.state["nodes"]["A"]["strained"])
+    assert warnings == [False, True, True, False]
+    assert run.evaluate("refused") == 0
+    told = [each["text"] for each in run.take_steps() if each["name"] == "node.measured" and each["text"]]
+    assert told == ["A is running out of capacity.", "A has time to spare again."]
+
+
+def test_endless_trouble_gets_a_caption_now_and_then() -> None:
+    """Dozens of reads are stale or refused, and each kind is told once in 2.5 s."""
+    lines = ("cut A B", "write x 1", "wait 1s", "load reads 60/s on x from B by 2", "wait 4s")
+    told = [
+        each["text"] or "" for each in played(*lines, capacity=30, queue=5, failover="manual").take_steps()
+    ]
+    assert [sum(words in each for each in told) for words in ("and missed", "too much to do")] == [2, 2]
+
+
+def test_a_distant_node_shows_as_a_second_band_and_as_stale_reads() -> None:
+    """A third of the reads go to C, which is 300 ms from the client and 1 s behind."""
+    run = played(
+        "latency client 2 -> C 300ms", "wait 1s", "latency A -> C 1s", "load writes 10/s on x",
+        "load reads 30/s on x by 2", "wait 5s", reads="round-robin", jitter=0,
+    )  # fmt: skip
+    newest = samples(run)[-1]
+    assert newest["read"]["bands"] == pytest.approx({"100": 10, "251000": 5}, abs=2)
+    assert (newest["read"]["p50_us"], newest["read"]["p99_us"]) == (0, 300_000)
+    assert newest["stale"] == pytest.approx(10, abs=1.5)
+    assert newest["staleness_us"] == pytest.approx(1_000_000, rel=0.05)
+
+
+def test_a_long_silence_leaves_only_empty_samples() -> None:
+    """They're the newest ones, without a gap."""
+    lines = ("load reads 9/s", "wait 1s", "load stop", "kill followers", "kill A", "wait 9000s", "restart A")
+    run = played(*lines)
+    assert [(run.now_us - each["at_us"], each["read"]["answered"]) for each in reversed(samples(run))] == [
+        (place * SAMPLE_US, 0) for place in range(SAMPLES_SHOWN)
+    ]

@@ -1,0 +1,345 @@
+"""Tests of the real server process: startup, playback, malformed input, saved rooms and shutdown."""
+
+from __future__ import annotations
+
+import json
+import re
+import signal
+import socket
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, suppress
+from pathlib import Path
+from shutil import copy, copytree, ignore_patterns
+
+import pytest
+import requests
+import websocket
+
+from tests.support.serving import ROOT, Server
+from tests.support.tabs import Tab, visit
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module")
+def server() -> Iterator[Server]:
+    """Start one server, shared by the tests in this file that don't stop it."""
+    with Server() as server:
+        yield server
+
+
+def is_well(server: Server) -> bool:
+    """Return whether the server is healthy; fail if it has printed errors since the last call."""
+    is_alive = requests.get(f"{server.url}healthz", timeout=10).json()["ok"]
+    complaints = [server.errors.pop(0) for _ in range(len(server.errors))]
+    assert "".join(complaints) == ""
+    return is_alive is True
+
+
+def test_a_command_is_carried_out_and_seen_in_the_other_tab(server: Server) -> None:
+    """A command from one tab shows up in the visitor's other tab; a misspelt one returns an error."""
+    cookie = visit(server)
+    with Tab(server, cookie) as first, Tab(server, cookie) as second:
+        keyframe = first.event("keyframe")
+        assert list(keyframe["state"]["nodes"]) == ["A", "B", "C"]
+        assert second.event("keyframe")["number"] == 1
+        assert first.ask("command", {"text": "write x 1"}) == {"ok": True}
+        second.until(lambda text: '"command.accepted"' in text)
+        answer = first.ask("command", {"text": "kill the leeder"})
+        assert answer["ok"] is False
+        assert answer["error"]["says"]
+    assert is_well(server)
+
+
+def test_virtual_time_keeps_pace(server: Server) -> None:
+    """Frames arrive without gaps, and virtual time keeps pace with real time."""
+    with Tab(server, visit(server)) as tab:
+        assert tab.ask("playback", {"action": "steady"}) == {"ok": True}  # Key moments pass more slowly.
+        began, first = time.monotonic(), tab.event("frame")
+        frames = [tab.event("frame") for _ in range(20)]
+        passed_us = (time.monotonic() - began) * 1_000_000
+        assert [frame["number"] for frame in frames] == list(range(first["number"] + 1, first["number"] + 21))
+        assert frames[-1]["now_us"] - first["now_us"] == pytest.approx(passed_us, abs=600_000)
+
+
+def test_without_a_cookie_the_visitor_is_told_to_reload(server: Server) -> None:
+    """A visitor whose cookie is missing or unknown is told to reload the page."""
+    with Tab(server) as tab:
+        assert "Reload the page" in tab.event("room.closed")["says"]
+    with Tab(server, "room=" + "a" * 86) as tab:
+        assert "Reload the page" in tab.event("room.closed")["says"]
+    assert is_well(server)
+
+
+PACKETS: list[str | bytes] = [
+    "", "9", "x", "4", "4x", "42", "42{}", "42[]", "42[1]", '42[["command"]]', '42["command"',
+    "42" + "[" * 5_000, "49", "44{}", "45", "451-[]", '451-["command",{"_placeholder":true,"num":0}]',
+    '459999-["x"]', "46", "42" + "9" * 150 + '["command"]', "43", "4399[]", "43-1[]", "1", "5", "6", "0{}",
+    "40/admin,", "41/admin,", "40{}", '42/admin,["command"]', b"", b"\x00", b"\xff" * 100, b"4\x00", "42\x00",
+    '42["*",{}]', '42["connect"]', '42["end"]', '42["command",{"text":"\\ud800"}]', '42["command",NaN]',
+    "😀" * 100,
+]  # fmt: skip
+
+
+@pytest.mark.parametrize("packet", PACKETS, ids=lambda packet: repr(packet)[:40])
+def test_garbage_leaves_no_trace(server: Server, packet: str | bytes) -> None:
+    """A malformed packet doesn't disturb the visitor's other tab or cause any error output."""
+    cookie = visit(server)
+    with Tab(server, cookie) as good, Tab(server, cookie) as bad:
+        good.event("keyframe")
+        bad.event("keyframe")
+        if isinstance(packet, bytes):
+            bad.socket.send_binary(packet)
+        else:
+            bad.socket.send(packet)
+        answer = good.ask("playback", {"action": "pause"})
+        assert answer == {"ok": True}
+    assert is_well(server)
+
+
+@pytest.mark.parametrize("size", [60_000, 70_000, 5_000_000])
+def test_huge_messages_are_refused(server: Server, size: int) -> None:
+    """The server survives huge messages. The schema rejects those below 64 KiB, the socket larger ones."""
+    cookie = visit(server)
+    with Tab(server, cookie) as tab:
+        tab.event("keyframe")
+        message = json.dumps(["command", {"text": "x" * size}])
+        if size < 64 * 1024:
+            tab.socket.send(f"421{message}")
+            assert "at most 200 characters" in tab.until(lambda text: text.startswith("431"))
+        else:
+            with pytest.raises((websocket.WebSocketException, OSError)):  # noqa: PT012
+                tab.socket.send(f"421{message}")
+                while tab.socket.recv() != "":
+                    pass
+                raise websocket.WebSocketConnectionClosedException
+    assert is_well(server)
+
+
+def test_http_garbage_leaves_no_trace(server: Server) -> None:
+    """The server refuses foreign origins and survives malformed HTTP without any error output."""
+    polling = f"{server.url}socket.io/?EIO=4&transport=polling"
+    session = re.search(r'"sid":"([^"]+)"', requests.get(polling, timeout=10).text)[1]  # type: ignore[index]
+    for url, body in [
+        (polling, b"garbage"),
+        (f"{polling}&sid=nobody", b"40"),
+        (f"{polling}&sid={session}", b"\xff\xfe"),
+        (f"{polling}&sid={session}", b"\x1e".join([b"42[]"] * 1_000)),
+        (f"{polling}&sid={session}", b"x" * 100_000),
+        (f"{server.url}socket.io/?EIO=3&transport=polling", b""),
+        (f"{server.url}socket.io/?EIO=4&transport=pigeon", b""),
+        (f"{server.url}play", b"x" * 100_000),
+    ]:
+        assert requests.post(url, data=body, timeout=10).status_code in (200, 400, 405, 413)
+    foreign = requests.get(polling, headers={"Origin": "http://elsewhere.test"}, timeout=10)
+    assert foreign.status_code == 400
+    upgrade = {
+        "Connection": "Upgrade",
+        "Upgrade": "websocket",
+        "Origin": "http://elsewhere.test",
+        "Sec-WebSocket-Key": "AAAAAAAAAAAAAAAAAAAAAA==",
+        "Sec-WebSocket-Version": "13",
+        "Cookie": visit(server),
+    }
+    foreign = requests.get(polling.replace("polling", "websocket"), headers=upgrade, timeout=10)
+    assert foreign.status_code == 400
+    encrypted = requests.get(
+        polling, headers={"Origin": server.url.replace("http", "https").strip("/")}, timeout=10
+    )
+    assert encrypted.status_code == 200, "behind a proxy that doesn't say how it was asked"
+    host, port = server.url.removeprefix("http://").strip("/").split(":")
+    for bytes_sent in (b"\x16\x03\x01\x00", b"GET / HTTP/1.1\r\nHost: x", b"NONSENSE\r\n\r\n"):
+        with socket.create_connection((host, int(port)), timeout=10) as raw:
+            raw.sendall(bytes_sent)
+    assert is_well(server)
+
+
+def test_a_tab_that_never_stops_asking_is_disconnected(server: Server) -> None:
+    """A tab that floods the server is refused at first, then disconnected with a reason. Other visitors
+    aren't affected."""
+    answers: list[str] = []
+    with Tab(server, visit(server)) as fast, Tab(server, visit(server)) as calm:
+        calm.event("keyframe")
+        fast.event("keyframe")
+        with pytest.raises((websocket.WebSocketException, OSError)):  # noqa: PT012
+            # A cheap request: with a costly one, a slow machine would never exceed the rate limit.
+            for number in range(20_000):
+                fast.socket.send(f'42{number}["playback",{{"action":"pause"}}]')
+                if number % 100 == 99:
+                    answers += [fast.until(lambda text: text.startswith("43")) for _ in range(100)]
+        assert "far too many requests" in fast.event("room.closed")["says"]
+        assert calm.ask("playback", {"action": "pause"}) == {"ok": True}
+    accepted = sum('"ok":true' in answer for answer in answers)
+    assert 100 <= accepted < len(answers)
+    refused = [answer for answer in answers if '"ok":true' not in answer]
+    assert all("too fast" in answer for answer in refused)
+    assert is_well(server)
+
+
+def test_a_client_that_does_not_read_slows_nobody(server: Server) -> None:
+    """A tab that stops reading doesn't hold up the visitor's other tab."""
+    cookie = visit(server)
+    with Tab(server, cookie) as stuck, Tab(server, cookie) as quick:
+        quick.event("keyframe")
+        assert quick.ask("playback", {"action": "speed", "speed": 20}) == {"ok": True}
+        before = quick.event("frame")["now_us"]
+        while quick.event("frame")["now_us"] - before < 40_000_000:
+            pass
+        assert quick.ask("playback", {"action": "pause"}) == {"ok": True}
+        assert stuck.socket.connected
+    assert is_well(server)
+
+
+def test_more_connections_than_open_files_end_nothing() -> None:
+    """When connections run out, idle ones are closed: new requests are served and open tabs keep working."""
+    with Server(files=100) as server, ExitStack() as crowd, Tab(server, visit(server)) as tab:
+        tab.event("keyframe")
+        host, port = server.url.removeprefix("http://").strip("/").split(":")
+        for _ in range(150):
+            crowd.enter_context(socket.create_connection((host, int(port)), timeout=10))
+        assert requests.get(f"{server.url}healthz", timeout=10).json()["ok"]
+        assert tab.ask("playback", {"action": "pause"}) == {"ok": True}
+        warnings = "".join(server.errors)
+        server.errors.clear()
+    assert "can open only 100 files" in warnings
+    assert "all connections are in use" in warnings
+    assert "Traceback" not in warnings
+
+
+# --- startup and shutdown ------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("how", [signal.SIGINT, signal.SIGTERM])
+def test_it_ends_quietly_when_asked(how: signal.Signals) -> None:
+    """Ctrl-C and SIGTERM stop the server with exit code 0 and no error output, even with a tab open."""
+    server = Server()
+    with server, Tab(server, visit(server)) as tab:
+        tab.event("keyframe")
+        assert server.end(how) == 0
+        assert server.errors == []
+
+
+BUSY = """
+from server import __main__ as program
+
+address = program.address
+
+def work():
+    print("busy", flush=True)
+    while True:
+        pass
+
+def address_of_a_busy_server(listener):
+    import eventlet
+    eventlet.spawn(work)
+    return address(listener)
+
+program.address = address_of_a_busy_server
+program.main()
+"""
+
+
+def test_it_ends_when_asked_although_it_is_busy() -> None:
+    """SIGTERM stops the server even while a run is stuck in a busy loop."""
+    server = Server(program=("-c", BUSY))
+    with server:
+        assert server.says() == "busy\n"
+        assert server.end(signal.SIGTERM) == 0
+        assert server.errors == []
+
+
+@pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
+def test_a_room_outlives_the_server(tmp_path: Path, how: signal.Signals) -> None:
+    """A room survives a clean shutdown and a crash: the same cookie brings back the same state."""
+    first = Server(tmp_path)
+    first.__enter__()
+    cookie = visit(first)
+    with Tab(first, cookie) as tab:
+        tab.event("keyframe")
+        assert tab.ask("restart", {"seed": 7, "settings": {"replication": "sync"}}) == {"ok": True}
+        tab.event("keyframe")
+        assert tab.ask("command", {"text": "write x 1"}) == {"ok": True}
+        assert tab.ask("playback", {"action": "speed", "speed": 20}) == {"ok": True}
+        tab.until(lambda text: '"operation.ended"' in text)
+        assert tab.ask("playback", {"action": "pause"}) == {"ok": True}
+        assert tab.ask("resync", {}) == {"ok": True}
+        before = tab.event("keyframe")
+        first.end(how)
+    with Server(tmp_path) as second, Tab(second, cookie) as tab:
+        after = tab.event("keyframe")
+        assert after["state"] == before["state"]
+        assert (after["now_us"], after["sequence"]) == (before["now_us"], before["sequence"])
+        assert (after["playing"], after["speed"], after["start"]) == (False, 20, before["start"])
+
+
+def run_command(*arguments: str) -> subprocess.CompletedProcess[str]:
+    command = [sys.executable, "-m", "server", *arguments]
+    return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=60, check=False)
+
+
+def test_it_restarts_when_its_code_changes(tmp_path: Path) -> None:
+    """With `--dev`, a changed template and a changed Python file show up, and a typo doesn't end it."""
+    for folder in ("server", "templates", "static", "lessons"):
+        copytree(ROOT / folder, tmp_path / folder, ignore=ignore_patterns("__pycache__"))
+    copy(ROOT / "pyproject.toml", tmp_path)
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        port = free.getsockname()[1]
+    with Server(cwd=tmp_path, port=port, flags=["--dev"]) as server:
+
+        def change(name: str, old: str, new: str) -> None:
+            file = tmp_path / name
+            assert old in file.read_text("utf-8")
+            file.write_text(file.read_text("utf-8").replace(old, new), "utf-8")
+
+        def until(is_there: Callable[[], bool]) -> None:
+            while True:
+                with suppress(requests.RequestException):  # It's restarting.
+                    if is_there():
+                        return
+                time.sleep(0.05)
+
+        change("templates/missing.html", "<h1>", "<h1>Changed: ")
+        until(lambda: "<h1>Changed: " in requests.get(f"{server.url}nowhere", timeout=10).text)
+        change("server/web/app.py", "import mimetypes", "import no_such_module")
+        until(lambda: "no_such_module" in "".join(server.errors))
+        change("server/web/app.py", "import no_such_module", "import mimetypes")
+        change("server/rooms/registry.py", '"ok": True', '"ok": True, "changed": True')
+        until(lambda: "changed" in requests.get(f"{server.url}healthz", timeout=10).json())
+        server.errors.clear()
+
+
+def test_what_cannot_be_started_is_said_in_one_sentence(server: Server, tmp_path: Path) -> None:
+    """A server that can't start prints one line without a traceback and exits with code 2."""
+    port = server.url.rsplit(":", 1)[1].strip("/")
+    (tmp_path / "file").write_text("x")
+    for arguments, words in [
+        (["--port", port, "--data", ":memory:"], f"Can't use port {port} on 127.0.0.1"),
+        (["--port", "0", "--data", str(tmp_path / "file")], "Can't save rooms in"),
+        (["--port", "0", "--host", "no.such.host.invalid"], "Can't use port"),
+    ]:
+        done = run_command("serve", *arguments)
+        assert done.returncode == 2
+        assert words in done.stderr
+        assert done.stderr.count("\n") == 1
+        assert done.stdout == ""
+    assert "0 to 65535" in run_command("serve", "--port", "99999").stderr
+
+
+def test_help_explains_the_language() -> None:
+    """`help` explains the whole language or one topic, and exits with code 2 for an unknown topic."""
+    assert "write" in run_command("help").stdout
+    assert "promote" in run_command("help", "promote").stdout
+    done = run_command("help", "nonsense")
+    assert (done.returncode, done.stdout, "Traceback" in done.stderr) == (2, "", False)
+
+
+def test_a_file_that_is_not_there_is_refused() -> None:
+    """`run` and `check` name a missing file and exit with code 2, without a traceback."""
+    for subcommand in ("run", "check"):
+        done = run_command(subcommand, "nowhere.file")
+        assert done.returncode == 2
+        assert "nowhere.file" in done.stdout + done.stderr
+        assert "Traceback" not in done.stderr
