@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 
+import { tagPlace } from "../../static/js/diagram/lanes.js";
 import {
   clientPath,
   hubAt,
@@ -133,6 +134,15 @@ test("two lanes never cross, and each has room between the clients and the logs"
     const client = Object.values(layout.clients)[0];
     assert.ok(hubAt(layout, "A", 0).y > client.y + client.height / 2, name);
     if (cast.lanes > 1) assert.ok(below < layout.logY, name);
+  }
+});
+
+test("the words of a lower lane's messages and labels end above the logs' titles", () => {
+  for (const { name, cast, layout } of pictures()) {
+    if (cast.lanes === 1) continue;
+    const titleTop = layout.logY + 2;
+    assert.ok(lanePath(layout, 1, "A", "B", false)[0].y + 8.5 <= titleTop, name);
+    assert.ok(tagPlace(layout, { node: "A", lane: 1 }, "B").y <= titleTop + 1, name);
   }
 });
 

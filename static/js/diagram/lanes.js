@@ -28,6 +28,8 @@ const SIGNS = { open: "", given: DOT, counted: TICK, refused: CROSS, gone: "M-4,
 /** The space a latency needs to name its direction, and to say that it's the same in both. */
 const DIRECTION_WIDTH = 80;
 const EACH_WAY_WIDTH = 120;
+/** The least size of a target for a finger, in CSS pixels. The style sheet makes each `.hit` this wide. */
+const TARGET_PX = 24;
 
 export class Lanes {
   /** @type {(import("./messages.js").Words & { root: SVGElement })[]} */
@@ -259,6 +261,9 @@ const withBox = (link) => ({
   sign: shape("path", { class: "sign" }, link.root),
 });
 
+/** Return how far from its centre a box can be pressed. @param {Layout} layout */
+const reachOf = ({ box, scale }) => Math.ceil(Math.max(box, TARGET_PX / scale) / 2);
+
 /**
  * Give a link the stretch of the lane that leads to its drop, so that every point of a lane means one link.
  * Pointing at it traces the link from end to end, and names the ends.
@@ -273,9 +278,9 @@ function drawWire({ stretch, trace, ends }, { speaker, node }, layout) {
   // The speaker's own drop goes with the link to its first neighbour. Boxes keep their own meanings.
   const row = Object.keys(layout.nodes);
   const isFirst = node === (row[row.indexOf(speaker.node) + 1] ?? row.at(-2));
-  const stub = isFirst ? `M${own},${y - (sideOf(lane) * layout.box) / 2}V${end}` : "";
+  const stub = isFirst ? `M${own},${y - sideOf(lane) * reachOf(layout)}V${end}` : "";
   const isNext = Math.abs(x - own) < 1.5 * layout.column;
-  const start = x - way * (layout.column - (isNext && !speaker.tally ? 0 : layout.box / 2 + 1));
+  const start = x - way * (layout.column - (isNext && !speaker.tally ? 0 : reachOf(layout)));
   set(stretch, { d: `M${start},${y}H${x}${stub}` });
   set(trace, { d: `M${own},${end}V${y}H${x}V${end}` });
   write(ends, `${speaker.node} – ${node}`);
@@ -312,8 +317,11 @@ function drawDrop(wire, drop, layout, state) {
   const line = `M${x},${y}V${end + side * 6}`;
   show(figure.line, !isOwn);
   set(figure.line, { d: line });
-  show(figure.hit, !isOwn);
-  set(figure.hit, { d: line });
+  const reach = reachOf(layout);
+  show(figure.hit, !isOwn || mark !== null);
+  set(figure.hit, {
+    d: `M${x - reach},${y}h${2 * reach}M${x},${y - reach}v${2 * reach}${isOwn ? "" : line}`,
+  });
   // Votes are asked for and given, so an election's arrows have two heads.
   const heads = [
     isFetched && !isOwn ? "" : `M${x - 5},${end + side * 9}h10l-5,${-side * 9}z`,
@@ -333,16 +341,24 @@ function drawDrop(wire, drop, layout, state) {
   set(box, { x: x - half, y: y - half, width: layout.box, height: layout.box });
   show(sign, mark !== null && SIGNS[mark] !== "");
   set(sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${layout.box / 22})` });
-  const font = `600 11px ${SANS}`;
-  write(figure.tag, lane > 1 ? "" : fit(trouble.tag, layout.column - 8, font)); // An outer lane has no space for it.
-  set(figure.tag, { x, y: tagY(layout, lane) + 4 });
+  const { room, ...at } = tagPlace(layout, speaker, node);
+  write(figure.tag, lane > 1 ? "" : fit(trouble.tag, room, `600 11px ${SANS}`)); // An outer lane has no space for it.
+  set(figure.tag, at);
 }
 
-/** Labels stand beyond the messages that ride on the lane's outer side, as far as the clients allow. @param {Layout} layout @param {number} lane */
-function tagY(layout, lane) {
+/**
+ * Return the place and the width for a link's label: beyond the messages that ride on the lane's outer side, as
+ * far as the clients allow. Where the logs come right after the messages, it stands on the lane itself.
+ * @param {Layout} layout @param {{ node: string, lane: number }} speaker @param {string} node
+ */
+export function tagPlace(layout, { node: speaker, lane }, node) {
+  const { nodes, column, box } = layout;
   const { ride, hub } = measuresOf(layout, lane);
-  const least = sideOf(lane) < 0 ? 27 : 0; // Above the cross of a lost message.
-  return laneY(layout, lane) + sideOf(lane) * Math.max(least, ride + (hub > 0 ? 20 : 11));
+  const [x, y, side] = [nodes[node].x, laneY(layout, lane) + 4, sideOf(lane)];
+  if (side > 0 && hub === 0)
+    return { x: x - (Math.sign(x - nodes[speaker].x) * column) / 2, y, room: column - box - 4 };
+  const least = side < 0 ? 27 : 0; // Above the cross of a lost message.
+  return { x, y: y + side * Math.max(least, ride + (hub > 0 ? 20 : 11)), room: column - 8 };
 }
 
 /** @param {Element} layer @returns {HubFigure} */

@@ -78,6 +78,8 @@ export const LOG_LINE_HEIGHT = 19;
 export const SIDE_NAME_HEIGHT = 14;
 /** Between a lane's box and its hub. */
 const HUB_GAP = 4;
+/** From the path of a message to the edge of its words. */
+const WORDS_REACH = 6;
 /** Role and term fit inside circles from this radius, and below them in columns from this width. */
 const LABELS_INSIDE_FROM = 39;
 const LABELS_BELOW_FROM = 64;
@@ -151,7 +153,9 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
   const boxes = (hasOthersRow ? client + EDGE : 0) + client + approach + 5 * Math.max(0, clients.length - 2);
   const over =
     laneHeight(box, above) + (lanes > 2 ? outerStep(box, above) : 0) + (hasTrays ? TRAY_HEIGHT : 0);
-  const lane = laneHeight(box, below) + (lanes > 3 ? outerStep(box, below) : 0);
+  // Without a hub, the messages reach furthest, and the logs' titles come right after them.
+  const inner = Math.max(laneHeight(box, below), below.drop + below.ride + WORDS_REACH);
+  const lane = inner + (lanes > 3 ? outerStep(box, below) : 0);
   const details = isBrief ? 0 : LOG_TERMS_HEIGHT + positions * POSITION_PITCH + LOG_LINE_HEIGHT;
   const log = {
     columns: LOG_HEAD_HEIGHT + CELL_PITCH + details,
