@@ -109,7 +109,25 @@ class Legend {
     this.#subject = { element, selector };
     this.tip.replaceChildren(...lines.map((line) => make("p", {}, line)));
     this.tip.hidden = false;
-    this.#place(element);
+    const sides = element.closest(".link") ? [true, false] : [false, true];
+    const [usual, other] = sides.map((isAbove) => {
+      this.#place(element, isAbove);
+      return this.#covered();
+    });
+    this.#place(element, sides[other < usual ? 1 : 0]);
+  }
+
+  /** Return how many texts the tip covers where it stands. */
+  #covered() {
+    const { left, right, top, bottom } = this.tip.getBoundingClientRect();
+    if (top < 0 || bottom > innerHeight) return Infinity;
+    const texts = [
+      ...this.page.diagram.below.querySelectorAll("text"),
+      ...document.querySelectorAll(".narration > *"),
+    ];
+    return texts
+      .map((text) => text.getBoundingClientRect())
+      .filter((box) => box.left < right && box.right > left && box.top < bottom && box.bottom > top).length;
   }
 
   #hide() {
@@ -126,17 +144,16 @@ class Legend {
     else this.#hide();
   }
 
-  /** Stand below the mark, or above it where the picture ends. @param {Element} element */
-  #place(element) {
+  /** Stand below the mark, or above it. @param {Element} element */
+  #place(element, isAbove = this.tip.classList.contains("above")) {
     const mark = (element.closest(".cell") ?? element).getBoundingClientRect();
     const frame = this.page.diagram.host.getBoundingClientRect();
     const { offsetWidth: width, offsetHeight: height, style } = this.tip;
     const centre = mark.left + mark.width / 2;
     const left = Math.max(frame.left + 4, Math.min(centre - width / 2, frame.right - width - 4));
-    const isAbove = element.closest(".link") !== null || mark.bottom + height + 8 > frame.bottom;
     this.tip.classList.toggle("above", isAbove);
     style.left = `${left}px`;
-    style.top = `${isAbove ? mark.top - height - 8 : mark.bottom + 8}px`;
+    style.top = `${isAbove ? mark.top - height - 6 : mark.bottom + 6}px`;
     style.setProperty("--tail", `${centre - left}px`);
   }
 }

@@ -37,6 +37,8 @@ const TERM_COLOURS = 6;
 const CELL_GAP = 3;
 /** The most discarded entries to draw. */
 const TRAY_MAX = 5;
+/** In narrower columns, such as four on a phone, a log leaves out the lines that say least. */
+const TIGHT_BELOW = 100;
 
 export class Logs {
   /** @param {Element} layer */
@@ -72,7 +74,7 @@ export class Logs {
 
 /**
  * Choose the indexes that all logs show: the same for each, so that a gap looks like a gap.
- * @typedef {{ first: number, columns: number, rows: number, cellWidth: number, top: number, last: number, isFixed: boolean }} LogWindow
+ * @typedef {{ first: number, columns: number, rows: number, cellWidth: number, top: number, last: number, isFixed: boolean, hasTerms: boolean }} LogWindow
  * @param {ClusterState} state @param {Layout} layout @param {number | null} wanted @returns {LogWindow}
  */
 function logWindow(state, layout, wanted) {
@@ -107,7 +109,14 @@ function logWindow(state, layout, wanted) {
     last,
     first: Math.min(newest, wanted ?? newest),
     isFixed: wanted !== null,
+    hasTerms: layout.logLines > 0 && !(layout.column < TIGHT_BELOW && layout.hasLabels && isOneTerm(state)),
   };
+}
+
+/** Return whether all nodes and all their entries have the same term. @param {ClusterState} state */
+function isOneTerm(state) {
+  const replicas = Object.keys(state.nodes).map((node) => replicaOf(state, node));
+  return new Set(replicas.flatMap(({ term, log }) => [term, log[0]?.term ?? term])).size === 1;
 }
 
 /** Return the top left corner of an entry's cell within its log. @param {LogWindow} view @param {number} index @returns {Point} */
@@ -206,14 +215,17 @@ function drawLog(figure, node, state, layout, common) {
     view.first > 1 && textWidth(long, `11px ${SANS}`) <= width + slack - lagWidth ? long : title,
   );
   write(figure.lag, lag);
+  const y = view.hasTerms ? 0 : view.top - 10;
+  set(figure.title, { y });
   // It follows the title: at the log's far end, it would seem to belong to the neighbour.
-  set(figure.lag, { x: Math.round(textWidth(figure.title.textContent ?? "", `11px ${SANS}`) + lagWidth) });
+  set(figure.lag, { x: Math.round(textWidth(figure.title.textContent ?? "", `11px ${SANS}`) + lagWidth), y });
 
-  drawTerms(figure, layout.logLines > 0 ? replica.log : [], view, state);
+  drawTerms(figure, view.hasTerms ? replica.log : [], view, state);
   const lostAt = drawCells(figure, replica, state, layout, view);
   const below =
     view.top + view.rows * CELL_PITCH + layout.positions * POSITION_PITCH + (layout.positions && 3);
-  const stored = isDead ? "" : assignments(replica.store);
+  const isTight = layout.column < TIGHT_BELOW && state.groups !== null; // The side's name comes right below.
+  const stored = isDead || isTight ? "" : assignments(replica.store);
   // If there's no room for every line, the store is the first to go, and a loss the last.
   const wanted = [
     lostAt !== null && "note",

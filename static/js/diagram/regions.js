@@ -9,6 +9,8 @@ import { clientName, sideLabel, wording } from "./wording.js";
 /** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} RegionFigure */
 /** @typedef {{ key: string, x: number, y: number, width: number, height: number, group: number, name: string }} Region */
 
+const OUTER_REACH = 11;
+
 export class Regions {
   /** @param {Element} layer */
   constructor(layer) {
@@ -38,12 +40,13 @@ function regionsOf(state, layout) {
   if (groups === null) return [];
   const { needed } = majority(state);
   const groupOf = (/** @type {string} */ node) => groups.findIndex((group) => group.includes(node));
-  const row = Object.keys(state.nodes).map(groupOf);
+  const order = Object.keys(state.nodes);
+  const row = order.map(groupOf);
   const sides = [...new Set(row)]; // Numbered from the left.
   const top = layout.sidesY ?? layout.y - layout.radius - 14;
   /** @type {Region[]} */
   const regions = [];
-  for (const node of Object.keys(state.nodes)) {
+  for (const node of order) {
     const { x } = layout.nodes[node];
     const group = groupOf(node);
     const newest = regions[regions.length - 1];
@@ -76,6 +79,13 @@ function regionsOf(state, layout) {
         height: layout.bottom - top,
       });
     }
+  }
+  // The outer sides reach into the margin, so that a client's link doesn't run along their border.
+  for (const region of regions) {
+    const left = region.x < layout.nodes[order[0]].x ? OUTER_REACH : 0;
+    const right = region.x + region.width > layout.nodes[order[order.length - 1]].x ? OUTER_REACH : 0;
+    region.x -= left;
+    region.width += left + right;
   }
   return regions;
 }
