@@ -54,6 +54,28 @@ def test_a_phone_reads_the_past_in_three_taps(make_context: MakeContext) -> None
     expect(visitor.button("More things to try")).to_be_visible()
 
 
+SCALE = "(svg) => svg.clientWidth / svg.viewBox.baseVal.width"
+"""JavaScript that returns how much the picture is enlarged."""
+
+
+def test_a_low_phone_keeps_the_picture_readable_beside_a_result(make_context: MakeContext) -> None:
+    page = make_context(viewport={"width": 390, "height": 700}, has_touch=True).new_page()
+    visitor = Visitor(page).open()
+    visitor.hold()
+    links = page.locator("#diagram .wire .link:visible")
+    expect(links).to_have_count(3)
+    for link in links.all():
+        assert link.evaluate("(link) => Math.min(link.getBBox().width, link.getBBox().height)") >= 24
+    visitor.go_at(QUICKLY)
+    follow(visitor, "Lose a write", "write", "kill")
+    for _ in ("folded", "with its details"):
+        expect(page.locator("#try-again")).to_be_in_viewport(ratio=WHOLE)
+        expect(visitor.verb("restart")).to_be_in_viewport(ratio=WHOLE)
+        visitor.settle()
+        assert page.locator("#diagram > svg").first.evaluate(SCALE) > 0.9
+        visitor.press("Details")
+
+
 def test_the_other_items_end_as_they_promise(visitor: Visitor) -> None:
     title = visitor.page.locator("#result-title")
     visitor.go_at(QUICKLY)
