@@ -10,6 +10,7 @@ from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from server.cluster.families import family_of
 from server.cluster.messages import NodeId
 
 LOCAL_LEVELS = ("memory", "local")
@@ -115,7 +116,7 @@ def condition_of(
 def policy_and_level(settings: Mapping[str, object], own: str | None = None) -> tuple[str, str]:
     """Return the `replication` and `level` that apply to a write, given its leader's settings by name and
     the word after its `as`."""
-    level = str(settings.get("commit-level" if settings.get("streaming") else "level", "flushed"))
+    level = str(settings.get(family_of(settings).level_setting, "flushed"))
     if own in COMMIT_LEVELS:
         level = own
         own = None

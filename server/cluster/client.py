@@ -102,7 +102,7 @@ class Client:
         """Start a write, cas or delete at `target`, or at the believed leader if it's `None`.
 
         `replication` is its own acknowledge policy, if it has one."""
-        if self.simulation.settings.protocol == "fetch":
+        if self.simulation.settings.family.clients_choose_policy:
             replication = replication or FETCH_POLICIES[self.simulation.settings.wait_for]
         pending = self._open(kind, key, value, expected, leader_only=True, replication=replication)
         pending.is_pinned = target is not None
@@ -159,7 +159,7 @@ class Client:
         pending.unanswered[pending.attempt] = pending.target = target
         self.balancer.sent(target)
         shard = pending.shard
-        is_for_any_role = pending.is_pinned and self.simulation.settings.transaction_ids != "none"
+        is_for_any_role = pending.is_pinned and self.simulation.settings.family.followers_judge_writes
         request = ClientRequest(
             pending.operation, pending.attempt, pending.kind, pending.key,
             pending.value, pending.expected, pending.leader_only and not is_for_any_role,

@@ -478,13 +478,13 @@ class Controller:
         others = [leader for leader in leaders if leader.machine is not node]
         if not others:
             refuse(f"{node.name} is the leader: the others' logs are compared with its own.")
-        if node.state == "paused" or (node.state == "dead" and not node.settings.streaming):
+        if node.state == "paused" or (node.state == "dead" and not node.settings.family.rewinds_offline):
             refuse(f"{node.name} is {node.state}: restart or resume it first.")
         if not isinstance(others[0], PrimaryReplica):
             refuse(f"{node.name} does that by itself as soon as it follows {others[0].machine.name}.")
         if not others[0].can_rewind:
             refuse(f"This system has no tool to rewind {node.name}. Remove it, and add a fresh copy instead.")
-        for source in (leader.machine for leader in others if node.settings.streaming):
+        for source in (leader.machine for leader in others if node.settings.family.rewinds_offline):
             if any(link.is_cut for link in self.simulation.network.both_ways(node.name, source.name)):
                 refuse_cut_rewind(node.name, source.name)
         self.simulation.accept(command)

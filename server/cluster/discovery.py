@@ -86,7 +86,7 @@ class Discovery:
     @property
     def uses_metadata(self) -> bool:
         """True if the client looks up the leader instead of trying one node after another."""
-        return self.simulation.settings.protocol == "fetch" and self.follows_redirects
+        return self.simulation.settings.family.clients_look_up_leader and self.follows_redirects
 
     def on_answer(self, shard: int, leader: NodeId | None) -> None:
         """Believe what an answer says about the leader."""

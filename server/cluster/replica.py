@@ -55,8 +55,6 @@ from server.cluster.settings import LIMITS, Settings
 if TYPE_CHECKING:
     from server.cluster.actors import Actor
     from server.cluster.machine import Node
-    from server.cluster.protocols.fetch.leader import FetchLeader
-    from server.cluster.protocols.leader import Leader
     from server.cluster.simulation import Timer
 
 Facts = TypeVarTuple("Facts")
@@ -198,7 +196,7 @@ class Replica:
 
     # --- roles and terms ----------------------------------------------------------------------------
 
-    def make_leader(self) -> Leader | FetchLeader:
+    def make_leader(self) -> Role:
         """Return the role of a leader in this protocol."""
         raise NotImplementedError
 

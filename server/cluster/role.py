@@ -29,6 +29,9 @@ class Role:
         self.replica = replica
         self.machine = replica.machine
 
+    def start(self, how: str, votes: tuple[NodeId, ...]) -> None:
+        """Begin to lead. Only leaders do."""
+
     def on_append_entries(self, source: NodeId, message: AppendEntries) -> None:
         """Handle a message from this term's leader. A leader never gets one: a term has only one leader."""
 

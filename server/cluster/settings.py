@@ -12,6 +12,13 @@ from dataclasses import dataclass, fields, replace
 
 from server.cluster.acknowledge import COMMIT_LEVELS
 from server.cluster.commands import CommandRefused
+from server.cluster.families import (
+    FAMILIES,
+    PROTOCOLS,
+    Family,
+    choose_family,
+)
+from server.cluster.families import FETCH_POLICIES as FETCH_POLICIES
 from server.cluster.limits import LIMITS as LIMITS
 from server.cluster.limits import MILLISECOND as MILLISECOND
 from server.cluster.limits import NODE_LETTERS as NODE_LETTERS
@@ -153,6 +160,11 @@ class Settings:
         """The rule that gives each key its shard."""
         return Routing(self.shards, self.sharding, self.splits, self.ring_points)
 
+    @property
+    def family(self) -> Family:
+        """The kind of replication, with its capabilities."""
+        return choose_family(self.protocol, self.value)
+
     def value(self, name: str) -> str | int | bool:
         """Return the value of a setting by its public name. Raises `KeyError` if there's none."""
         stored: str | int | bool = getattr(self, SETTINGS[name].attribute)
@@ -160,8 +172,7 @@ class Settings:
 
     def differences(self) -> dict[str, str | int | bool]:
         """Return the settings that aren't at their default, by name."""
-        plain = Settings()
-        return {name: self.value(name) for name in SETTINGS if self.value(name) != plain.value(name)}
+        return {name: self.value(name) for name in SETTINGS if self.value(name) != _DEFAULTS.value(name)}
 
     def changed(self, name: str, value: str | int | bool) -> Settings:
         """Return a copy with one setting changed.
@@ -191,19 +202,7 @@ class Settings:
                 "The shortest election timeout can't be longer than the longest one: "
                 "change the other one first."
             )
-        if self.protocol == "primary" and (self.failover, self.leader_reads) != ("manual", "plain"):
-            raise CommandRefused(
-                "With the protocol primary, nobody votes: failover must be manual, and leader-reads plain."
-            )
-        if self.protocol == "fetch":
-            self._check_fetch()
-        if self.agents and not self.streaming:
-            raise CommandRefused("Agents only work with streaming: turn that on, too.")
-        if self.streaming and (self.shards, self.replication_factor) != (1, 0):
-            raise CommandRefused("Streaming replication copies a whole server, so it can't have shards.")
-        if self.streaming and (self.level != "flushed" or self.semi_sync_timeout_us):
-            raise CommandRefused("With streaming, use commit-level instead of level and semi-sync-timeout.")
-        self._check_transaction_ids()
+        self._check_family(self.family)
         if self.replication_factor > self.nodes:
             raise CommandRefused(
                 f"A replication factor of {self.replication_factor} needs as many nodes, and there are only "
@@ -219,51 +218,51 @@ class Settings:
         if self.reads not in READ_ROUTES and self.reads not in NODE_LETTERS[: LIMITS.nodes_max]:
             raise CommandRefused(f"Reads can't go to {self.reads}.")
 
-    def _check_transaction_ids(self) -> None:
-        if self.transaction_ids == "none":
-            for name, value in _NEED_IDS.items():
-                if self.value(name) == value:
-                    raise CommandRefused(f"That value of {name} needs a run with transaction-ids.")
-        elif self.shards > 1 or self.replication_factor:
-            raise CommandRefused("In this cluster, every node has all the data: it can't have shards.")
-        elif self.streaming:
-            raise CommandRefused("A run can have streaming or transaction-ids, but not both.")
-
-    def _check_fetch(self) -> None:
-        if self.session == "bounded-staleness":
+    def _check_family(self, family: Family) -> None:
+        if not family.has_elections and (self.failover, self.leader_reads) != ("manual", "plain"):
+            raise CommandRefused(
+                f"With the protocol {self.protocol}, nobody votes: failover must be manual, and "
+                "leader-reads plain."
+            )
+        if family.followers_fetch and self.session == "bounded-staleness":
             raise CommandRefused(
                 "A follower that fetches can't tell how stale it is: choose another session."
             )
-        defaults = Settings()
-        if self.replication != defaults.replication:
-            raise CommandRefused(CLIENT_CHOOSES)
-        for name in NOT_IN_FETCH:
-            if self.value(name) != defaults.value(name):
-                raise CommandRefused(f"{name} doesn't apply here: followers fetch, and a controller elects.")
+        for name in family.unused_settings:
+            if self.value(name) != _DEFAULTS.value(name):
+                is_policy = name == "replication" and family.clients_choose_policy
+                raise CommandRefused(
+                    CLIENT_CHOOSES if is_policy else f"{name} doesn't apply here: {family.unused_because}."
+                )
+        if self.streaming and self.transaction_ids != "none":
+            raise CommandRefused("A run can have streaming or transaction-ids, but not both.")
+        if self.agents and not family.managed_replica:
+            raise CommandRefused("Agents only work with streaming: turn that on, too.")
+        if family.shards_refusal and (self.shards, self.replication_factor) != (1, 0):
+            raise CommandRefused(family.shards_refusal)
+        if family.level_setting != "level" and (self.level != "flushed" or self.semi_sync_timeout_us):
+            raise CommandRefused(
+                f"With {family.name}, use {family.level_setting} instead of level and semi-sync-timeout."
+            )
+        for name, value in _NEED_IDS.items():
+            if self.transaction_ids == "none" and self.value(name) == value:
+                raise CommandRefused(f"That value of {name} needs a run with transaction-ids.")
 
     def check_own_policy(self, policy: str) -> None:
-        """Refuse a policy that a single write can't have in this protocol."""
-        if self.transaction_ids != "none":
-            raise CommandRefused("Semi-sync is a setting of the server here: a single write can't choose.")
-        if self.streaming and policy in COMMIT_LEVELS:
+        """Refuse a policy that a single write can't have in this family."""
+        family = self.family
+        if family.writes_choose_level and policy in SETTINGS[family.level_setting].choices:
             return
-        if self.protocol != "fetch":
+        if family.write_policies is None:
             check_value("replication", policy)
-        elif policy not in FETCH_POLICIES.values():
-            raise CommandRefused(
-                "Here a write waits for nobody (as 0), the leader (as 1) or the ISR (as all)."
-            )
+        elif policy not in family.write_policies:
+            raise CommandRefused(family.write_policy_refusal)
 
 
-FETCH_POLICIES = {"nobody": "nobody", "leader": "async", "in-sync": "sync"}
-"""The policy that a client gives its writes, for each value of `wait-for`."""
+_DEFAULTS = Settings()
+
 CLIENT_CHOOSES = "Here the client chooses what a write waits for: set acks or wait-for."
-NOT_IN_FETCH = (
-    "replication", "level", "semi-sync-followers", "semi-sync-nodes", "semi-sync-order", "semi-sync-timeout",
-    "failover", "leader-reads", "election-timeout-min", "election-timeout-max", "window", "fencing",
-    "vote-check", "majority", "truncate-on-rejoin", "commit-only-own-term", "lease-step-down", "pre-vote",
-    "quorum-check",
-)  # fmt: skip
+NOT_IN_FETCH = FAMILIES["fetch"].unused_settings
 """Settings that every run records, but that the protocol `fetch` has no use for."""
 
 _NEED_IDS = {
@@ -307,7 +306,7 @@ _TABLE = (
     Setting("protocol", "protocol", "choice",
             "Who decides which node leads: the nodes themselves, and all obey the newest leader (votes); "
             "only people, and an old leader knows nothing of a new one (primary); or a controller (fetch).",
-            choices=("votes", "primary", "fetch"), is_fixed=True),
+            choices=tuple(PROTOCOLS), is_fixed=True),
     Setting("replication", "replication", "choice",
             "When the leader answers OK: right away (async), or once some followers (semi-sync), a majority "
             "of nodes (quorum) or all followers (sync) have the write.",

@@ -15,6 +15,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from server.cluster.families import family_of
 from server.cluster.messages import LogEntry, NodeId
 from server.cluster.phrases import counted
 from server.guarantees.findings import Finding, Promise
@@ -216,8 +217,8 @@ class Invariants:
         replication = own_policy or settings.get("replication")
         if replication not in ("quorum", "sync") or settings.get("level") == "received":
             return []
-        if settings.get("streaming"):
-            return []  # Its commits overtake each other, so no index can say which are done.
+        if not family_of(settings).commits_in_order:
+            return []
         self.acknowledged_is_committed.judge()
         if record is not None and record.committed_us is not None:
             return []

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
 from server.cluster.commands import CommandRefused
+from server.cluster.settings import SETTINGS, Settings
 from server.language import Wait
 from server.lessons.blocks.questions import Show
 from server.lessons.blocks.scene import Setup
@@ -129,7 +130,9 @@ def _opening(scenes: Scenes, lesson: Lesson, setups: tuple[Setup, ...], seed: in
         if setup.at_us is not None:
             lines.append(ScriptLine("wait", Wait(0), len(lines) + 1, setup.at_us))
         lines += setup.script
-    if lesson.is_legacy and "system" not in settings and settings.get("protocol", "votes") == "votes":
+    protocol = str(settings.get("protocol", Settings().protocol))
+    has_legacy_settings = all(SETTINGS[name].applies_to(protocol) for name in LEGACY_SETTINGS)
+    if lesson.is_legacy and "system" not in settings and has_legacy_settings:
         settings = LEGACY_SETTINGS | settings
     numbered = tuple(replace(line, entry=number) for number, line in enumerate(lines, 1))
     seed = lesson.seeds[0] if seed is None else seed

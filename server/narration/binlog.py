@@ -10,7 +10,7 @@ from server.cluster.events import Event
 from server.cluster.phrases import counted, mention
 from server.narration import replication
 from server.narration.memory import Memory
-from server.narration.replication import CaptionBase
+from server.narration.replication import Teller
 from server.narration.waiting import awaited
 from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, spoken
 
@@ -100,7 +100,7 @@ def _adjusted(memory: Memory, event: events.SemiSyncAdjusted) -> Telling | None:
     return info(f"{node} only counts {listed(condition.nodes)} for semi-sync.")
 
 
-TELLERS: dict[type[Event], CaptionBase] = {
+TELLERS: dict[type[Event], Teller] = {
     events.ErrantWritten: _trouble,
     events.ReplicationStopped: _trouble,
     events.StandbyDiverged: _trouble,

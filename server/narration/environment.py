@@ -25,7 +25,7 @@ from server.narration.words import (
     with_more,
 )
 
-CaptionBase = Callable[[Memory, Any], Telling | None]
+Teller = Callable[[Memory, Any], Telling | None]
 
 # --- commands and settings -----------------------------------------------------------------------
 
@@ -336,7 +336,7 @@ def _delayed(memory: Memory, event: events.MessageDelayed) -> Telling | None:
     return info(f"{capital(_message(sent))} is delayed and will arrive in {left}.")
 
 
-TELLERS: dict[type[Event], CaptionBase] = {
+TELLERS: dict[type[Event], Teller] = {
     events.CommandAccepted: _command,
     events.SettingChanged: _setting,
     events.LoadChanged: _load,

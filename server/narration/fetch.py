@@ -190,7 +190,7 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
     return bad(f"{who} gets {error} for {operation.noun}. {fate}.", telling.precise)
 
 
-TELLERS: dict[type[Event], operations.CaptionBase] = {
+TELLERS: dict[type[Event], operations.Teller] = {
     AssignmentChanged: lambda memory, event: decision(memory.assignments.get(event.shard), event),
     events.RegistrationChanged: _registration,
     events.CommandAccepted: _command,

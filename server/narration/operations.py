@@ -15,7 +15,7 @@ from server.narration.standbys import ANSWERS, ENDINGS
 from server.narration.waiting import awaited_for
 from server.narration.words import Telling, bad, good, info, listed, spoken, with_more
 
-CaptionBase = Callable[[Memory, Any], Telling | None]
+Teller = Callable[[Memory, Any], Telling | None]
 
 _COMMANDS = (commands.Write, commands.Read, commands.CompareAndSet, commands.Delete)
 _QUIET_INTERVAL_US = 1_000_000
@@ -255,7 +255,7 @@ def _failed(event: events.OperationEnded, who: str, operation: Life, precise: st
     return bad(f"{who} learns that {operation.noun} didn't happen: {mention(operation.key)} {was}.", precise)
 
 
-TELLERS: dict[type[Event], CaptionBase] = {
+TELLERS: dict[type[Event], Teller] = {
     events.OperationStarted: _started,
     events.OperationRetried: _retried,
     events.LeaderLearned: _learned,

@@ -26,7 +26,7 @@ from server.narration.words import (
     with_more,
 )
 
-CaptionBase = Callable[[Memory, Any], Telling | None]
+Teller = Callable[[Memory, Any], Telling | None]
 
 _SNAPSHOT_PAUSE_US = 100_000
 """A node that wakes up may find several snapshots waiting. Those this close together share a caption."""
@@ -347,7 +347,7 @@ def _they(entries: Sequence[Any]) -> str:
     return "it" if len(entries) == 1 else "they"
 
 
-TELLERS: dict[type[Event], CaptionBase] = {
+TELLERS: dict[type[Event], Teller] = {
     events.PreVoteStarted: _trial,
     events.ElectionStarted: _election,
     events.VoteGranted: _granted,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from server.cluster import events
+from server.cluster.families import family_of
 from server.guarantees import Finding, Life
 from server.narration.waiting import awaited_for, out_of_reach
 from server.playground import sentences
@@ -279,7 +280,7 @@ class Results:
         new = cluster.live_leader(cluster.shard(event.shard))
         if old is None or new is None:
             return None
-        if (new.node, old) not in cluster.cuts and cluster.settings.get("protocol") != "primary":
+        if (new.node, old) not in cluster.cuts and family_of(cluster.settings).has_elections:
             return None  # It's about to hear.
         says = (
             f"{new.node} has taken over, but {old} doesn't know. Send a write to {old} and see what happens."

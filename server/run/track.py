@@ -86,7 +86,7 @@ def find_write(run: AnyRun, operation: int) -> TrackedWrite:
         )
     if run.feed is not None:
         raise CommandRefused(UNCHANGEABLE)
-    if run.system.parameters or run.simulation.settings.protocol == "fetch":
+    if run.system.parameters or run.simulation.settings.family.clients_choose_policy:
         raise CommandRefused("Step by step compares the textbook's kinds of replication. Try it there.")
     life = run.judges.ledger.lives.get(operation)
     if life is None or not life.is_mutation:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from server.cluster.commands import CommandRefused
-from server.cluster.settings import NOT_IN_FETCH, SETTINGS, Settings
+from server.cluster.families import PROTOCOLS
+from server.cluster.settings import SETTINGS, Settings
 from server.cluster.versions import FIRST_VERSION as FIRST_VERSION
 from server.cluster.versions import VERSION as VERSION
 from server.cluster.versions import earlier_defaults
@@ -49,4 +50,5 @@ def settings_in(version: int, values: Values) -> Settings:
 
 
 def _has_effect(name: str, protocol: str) -> bool:
-    return SETTINGS[name].applies_to(protocol) and not (protocol == "fetch" and name in NOT_IN_FETCH)
+    family = PROTOCOLS.get(protocol)
+    return SETTINGS[name].applies_to(protocol) and not (family and name in family.unused_settings)

@@ -157,7 +157,7 @@ class Demand:
         except CommandRefused as problem:
             return offer("Add a shard", refusal=str(problem))
         label = f"Add a shard and {counted(len(names), 'node')}" if names else "Add a shard"
-        if simulation.settings.protocol != "fetch":
+        if simulation.settings.family.moves_data:
             return offer(label, print_command(AddShard()))
         # Its keys never move, so it takes a new run.
         settings = simulation.settings

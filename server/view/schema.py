@@ -407,6 +407,8 @@ class RunFacts(TypedDict):
 
     system: str
     seed: int
+    dialect: str
+    """How the page draws and labels this family of replication."""
     modified: list[str]
     """The safety switches that are off."""
     names: NotRequired[dict[str, str]]

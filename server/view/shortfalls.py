@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
+from server.cluster.families import family_of
 from server.cluster.phrases import conjugated, counted, mention
 from server.language.facts import replicas_of
 from server.narration.words import listed, spoken
@@ -155,7 +156,7 @@ def _is_uneven(state: Mapping[str, Any]) -> bool:
     running = {name: node for name, node in state["nodes"].items() if node["state"] == "up"}
     holds = [sum(map(bool, node["replicas"][:count])) for node in running.values()]
     leads = [state["leaders"][:count].count(name) for name in running]
-    can_move = state["settings"]["protocol"] != "fetch" and len(running) == len(state["nodes"])
+    can_move = family_of(state["settings"]).moves_data and len(running) == len(state["nodes"])
     return can_move and any(max(each) - min(each) > 1 for each in (holds, leads))
 
 

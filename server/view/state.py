@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 from server.cluster import commands, events
 from server.cluster.acknowledge import Awaited, Condition, SemiSync, condition_of, policy_and_level
 from server.cluster.events import Event
+from server.cluster.families import family_of
 from server.cluster.leadership import DECISIVE, Leadership
 from server.cluster.messages import (
     AppendEntries,
@@ -76,7 +77,13 @@ class StateProjection:
         self.operations_shown = operations_shown
         self.entries_shown = entries_shown
         self.state: Document = {
-            "run": {"system": system, "seed": seed, "modified": [], **SYSTEMS[system].naming},
+            "run": {
+                "system": system,
+                "seed": seed,
+                "dialect": SYSTEMS[system].defaults.family.dialect,
+                "modified": [],
+                **SYSTEMS[system].naming,
+            },
             "settings": {},
             "nodes": {},
             "others": [],
@@ -225,6 +232,8 @@ class StateProjection:
     # --- machines -----------------------------------------------------------------------------------
 
     def _on_node_added(self, event: events.NodeAdded) -> None:
+        if (dialect := family_of(self.state["settings"]).dialect) != self.state["run"]["dialect"]:
+            self._set(["run", "dialect"], dialect)
         self._make_room_for(self.state["settings"]["shards"])
         replicas = [
             _empty_replica(event.is_voter) if shard in event.shards else None

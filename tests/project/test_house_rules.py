@@ -25,6 +25,7 @@ CONTRACT = {
     "cluster",
     "cluster.commands",
     "cluster.events",
+    "cluster.families",
     "cluster.leadership",
     "cluster.messages",
     "cluster.phrases",

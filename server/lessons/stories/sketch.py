@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from server.cluster.families import family_of
 from server.cluster.phrases import capital
 from server.lessons.stories.film import FilmBox, FilmCell, FilmLink, FilmNode, FilmSketch
 from server.lessons.stories.findings import FIRST, RunObserver, label, summary
@@ -97,7 +98,7 @@ def _links(seen: RunObserver) -> Iterator[FilmLink]:
             yield {"source": leader, "target": name, "look": "cut"}
         elif is_down or name in seen.diverged or seen.replica(name)["leader"] != leader:
             yield {"source": leader, "target": name, "look": "silent"}
-        elif seen.state["settings"]["protocol"] == "fetch":
+        elif family_of(seen.state["settings"]).followers_fetch:
             yield {"source": name, "target": leader, "look": "pull"}
         else:
             yield {"source": leader, "target": name, "look": "push"}

@@ -59,7 +59,7 @@ class LiveSession:
         self.journal = Journal()
         special = WATCHERS.get(self.system.name)
         watching: type[PollWatcher] = pkgutil.resolve_name(special) if special else PollWatcher
-        self.watcher = watching(self.journal, has_elections=self.settings.protocol != "primary")
+        self.watcher = watching(self.journal, has_elections=self.settings.family.has_elections)
         self.faults, self.load = Faults(self.watcher), RealLoad(self.watcher)
         spelled = {name: self.system.spelled(name, value) for name, value in self.parameters.items()}
         self.cluster = kind(spelled, self.watcher.tap, self._on_operation)

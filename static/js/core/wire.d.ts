@@ -350,6 +350,8 @@ interface ConfigurationState {
 interface RunFacts {
   system: string;
   seed: number;
+  /** How the page draws and labels this family of replication. */
+  dialect: string;
   /** The safety switches that are off. */
   modified: string[];
   /** The names of the clients that have one: `Ann`, `the shop`, or `you` for the only one in use. */

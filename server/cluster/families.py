@@ -1,0 +1,179 @@
+"""The table of families: the kinds of replication that a run can have.
+
+This is the only module that works out a run's family. Other code reads a capability of `Settings.family`, or
+loads the family's part for its own layer. Parts are named as `module:name`, because most live above the core.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from functools import cache
+from pkgutil import resolve_name
+from typing import Any
+
+
+@dataclass(frozen=True, slots=True)
+class Family:
+    """One kind of replication. The defaults are Raft's."""
+
+    name: str
+    protocol: str
+    """Its value of the setting `protocol`."""
+    replica: str
+    """Its subclass of `Replica`."""
+    faults: str
+    """Its random settings and faults: a module in `explore/families/`."""
+    dialect: str
+    """How the page draws and labels it: a module in `static/js/systems/dialects/`."""
+    view: str = "view.waiting:FOLDS"
+    """The folds that it adds to the visible state."""
+    narration: str = "narration.replication:TELLERS"
+    """Its sentences, by kind of event. They replace the general ones."""
+    captions: str = "captions.moments:Moments"
+    """Its subclass of `Moments`."""
+    chosen_by: str = ""
+    """If families share a protocol: the setting that chooses this one, unless it's `off` or `none`."""
+    managed_replica: str = ""
+    """Its replica in a run with `agents`, if it can have them."""
+
+    has_elections: bool = True
+    """False if only people or their agents choose a leader, so that an old one never hears of it."""
+    followers_fetch: bool = False
+    """True if followers ask for entries, and count as having one before it's on disk."""
+    clients_choose_policy: bool = False
+    """True if the client's `wait-for` says what a write waits for, not the leader's `replication`."""
+    clients_look_up_leader: bool = False
+    """True if a client asks who leads, instead of trying one node after another."""
+    followers_judge_writes: bool = False
+    """True if a follower decides by `standby-writes` about a write that names it, and may keep it."""
+    commits_in_order: bool = True
+    """False if commits overtake each other, so that no index can say which are done."""
+    moves_data: bool = True
+    """False if keys and replicas stay where they began."""
+    rewinds_offline: bool = False
+    """True if a tool rewinds a log: the node may be down, but the tool must reach the leader."""
+    kills_process: bool = False
+    """True if `kill` is told as the crash of a program, not as a loss of power."""
+    level_setting: str = "level"
+    """The setting that says when a follower counts as having an entry."""
+    writes_choose_level: bool = False
+    """True if a single write can have its own level (`write x 1 as applied`)."""
+    unused_settings: tuple[str, ...] = ()
+    """Settings that every run records, but that must stay at their defaults here."""
+    unused_because: str = ""
+    """Why it has no use for them."""
+    shards_refusal: str = ""
+    """Why it can't have shards, if it can't."""
+    write_policies: tuple[str, ...] | None = None
+    """The policies that a single write can have, if they aren't the values of `replication`."""
+    write_policy_refusal: str = ""
+    """The answer to a write that asks for another."""
+
+
+FETCH_POLICIES = {"nobody": "nobody", "leader": "async", "in-sync": "sync"}
+"""The policy that a client gives its writes, for each value of `wait-for`."""
+
+_TABLE = (
+    Family(
+        "votes",
+        protocol="votes",
+        replica="cluster.protocols.votes.replica:RaftReplica",
+        faults="votes",
+        dialect="votes",
+    ),
+    Family(
+        "primary",
+        protocol="primary",
+        replica="cluster.protocols.primary.replica:PrimaryReplica",
+        faults="primary",
+        dialect="primary",
+        has_elections=False,
+    ),
+    Family(
+        "streaming",
+        protocol="primary",
+        chosen_by="streaming",
+        replica="cluster.protocols.primary.streaming.replica:StreamingReplica",
+        managed_replica="cluster.protocols.primary.agents.replica:ManagedReplica",
+        view="view.streaming:FOLDS",
+        narration="narration.streaming:TELLERS",
+        captions="captions.streaming:StreamingMoments",
+        faults="streaming",
+        dialect="streaming",
+        has_elections=False,
+        commits_in_order=False,
+        rewinds_offline=True,
+        kills_process=True,
+        level_setting="commit-level",
+        shards_refusal="Streaming replication copies a whole server, so it can't have shards.",
+        writes_choose_level=True,
+    ),
+    Family(
+        "binlog",
+        protocol="primary",
+        chosen_by="transaction-ids",
+        replica="cluster.protocols.primary.binlog.replica:BinlogReplica",
+        view="view.binlog:FOLDS",
+        narration="narration.binlog:TELLERS",
+        captions="captions.binlog:BinlogMoments",
+        faults="binlog",
+        dialect="binlog",
+        has_elections=False,
+        followers_judge_writes=True,
+        kills_process=True,
+        shards_refusal="In this cluster, every node has all the data: it can't have shards.",
+        write_policies=(),
+        write_policy_refusal="Semi-sync is a setting of the server here: a single write can't choose.",
+    ),
+    Family(
+        "fetch",
+        protocol="fetch",
+        replica="cluster.protocols.fetch.replica:FetchReplica",
+        view="view.fetch:FOLDS",
+        narration="narration.fetch:TELLERS",
+        captions="captions.fetch:FetchMoments",
+        faults="fetch",
+        dialect="fetch",
+        followers_fetch=True,
+        clients_choose_policy=True,
+        clients_look_up_leader=True,
+        moves_data=False,
+        unused_settings=(
+            "replication", "level", "semi-sync-followers", "semi-sync-nodes", "semi-sync-order",
+            "semi-sync-timeout", "failover", "leader-reads", "election-timeout-min", "election-timeout-max",
+            "window", "fencing", "vote-check", "majority", "truncate-on-rejoin", "commit-only-own-term",
+            "lease-step-down", "pre-vote", "quorum-check",
+        ),
+        unused_because="followers fetch, and a controller elects",
+        write_policies=tuple(FETCH_POLICIES.values()),
+        write_policy_refusal="Here a write waits for nobody (as 0), the leader (as 1) or the ISR (as all).",
+    ),
+)  # fmt: skip
+
+FAMILIES = {family.name: family for family in _TABLE}
+"""Every family by its name."""
+PROTOCOLS = {family.protocol: family for family in _TABLE if not family.chosen_by}
+"""The family for each value of `protocol`, unless a setting chooses another."""
+_VARIANTS = {
+    name: [family for family in _TABLE if family.protocol == name and family.chosen_by] for name in PROTOCOLS
+}
+
+
+def family_of(settings: Mapping[str, Any]) -> Family:
+    """Return the family for settings by their public names. Missing ones have their defaults."""
+    return choose_family(settings.get("protocol", "votes"), settings.get)
+
+
+def choose_family(protocol: str, value_of: Callable[[str], object]) -> Family:
+    """Return a protocol's family, given a function that returns a setting's value."""
+    for family in _VARIANTS[protocol]:
+        if value_of(family.chosen_by) not in (None, False, "none"):
+            return family
+    return PROTOCOLS[protocol]
+
+
+@cache
+def load_part(name: str) -> Any:
+    """Return the part that a row names, such as `family.captions`."""
+    return resolve_name(f"server.{name}")
