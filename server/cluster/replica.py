@@ -49,7 +49,7 @@ from server.cluster.messages import (
     Signal,
     TimeoutNow,
 )
-from server.cluster.role import Retired, Role
+from server.cluster.role import LeaderRole, Retired, Role
 from server.cluster.settings import LIMITS, Settings
 
 if TYPE_CHECKING:
@@ -196,7 +196,7 @@ class Replica:
 
     # --- roles and terms ----------------------------------------------------------------------------
 
-    def make_leader(self) -> Role:
+    def make_leader(self) -> LeaderRole:
         """Return the role of a leader in this protocol."""
         raise NotImplementedError
 

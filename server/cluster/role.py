@@ -29,9 +29,6 @@ class Role:
         self.replica = replica
         self.machine = replica.machine
 
-    def start(self, how: str, votes: tuple[NodeId, ...]) -> None:
-        """Begin to lead. Only leaders do."""
-
     def on_append_entries(self, source: NodeId, message: AppendEntries) -> None:
         """Handle a message from this term's leader. A leader never gets one: a term has only one leader."""
 
@@ -103,6 +100,14 @@ class Role:
 
     def stop(self) -> None:
         """End the role: cancel its timers."""
+
+
+class LeaderRole(Role):
+    """The base of every family's leader."""
+
+    def start(self, how: str, votes: tuple[NodeId, ...]) -> None:
+        """Begin to lead."""
+        raise NotImplementedError
 
 
 class Retired(Role):

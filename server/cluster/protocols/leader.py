@@ -30,7 +30,7 @@ from server.cluster.messages import (
     TimeoutNow,
 )
 from server.cluster.protocols.standbys import Standbys
-from server.cluster.role import Role
+from server.cluster.role import LeaderRole
 from server.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
@@ -92,7 +92,7 @@ class OwnPolicy:
     """The requests that wait for its OK; empty once it was given."""
 
 
-class Leader(Role):
+class Leader(LeaderRole):
     """The leader of one term. This state is lost with the role, as in the Raft paper."""
 
     name = "leader"

@@ -17,7 +17,7 @@ from server.cluster.events import (
 from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
 from server.cluster.protocols.fetch.follower import BACKOFF_US
 from server.cluster.protocols.fetch.messages import CONTROLLER, AlterInSync, Fetch, Records, Registration
-from server.cluster.role import Role
+from server.cluster.role import LeaderRole
 from server.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
@@ -54,7 +54,7 @@ class FetchProgress:
         self.request, self.fetched_us, self.leader_index = request, now_us, leader_index
 
 
-class FetchLeader(Role):
+class FetchLeader(LeaderRole):
     """The leader of one term. Only the controller's word makes it step down."""
 
     name = "leader"
