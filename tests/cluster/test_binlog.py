@@ -9,7 +9,8 @@ from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
 from server.run.run import Run
 from server.view.schema import ClusterState
-from tests.support.binlog import play, shown, told
+from tests.support.binlog import play, shown
+from tests.support.runs import told
 from tests.support.wire_types import misfits
 
 SEMI_SYNC = {"mysql": "rpl_semi_sync_source_enabled", "mariadb": "rpl_semi_sync_master_enabled"}

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from server.cluster.network import Network
+from tests.support.mutations import mutation_test, returns
 from tests.support.real_rooms import real_house
-from tests.support.staged_cluster import Staged, told
+from tests.support.runs import told
+from tests.support.staged_cluster import Staged
 
 
 @pytest.mark.parametrize("is_fenced", [False, True])
@@ -15,7 +18,7 @@ def test_a_fenced_primary_tells_no_client_ok(is_fenced: bool) -> None:
     stage.do(*["fence A"] * is_fenced, "promote B", "heal", "write x 1")
     stage.wait(6)
     assert stage.holds("op(1).unknown and lost == 0 and log(C).last == 0" if is_fenced else "lost == 1")
-    assert ("is ignored: A is fenced." in told(stage)) == is_fenced
+    assert ("is ignored: A is fenced." in told(stage.run)) == is_fenced
 
 
 def test_a_fence_stops_what_was_already_sent_and_ends_with_a_restart() -> None:
@@ -37,7 +40,7 @@ def test_a_cancelled_write_may_still_take_effect() -> None:
     stage.do("kill C", "write x 1")
     stage.wait(2)
     stage.do("cancel operation 1")
-    assert "That undoes nothing" in told(stage)
+    assert "That undoes nothing" in told(stage.run)
     stage.do("restart C")
     stage.wait(10)
     assert stage.holds("op(1).unknown and op(1).attempts == 1 and store(A).x == 1 and linearizable")
@@ -72,3 +75,13 @@ def test_by_hand_a_rooms_time_passes_only_while_nodes_work() -> None:
     house.command("set delivery automatic")
     house.pass_time(1)
     assert run.now_us == pytest.approx(1_070_000, abs=10)
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "a fence stops messages in flight": (
+        Network, "_drop_unhandled", returns(None),
+        test_a_fence_stops_what_was_already_sent_and_ends_with_a_restart),
+})  # fmt: skip

@@ -5,7 +5,6 @@ The expected waiting times are those of queueing theory, for one server with ran
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -31,6 +30,7 @@ from server.cluster.network import Envelope
 from server.cluster.protocols.votes.replica import RaftReplica
 from server.run.run import Run
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
+from tests.support.mutations import mutation_test, returns
 
 CAPACITY = 100
 SERVICE_US = SECOND // CAPACITY
@@ -296,34 +296,23 @@ def _refuses_without_a_note(_: Any) -> Any:
     return refuse
 
 
-MUTATIONS: tuple[tuple[str, type, str, Callable[[Any], Any], Callable[[], None]], ...] = (
-    ("heartbeats wait in the same queue", Inbox, "take", _takes_only_requests_in_turn,
-     test_an_overloaded_leader_is_deposed),
-    ("a follower pays for a write", RaftReplica, "_is_new_work", lambda _: lambda self, index: False,
-     test_a_write_takes_each_node_as_long_as_a_read),
-    ("the leader pays once", RaftReplica, "_is_new_work", lambda _: lambda self, index: True,
-     test_a_write_takes_each_node_as_long_as_a_read),
-    ("a refusal is final", RaftReplica, "refuse_for_overload", _refuses_without_a_note,
-     test_a_refused_write_isnt_carried_out_later),
-    ("a pause stops the work", Inbox, "pause", lambda _: lambda self: None,
-     test_a_pause_interrupts_the_operation_in_progress),
-    ("a crash empties the queue", Inbox, "clear", lambda _: lambda self: [],
-     test_a_crash_loses_what_waits),
-)  # fmt: skip
-"""For each rule: the method that keeps it, how to remove it from the code, and the test that notices."""
-
-
-@pytest.mark.parametrize(
-    ("owner", "name", "without", "test"), [row[1:] for row in MUTATIONS], ids=[row[0] for row in MUTATIONS]
-)
-def test_without_the_rule_its_test_fails(
-    owner: type,
-    name: str,
-    without: Callable[[Any], Any],
-    test: Callable[[], None],
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    """Each rule of a limited machine has a test that fails without it."""
-    monkeypatch.setattr(owner, name, without(getattr(owner, name)))
-    with pytest.raises(AssertionError):
-        test()
+test_without_the_rule_its_test_fails = mutation_test({
+    "heartbeats wait in the same queue": (
+        Inbox, "take", _takes_only_requests_in_turn,
+        test_an_overloaded_leader_is_deposed),
+    "a follower pays for a write": (
+        RaftReplica, "_is_new_work", returns(False),
+        test_a_write_takes_each_node_as_long_as_a_read),
+    "the leader pays once": (
+        RaftReplica, "_is_new_work", returns(True),
+        test_a_write_takes_each_node_as_long_as_a_read),
+    "a refusal is final": (
+        RaftReplica, "refuse_for_overload", _refuses_without_a_note,
+        test_a_refused_write_isnt_carried_out_later),
+    "a pause stops the work": (
+        Inbox, "pause", returns(None),
+        test_a_pause_interrupts_the_operation_in_progress),
+    "a crash empties the queue": (
+        Inbox, "clear", returns([]),
+        test_a_crash_loses_what_waits),
+})  # fmt: skip

@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 
 from server.cluster import CommandRefused
-from tests.support.staged_cluster import Staged, told
+from tests.support.runs import told
+from tests.support.staged_cluster import Staged
 
 
 def failed_over(**settings: Any) -> Staged:
@@ -35,7 +36,7 @@ def test_the_time_until_a_client_notices(settings: dict[str, Any], noticed_ms: i
     stage.until("last_write.ok")
     assert stage.run.evaluate("noticed(1)") == noticed_ms * 1_000
     assert stage.holds("believes(1) == B and time < noticed(1) + 3s")
-    assert says in told(stage)
+    assert says in told(stage.run)
 
 
 def test_a_client_with_a_name_follows_no_redirect() -> None:
@@ -46,7 +47,7 @@ def test_a_client_with_a_name_follows_no_redirect() -> None:
     stage.do("write x 1")
     stage.until("not last_write.pending")
     assert stage.holds("not last_write.ok and believes(1) == A")
-    assert "redirects" not in told(stage)
+    assert "redirects" not in told(stage.run)
     stage.do("set discovery redirects", "write x 2")
     stage.until("last_write.ok", 3)
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 import pytest
 
 from server.cluster import CommandRefused, commands
@@ -15,7 +17,9 @@ from server.cluster.events import (
     OperationEnded,
     RequestRefused,
 )
+from server.cluster.replica import Replica
 from tests.support.driving import SECOND, after, copy_of, happened, run_to, start, write
+from tests.support.mutations import mutation_test, returns
 
 # --- failover by hand ----------------------------------------------------------------------------
 
@@ -132,3 +136,13 @@ def test_rejoin_makes_an_old_leader_follow_without_hearing_from_the_new_one() ->
     run.execute(commands.Rejoin("A"))
     assert (copy_of(run, "A").role.name, copy_of(run, "A").term) == ("follower", 2)
     assert happened(run, LeaderStepped)[0].node == "A"
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "a lost hand-over is repeated": (
+        Replica, "repeat_order", returns(None),
+        partial(test_lost_order_to_take_over_is_repeated_where_people_decide, "primary")),
+})  # fmt: skip

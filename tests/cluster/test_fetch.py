@@ -22,6 +22,7 @@ from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.exports import export
 from server.view.schema import ClusterState
+from tests.support.runs import come_true
 from tests.support.wire_types import misfits
 
 C_IS_OUT = "cut A C; write x 1; wait until last_write.ok"
@@ -64,10 +65,7 @@ def played(script: str) -> Run:
     """Return a run of a case, a race or a script whose expectations have all held."""
     lines = "".join(f"\n  - {line.strip()}" for line in RACES.get(script, script).split(";"))
     text = f"system: kafka\nsettings: {{replica.lag.time.max.ms: 2000}}\nscript:{lines}"
-    run = Run(scenario=ours().library.cases.get(f"kafka-{script}") or read_scenario(text, "A race"))
-    run.play_script()
-    assert [each.text for each in run.script.expectations if not each.held] == []
-    return run
+    return come_true(ours().library.cases.get(f"kafka-{script}") or read_scenario(text, "A race"))
 
 
 @pytest.mark.parametrize("race", RACES)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 
 from server.cluster.events import (
@@ -17,6 +19,8 @@ from server.cluster.messages import (
     Members,
     TimeoutNow,
 )
+from server.cluster.protocols.leader import Leader
+from server.cluster.protocols.votes.leader import RaftLeader
 from server.cluster.protocols.votes.replica import RaftReplica
 from tests.support.driving import (
     MS,
@@ -33,6 +37,7 @@ from tests.support.driving import (
     replica_with,
     terms,
 )
+from tests.support.mutations import mutation_test, preceded_by, returns
 
 # --- the leader: commitment ----------------------------------------------------------------------
 
@@ -415,3 +420,33 @@ def test_answered_requests_are_forgotten() -> None:
         leader.receive("1", ClientRequest(number, 1, "write", "x", "1", None, True))
     assert len(answers(leader)) == 19
     assert leader.role.waiting == {}  # type: ignore[attr-defined]
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+def _appends_every_retry(original: Any) -> Any:
+    def on_client_request(self: Leader, source: str, request: Any) -> None:
+        self.replica.log.index_of_operation.pop(request.operation, None)
+        original(self, source, request)
+
+    return on_client_request
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "a retry is the same operation": (
+        Leader, "on_client_request", _appends_every_retry,
+        test_retry_is_recognised_and_not_appended_twice),
+    "one change at a time": (
+        RaftLeader, "_change_members", preceded_by(lambda self: setattr(self.replica, "members_index", 0)),
+        test_one_change_of_members_waits_for_the_other),
+    "a change waits for the term's entry": (
+        RaftLeader, "_change_members", preceded_by(lambda self: setattr(self, "own_index", 0)),
+        test_a_new_leader_changes_no_members_before_an_entry_of_its_term_is_committed),
+    "a learner catches up first": (
+        Leader, "has_caught_up", returns(True),
+        test_joiner_is_admitted_once_its_disk_is_level),
+    "a lost hand-over is taken back": (
+        Leader, "_end_hand_over", returns(None),
+        test_leader_takes_writes_again_when_its_successor_never_took_over),
+})  # fmt: skip

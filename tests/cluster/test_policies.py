@@ -16,8 +16,10 @@ from server.cluster.events import (
     SettingChanged,
     WriteAcknowledged,
 )
+from server.cluster.protocols.standbys import Standbys
 from server.run.run import Run
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
+from tests.support.mutations import mutation_test, returns
 
 DISTANCES_MS = {"B": 100, "C": 200, "D": 300, "E": 400}
 """One-way latency from the leader A to each follower, so that copies arrive in a known order."""
@@ -392,3 +394,19 @@ def test_an_unknown_policy_is_refused() -> None:
     with pytest.raises(CommandRefused, match="replication must be one of"):
         run.execute(commands.Write("x", "1", replication="eventual"))
     assert happened(run, OperationStarted) == []
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "a silent first follower is replaced": (
+        Standbys, "_is_silent", returns(False),
+        test_the_first_follower_in_the_list_counts_while_it_answers),
+    "too few in sync refuse a write": (
+        Standbys, "may_append", returns(True),
+        test_in_sync_waits_for_all_that_keep_up_and_refuses_below_its_minimum),
+    "semi-sync falls back": (
+        Standbys, "_on_timeout", returns(None),
+        test_a_timeout_lets_the_leader_go_on_without_followers),
+})  # fmt: skip

@@ -17,7 +17,9 @@ from server.cluster.events import (
     StandbyDiverged,
     WriteAcknowledged,
 )
+from server.cluster.protocols.primary.standby import Standby
 from tests.support.driving import SECOND, after, copy_of, happened, run_to, start, terms, write
+from tests.support.mutations import mutation_test, returns
 
 
 def standbys(**values: object) -> Simulation:
@@ -200,3 +202,13 @@ def test_the_apply_delay_counts_from_the_write() -> None:
     write(run)
     written_us = run_to(run, EntryAppended).at_us
     assert run_to(run, EntryApplied, node="B").at_us == written_us + 5 * SECOND
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "a standby discards nothing": (
+        Standby, "_first_difference", returns(None),
+        test_an_old_primary_with_more_in_its_log_must_be_rewound),
+})  # fmt: skip

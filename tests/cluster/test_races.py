@@ -9,9 +9,15 @@ from typing import Any
 import pytest
 
 from server.cluster import events
+from server.cluster.messages import LogEntry
+from server.cluster.protocols.leader import Leader
+from server.cluster.protocols.votes.leader import RaftLeader
+from server.cluster.protocols.votes.replica import RaftReplica
+from server.cluster.replica import Replica
 from server.explore import row_of
 from server.guarantees import as_history, check_history
 from tests.support import tiers
+from tests.support.mutations import mutation_test, preceded_by, returns
 from tests.support.staged_cluster import Staged
 
 QUICK: dict[str, Any] = {"latency": 50_000, "client-latency": 50_000, "jitter": 0}
@@ -522,3 +528,125 @@ def test_a_window_that_is_too_small_for_the_link_does_make_them_fewer() -> None:
     staged.wait(20)
     grown = staged.run.evaluate("lag(C)") - early
     assert 20 * 5 < grown < 20 * 10
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+def _believes_any_one(original: Any) -> Any:
+    """Count one follower's reply as if all followers had confirmed the leader."""
+
+    def confirm(self: RaftLeader, progress: Any, answered_round: int) -> None:
+        for each in self.progress.values():
+            if each is not progress:
+                each.round = max(each.round, answered_round)
+        original(self, progress, answered_round)
+
+    return confirm
+
+
+def _keeps_its_lease(original: Any) -> Any:
+    def maybe_hand_over(self: RaftLeader) -> None:
+        original(self)
+        self.may_lease = True
+
+    return maybe_hand_over
+
+
+def _counts_copies_of_an_older_term(original: Any) -> Any:
+    def reached_index(self: Leader, replication: str) -> int:
+        settings = self.machine.settings
+        self.machine.settings = settings.changed("commit-only-own-term", False)
+        try:
+            return int(original(self, replication))
+        finally:
+            self.machine.settings = settings
+
+    return reached_index
+
+
+def _forgets_what_was_deleted(original: Any) -> Any:
+    def take_effect(self: RaftReplica, entry: LogEntry) -> bool:
+        changed = bool(original(self, entry))
+        self.deleted.clear()
+        return changed
+
+    return take_effect
+
+
+def _vouches_at_once(_: Any) -> Any:
+    return lambda self: self.started_us if self.confirmed_us is None else self.confirmed_us
+
+
+def _trusts_todays_timeout(_: Any) -> Any:
+    return lambda self: self.may_lease and self.trusts_leader()
+
+
+def _has_no_barrier(original: Any) -> Any:
+    def obstacle(self: Replica, request: Any) -> Any:
+        found = original(self, request)
+        return None if found and found[0] == "commit" else found
+
+    return obstacle
+
+
+def _proves_no_named_read(original: Any) -> Any:
+    return lambda self, source, request: (
+        original(self, source, request) if request.leader_only else self.replica.answer_read(source, request)
+    )
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "only a majority proves a leader": (
+        RaftLeader, "_confirm", _believes_any_one,
+        test_a_minority_proves_no_leader),
+    "a hand-over ends the lease": (
+        RaftLeader, "_maybe_hand_over", _keeps_its_lease,
+        test_a_leader_that_hands_over_gives_up_its_lease),
+    "an older term's copies don't count": (
+        Leader, "reached_index", _counts_copies_of_an_older_term,
+        test_semi_sync_counts_no_copies_of_an_older_terms_entry),
+    "a deleted key has a version": (
+        RaftReplica, "_take_effect", _forgets_what_was_deleted,
+        test_who_has_seen_that_nothing_is_there_does_not_see_it_come_back),
+    "a new leader first applies its log": (
+        RaftLeader, "vouched_us", _vouches_at_once,
+        test_a_new_leader_vouches_for_nothing_before_it_shows_what_it_took_over),
+    "a refused attempt stays refused": (
+        RaftReplica, "_is_first_copy", returns(True),
+        test_a_try_that_was_refused_is_not_carried_out_later),
+    "a lease is made of promises": (
+        RaftLeader, "has_lease", _trusts_todays_timeout,
+        test_a_lease_is_as_long_as_the_followers_promise),
+    "a lease's end is stored": (
+        RaftLeader, "has_lease", _trusts_todays_timeout,
+        test_a_lease_that_has_run_out_does_not_come_back),
+    "a promise outlasts the settings": (
+        RaftReplica, "promise", returns(None),
+        test_a_promise_is_kept_when_settings_change),
+    "a promotion waits for the lease": (
+        RaftReplica, "promote", preceded_by(lambda self: setattr(self, "promised_until_us", 0)),
+        test_a_promoted_node_waits_for_the_old_leaders_lease_to_end),
+    "a voter keeps its promise": (
+        RaftReplica, "_ignores", returns(False),
+        test_a_voter_ignores_a_promoted_leader_while_it_has_promised_another),
+    "an unanswered leader steps down": (
+        RaftLeader, "_hears_majority", returns(True),
+        test_a_leader_that_hears_nobody_steps_down),
+    "an answer counts from its arrival": (
+        RaftLeader, "_hears_majority",
+        lambda _: lambda self: self.confirmed_us is None or self.trusts_leader(),
+        test_slow_answers_depose_no_leader),
+    "a leader's trust isn't its lease": (
+        RaftLeader, "trusts_leader", lambda original: lambda self: self.may_lease and original(self),
+        test_pre_vote_protects_a_leader_after_a_failed_hand_over),
+    "a term begins with its own entry": (
+        Leader, "_append", lambda original: lambda self, entry: entry.kind == "noop" or original(self, entry),
+        test_an_old_leaders_unacknowledged_write_does_not_come_back),
+    "a stricter policy is a barrier": (
+        Replica, "_obstacle", _has_no_barrier,
+        test_a_read_waits_for_the_commit_when_the_policy_becomes_stricter),
+    "a named leader proves itself": (
+        Leader, "_on_read", _proves_no_named_read,
+        test_a_read_that_names_the_leader_is_proved_too),
+})  # fmt: skip

@@ -2,28 +2,17 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 import pytest
 
 from server.cluster.events import LeaderStepped, SessionBroken
+from server.cluster.replica import Replica
 from server.run.run import Run
+from tests.support.mutations import mutation_test, returns
+from tests.support.runs import play
 
 SEEDS = range(1, 9)
-
-
-def play(run: Run, *lines: str) -> Run:
-    """Run commands and return the run; `wait 2s` lets time pass, `until …` waits for a condition."""
-    for line in lines:
-        word, _, rest = line.partition(" ")
-        if word == "wait":
-            run.advance(run.now_us + int(float(rest.removesuffix("s")) * 1_000_000))
-        elif word == "until":
-            condition, end_us = run.condition(rest), run.now_us + 60_000_000
-            while not run.holds(condition):
-                assert run.now_us < end_us, f"never came true: {rest}"
-                run.step()
-        else:
-            run.command(line)
-    return run
 
 
 def deposed(seed: int, *before: str, **settings: str | int | bool) -> Run:
@@ -278,3 +267,13 @@ def test_a_recent_enough_state_is_given_at_once(seed: int) -> None:
     )
     assert run.evaluate("op(3).value == 1 and op(3).stale and bounded_staleness")
     assert run.evaluate("op(3).latency") == 600_000
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "a session's token has a term": (
+        Replica, "_has_replaced", returns(False),
+        partial(test_a_session_learns_that_its_write_is_gone, True)),
+})  # fmt: skip

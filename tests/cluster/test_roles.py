@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 
 from server.cluster.events import (
@@ -25,7 +27,9 @@ from server.cluster.messages import (
     RequestVoteReply,
     TimeoutNow,
 )
+from server.cluster.protocols.follower import Follower
 from server.cluster.protocols.votes.replica import RaftReplica
+from server.cluster.replica import Replica
 from tests.support.driving import (
     MS,
     SECOND,
@@ -42,6 +46,7 @@ from tests.support.driving import (
     replica_with,
     terms,
 )
+from tests.support.mutations import mutation_test, returns
 
 
 def last_reply(replica: RaftReplica) -> AppendEntriesReply:
@@ -490,3 +495,46 @@ def test_follower_refuses_writes_and_points_to_the_leader() -> None:
     assert answers(follower) == [ClientReply(n, 1, "refused", None, 0, "A") for n in (1, 2)]
     follower.receive("1", ask(3, "read", None, leader_only=False))
     assert answers(follower) == [ClientReply(3, 1, "ok", None, 0, None)]
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+def _say_all_is_on_disk(follower: Follower) -> None:
+    replica, matched = follower.replica, follower.matched_index
+    if replica.leader is not None:
+        reply = AppendEntriesReply(replica.term, True, matched, matched, matched, 0, follower.round)
+        replica.send(replica.leader, reply)
+
+
+def _forgets_its_vote(original: Any) -> Any:
+    def crash(self: RaftReplica) -> None:
+        original(self)
+        self.voted_for = None
+
+    return crash
+
+
+def _replies_before_the_flush(original: Any) -> Any:
+    def on_append_entries(self: Follower, source: str, message: AppendEntries) -> None:
+        original(self, source, message)
+        if self.matched_index > self.replica.log.flushed_index:
+            _say_all_is_on_disk(self)
+
+    return on_append_entries
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "a vote survives a crash": (
+        RaftReplica, "crash", _forgets_its_vote,
+        test_a_vote_survives_a_crash),
+    "a copy counts once it's on disk": (
+        Follower, "on_append_entries", _replies_before_the_flush,
+        test_follower_answers_once_flushed),
+    "members count from their append": (
+        Replica, "use_members", returns(None),
+        test_members_are_in_force_from_their_append_until_they_are_truncated),
+    "a promise outlasts a crash": (
+        RaftReplica, "recover", lambda _: Replica.recover,
+        test_a_promise_survives_a_crash),
+})  # fmt: skip

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -10,10 +11,14 @@ from server.cluster import replica
 from server.cluster.events import LogTruncated, SnapshotInstalled
 from server.cluster.log import ReplicatedLog
 from server.cluster.messages import Members
+from server.cluster.protocols.follower import Follower
+from server.cluster.protocols.primary.standby import Standby
+from server.cluster.replica import Replica
 from server.cluster.settings import LIMITS
 from server.explore import POLICIES, case, play_seed
 from server.run.run import Run
 from tests.support.driving import append, entries, entry, replica_with
+from tests.support.mutations import mutation_test
 from tests.support.staged_cluster import Staged
 
 KEPT = 40
@@ -215,3 +220,16 @@ def test_a_follower_starts_over_if_its_snapshots_last_entry_conflicts() -> None:
     follower = behind_a_snapshot()
     follower.receive("C", append(2, previous=(3, 2)))
     assert follower.log.last_index == 0
+
+
+# --- without the rules -----------------------------------------------------------------------------
+
+
+test_without_the_rule_its_test_fails = mutation_test({
+    "a snapshot replaces no rewind": (
+        Standby, "on_install_snapshot", lambda _: Follower.on_install_snapshot,
+        test_a_snapshot_is_no_way_around_a_rewind),
+    "a snapshot recognises retries": (
+        Replica, "snapshot", lambda original: lambda self: original(self)._replace(operations=()),
+        partial(test_a_retry_is_recognised_behind_the_snapshot, "none", "ok", True)),
+})  # fmt: skip

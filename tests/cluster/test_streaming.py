@@ -11,16 +11,14 @@ from server.cluster.settings import LIMITS, MILLISECOND, SECOND
 from server.language import parse, print_command
 from server.run.run import Run
 from server.run.scenario import read_scenario
+from tests.support.runs import come_true
 
 
 def played(script: str, standbys: str = "", **settings: object) -> Run:
     """Return a run of PostgreSQL after some lines, separated by semicolons, whose expectations hold."""
     settings |= {"synchronous_standby_names": standbys, "jitter": 0}
     file = {"title": "Test", "system": "postgresql", "settings": settings, "script": script.split("; ")}
-    run = Run(scenario=read_scenario(yaml.safe_dump(file), "test"))
-    run.play_script()
-    assert [each.text for each in run.script.expectations if not each.held] == []
-    return run
+    return come_true(read_scenario(yaml.safe_dump(file), "test"))
 
 
 def senders(run: Run) -> dict:

@@ -29,7 +29,8 @@ from server.run.start import Start
 from server.web import app as web
 from server.web.protocol import read_request
 from server.web.store import Store
-from tests.support.lesson_rooms import house_on, say, shown
+from tests.support.lesson_rooms import say, shown
+from tests.support.real_rooms import real_house
 from tests.support.rooms import FakeClock, House
 from tests.support.small_lesson import SMALL, folder
 
@@ -226,7 +227,7 @@ def served(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Library:
 @pytest.fixture
 def house(served: Library) -> House:
     """Open the challenge in a new room."""
-    house = house_on(Store(None))
+    house = real_house(Store(None))
     house.open()
     say(house, "open", lesson="two-writes")
     return house
@@ -263,7 +264,7 @@ def test_a_command_for_two_nodes_counts_as_two(tmp_path: Path, monkeypatch: pyte
     """Naming several nodes in one line doesn't beat par. If the line is refused, nothing counts."""
     text = POSSIBLE.replace("forbid: [kill, set replication]", "forbid: [set replication]")
     monkeypatch.setattr(ours(), "library", library(tmp_path / "lessons", text))
-    house = house_on(Store(None))
+    house = real_house(Store(None))
     house.open()
     say(house, "open", lesson="two-writes")
     house.command("kill A, B")
@@ -335,7 +336,7 @@ def test_a_command_that_comes_when_the_goal_is_reached_is_free() -> None:
 def test_a_room_that_is_brought_back_has_counted_the_same(served: Library, tmp_path: Path) -> None:
     """A room keeps its command count after a server restart."""
     store = Store(tmp_path / "data")
-    before = house_on(store)
+    before = real_house(store)
     before.open()
     say(before, "open", lesson="two-writes")
     before.command("write x 1")
@@ -343,7 +344,7 @@ def test_a_room_that_is_brought_back_has_counted_the_same(served: Library, tmp_p
     before.pass_time(1)
     before.rooms.save()
     store.close()
-    after = house_on(Store(tmp_path / "data"))
+    after = real_house(Store(tmp_path / "data"))
     after.open()
     after.pass_time(1)
     assert counted(after) == (2, None)
@@ -358,7 +359,7 @@ def test_a_goal_out_of_reach_is_finished_by_its_reason(
     """An impossible challenge is done once the learner picks the right reason; it has no solution to show."""
     found = library(tmp_path / "lessons", IMPOSSIBLE)
     monkeypatch.setattr(ours(), "library", found)
-    house = house_on(Store(None))
+    house = real_house(Store(None))
     house.open()
     say(house, "open", lesson="two-writes")
     with pytest.raises(CommandRefused, match="has no solution to show"):

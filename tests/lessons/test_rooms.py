@@ -22,7 +22,8 @@ from server.rooms.requests import PlaybackRequest
 from server.web import app as web
 from server.web.protocol import read_request
 from server.web.store import Store
-from tests.support.lesson_rooms import house_on, say, shown
+from tests.support.lesson_rooms import say, shown
+from tests.support.real_rooms import real_house
 from tests.support.rooms import House
 from tests.support.small_lesson import SMALL, library
 
@@ -30,7 +31,7 @@ from tests.support.small_lesson import SMALL, library
 @pytest.fixture
 def house(small: Library) -> House:
     """Return a house with one tab in its own room."""
-    house = house_on(Store(None))
+    house = real_house(Store(None))
     house.open()
     return house
 
@@ -196,7 +197,7 @@ def test_a_lesson_outlives_a_run_that_wore_out(house: House, monkeypatch: pytest
 def test_a_lesson_comes_back_however_long_its_run_is(small: Library, tmp_path: Path) -> None:
     """After a server restart, a very long run is back where it was, with the learner's
     answers."""
-    house = house_on(Store(tmp_path / "rooms"))
+    house = real_house(Store(tmp_path / "rooms"))
     house.rooms.limits = replace(house.rooms.limits, replayed_events_max=400)
     house.open()
     say(house, "open", lesson="small", step="bet")
@@ -204,7 +205,7 @@ def test_a_lesson_comes_back_however_long_its_run_is(small: Library, tmp_path: P
     house.pass_time(120)
     house.rooms.save()
     house.rooms.store.close()
-    second = house_on(Store(tmp_path / "rooms"))
+    second = real_house(Store(tmp_path / "rooms"))
     second.rooms.limits = replace(second.rooms.limits, replayed_events_max=400)
     second.open()
     assert second.last()["now_us"] == house.last()["now_us"]
@@ -247,11 +248,11 @@ def test_a_lesson_that_was_left_is_come_back_to(house: House, two: Path) -> None
 def test_a_lesson_that_was_left_outlives_the_server(small: Library, two: Path) -> None:
     """Answers in a lesson that the learner has left survive a server restart."""
     store = Store(None)
-    first = house_on(store)
+    first = real_house(store)
     first.open()
     bet(first)
     say(first, "open", lesson="other")
-    second = house_on(store)
+    second = real_house(store)
     second.open()
     second.pass_time(1)
     say(second, "open", lesson="small")
@@ -388,7 +389,7 @@ def test_show_me_begins_at_the_steps_beginning(house: House) -> None:
 def test_a_room_comes_back_in_the_same_place(small: Library, tmp_path: Path) -> None:
     """After a server restart, a room keeps its step and answers, and its experiment continues."""
     store = Store(tmp_path / "data")
-    first = house_on(store)
+    first = real_house(store)
     first.open()
     say(first, "open", lesson="small")
     first.command("write x 1")
@@ -402,7 +403,7 @@ def test_a_room_comes_back_in_the_same_place(small: Library, tmp_path: Path) -> 
     assert before["playing"] is not None
     first.rooms.save()
     store.close()
-    second = house_on(Store(tmp_path / "data"))
+    second = real_house(Store(tmp_path / "data"))
     second.open()
     second.pass_time(0.2)
     say(second, "open", lesson="small")
@@ -460,7 +461,7 @@ def app(small: Library, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> flas
         "server.paths.folder", lambda name: tmp_path / name if name == "templates" else ours(name)
     )
     catalogue = Catalogue(small)
-    app = web.create_app(house_on(Store(None)).rooms, catalogue)
+    app = web.create_app(real_house(Store(None)).rooms, catalogue)
     app.testing = True
     return app
 

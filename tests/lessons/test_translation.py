@@ -20,16 +20,15 @@ from server.lessons.check import command as checking
 from server.lessons.check.player import Player
 from server.lessons.library import Library
 from server.lessons.loader import load_lesson
-from server.lessons.requests import LessonRequest
 from server.lessons.translation import digest, gaps, load_overlay, plain_texts, skeleton, spoken, texts_of
 from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.room import RoomLimits
 from server.web import app as web
 from server.web.app import open_rooms
 from server.web.protocol import read_request
 from server.web.store import Store
-from tests.support.rooms import FakeClock, House
+from tests.support.lesson_rooms import say, shown
+from tests.support.real_rooms import opened_house
+from tests.support.rooms import House
 from tests.support.small_lesson import SMALL, folder, lesson
 
 pytestmark = pytest.mark.slow
@@ -311,29 +310,7 @@ def test_ours_can_be_read_in_german() -> None:
 def house(library: Library, monkeypatch: pytest.MonkeyPatch) -> House:
     """Open one tab in its own room."""
     monkeypatch.setattr(ours(), "library", library)
-    return house_on(Store(None))
-
-
-def house_on(store: Store) -> House:
-    clock = FakeClock()
-    rooms = Rooms(ours(), store, clock, RoomLimits())
-    house = House(rooms, clock)
-    house.open()
-    return house
-
-
-def say(house: House, action: str, **fields: Any) -> Any:
-    request = read_request("lesson", {"action": action, **fields})
-    assert isinstance(request, LessonRequest)
-    house.take(house.rooms.lesson("tab", request))
-    return shown(house)
-
-
-def shown(house: House) -> Any:
-    for delivery in reversed(house.sent["tab"]):
-        if "lesson" in delivery.payload:
-            return delivery.payload["lesson"]
-    return None
+    return opened_house(Store(None))
 
 
 def test_a_learner_is_told_in_the_language_of_the_page(house: House) -> None:
@@ -373,11 +350,11 @@ def test_a_room_comes_back_in_its_language(library: Library, monkeypatch: pytest
     """A room keeps its language after a server restart."""
     monkeypatch.setattr(ours(), "library", library)
     store = Store(None)
-    house = house_on(store)
+    house = opened_house(store)
     say(house, "open", lesson="small", language="de")
     say(house, "hint")
     house.rooms.save()
-    again = house_on(store)
+    again = opened_house(store)
     again.pass_time(1)
     assert shown(again)["language"] == "de"
     assert shown(again)["hints"] == ["Schreib."]

@@ -29,6 +29,7 @@ from server.narration import describe
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.systems import SYSTEMS
+from tests.support import runs
 from tests.support.awkward_texts import KEYS, VALUES
 
 PLAIN = ("kq1", "kq2", "vq1", "vq2", "vq3")
@@ -208,9 +209,7 @@ def test_every_sentence_is_put_together_properly(system: str) -> None:
 
 def told(scenario: str) -> list[str]:
     """Return the narration of a scenario."""
-    run = Run(scenario=read_scenario(scenario, "test.yaml"))
-    run.play_script()
-    return [step["text"] for step in run.take_steps() if step["text"]]
+    return runs.sentences(runs.played_out(read_scenario(scenario, "test.yaml")))
 
 
 def test_counts_in_a_resharding_and_a_slow_load() -> None:

@@ -22,7 +22,6 @@ SERVER = ROOT / "server"
 FUNCTION_LINES_MAX = 70
 
 CONTRACT = {
-    "cluster",
     "cluster.commands",
     "cluster.events",
     "cluster.families",
@@ -94,17 +93,23 @@ def server_files() -> list[Path]:
     return sorted(SERVER.rglob("*.py"))
 
 
+@cache
+def our_modules() -> set[str]:
+    """Return the dotted names of all our modules and packages."""
+    paths = (path.relative_to(ROOT).with_suffix("") for path in sources(".py"))
+    return {".".join(path.parts).removesuffix(".__init__") for path in paths}
+
+
 def imports(path: Path) -> Iterator[str]:
-    """Yield the full name of every module that a file imports."""
+    """Yield the full name of every module that a file imports, also as `from package import module`."""
     for item in syntax(path):
         if isinstance(item, ast.Import):
             yield from (name.name for name in item.names)
         elif isinstance(item, ast.ImportFrom):
-            assert item.level == 0, f"{path}: relative import"
-            if item.module == "server":
-                yield from (f"server.{name.name}" for name in item.names)
-            else:
-                yield str(item.module)
+            assert item.level == 0 or "bench" in path.parts, f"{path}: relative import"
+            for name in item.names:
+                inner = f"{item.module}.{name.name}"
+                yield inner if item.module == "server" or inner in our_modules() else str(item.module)
 
 
 @cache
@@ -177,6 +182,31 @@ def is_set(value: ast.expr) -> bool:
     """Return whether an expression is obviously a set."""
     is_call = isinstance(value, ast.Call) and isinstance(value.func, ast.Name)
     return isinstance(value, ast.Set | ast.SetComp) or (is_call and value.func.id in ("set", "frozenset"))  # type: ignore[attr-defined]
+
+
+# --- the tests themselves ------------------------------------------------------------------------
+
+TESTS = ROOT / "tests"
+OTHER_TESTS = {"browser", "page", "project"}
+"""The folders of tests that aren't about one package of the server."""
+
+
+def test_tests_mirror_the_packages() -> None:
+    """Every package of the server has a folder of tests, and every test file is in an agreed folder."""
+    packages = {path.parent.name for path in SERVER.glob("*/__init__.py")}
+    files = [path for path in sources(".py") if path.name.startswith("test_")]
+    assert {path.parent for path in files} == {TESTS / name for name in packages | OTHER_TESTS}
+
+
+def test_no_test_module_is_imported() -> None:
+    """Tests share code through `tests/support/`, so that any test file can be moved or deleted."""
+    faults = [
+        f"{path.relative_to(ROOT)} imports {module}"
+        for path in sources(".py")
+        for module in imports(path)
+        if module.startswith("tests.") and ".test_" in module
+    ]
+    assert faults == []
 
 
 # --- size and words ------------------------------------------------------------------------------

@@ -6,8 +6,9 @@ import pytest
 
 from server.real.problems import wait_for
 from server.run.run import Run
-from tests.support.binlog import play, shown, told
+from tests.support.binlog import play, shown
 from tests.support.real_servers import answer, installed, tell
+from tests.support.runs import told
 
 TROUBLES = {
     "duplicate key": ("write x 1 to B", "write x 2 to A"),

@@ -10,15 +10,13 @@ from random import Random
 import pytest
 
 from server.cluster.commands import CommandRefused
-from server.cluster.events import EVENT_TYPES
-from server.explore import POLICIES, play_seed
-from server.narration import describe
+from server.files.yaml_reader import finish
 from server.rooms.catalogue import ours
 from server.rooms.requests import PlaybackRequest
 from server.run.branches import BRANCHES_MAX
 from server.run.run import Run
 from server.web.store import Store
-from tests.support.real_rooms import at_once, branch, enter, fold, play, real_house
+from tests.support.real_rooms import branch, enter, fold, play, real_house
 
 
 @pytest.mark.parametrize("seed", range(5))
@@ -37,7 +35,7 @@ def test_history_folds_to_what_the_server_had_at_any_moment(seed: int) -> None:
         except CommandRefused:
             continue
         states[run.event_count - 1] = copy.deepcopy(run.picture.state)
-    history = at_once(house.rooms.history("key"))
+    history = finish(house.rooms.history("key"))
     assert history is not None
     assert [step["sequence"] for step in history["steps"]] == list(range(run.event_count))
     assert states
@@ -51,7 +49,7 @@ def test_a_long_history_begins_later_and_folds_the_same() -> None:
     house.open()
     house.command("load writes 2/s")
     house.pass_time(20)
-    history = at_once(house.rooms.history("key"))
+    history = finish(house.rooms.history("key"))
     assert history is not None
     assert 100 <= len(history["steps"]) < 300
     assert history["steps"][0]["sequence"] > 0
@@ -226,15 +224,3 @@ def test_why_goes_back_to_the_command_that_began_it() -> None:
     assert "entry 1 (term 1)" in chain[-1]["precise"]
     with pytest.raises(CommandRefused, match="no event 99999"):
         run.why(99_999)
-
-
-def test_every_kind_of_event_has_a_sentence() -> None:
-    """Every event in a set of random runs is described in a full sentence."""
-    seen = set()
-    for seed, protocol in enumerate(["votes"] * 12 + ["primary"] * 6 + ["fetch"] * 2):
-        for event in play_seed(POLICIES[seed % 4], seed, protocol=protocol).trial.simulation.trace:
-            told = describe(event)
-            assert told.plain.endswith((".", "!")), told
-            assert "{" not in told.plain
-            seen.add(type(event))
-    assert len(seen) > len(EVENT_TYPES) * 3 // 4

@@ -12,6 +12,7 @@ import pytest
 
 from server.cluster import CommandRefused, Settings, Simulation
 from server.cluster.events import Event
+from server.files.yaml_reader import finish
 from server.guarantees import Judges
 from server.language import parse
 from server.lessons.play import LessonPlay
@@ -26,7 +27,7 @@ from server.run.comparison import Lanes
 from server.run.run import Run
 from server.run.start import Start
 from server.web.store import Store
-from tests.support.real_rooms import at_once, branch, enter, fold, play, real_house
+from tests.support.real_rooms import branch, enter, fold, play, real_house
 from tests.support.rooms import FakeTimer, House
 
 BUSY = ("load writes 20/s", "load reads 20/s")
@@ -251,7 +252,7 @@ def test_a_long_run_can_be_gone_back_in() -> None:
 def test_a_long_run_has_a_history() -> None:
     """The steps of a long run's history lead from the state before them to the state that pages show."""
     house = long_house()
-    history = at_once(house.rooms.history("key"))
+    history = finish(house.rooms.history("key"))
     assert history is not None
     first, last = history["steps"][0]["sequence"], history["steps"][-1]["sequence"]
     assert (last, last - first >= 300) == (play(house).event_count - 1, True)
@@ -306,7 +307,7 @@ def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
     operation = next(
         life.operation for life in play(house).judges.ledger.lives.values() if life.value == "new"
     )
-    found = at_once(house.rooms.track("key", operation))
+    found = finish(house.rooms.track("key", operation))
     assert found is not None
     assert found["write"] == "x=new"
     assert [policy["replication"] for policy in found["policies"]] == ["async", "semi-sync", "quorum", "sync"]

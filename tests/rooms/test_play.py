@@ -10,14 +10,14 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.playground.play import PlaygroundRun
 from server.rooms.catalogue import complete, describe_language, ours
-from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.run.start import Start
 from server.web.store import Store
 from tests.support import tiers
-from tests.support.rooms import FakeClock, FakeTimer, House
+from tests.support.real_rooms import real_house
+from tests.support.rooms import FakeTimer
 
 END_US = 60_000_000
 
@@ -127,11 +127,6 @@ def test_a_start_that_does_not_fit_is_refused_in_words(start: Start) -> None:
         ours().start_run(start)
 
 
-def real_house(store: Store, timer: FakeTimer | None = None) -> House:
-    clock = FakeClock()
-    return House(Rooms(ours(), store, clock, timer=timer), clock)
-
-
 @pytest.mark.parametrize("scenario", [None, *tiers.scenes()])
 def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) -> None:
     """A restored room replays its scenario and the visitor's commands to the same trace and state."""
@@ -158,7 +153,7 @@ def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) ->
     first.rooms.save()
     store.close()
     before = first.rooms._rooms["key"].run
-    second = real_house(Store(tmp_path), FakeTimer())
+    second = real_house(Store(tmp_path), timer=FakeTimer())
     second.open()
     while "tab" not in second.sent:
         second.tick()

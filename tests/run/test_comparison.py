@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from server.cluster.commands import CommandRefused
+from server.files.yaml_reader import finish
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
@@ -17,7 +18,7 @@ from server.run.start import Start
 from server.web.protocol import read_request
 from server.web.store import Store
 from tests.support.comparison import THREE, lanes
-from tests.support.real_rooms import at_once, fold
+from tests.support.real_rooms import fold
 from tests.support.rooms import FakeClock, House
 
 
@@ -182,7 +183,7 @@ def test_a_comparison_is_branched_and_comes_back_after_a_restart(tmp_path: Any) 
     house.take(house.rooms.open("key", "tab", Start(7, lanes=THREE)))
     house.command("write x 1")
     house.pass_time(3)
-    house.take(at_once(house.rooms.branch("tab", BranchRequest(at_us=1_000_000, text="kill A"))))
+    house.take(finish(house.rooms.branch("tab", BranchRequest(at_us=1_000_000, text="kill A"))))
     state = house.rooms._rooms["key"].run.state
     assert [state["lanes"][lane]["nodes"]["A"]["state"] for lane in "123"] == ["dead"] * 3
     house.rooms.save()

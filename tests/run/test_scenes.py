@@ -17,8 +17,9 @@ from server.cluster import events
 from server.cluster.events import Event
 from server.language import print_command
 from server.run.run import Run
-from server.run.scenario import Scenario, load_scenario
+from server.run.scenario import load_scenario
 from tests.support import tiers
+from tests.support.runs import broken, played_out
 from tests.support.serving import ROOT
 
 HERE = Path(__file__).resolve().parent
@@ -48,16 +49,6 @@ every_scene = pytest.mark.parametrize("path", SCENES, ids=named)
 BUSY = [path for path in SCENES if tiers.is_busy(load_scenario(path))]
 
 
-def played(scenario: Scenario) -> Run:
-    run = Run(scenario=scenario)
-    run.play_script()
-    return run
-
-
-def broken(run: Run) -> list[str]:
-    return [each.text for each in run.script.expectations if not each.held]
-
-
 def test_there_are_scenes_and_no_record_is_left_over() -> None:
     """There are at least 12 scenes, each with a record, and no other records."""
     assert len(SCENES) >= 12
@@ -78,7 +69,7 @@ def test_scene_comes_true_on_other_seeds(path: Path) -> None:
     """Expectations hold on other seeds too, except for those in `ONLY_ON_SOME_SEEDS`."""
     scenario = load_scenario(path)
     allowed = ONLY_ON_SOME_SEEDS.get(path.stem, set())
-    failed = {seed: broken(played(replace(scenario, seed=seed))) for seed in OTHER_SEEDS}
+    failed = {seed: broken(played_out(replace(scenario, seed=seed))) for seed in OTHER_SEEDS}
     assert {seed: texts for seed, texts in failed.items() if not set(texts) <= allowed} == {}
 
 
@@ -88,7 +79,7 @@ def test_scene_comes_true_on_other_seeds(path: Path) -> None:
 def test_scene_comes_true_as_on_record(path: Path, pytestconfig: pytest.Config) -> None:
     """Every expectation holds on the scene's own seed, and the notable events match the reviewed record."""
     record = TRACES / f"{path.stem}.txt"
-    run = played(load_scenario(path))
+    run = played_out(load_scenario(path))
     assert broken(run) == []
     assert run.script.is_done
     happened = told(run)

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 from server.cluster import Settings
 from server.cluster.commands import Command, CommandRefused, Write
 from server.cluster.settings import SETTINGS
+from server.files.yaml_reader import finish
 from server.language import print_command
 from server.rooms.catalogue import ours
 from server.run.branches import TimedCommand
@@ -23,7 +24,7 @@ from server.run.start import Start
 from server.run.stops import StopFrame
 from server.run.track import TrackFrame, find_write, track
 from tests.support import random_runs
-from tests.support.real_rooms import at_once, fold, play, real_house
+from tests.support.real_rooms import fold, play, real_house
 
 POLICIES = ("async", "semi-sync", "quorum", "sync")
 SECOND = 1_000_000
@@ -34,7 +35,7 @@ def played(start: Start, commands: Sequence[TimedCommand], until_us: int) -> Run
     """Return a run after these commands."""
     run = ours().start_run(start)
     assert isinstance(run, Run)
-    at_once(play_again(run, commands, until_us))
+    finish(play_again(run, commands, until_us))
     return run
 
 
@@ -45,7 +46,7 @@ def tracked(
     start = start or Start()
     commands = [TimedCommand(round(at * SECOND), text) for at, text in lines]
     write = find_write(played(start, commands, round(until * SECOND)), operation)
-    return at_once(track(write, lambda: ours().open_run(start), commands))
+    return finish(track(write, lambda: ours().open_run(start), commands))
 
 
 def stops_of(found: TrackFrame, policy: str) -> list[StopFrame]:
@@ -127,7 +128,7 @@ def test_the_track_is_the_run_itself(line: str) -> None:
     """Under the run's own policy, every event is the one that really happened, and stops at exact events."""
     commands = [TimedCommand(SECOND, line)]
     run = played(Start(), commands, 15 * SECOND)
-    found = at_once(track(find_write(run, 1), lambda: ours().open_run(Start()), commands))
+    found = finish(track(find_write(run, 1), lambda: ours().open_run(Start()), commands))
     own = next(each for each in found["policies"] if each["replication"] == "async")
     real = {step["sequence"]: step for step in run.take_steps()}
     assert own["steps"]
@@ -215,7 +216,7 @@ def test_any_write_has_a_truthful_track(
             commands.append(TimedCommand(run.now_us, print_command(command)))
     run.advance(run.now_us + 8 * SECOND)
     life = next(each for each in run.judges.ledger.lives.values() if each.is_mutation)
-    found = at_once(track(find_write(run, life.operation), lambda: ours().open_run(start), commands))
+    found = finish(track(find_write(run, life.operation), lambda: ours().open_run(start), commands))
     for each in found["policies"]:
         times = [stop["at_us"] for stop in each["stops"]]
         assert times
@@ -238,14 +239,14 @@ def test_a_room_tracks_its_writes_and_says_why_it_cant() -> None:
     house.command("read x")
     house.pass_time(3)
     digest = play(house).simulation.trace_sha256()
-    found = at_once(house.rooms.track("key", 1))
+    found = finish(house.rooms.track("key", 1))
     assert found is not None
     assert found["write"] == "x=1"
     assert play(house).simulation.trace_sha256() == digest
     for operation in (2, 3):
         with pytest.raises(CommandRefused, match=f"Operation {operation} isn't a write of this run"):
-            at_once(house.rooms.track("key", operation))
-    assert at_once(house.rooms.track("stranger", 1)) is None
+            finish(house.rooms.track("key", operation))
+    assert finish(house.rooms.track("stranger", 1)) is None
 
 
 def test_a_write_too_late_to_replay_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -10,8 +10,6 @@ import pytest
 
 from server.cluster import CommandRefused
 from server.language import parse, print_command
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
 from server.run.branches import TimedCommand
 from server.run.run import Run
@@ -20,15 +18,8 @@ from server.run.start import OWN, Start
 from server.sharing import exchange, links
 from server.web.store import Store
 from tests.support.random_lines import random_ordinary_line
-from tests.support.rooms import FakeClock, House
+from tests.support.real_rooms import opened_house
 from tests.support.tiers import seeds
-
-
-def house_on(store: Store, first: Start | None = None) -> House:
-    clock = FakeClock()
-    house = House(Rooms(ours(), store, clock, first_start=first), clock)
-    house.open()
-    return house
 
 
 def stored_lines(store: Store) -> list[str]:
@@ -40,7 +31,7 @@ def test_any_accepted_line_survives(seeds: range) -> None:
     """The store, a link and a scenario file each give the same events again."""
     for seed in seeds:
         random, store = Random(seed), Store(None)
-        house = house_on(store, Start(seed=seed))
+        house = opened_house(store, Start(seed=seed))
         for _ in range(14):
             house.tick(random.random() / 4)
             with suppress(CommandRefused):
@@ -48,7 +39,7 @@ def test_any_accepted_line_survives(seeds: range) -> None:
         house.rooms.save()
         run = house.rooms.look("key").run
         assert [print_command(parse(line)) for line in stored_lines(store)] == stored_lines(store)
-        assert house_on(store).rooms.look("key").run.simulation.trace == run.simulation.trace
+        assert opened_house(store).rooms.look("key").run.simulation.trace == run.simulation.trace
         link = exchange.share(run)[0]
         # Some programs escape a link's punctuation, and some unescape its letters.
         for passed_on in (
@@ -66,7 +57,7 @@ def test_any_accepted_line_survives(seeds: range) -> None:
 
 def test_one_spelling_is_stored() -> None:
     store = Store(None)
-    house = house_on(store)
+    house = opened_house(store)
     house.command("PUT name = “José 100%; a -> b”;")
     house.command("crash primary")
     assert stored_lines(store) == ['write name "José 100%; a -> b"', "kill leader"]
@@ -82,9 +73,9 @@ def test_a_number_with_two_readings_keeps_its_old_one_where_nobody_can_be_asked(
     shared = links.read_link("v=1&set=capacity:5.000/s&do=0:load+writes+2.000/s&end=0")
     assert (shared.settings, shared.commands[0].text) == ({"capacity": 5}, "load writes 2/s")
     store = Store(None)
-    house_on(store, Start(scenario=OWN, file=file))
+    opened_house(store, Start(scenario=OWN, file=file))
     store.add("key", 1, 1, TimedCommand(0, "load reads 3.000/s"))
-    run = house_on(store).rooms.look("key").run
+    run = opened_house(store).rooms.look("key").run
     assert run.state["settings"]["capacity"] == 5
     assert [each.text for each in run.commands] == ["load writes 2/s", "load reads 3/s"]
 

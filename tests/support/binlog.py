@@ -14,7 +14,3 @@ def play(run, *lines):
 
 def shown(run, node):
     return run.state["nodes"][node]["replicas"][0]
-
-
-def told(run):
-    return " ".join(step["text"] or "" for step in run.take_steps())

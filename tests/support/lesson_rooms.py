@@ -5,24 +5,16 @@ from __future__ import annotations
 from typing import Any
 
 from server.lessons.requests import LessonRequest
-from server.rooms.catalogue import ours
-from server.rooms.registry import Rooms
-from server.rooms.room import RoomLimits
 from server.web.protocol import read_request
-from server.web.store import Store
-from tests.support.rooms import FakeClock, House
+from tests.support.rooms import House
 
 
-def house_on(store: Store) -> House:
-    clock = FakeClock()
-    rooms = Rooms(ours(), store, clock, RoomLimits())
-    return House(rooms, clock)
-
-
-def say(house: House, action: str, **fields: Any) -> None:
+def say(house: House, action: str, **fields: Any) -> Any:
+    """Send a learner's message, and return their progress after it."""
     request = read_request("lesson", {"action": action, **fields})
     assert isinstance(request, LessonRequest)
     house.take(house.rooms.lesson("tab", request))
+    return shown(house)
 
 
 def shown(house: House) -> Any:

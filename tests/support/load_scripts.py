@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from server.run.run import Run
+from tests.support.runs import play
 
 NEAR = {"client-latency": 0, "latency": 1_000, "flush": 0, "apply": 0, "outstanding": 0}
 """Clients right beside nodes that take no time for a request unless they have a limited capacity."""
@@ -11,10 +12,4 @@ NEAR = {"client-latency": 0, "latency": 1_000, "flush": 0, "apply": 0, "outstand
 def played(*lines: str, seed: int = 1, **settings: str | int | bool) -> Run:
     """Return a run after these lines of a scenario."""
     own = {name.replace("_", "-"): value for name, value in settings.items()}
-    run = Run(seed, {**NEAR, **own})
-    for line in lines:
-        if line.startswith("wait "):
-            run.advance(run.now_us + int(line.removeprefix("wait ").removesuffix("s")) * 1_000_000)
-        else:
-            run.command(line)
-    return run
+    return play(Run(seed, {**NEAR, **own}), *lines)

@@ -3,38 +3,39 @@
 from __future__ import annotations
 
 import copy
-from collections.abc import Generator
-from typing import Any, TypeVar
+from typing import Any
 
+from server.files.yaml_reader import finish
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import BranchRequest, EnterRequest
 from server.rooms.room import RoomLimits
+from server.run.start import Start
 from server.web.store import Store
-from tests.support.rooms import FakeClock, House
-
-Result = TypeVar("Result")
+from tests.support.rooms import FakeClock, FakeTimer, House
 
 
-def at_once(work: Generator[None, None, Result]) -> Result:
-    while True:
-        try:
-            next(work)
-        except StopIteration as end:
-            return end.value
-
-
-def real_house(store: Store | None = None, **limits: Any) -> House:
+def real_house(
+    store: Store | None = None, *, first: Start | None = None, timer: FakeTimer | None = None, **limits: Any
+) -> House:
+    """Return rooms of the real catalogue on a fake clock. A new room begins with `first`."""
     clock = FakeClock()
-    return House(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits)), clock)
+    return House(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits), first, timer), clock)
+
+
+def opened_house(store: Store, first: Start | None = None) -> House:
+    """Return such rooms with one tab open."""
+    house = real_house(store, first=first)
+    house.open()
+    return house
 
 
 def branch(house: House, at_us: int, text: str | None = None) -> None:
-    house.take(at_once(house.rooms.branch("tab", BranchRequest(at_us=at_us, text=text))))
+    house.take(finish(house.rooms.branch("tab", BranchRequest(at_us=at_us, text=text))))
 
 
 def enter(house: House, number: int) -> None:
-    house.take(at_once(house.rooms.enter("tab", EnterRequest(branch=number))))
+    house.take(finish(house.rooms.enter("tab", EnterRequest(branch=number))))
 
 
 def play(house: House) -> Any:

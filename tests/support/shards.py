@@ -9,6 +9,7 @@ from random import Random
 from server.cluster import CommandRefused
 from server.run.run import Run
 from server.run.scenario import read_scenario
+from tests.support.runs import come_true
 
 QUICK = "latency: 1ms, client-latency: 1ms, flush: 1ms, apply: 0ms, outstanding: none"
 
@@ -16,12 +17,7 @@ QUICK = "latency: 1ms, client-latency: 1ms, flush: 1ms, apply: 0ms, outstanding:
 def played(settings: str, *lines: str, seed: int = 1) -> Run:
     """Play a script, and check its expectations."""
     script = "".join(f"\n  - '{line}'" for line in lines or ["wait 0s"])
-    run = Run(
-        scenario=read_scenario(f"title: t\nseed: {seed}\nsettings: {{{settings}}}\nscript:{script}", "t")
-    )
-    run.play_script()
-    assert [each.text for each in run.script.expectations if not each.held] == []
-    return run
+    return come_true(read_scenario(f"title: t\nseed: {seed}\nsettings: {{{settings}}}\nscript:{script}", "t"))
 
 
 def random_line(stream: Random, run: Run, more: Sequence[str] = ()) -> str:

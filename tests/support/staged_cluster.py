@@ -45,8 +45,3 @@ class Staged:
 
     def holds(self, condition: str) -> bool:
         return bool(self.run.evaluate(condition))
-
-
-def told(stage: Staged) -> str:
-    """Return all captions since the last call."""
-    return " ".join(step["text"] for step in stage.run.take_steps() if step["text"])

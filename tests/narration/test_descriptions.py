@@ -1,0 +1,27 @@
+"""The sentence that each event gets in a chain of causes."""
+
+from __future__ import annotations
+
+import pytest
+
+from server.cluster.events import EVENT_TYPES, Remark
+from server.explore import POLICIES, play_seed
+from server.narration import describe
+from server.narration.descriptions import _SENTENCES
+
+
+def test_every_kind_of_event_has_a_sentence() -> None:
+    """A remark brings its own."""
+    assert set(_SENTENCES) == set(EVENT_TYPES.values()) - {Remark}
+
+
+@pytest.mark.slow
+def test_events_of_random_runs_are_described_in_full_sentences() -> None:
+    seen = set()
+    for seed, protocol in enumerate(["votes"] * 12 + ["primary"] * 6 + ["fetch"] * 2):
+        for event in play_seed(POLICIES[seed % 4], seed, protocol=protocol).trial.simulation.trace:
+            told = describe(event)
+            assert told.plain.endswith((".", "!")), told
+            assert "{" not in told.plain
+            seen.add(type(event))
+    assert len(seen) > len(EVENT_TYPES) * 3 // 4
