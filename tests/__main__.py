@@ -18,8 +18,9 @@ import os
 import shutil
 import subprocess
 import sys
+import time
 import venv
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -47,16 +48,14 @@ FIND_POSTGRESQL = "from server.real.drivers import open_cluster; open_cluster('p
 WORKERS = ["-n", "auto", "--dist=worksteal"]
 BROWSER_WORKERS = ["-n", str(2 * (os.cpu_count() or 1)), "--dist=worksteal"]
 """Browser tests spend half their time waiting, so each processor can run two."""
-QUICK = "not browser and not slow and not night"
+IN_PYTHON = [*WORKERS, "--ignore=tests/browser"]
+IN_BROWSER = [*BROWSER_WORKERS, "--override-ini=testpaths=tests/browser"]
 SUITES = {
-    "fast": [[*WORKERS, "--ignore=tests/browser", "-m", QUICK]],
-    "": [
-        [*WORKERS, "-m", "not browser and not night"],
-        [*BROWSER_WORKERS, "-m", "browser and not night"],
-    ],
-    "night": [[*WORKERS, "-m", "not browser"], [*BROWSER_WORKERS, "-m", "browser"]],
+    "fast": {"Python": [*IN_PYTHON, "-m", "not slow and not night"]},
+    "": {"Python": [*IN_PYTHON, "-m", "not night"], "browser": [*IN_BROWSER, "-m", "browser and not night"]},
+    "night": {"Python": IN_PYTHON, "browser": [*IN_BROWSER, "-m", "browser"]},
 }
-"""The arguments of each pytest call, by suite."""
+"""The phases of each suite, with their arguments for pytest."""
 PROGRAMS = {"bench": "tests.bench", "freeze": "tests.released.freeze"}
 """The modules that run instead of pytest."""
 
@@ -74,16 +73,27 @@ def main() -> int:
     words = sys.argv[1:]
     word, *rest = ["", *words] if not words or words[0].startswith("-") else words
     if word in PROGRAMS:
-        calls = [[PROGRAMS[word], *rest]]
+        phases = {word: [PROGRAMS[word], *rest]}
     else:
-        calls = [["pytest", *options, *rest] for options in SUITES.get(word, [[word]])]
+        suite = SUITES.get(word, {"pytest": [word]})
+        phases = {name: ["pytest", *options, *rest] for name, options in suite.items()}
     environment = {**os.environ, CHROMIUM: "" if word == "fast" else browser()}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)  # Each worker and server would compile everything again.
-    for call in calls:
+    return run_phases(phases, environment)
+
+
+def run_phases(phases: Mapping[str, Sequence[str]], environment: Mapping[str, str]) -> int:
+    """Run each phase's module, even after one has failed. Return the first non-zero exit code, or 0."""
+    codes, report = [], []
+    for name, call in phases.items():
+        began = time.monotonic()
         code = subprocess.run([str(PYTHON), "-m", *call], cwd=ROOT, env=environment, check=False).returncode
-        if code:
-            return code
-    return 0
+        minutes, seconds = divmod(round(time.monotonic() - began), 60)
+        codes.append(code)
+        report.append(f"{name}: {'FAILED' if code else 'passed'} in {minutes} min {seconds} s")
+    if len(phases) > 1:
+        print("", *report, sep="\n")
+    return next(filter(None, codes), 0)
 
 
 def install() -> None:
