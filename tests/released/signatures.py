@@ -27,10 +27,9 @@ def public_modules() -> list[str]:
 
 
 def public_names(module: ModuleType) -> Iterator[str]:
-    """Yield a module's public names, and those of its classes' members."""
-    own = [
-        name for name, value in vars(module).items() if getattr(value, "__module__", "") == module.__name__
-    ]
+    """Yield a module's public names, and those of its classes' members. A package's include its modules'."""
+    homes = {name: f"{getattr(value, '__module__', '')}." for name, value in vars(module).items()}
+    own = [name for name, home in homes.items() if home.startswith(f"{module.__name__}.")]
     for name in getattr(module, "__all__", own):
         if name.startswith("_"):
             continue

@@ -1,0 +1,26 @@
+"""Events: the numbered record of a run that everything else reads.
+
+The trace is all that leaves the core. The diagram, the narration, the judges and the exports are folds over
+it, so an event carries everything its readers need, and readers never ask an actor. Names are
+`subject.past_participle`; fields are the facts.
+
+Every event has a cause: the sequence number of the event that made it happen (a delivery, a timer, a
+command), or `None` for what the run started with.
+
+The modules here group events by subject. Import them all from the package: `events.NodeKilled`.
+"""
+
+# ruff: noqa: F403, I001
+from __future__ import annotations
+
+from server.cluster.events.base import Event as Event
+from server.cluster.events.run import *
+from server.cluster.events.machines import *
+from server.cluster.events.network import *
+from server.cluster.events.leadership import *
+from server.cluster.events.log import *
+from server.cluster.events.resharding import *
+from server.cluster.events.operations import *
+
+EVENT_TYPES: dict[str, type[Event]] = {kind.name: kind for kind in Event.__subclasses__()}
+"""Every kind of event by name, for readers, tests and documentation."""

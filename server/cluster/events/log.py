@@ -1,0 +1,168 @@
+"""Events of a replica's log and store."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from server.cluster.events.base import Event
+from server.cluster.messages import LogEntry, NodeId
+
+
+@dataclass(slots=True)
+class EntryAppended(Event):
+    """A leader appended a new entry to its log (in memory, not flushed yet)."""
+
+    name = "entry.appended"
+    node: NodeId
+    shard: int
+    entry: LogEntry
+
+
+@dataclass(slots=True)
+class EntryReceived(Event):
+    """A follower appended an entry from the leader to its log (in memory, not flushed yet)."""
+
+    name = "entry.received"
+    node: NodeId
+    shard: int
+    entry: LogEntry
+
+
+@dataclass(slots=True)
+class LogFlushed(Event):
+    """Everything up to `index` is on this replica's disk and survives a crash."""
+
+    name = "log.flushed"
+    node: NodeId
+    shard: int
+    index: int
+
+
+@dataclass(slots=True)
+class CommitAdvanced(Event):
+    """A replica knows that everything up to `index` is committed: it's in the logs of a majority.
+
+    For the leader, this is the moment of commitment; followers learn of it later."""
+
+    name = "commit.advanced"
+    node: NodeId
+    shard: int
+    index: int
+
+
+@dataclass(slots=True)
+class EntryApplied(Event):
+    """An entry was applied to this replica's store. `changed` is false for a `noop` and for a `cas` that
+    found another value. If the entry was revealed before, it has no `key` and changes nothing."""
+
+    name = "entry.applied"
+    node: NodeId
+    shard: int
+    index: int
+    term: int
+    key: str | None
+    value: str | None
+    """The key's value now; `None` when it has none."""
+    changed: bool
+
+
+@dataclass(slots=True)
+class EntryRevealed(Event):
+    """A streaming primary made an entry readable before it was flushed, or while an earlier one still waits.
+    The fields are those of `entry.applied`, which follows when it's this entry's turn."""
+
+    name = "entry.revealed"
+    node: NodeId
+    shard: int
+    index: int
+    term: int
+    key: str | None
+    value: str | None
+    changed: bool
+
+
+@dataclass(slots=True)
+class LogTruncated(Event):
+    """Entries from `from_index` on were removed from this log. `reason`: `conflict` (they differ from the
+    leader's log, Raft §5.3) or `crash` (they were never flushed). The flushed, committed and applied indexes
+    move back if needed; `store.rebuilt` follows if applied entries were removed.
+
+    With transaction IDs: `unapplied` (a relay log was deleted), `rollback` (crash recovery) or `errant` (the
+    leader doesn't have them, but their rows stay)."""
+
+    name = "log.truncated"
+    node: NodeId
+    shard: int
+    from_index: int
+    entries: tuple[LogEntry, ...]
+    """The removed entries, oldest first."""
+    reason: str
+
+
+@dataclass(slots=True)
+class ErrantWritten(Event):
+    """A follower applied a client's write and answered OK. The entry is in no log, so its index is 0.
+    `store.rebuilt` follows."""
+
+    name = "errant.written"
+    node: NodeId
+    shard: int
+    entry: LogEntry
+
+
+@dataclass(slots=True)
+class ReplicationStarted(Event):
+    """A follower with transaction IDs begins to receive and apply a leader's entries."""
+
+    name = "replication.started"
+    node: NodeId
+    shard: int
+    leader: NodeId
+
+
+@dataclass(slots=True)
+class ReplicationStopped(Event):
+    """Such a follower can't apply an entry (`reason`: `duplicate key`, `missing row`, `out of order`), or
+    can't get the next one (`purged`)."""
+
+    name = "replication.stopped"
+    node: NodeId
+    shard: int
+    reason: str
+    entry: LogEntry | None
+
+
+@dataclass(slots=True)
+class RelayLogAwaited(Event):
+    """Such a follower was promoted, and leads once it has applied the entries that it has received."""
+
+    name = "relay.awaited"
+    node: NodeId
+    shard: int
+    count: int
+
+
+@dataclass(slots=True)
+class StoreRebuilt(Event):
+    """The store was rebuilt from the log, after a restart or after applied entries were removed."""
+
+    name = "store.rebuilt"
+    node: NodeId
+    shard: int
+    applied_index: int
+    commit_index: int
+    store: tuple[tuple[str, str, int, int], ...]
+    """(key, value, index, term of the entry that wrote it), sorted by key."""
+
+
+@dataclass(slots=True)
+class SnapshotInstalled(Event):
+    """A follower took over its leader's snapshot: its log now begins after `index`, and everything up to
+    there is flushed, committed and applied. `store.rebuilt` follows."""
+
+    name = "snapshot.installed"
+    node: NodeId
+    shard: int
+    leader: NodeId
+    index: int
+    term: int

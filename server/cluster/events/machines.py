@@ -1,0 +1,133 @@
+"""Events of machines: they join, leave, crash, pause and get busy."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from server.cluster.events.base import Event
+from server.cluster.messages import Address, NodeId
+
+
+@dataclass(slots=True)
+class NodeAdded(Event):
+    """A machine joined. `is_voter` is false for a late joiner, which first has to catch up."""
+
+    name = "node.added"
+    node: NodeId
+    is_voter: bool
+    shards: tuple[int, ...] = (0,)
+    """The shards that it has a replica of."""
+
+
+@dataclass(slots=True)
+class ActorAdded(Event):
+    """The run has an actor that is neither a node nor a client."""
+
+    name = "actor.added"
+    address: Address
+
+
+@dataclass(slots=True)
+class ReplicaAdded(Event):
+    """A machine got an empty replica: of a new shard or, without a vote at first, in place of another
+    machine's. If it had this shard before, it gets that replica back."""
+
+    name = "replica.added"
+    node: NodeId
+    shard: int
+    is_voter: bool
+
+
+@dataclass(slots=True)
+class ReplicaRemoved(Event):
+    """A machine gave up a replica, because the shard has moved to another one."""
+
+    name = "replica.removed"
+    node: NodeId
+    shard: int
+
+
+@dataclass(slots=True)
+class NodeAdmitted(Event):
+    """A late joiner has caught up: from now on, the leader counts it towards every majority."""
+
+    name = "node.admitted"
+    node: NodeId
+    shard: int
+
+
+@dataclass(slots=True)
+class NodeDismissed(Event):
+    """The leader no longer counts a node towards majorities."""
+
+    name = "node.dismissed"
+    node: NodeId
+    shard: int
+    is_leaving: bool
+    """True if the operator asked to remove it; false if the entry that admitted it was lost with its
+    leader."""
+
+
+@dataclass(slots=True)
+class NodeRemoved(Event):
+    """A machine left the cluster for good: the entry that removes it is committed."""
+
+    name = "node.removed"
+    node: NodeId
+
+
+@dataclass(slots=True)
+class NodeKilled(Event):
+    """A node lost power: memory is lost, and the disk keeps what was flushed. If some entries weren't, a
+    `log.truncated` with reason `crash` follows."""
+
+    name = "node.killed"
+    node: NodeId
+
+
+@dataclass(slots=True)
+class NodeRestarted(Event):
+    """A machine is running again with the data on its disk."""
+
+    name = "node.restarted"
+    node: NodeId
+
+
+@dataclass(slots=True)
+class NodeFenced(Event):
+    """Nobody accepts this machine's messages until it's restarted. It doesn't notice."""
+
+    name = "node.fenced"
+    node: NodeId
+
+
+@dataclass(slots=True)
+class NodePaused(Event):
+    """A machine froze (long garbage collection, stalled VM): it loses nothing and notices nothing."""
+
+    name = "node.paused"
+    node: NodeId
+
+
+@dataclass(slots=True)
+class NodeResumed(Event):
+    """A machine runs again and handles everything that arrived during the pause."""
+
+    name = "node.resumed"
+    node: NodeId
+
+
+@dataclass(slots=True)
+class NodeMeasured(Event):
+    """The workload of a node of limited capacity changed."""
+
+    name = "node.measured"
+    node: NodeId
+    busy_percent: int
+    """The average over the last 2.5 s."""
+    write_percent: int
+    """The part of `busy_percent` that went into writes. The rest went into reads."""
+    requests_waiting: int
+    """Clients' requests in its queue when it was last measured."""
+    strained: bool
+    """True if it's so busy that requests will soon have to wait long."""
