@@ -14,6 +14,7 @@ import { Transport } from "../panels/transport.js";
 import { Undo } from "../panels/undo.js";
 import { nodeActions } from "../panels/node-actions.js";
 import { keysAreOn, keysOf, pressKey } from "./keys.js";
+import { Painter } from "./painter.js";
 import { Clock, Playback } from "../core/playback.js";
 import { hopAt, ofShard, paceOf, skinOf, Store } from "../core/store.js";
 
@@ -31,9 +32,9 @@ const LATER_AFTER_MS = 4000;
 
 const store = new Store();
 const clock = new Clock();
+const painter = new Painter(paint);
 /** @type {{ change(): void }[]} */
 const panels = [];
-let isPaintAsked = false;
 let wordsAtMs = 0;
 /** `changeDue` is set from sending a command until its first change arrives; `paintDue`, until that change is painted. */
 let changeDue = false;
@@ -63,6 +64,7 @@ const page = {
       ) {
         changeDue = false;
         paintDue = true;
+        painter.release();
       }
     },
     status: showStatus,
@@ -81,7 +83,9 @@ const page = {
     changeDue = true;
     document.dispatchEvent(new CustomEvent("page:act"));
     // A command given in the past starts a branch, so that the original run stays as it was.
-    return store.viewUs === null ? page.connection.command(text) : page.connection.branch(store.viewUs, text);
+    if (store.viewUs !== null) return page.connection.branch(store.viewUs, text);
+    painter.hold();
+    return page.connection.command(text).finally(() => painter.release());
   },
   seek: (us) => playback.seek(us),
   stepBy: (direction) => playback.stepBy(direction),
@@ -164,7 +168,7 @@ const page = {
 
 const playback = new Playback(store, clock, page.connection, report);
 const diagram = new Diagram(byId("diagram"), {
-  redraw,
+  redraw: () => painter.request(),
   choose(target, at, element) {
     if (target.kind === "shard") return store.showShard(target.id);
     if (target.kind === "node") page.select(target.id);
@@ -275,13 +279,7 @@ function refresh() {
   if (page.selected !== null && store.whole && !store.whole.nodes[page.selected]) page.selected = null;
   for (const panel of panels) panel.change();
   showBanner();
-  redraw();
-}
-
-function redraw() {
-  if (isPaintAsked) return;
-  isPaintAsked = true;
-  requestAnimationFrame(paint);
+  painter.request();
 }
 
 /** Return the state without its lost marks, as it looks before anyone notices the loss. @param {ClusterState} state @returns {ClusterState} */
@@ -313,7 +311,6 @@ function stillOf(state, hop) {
 
 /** @param {number} atMs */
 function paint(atMs) {
-  isPaintAsked = false;
   if (store.newest === null) return;
   const timeUs = playback.read(atMs);
   const state = /** @type {ClusterState} */ (store.state);
@@ -321,6 +318,7 @@ function paint(atMs) {
   const caption = hop === null || isBrief(hop) || (page.keepsLosses && hop.tone === "bad") ? null : hop;
   const told = caption !== null && isHere(caption, state) ? caption : null;
   narrator.tell(state, caption);
+  diagram.isPlaying = page.isPlaying;
   const shown = told !== null && stillness.matches ? stillOf(state, told) : { state, timeUs };
   if (store.showsAll) diagram.drawOverview(/** @type {ClusterState} */ (store.whole));
   else
@@ -339,7 +337,7 @@ function paint(atMs) {
     paintDue = false;
     performance.mark("painted");
   }
-  if (page.isPlaying) redraw();
+  if (page.isPlaying) painter.request();
 }
 
 // --- header and theme -----------------------------------------------------------------------------
