@@ -45,6 +45,9 @@ export class Diagram {
   #preview = null;
   /** The caption shown. @type {MomentState | null} */
   hop = null;
+  /** True while another frame is sure to follow, so that moving parts can be drawn in cheaper ways. */
+  isPlaying = false;
+  #areRingsResting = false;
   /** @type {((state: ClusterState, layout: Layout, timeUs: number) => void) | null} */
   drawGauge = null;
   /** @type {((state: ClusterState) => void) | null} */
@@ -240,12 +243,16 @@ export class Diagram {
   draw(state, selected, timeUs, hop = null) {
     if (this.#extras === null && (state.run.words || state.others.length > 0)) return void this.#loadSkins();
     const isStill = (stillness.matches && hop === null) || state.settings.delivery === "by-hand";
-    const isOther = state !== this.#state || this.#isStale || isStill !== this.#isStill;
+    this.#isStale ||= isStill !== this.#isStill;
     this.#isStill = isStill;
-    if (this.#hasRoom && (isOther || selected !== this.#selected)) this.#drawState(state, selected);
-    else if (this.#areLogsDue && this.#layout) this.#drawLogs(state, this.#layout);
+    const isOther = state !== this.#state || this.#isStale;
+    // While states keep coming, they take turns with the logs. Otherwise one late frame would make the next longer.
+    const canWait = this.#areLogsDue && this.isPlaying && !this.#isStale;
+    if (this.#hasRoom && (isOther || selected !== this.#selected) && !canWait)
+      this.#drawState(state, selected);
+    else if (this.#areLogsDue && this.#state && this.#layout) this.#drawLogs(this.#state, this.#layout);
     if (isOther || hop !== this.hop) this.#tell(state, hop);
-    this.messages.move(timeUs);
+    this.messages.move(timeUs, this.isPlaying);
     if (!this.#isStill) this.#flows?.move(timeUs);
     this.#turnRings(timeUs);
     if (this.#layout) this.drawGauge?.(state, this.#layout, timeUs);
@@ -366,7 +373,10 @@ export class Diagram {
 
   /** @param {number} timeUs */
   #turnRings(timeUs) {
+    // Rings span the picture, so they cost more to paint than all else. They're slow enough for every other frame.
+    this.#areRingsResting = this.isPlaying && !this.#areRingsResting;
     for (const figure of this.rings.used.values()) {
+      if (this.#areRingsResting && figure.left !== "") continue;
       const replica = figure.replica;
       if (replica?.election_at_us == null || replica.election_set_us == null) continue;
       const part =

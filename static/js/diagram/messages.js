@@ -34,6 +34,8 @@ import { messageWords, wording } from "./wording.js";
  * @property {string} address follows the words of a single copy, such as ` to C`
  * @property {number} wordsWidth
  * @property {string} font
+ * @property {string} look its classes
+ * @property {boolean} isUnawaited
  * @property {string} name for screen readers
  * @property {string} way messages with the same text on the same way can travel as one
  * @property {Point} at
@@ -61,16 +63,22 @@ const STILL_PARTS = [0.4, 0.22, 0.31, 0.13, 0.48];
 const ADDRESSED_FROM_US = 900_000;
 const GAP = 3;
 const DOT_SIZE = 9;
+/** How far from its centre a dot can be clicked. */
+const HIT_RADIUS = 13;
 /** The most answers that queue: one from each other node. More would be pushed out of the picture. */
 const QUEUE_MAX = 8;
 /** A crowd of messages begins above the first count, and ends below the second. Nobody could read their words. */
 const [CROWD_FROM, CROWD_UNTIL] = [60, 40];
 
 export class Messages {
+  /** Loaded for the first crowd that moves; null while it loads. @type {import("./crowd.js").Crowd | null | undefined} */
+  #crowd;
+
   /** @param {Element} layer @param {(node: string) => void} onGone called with the target of a focused message that has disappeared */
   constructor(layer, onGone) {
     /** @type {Keyed<Token>} */
     this.tokens = new Keyed(() => makeToken(layer));
+    this.layer = layer;
     this.onGone = onGone;
     this.isStill = false;
     this.isRealTime = false;
@@ -109,7 +117,8 @@ export class Messages {
         const setting = `${lane} ${order}`;
         if (isNew || message !== token.message || layout !== token.layout || setting !== token.setting)
           drawToken(token, message, routeOf(state, layout, message, lane), layout, order);
-        if (isNew) token.root.toggleAttribute("data-unawaited", isUnawaited(state, message));
+        if (isNew) token.isUnawaited = isUnawaited(state, message);
+        if (isNew) token.root.toggleAttribute("data-unawaited", token.isUnawaited);
         token.setting = setting;
         if (!isStill) return;
         const way = `${message.source}>${message.target}`;
@@ -123,13 +132,13 @@ export class Messages {
       },
       (token, { kind }) => token.message?.kind === kind, // Another kind would restyle all of its parts.
     );
-    if (isStill) this.#place();
+    if (isStill) this.#place(false);
     if (focused && !this.tokens.used.get(String(focused.id))?.path)
       this.onGone(isClient(focused.target) ? focused.source : focused.target);
   }
 
-  /** Move every message to its position at `timeUs`. @param {number} timeUs */
-  move(timeUs) {
+  /** Move every message to its position at `timeUs`. @param {number} timeUs @param {boolean} isPlaying */
+  move(timeUs, isPlaying) {
     if (this.isStill) return;
     for (const token of this.tokens.used.values()) {
       const { message } = token;
@@ -147,10 +156,11 @@ export class Messages {
       const age = message.dropped_us === null ? 0 : clamp(0, (timeUs - message.dropped_us) / fade, 1);
       locate(token, clamp(0, part, 1), 1 - age ** 2);
     }
-    this.#place();
+    this.#place(isPlaying);
   }
 
-  #place() {
+  /** @param {boolean} isPlaying */
+  #place(isPlaying) {
     const tokens = [...this.tokens.used.values()].filter(({ path }) => path !== null);
     this.isCrowded = !this.isStill && tokens.length > (this.isCrowded ? CROWD_UNTIL : CROWD_FROM);
     if (this.isCrowded) thin(tokens);
@@ -160,7 +170,23 @@ export class Messages {
       queue(tokens);
       separate(tokens, this.tags, this.isStill);
     }
+    this.#drawCrowd(this.isCrowded && isPlaying ? tokens : []);
     for (const token of tokens) place(token);
+  }
+
+  /** Let the crowd stand for these messages. Lost ones fade, so they stay single. @param {Token[]} tokens */
+  #drawCrowd(tokens) {
+    if (this.#crowd) {
+      const flying = tokens.filter(({ message }) => message?.dropped_us === null);
+      for (const token of flying) token.count = 0;
+      this.#crowd.draw(flying);
+    } else if (this.#crowd === undefined && tokens.length > 0) {
+      this.#crowd = null;
+      void import("./crowd.js").then(
+        ({ Crowd }) => (this.#crowd = new Crowd(this.layer, DOT_SIZE / 2, HIT_RADIUS)),
+        () => {}, // Without the server, each message keeps moving by itself.
+      );
+    }
   }
 }
 
@@ -271,7 +297,7 @@ function makeToken(layer) {
     { role: "button", tabindex: 0, "aria-haspopup": "menu", "data-kind": "message" },
     layer,
   );
-  shape("circle", { class: "hit", r: 13 }, root);
+  shape("circle", { class: "hit", r: HIT_RADIUS }, root);
   const inner = shape("g", {}, root);
   return {
     root,
@@ -289,6 +315,8 @@ function makeToken(layer) {
     address: "",
     wordsWidth: 0,
     font: "",
+    look: "",
+    isUnawaited: false,
     name: "",
     way: "",
     at: { x: 0, y: 0 },
@@ -325,8 +353,9 @@ function drawToken(token, message, route, layout, order) {
   // Answers name their sender, so only questions can travel as one.
   token.way = isAnswer(message) || isDropped || words === "" ? "" : `${message.source} ${words} ${direction}`;
   show(token.root, path !== null);
+  token.look = `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}`;
   set(token.root, {
-    class: `message ${message.kind}${message.source in layout.others || message.target in layout.others ? " control" : ""}${message.success === false ? " no" : ""}${isDropped ? " dropped" : ""}${words === "" ? " wordless" : ""}${message.more ? " more" : ""}`,
+    class: token.look,
     "data-id": message.id,
     "data-operation": message.operation ?? "",
   });
