@@ -7,8 +7,12 @@
 /** Return the form of a noun that fits a count. @param {number} count @param {string} noun */
 export const plural = (count, noun) => (count === 1 ? noun : `${noun.replace(/(?<=r)y$/, "ie")}s`);
 
+/** Return a function that writes numbers. `toLocaleString` would set one up for each call, which is slow. @param {Intl.NumberFormatOptions} [options] */
+export const numberFormat = (options) => new Intl.NumberFormat("en", options).format;
+const grouped = numberFormat();
+
 /** Return a count with its noun: `1 entry`, `1,200 keys`. @param {number} count @param {string} noun */
-export const counted = (count, noun) => `${count.toLocaleString("en")} ${plural(count, noun)}`;
+export const counted = (count, noun) => `${grouped(count)} ${plural(count, noun)}`;
 
 /** @param {string} text that doesn't start with a key or value */
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,6 +1,6 @@
 // @ts-check
 /** The server's measurements of heavy traffic, in the words that the diagram, the charts and the tables share. */
-import { capital } from "./phrases.js";
+import { capital, numberFormat } from "./phrases.js";
 
 export const KINDS = /** @type {const} */ (["write", "read"]);
 
@@ -37,8 +37,10 @@ export const reasonWords = ({ reason }) => REASONS[reason] ?? [capital(reason)];
 export const samplesOf = ({ traffic }) =>
   Object.values(traffic?.samples ?? {}).sort((a, b) => a.at_us - b.at_us);
 
+const [toUnits, toTenths] = [0, 1].map((digits) => numberFormat({ maximumFractionDigits: digits }));
+
 /** @param {number} rate */
-export const roundedRate = (rate) => rate.toLocaleString("en", { maximumFractionDigits: rate < 3 ? 1 : 0 });
+export const roundedRate = (rate) => (rate < 3 ? toTenths(rate) : toUnits(rate));
 
 /** @param {number} rate */
 export const perSecond = (rate) => `${roundedRate(rate)}/s`;

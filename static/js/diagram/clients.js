@@ -1,6 +1,6 @@
 // @ts-check
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
-import { spelled } from "../core/phrases.js";
+import { numberFormat, spelled } from "../core/phrases.js";
 import { awaited, isFlow, operationWords, seconds, worded } from "../core/store.js";
 import { isWalled, makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
@@ -213,6 +213,8 @@ function awaitedWords(state, operation) {
   return `${more < names.length ? `${more} of ` : ""}${names.join(", ")}`;
 }
 
+const toThreeDigits = numberFormat({ maximumSignificantDigits: 3 });
+
 /** Describe a client's traffic if it's too fast to name each request; otherwise, return null. @param {ClusterState} state @param {string} id @param {Operation | undefined} operation */
 function trafficWords(state, id, operation) {
   if (operation?.background === false) return null;
@@ -220,7 +222,7 @@ function trafficWords(state, id, operation) {
   if (kinds.length === 0) return null;
   const rates = kinds.map((kind) => {
     const rate = 1e6 / Number(state.clients[id].load[kind]);
-    return { kind, rate: rate.toLocaleString("en", { maximumSignificantDigits: 3 }) };
+    return { kind, rate: toThreeDigits(rate) };
   });
   // A client that waits for answers may not reach the rate it's set to.
   const limit = Number(state.settings.outstanding) > 0 ? "up to " : "";

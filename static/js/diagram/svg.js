@@ -70,6 +70,7 @@ export function show(element, isShown) {
 
 /** Measures text. Created on first use, so that modules can be tested without a page. @type {CanvasRenderingContext2D | null} */
 let pen = null;
+let penFont = "";
 /** @type {Map<string, number>} */
 const widths = new Map();
 
@@ -83,7 +84,8 @@ export function textWidth(text, font) {
   if (width === undefined) {
     if (widths.size > 4000) widths.clear();
     pen ??= document.createElement("canvas").getContext("2d");
-    if (pen) Object.assign(pen, { font, textRendering: "geometricPrecision" });
+    if (pen && font !== penFont) Object.assign(pen, { font, textRendering: "geometricPrecision" });
+    penFont = font;
     width = pen ? pen.measureText(text).width : text.length * 7;
     widths.set(key, width);
   }

@@ -31,7 +31,7 @@ const PAINTED = [
 const BANDS_MAX = 400;
 /** Number of colours that terms cycle through. */
 const TERM_COLOURS = 6;
-/** How often the picture of a live run is painted: it only creeps. */
+/** How often a live run is shown anew: it only creeps, and moving the slider costs a layout. */
 const LIVE_EVERY_MS = 200;
 
 export class Timeline {
@@ -44,7 +44,8 @@ export class Timeline {
   #drawn = "";
   /** @type {Record<string, string>} by theme and name */
   #colours = {};
-  #paintedAtMs = -Infinity;
+  /** The live run that was last shown, and when. @type {{ run: number, atMs: number } | null} */
+  #live = null;
   /** The size of the picture, remembered because asking for it costs a layout. */
   #size = { width: 0, height: 0 };
 
@@ -84,7 +85,7 @@ export class Timeline {
     new ResizeObserver(() => {
       const { clientWidth: width, clientHeight: height } = byId("scrub-picture");
       this.#size = { width, height };
-      this.#paintedAtMs = -Infinity;
+      this.#live = null;
       this.change();
     }).observe(byId("scrub-line"));
     this.change();
@@ -96,6 +97,9 @@ export class Timeline {
     const { viewUs, shownUs } = store;
     if (store.newest === null) return;
     void this.page.recall();
+    const [isLive, atMs] = [store.isPlaying && viewUs === null, performance.now()];
+    if (isLive && this.#live?.run === store.run && atMs - this.#live.atMs < LIVE_EVERY_MS) return;
+    this.#live = isLive ? { run: store.run, atMs } : null;
     const scrub = /** @type {HTMLInputElement} */ (byId("scrub"));
     scrub.min = String(Math.floor(store.earliestUs / 1000) * 1000);
     scrub.max = String(store.nowUs);
@@ -193,8 +197,6 @@ export class Timeline {
     const { store } = this.page;
     const canvas = /** @type {HTMLCanvasElement} */ (byId("scrub-picture"));
     const { width, height } = this.#size;
-    const isLive = store.isPlaying && store.viewUs === null;
-    if (isLive && performance.now() - this.#paintedAtMs < LIVE_EVERY_MS) return;
     const drawn = [
       width,
       height,
@@ -208,7 +210,6 @@ export class Timeline {
     ].join();
     if (drawn === this.#drawn || width === 0) return;
     this.#drawn = drawn;
-    this.#paintedAtMs = performance.now();
     this.#foldBands();
     const scale = devicePixelRatio;
     canvas.width = width * scale;
