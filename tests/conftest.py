@@ -11,7 +11,7 @@ import pytest
 from server.rooms.registry import Rooms
 from server.rooms.room import RoomLimits
 from server.web.store import Store
-from tests.support.rooms import FakeCatalogue, FakeClock, FakeTimer, House, MakeHouse
+from tests.support.rooms import FakeCatalogue, FakeClock, FakeTimer, Harness, MakeHarness
 
 # No deadline: a slow machine mustn't fail a property test. Failures print a blob to reproduce them.
 hypothesis.settings.register_profile("here", deadline=None, print_blob=True)
@@ -33,7 +33,7 @@ def pytest_collection_finish() -> None:
 
 
 @pytest.fixture
-def make_house() -> MakeHouse:
+def make_harness() -> MakeHarness:
     """Return a function that builds rooms over fake runs, with a new store unless one is given.
 
     Work takes no time in these rooms unless a timer is given."""
@@ -43,15 +43,15 @@ def make_house() -> MakeHouse:
         clock: FakeClock | None = None,
         timer: FakeTimer | None = None,
         **limits: Any,
-    ) -> House:
+    ) -> Harness:
         clock = clock or FakeClock()
         rooms = Rooms(FakeCatalogue(), store or Store(None), clock, RoomLimits(**limits), timer=timer)
-        return House(rooms, clock)
+        return Harness(rooms, clock)
 
     return make
 
 
 @pytest.fixture
-def house(make_house: MakeHouse) -> House:
+def harness(make_harness: MakeHarness) -> Harness:
     """Return rooms with the default limits."""
-    return make_house()
+    return make_harness()

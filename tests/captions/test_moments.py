@@ -10,7 +10,7 @@ from server.captions.cues import Cue, cue_at, pace, reading_ms
 from server.rooms.requests import PlaybackRequest
 from server.run.run import Run
 from server.run.scenario import read_scenario
-from tests.support.rooms import House, MakeHouse
+from tests.support.rooms import Harness, MakeHarness
 
 SECOND = 1_000_000
 
@@ -224,20 +224,20 @@ def test_slow_motion_is_slowed_no_further_than_reading_needs(
 
 
 @pytest.fixture
-def slow(make_house: MakeHouse) -> House:
+def slow(make_harness: MakeHarness) -> Harness:
     """Return a room whose first 0.3 s of virtual time pass at a tenth of the speed."""
-    house = make_house()
-    house.open()
-    house.rooms._rooms["key"].follows = True
-    house.run().moment = {"from_us": 0, "until_us": 300_000, "rate": 0.1, "then": None}
-    return house
+    harness = make_harness()
+    harness.open()
+    harness.rooms._rooms["key"].follows = True
+    harness.run().moment = {"from_us": 0, "until_us": 300_000, "rate": 0.1, "then": None}
+    return harness
 
 
-def say(house: House, action: str, speed: float | None = None) -> None:
-    house.take(house.rooms.playback("tab", PlaybackRequest(action=action, speed=speed)))  # type: ignore[arg-type]
+def say(harness: Harness, action: str, speed: float | None = None) -> None:
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action=action, speed=speed)))  # type: ignore[arg-type]
 
 
-def test_a_room_passes_a_hop_at_its_pace(slow: House) -> None:
+def test_a_room_passes_a_hop_at_its_pace(slow: Harness) -> None:
     """Time is slow until the hop ends, and normal from exactly then on."""
     slow.pass_time(1)
     assert slow.run().now_us == pytest.approx(100_000, abs=2)
@@ -247,7 +247,7 @@ def test_a_room_passes_a_hop_at_its_pace(slow: House) -> None:
     assert slow.last()["rate"] == 1
 
 
-def test_slowing_down_can_be_switched_off(slow: House) -> None:
+def test_slowing_down_can_be_switched_off(slow: Harness) -> None:
     """`steady` keeps the speed; `follow` slows down again."""
     say(slow, "steady")
     assert (slow.last()["follows"], slow.last()["rate"]) == (False, 1)
@@ -258,7 +258,7 @@ def test_slowing_down_can_be_switched_off(slow: House) -> None:
     assert slow.run().now_us == pytest.approx(200_000, abs=2)
 
 
-def test_nothing_slows_a_fast_run(slow: House) -> None:
+def test_nothing_slows_a_fast_run(slow: Harness) -> None:
     """A fast run passes its key moments at full speed."""
     say(slow, "speed", 2)
     slow.pass_time(0.1)

@@ -10,43 +10,43 @@ from server.rooms.requests import PlaybackRequest, RestartRequest
 from server.run.start import CALM, Start
 from server.web.store import Store
 from tests.support.calm_start import Settings
-from tests.support.rooms import FakeClock, House
+from tests.support.rooms import FakeClock, Harness
 
 TICK_SECONDS = 0.05
 
 
-def opened(first_start: Start | None = None) -> House:
+def opened(first_start: Start | None = None) -> Harness:
     clock = FakeClock()
-    house = House(Rooms(ours(), Store(None), clock), clock)
-    house.take(house.rooms.open("key", "tab", first_start))
-    return house
+    harness = Harness(Rooms(ours(), Store(None), clock), clock)
+    harness.take(harness.rooms.open("key", "tab", first_start))
+    return harness
 
 
-def begin(house: House, settings: Settings | None = None) -> None:
-    house.take(house.rooms.restart("tab", RestartRequest(scenario=CALM, settings=settings)))
+def begin(harness: Harness, settings: Settings | None = None) -> None:
+    harness.take(harness.rooms.restart("tab", RestartRequest(scenario=CALM, settings=settings)))
 
 
 @pytest.fixture
-def playground() -> House:
-    house = opened()
-    begin(house)
-    return house
+def playground() -> Harness:
+    harness = opened()
+    begin(harness)
+    return harness
 
 
-def seconds_to_answer(house: House, command: str | None = None) -> float:
+def seconds_to_answer(harness: Harness, command: str | None = None) -> float:
     """Return how long a person waits until the last operation has ended, and let its captions pass."""
     if command is not None:
-        house.command(command)
-    began = house.clock.now
-    while [*house.rooms.look("key").run.state["operations"].values()][-1]["outcome"] == "pending":
-        house.tick(TICK_SECONDS)
-    waited = house.clock.now - began
-    house.pass_time(5)
+        harness.command(command)
+    began = harness.clock.now
+    while [*harness.rooms.look("key").run.state["operations"].values()][-1]["outcome"] == "pending":
+        harness.tick(TICK_SECONDS)
+    waited = harness.clock.now - began
+    harness.pass_time(5)
     return waited
 
 
 @pytest.mark.parametrize("system", ["textbook", "postgresql", "kafka"])
-def test_the_second_write_is_much_faster_even_after_starting_over(playground: House, system: str) -> None:
+def test_the_second_write_is_much_faster_even_after_starting_over(playground: Harness, system: str) -> None:
     begin(playground, {"system": system})
     first = seconds_to_answer(playground, "write x 2")
     assert seconds_to_answer(playground, "write x 3") < first / 1.8
@@ -54,7 +54,7 @@ def test_the_second_write_is_much_faster_even_after_starting_over(playground: Ho
     assert seconds_to_answer(playground, "write x 2") < first / 1.8
 
 
-def test_the_first_write_of_each_replication_mode_is_slow(playground: House) -> None:
+def test_the_first_write_of_each_replication_mode_is_slow(playground: Harness) -> None:
     assert seconds_to_answer(playground, "write x 2") > 4
     assert seconds_to_answer(playground, "write x 3") < 1.2
     playground.command("set replication sync")
@@ -64,7 +64,7 @@ def test_the_first_write_of_each_replication_mode_is_slow(playground: House) -> 
     assert seconds_to_answer(playground, "write x 6") > 6
 
 
-def test_skipping_lasts_until_the_next_command(playground: House) -> None:
+def test_skipping_lasts_until_the_next_command(playground: Harness) -> None:
     playground.command("write x 2")
     playground.take(playground.rooms.playback("tab", PlaybackRequest("hurry")))
     assert playground.last()["rate"] == 1
@@ -75,7 +75,7 @@ def test_skipping_lasts_until_the_next_command(playground: House) -> None:
     assert "hurried_until_us" not in playground.last()
 
 
-def test_a_candidate_that_keeps_trying_isnt_slowed_again(playground: House) -> None:
+def test_a_candidate_that_keeps_trying_isnt_slowed_again(playground: Harness) -> None:
     playground.command("partition C")
     playground.command("kill A")
     playground.pass_time(20)
@@ -85,7 +85,7 @@ def test_a_candidate_that_keeps_trying_isnt_slowed_again(playground: House) -> N
 
 
 def test_a_page_with_a_story_of_its_own_stays_slow() -> None:
-    house = opened(Start(scenario="first-write"))
-    house.pass_time(1)
-    first = seconds_to_answer(house, "write x 2")
-    assert seconds_to_answer(house, "write x 3") == pytest.approx(first, abs=0.2)
+    harness = opened(Start(scenario="first-write"))
+    harness.pass_time(1)
+    first = seconds_to_answer(harness, "write x 2")
+    assert seconds_to_answer(harness, "write x 3") == pytest.approx(first, abs=0.2)

@@ -6,7 +6,7 @@ import pytest
 
 from server.cluster.network import Network
 from tests.support.mutations import mutation_test, returns
-from tests.support.real_rooms import real_house
+from tests.support.real_rooms import real_harness
 from tests.support.runs import told
 from tests.support.staged_cluster import Staged
 
@@ -62,18 +62,18 @@ def test_by_hand_only_delivered_messages_arrive() -> None:
 
 def test_by_hand_a_rooms_time_passes_only_while_nodes_work() -> None:
     """Nothing times out while a person thinks. A delivered write takes 50 ms to flush and 20 ms to apply."""
-    house = real_house()
-    house.open()
-    house.command("set delivery by-hand")
-    house.command("write x 1")
-    house.pass_time(10)
-    run = house.rooms._rooms["key"].run
+    harness = real_harness()
+    harness.open()
+    harness.command("set delivery by-hand")
+    harness.command("write x 1")
+    harness.pass_time(10)
+    run = harness.rooms._rooms["key"].run
     assert run.now_us == 0
-    house.command(f"deliver message {list(run.state['messages'])[-1]}")
-    house.pass_time(10)
+    harness.command(f"deliver message {list(run.state['messages'])[-1]}")
+    harness.pass_time(10)
     assert run.now_us == 70_000
-    house.command("set delivery automatic")
-    house.pass_time(1)
+    harness.command("set delivery automatic")
+    harness.pass_time(1)
     assert run.now_us == pytest.approx(1_070_000, abs=10)
 
 

@@ -30,8 +30,8 @@ from server.web import app as web
 from server.web.protocol import read_request
 from server.web.store import Store
 from tests.support.lesson_rooms import say, shown
-from tests.support.real_rooms import real_house
-from tests.support.rooms import FakeClock, House
+from tests.support.real_rooms import real_harness
+from tests.support.rooms import FakeClock, Harness
 from tests.support.small_lesson import SMALL, folder
 
 pytestmark = pytest.mark.slow
@@ -225,90 +225,90 @@ def served(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Library:
 
 
 @pytest.fixture
-def house(served: Library) -> House:
+def harness(served: Library) -> Harness:
     """Open the challenge in a new room."""
-    house = real_house(Store(None))
-    house.open()
-    say(house, "open", lesson="two-writes")
-    return house
+    harness = real_harness(Store(None))
+    harness.open()
+    say(harness, "open", lesson="two-writes")
+    return harness
 
 
-def counted(house: House) -> tuple[int, int | None]:
+def counted(harness: Harness) -> tuple[int, int | None]:
     """Return the command count and the score."""
-    state = shown(house)["challenge"]
+    state = shown(harness)["challenge"]
     return state["commands"], state["score"]
 
 
-def test_accepted_commands_count_and_waiting_is_free(house: House) -> None:
+def test_accepted_commands_count_and_waiting_is_free(harness: Harness) -> None:
     """Only accepted commands count, and only until the goal is reached."""
-    assert shown(house)["challenge"] == {"commands": 0, "score": None, "par": 2, "shown": False}
-    house.command("write x 1")
+    assert shown(harness)["challenge"] == {"commands": 0, "score": None, "par": 2, "shown": False}
+    harness.command("write x 1")
     for refused in ("kill A", "set replication sync", "restart A", "nonsense", "wait 1s"):
         with pytest.raises(CommandRefused):
-            house.command(refused)
-    house.pass_time(5)
-    assert counted(house) == (1, None)
-    house.command("pause B")
-    house.command("write y 1")
-    house.pass_time(5)
-    assert shown(house)["goal"]["reached"]
-    assert counted(house) == (3, 3)
-    house.command("write z 1")
-    house.pass_time(1)
-    assert counted(house) == (3, 3)
-    assert shown(house)["done"] == ["both"]
-    assert shown(house)["explains"] == [True]
+            harness.command(refused)
+    harness.pass_time(5)
+    assert counted(harness) == (1, None)
+    harness.command("pause B")
+    harness.command("write y 1")
+    harness.pass_time(5)
+    assert shown(harness)["goal"]["reached"]
+    assert counted(harness) == (3, 3)
+    harness.command("write z 1")
+    harness.pass_time(1)
+    assert counted(harness) == (3, 3)
+    assert shown(harness)["done"] == ["both"]
+    assert shown(harness)["explains"] == [True]
 
 
 def test_a_command_for_two_nodes_counts_as_two(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Naming several nodes in one line doesn't beat par. If the line is refused, nothing counts."""
     text = POSSIBLE.replace("forbid: [kill, set replication]", "forbid: [set replication]")
     monkeypatch.setattr(ours(), "library", library(tmp_path / "lessons", text))
-    house = real_house(Store(None))
-    house.open()
-    say(house, "open", lesson="two-writes")
-    house.command("kill A, B")
-    assert counted(house) == (2, None)
+    harness = real_harness(Store(None))
+    harness.open()
+    say(harness, "open", lesson="two-writes")
+    harness.command("kill A, B")
+    assert counted(harness) == (2, None)
     with pytest.raises(CommandRefused):
-        house.command("kill A, B")
-    assert counted(house) == (2, None)
+        harness.command("kill A, B")
+    assert counted(harness) == (2, None)
 
 
-def test_a_restored_scene_counts_from_zero(house: House) -> None:
+def test_a_restored_scene_counts_from_zero(harness: Harness) -> None:
     """Restoring the scene resets the command count but keeps the explanation unlocked."""
-    house.command("write x 1")
-    house.command("write y 1")
-    house.pass_time(5)
-    say(house, "restore")
-    assert counted(house) == (0, None)
-    assert not shown(house)["goal"]["reached"]
-    assert shown(house)["explains"] == [True]
-    house.command("write x 1")
-    assert counted(house) == (1, None)
+    harness.command("write x 1")
+    harness.command("write y 1")
+    harness.pass_time(5)
+    say(harness, "restore")
+    assert counted(harness) == (0, None)
+    assert not shown(harness)["goal"]["reached"]
+    assert shown(harness)["explains"] == [True]
+    harness.command("write x 1")
+    assert counted(harness) == (1, None)
 
 
-def test_who_is_shown_the_solution_has_no_score(house: House) -> None:
+def test_who_is_shown_the_solution_has_no_score(harness: Harness) -> None:
     """Watching the solution gives no score, but solving the challenge afterwards does."""
-    say(house, "show")
-    house.pass_time(5)
-    assert shown(house)["goal"]["reached"]
-    assert shown(house)["challenge"] == {"commands": 0, "score": None, "par": 2, "shown": True}
-    say(house, "restore")
-    house.command("write x 1")
-    house.command("write y 1")
-    house.pass_time(5)
-    assert counted(house) == (2, 2)
+    say(harness, "show")
+    harness.pass_time(5)
+    assert shown(harness)["goal"]["reached"]
+    assert shown(harness)["challenge"] == {"commands": 0, "score": None, "par": 2, "shown": True}
+    say(harness, "restore")
+    harness.command("write x 1")
+    harness.command("write y 1")
+    harness.pass_time(5)
+    assert counted(harness) == (2, 2)
 
 
-def test_exploring_is_not_counted(house: House) -> None:
+def test_exploring_is_not_counted(harness: Harness) -> None:
     """Commands don't count while the learner explores freely."""
-    say(house, "explore")
-    house.command("set replication quorum")
-    house.command("write x 1")
-    house.command("write y 1")
-    house.pass_time(5)
-    assert counted(house) == (0, None)
-    assert shown(house)["done"] == []
+    say(harness, "explore")
+    harness.command("set replication quorum")
+    harness.command("write x 1")
+    harness.command("write y 1")
+    harness.pass_time(5)
+    assert counted(harness) == (0, None)
+    assert shown(harness)["done"] == []
 
 
 @pytest.mark.usefixtures("served")
@@ -336,7 +336,7 @@ def test_a_command_that_comes_when_the_goal_is_reached_is_free() -> None:
 def test_a_room_that_is_brought_back_has_counted_the_same(served: Library, tmp_path: Path) -> None:
     """A room keeps its command count after a server restart."""
     store = Store(tmp_path / "data")
-    before = real_house(store)
+    before = real_harness(store)
     before.open()
     say(before, "open", lesson="two-writes")
     before.command("write x 1")
@@ -344,7 +344,7 @@ def test_a_room_that_is_brought_back_has_counted_the_same(served: Library, tmp_p
     before.pass_time(1)
     before.rooms.save()
     store.close()
-    after = real_house(Store(tmp_path / "data"))
+    after = real_harness(Store(tmp_path / "data"))
     after.open()
     after.pass_time(1)
     assert counted(after) == (2, None)
@@ -359,29 +359,29 @@ def test_a_goal_out_of_reach_is_finished_by_its_reason(
     """An impossible challenge is done once the learner picks the right reason; it has no solution to show."""
     found = library(tmp_path / "lessons", IMPOSSIBLE)
     monkeypatch.setattr(ours(), "library", found)
-    house = real_house(Store(None))
-    house.open()
-    say(house, "open", lesson="two-writes")
+    harness = real_harness(Store(None))
+    harness.open()
+    say(harness, "open", lesson="two-writes")
     with pytest.raises(CommandRefused, match="has no solution to show"):
-        say(house, "show")
-    house.command("kill A")
-    say(house, "answer", question="why", answer="luck")
-    assert shown(house)["done"] == []
-    assert shown(house)["explains"] == [False]
-    say(house, "answer", question="why", answer="manual")
-    assert shown(house)["done"] == ["both"]
-    assert shown(house)["explains"] == [True]
-    assert shown(house)["challenge"] == {"commands": 1, "score": None, "par": None, "shown": False}
-    say(house, "run", run="variant")
-    house.pass_time(5)
-    assert shown(house)["runs"]["variant"] == "done"
+        say(harness, "show")
+    harness.command("kill A")
+    say(harness, "answer", question="why", answer="luck")
+    assert shown(harness)["done"] == []
+    assert shown(harness)["explains"] == [False]
+    say(harness, "answer", question="why", answer="manual")
+    assert shown(harness)["done"] == ["both"]
+    assert shown(harness)["explains"] == [True]
+    assert shown(harness)["challenge"] == {"commands": 1, "score": None, "par": None, "shown": False}
+    say(harness, "run", run="variant")
+    harness.pass_time(5)
+    assert shown(harness)["runs"]["variant"] == "done"
 
 
-def test_lessons_are_not_counted(house: House) -> None:
+def test_lessons_are_not_counted(harness: Harness) -> None:
     """A regular lesson has no command count."""
-    say(house, "open", lesson="small")
-    house.command("write x 1")
-    assert shown(house)["challenge"] is None
+    say(harness, "open", lesson="small")
+    harness.command("write x 1")
+    assert shown(harness)["challenge"] is None
 
 
 # --- pages ---------------------------------------------------------------------------------------

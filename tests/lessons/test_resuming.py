@@ -19,37 +19,37 @@ from server.rooms.requests import PlaybackRequest
 from server.rooms.resuming import BEGUN_AGAIN, MOVED, UPDATED
 from server.web.store import Store
 from tests.support.lesson_rooms import say, shown
-from tests.support.rooms import FakeClock, House
+from tests.support.rooms import FakeClock, Harness
 from tests.support.serving import ROOT
 from tests.support.small_lesson import PREDICT, QUIZ, SMALL, library
 from tests.support.tiers import cases
 
 
-def house_on(catalogue: Catalogue, store: Store, key: str = "key") -> House:
+def harness_on(catalogue: Catalogue, store: Store, key: str = "key") -> Harness:
     """Open a room and wait until it's shown."""
     clock = FakeClock()
-    house = House(Rooms(catalogue, store, clock), clock)
-    house.open(key)
-    while "tab" not in house.sent:
-        house.tick()
-    return house
+    harness = Harness(Rooms(catalogue, store, clock), clock)
+    harness.open(key)
+    while "tab" not in harness.sent:
+        harness.tick()
+    return harness
 
 
-def killed(house: House) -> House:
+def killed(harness: Harness) -> Harness:
     """Return a second server that finds the store as it is now. The first one isn't disturbed."""
-    store, copy = house.rooms.store, Store(None)
+    store, copy = harness.rooms.store, Store(None)
     assert isinstance(store, Store)
     store._database.backup(copy._database)
-    house.rooms.catalogue.library.refresh()
-    return house_on(house.rooms.catalogue, copy)
+    harness.rooms.catalogue.library.refresh()
+    return harness_on(harness.rooms.catalogue, copy)
 
 
-def watch(house: House) -> None:
+def watch(harness: Harness) -> None:
     """Let whatever is playing finish."""
-    house.take(house.rooms.playback("tab", PlaybackRequest("speed", 20)))
-    while shown(house)["playing"] is not None:
-        assert house.last()["playing"]
-        house.tick(0.37)
+    harness.take(harness.rooms.playback("tab", PlaybackRequest("speed", 20)))
+    while shown(harness)["playing"] is not None:
+        assert harness.last()["playing"]
+        harness.tick(0.37)
 
 
 def guess(question: Question) -> Any:
@@ -57,25 +57,25 @@ def guess(question: Question) -> Any:
     return question.answer or (1 if not options else options[0] if question.choice == "one" else options)
 
 
-def work_through(house: House, lesson: Lesson) -> Iterator[str]:
+def work_through(harness: Harness, lesson: Lesson) -> Iterator[str]:
     """Do everything in a lesson, yielding each time the page shows something new as done."""
 
     def answer(questions: list[Question]) -> Iterator[str]:
         for question in questions:
-            if shown(house)["questions"][question.id]["open"]:
-                say(house, "answer", question=question.id, answer=guess(question))
+            if shown(harness)["questions"][question.id]["open"]:
+                say(harness, "answer", question=question.id, answer=guess(question))
                 yield f"answer {question.id}"
 
     def play(action: str, **fields: str) -> str:
-        say(house, action, **fields)
-        watch(house)
+        say(harness, action, **fields)
+        watch(harness)
         return f"{action} {fields}"
 
     for step in lesson.steps:
-        say(house, "open", lesson=lesson.id, step=step.id, still=True)
+        say(harness, "open", lesson=lesson.id, step=step.id, still=True)
         yield from answer(step.questions)
         if step.task is not None and step.task.hints:
-            say(house, "hint")
+            say(harness, "hint")
             yield "hint"
         if step.task is not None and step.task.solution:
             yield play("show")
@@ -99,12 +99,12 @@ def work_through(house: House, lesson: Lesson) -> Iterator[str]:
 )
 def test_a_page_shows_the_same_after_a_crash_or_a_stop(name: str) -> None:
     """Every answer, hint, result and finished step is there again, without pressing Play."""
-    house = house_on(ours(), Store(None))
-    for done in work_through(house, ours().library.find(name)):
-        after_crash = killed(house)
-        house.rooms.save()
-        for second in (after_crash, killed(house)):
-            assert shown(second) == shown(house), done
+    harness = harness_on(ours(), Store(None))
+    for done in work_through(harness, ours().library.find(name)):
+        after_crash = killed(harness)
+        harness.rooms.save()
+        for second in (after_crash, killed(harness)):
+            assert shown(second) == shown(harness), done
             assert "notice" not in second.last(), done
 
 
@@ -114,35 +114,35 @@ def small(tmp_path: Path) -> Library:
 
 
 @pytest.fixture
-def house(small: Library) -> House:
+def harness(small: Library) -> Harness:
     """Return a learner who has done the first two steps of the small lesson, in one run."""
-    house = house_on(Catalogue(small), Store(None))
-    say(house, "open", lesson="small")
-    say(house, "hint")
-    say(house, "hint")
-    house.command("write x 1")
-    house.pass_time(3)
-    say(house, "next")
-    say(house, "answer", question="bet", answer="both")
-    say(house, "run", run="bet")
-    watch(house)
-    say(house, "answer", question="later", answer="after")
-    assert shown(house)["done"] == ["look", "bet"]
-    return house
+    harness = harness_on(Catalogue(small), Store(None))
+    say(harness, "open", lesson="small")
+    say(harness, "hint")
+    say(harness, "hint")
+    harness.command("write x 1")
+    harness.pass_time(3)
+    say(harness, "next")
+    say(harness, "answer", question="bet", answer="both")
+    say(harness, "run", run="bet")
+    watch(harness)
+    say(harness, "answer", question="later", answer="after")
+    assert shown(harness)["done"] == ["look", "bet"]
+    return harness
 
 
 def test_a_goal_that_was_just_reached_survives_a_crash(small: Library) -> None:
     """The learner's own solution is stored as soon as the page shows it, although time goes on."""
-    house = house_on(Catalogue(small), Store(None))
-    say(house, "open", lesson="small")
-    house.command("write x 1")
-    while not shown(house)["goal"]["reached"]:
-        house.tick()
-    assert shown(killed(house)) == shown(house)
+    harness = harness_on(Catalogue(small), Store(None))
+    say(harness, "open", lesson="small")
+    harness.command("write x 1")
+    while not shown(harness)["goal"]["reached"]:
+        harness.tick()
+    assert shown(killed(harness)) == shown(harness)
 
 
-def test_a_run_that_stopped_at_a_result_goes_on_with_the_next_command(house: House) -> None:
-    second = killed(house)
+def test_a_run_that_stopped_at_a_result_goes_on_with_the_next_command(harness: Harness) -> None:
+    second = killed(harness)
     assert not second.last()["playing"]
     second.command("write w 1")
     assert second.last()["playing"]
@@ -151,28 +151,28 @@ def test_a_run_that_stopped_at_a_result_goes_on_with_the_next_command(house: Hou
 # --- an edited lesson ----------------------------------------------------------------------------
 
 
-def edited(house: House, *changes: tuple[str, str], moved: str = "") -> House:
+def edited(harness: Harness, *changes: tuple[str, str], moved: str = "") -> Harness:
     """Return the room after a restart, before which its author replaced some texts in the lesson."""
     text = SMALL
     for old, new in changes:
         assert old in text
         text = text.replace(old, new)
-    folder = house.rooms.catalogue.library.folders[0]
+    folder = harness.rooms.catalogue.library.folders[0]
     (folder / "01-small.md").write_text(text, encoding="utf-8")
     if moved:
         (folder / "moved.yaml").write_text(moved, encoding="utf-8")
-    return killed(house)
+    return killed(harness)
 
 
-def answers(house: House) -> dict[str, Any]:
-    return {name: each["answer"] for name, each in shown(house)["questions"].items() if each["answer"]}
+def answers(harness: Harness) -> dict[str, Any]:
+    return {name: each["answer"] for name, each in shown(harness)["questions"].items() if each["answer"]}
 
 
-def test_a_rewording_keeps_the_whole_run(house: House) -> None:
+def test_a_rewording_keeps_the_whole_run(harness: Harness) -> None:
     """The learner is told once, and sees the same result in the new words."""
-    second = edited(house, ("It must travel.", "It takes time."), ("rev: 1", "rev: 2"))
+    second = edited(harness, ("It must travel.", "It takes time."), ("rev: 1", "rev: 2"))
     assert second.last()["notice"] == UPDATED.format("lesson")
-    assert second.last()["now_us"] == house.last()["now_us"]
+    assert second.last()["now_us"] == harness.last()["now_us"]
     assert shown(second)["done"] == ["look", "bet"]
     assert shown(second)["questions"]["bet"]["result"]["says"] == "It takes time."
     assert "notice" not in killed(second).last()
@@ -214,10 +214,15 @@ EDITS = {
 
 @pytest.mark.parametrize(("changes", "step", "kept", "done", "run"), EDITS.values(), ids=EDITS)
 def test_an_edit_keeps_the_step_and_what_still_applies(
-    house: House, changes: list[tuple[str, str]], step: str, kept: dict[str, str], done: list[str], run: str
+    harness: Harness,
+    changes: list[tuple[str, str]],
+    step: str,
+    kept: dict[str, str],
+    done: list[str],
+    run: str,
 ) -> None:
     """The step starts again with one sentence, the lesson goes on, and the next restart changes nothing."""
-    second = edited(house, *changes)
+    second = edited(harness, *changes)
     assert second.last()["notice"] == BEGUN_AGAIN.format("lesson")
     page = shown(second)
     assert (page["step"], answers(second), page["done"], page["runs"]["bet"]) == (step, kept, done, run)
@@ -228,50 +233,52 @@ def test_an_edit_keeps_the_step_and_what_still_applies(
     assert answers(third) == kept
 
 
-def test_a_run_that_plays_differently_is_kept_if_it_still_works(house: House) -> None:
+def test_a_run_that_plays_differently_is_kept_if_it_still_works(harness: Harness) -> None:
     """Its result is measured again, so the words agree with the diagram."""
-    second = edited(house, ("scene: plain", "scene: plain\nsettings: { nodes: 5 }"), ("2 - lag", "9 - lag"))
+    second = edited(harness, ("scene: plain", "scene: plain\nsettings: { nodes: 5 }"), ("2 - lag", "9 - lag"))
     assert second.last()["notice"] == UPDATED.format("lesson")
     assert len(second.last()["state"]["nodes"]) == 5
     assert shown(second)["done"] == ["look", "bet"]
     assert shown(second)["questions"]["bet"]["result"]["happened"] == "Both of them"
 
 
-def test_a_scene_that_now_begins_after_the_learners_commands(house: House) -> None:
-    second = edited(house, ("Write something.\n", "Write something.\n\n```scene\nuse: plain\nat: 30s\n```\n"))
+def test_a_scene_that_now_begins_after_the_learners_commands(harness: Harness) -> None:
+    second = edited(
+        harness, ("Write something.\n", "Write something.\n\n```scene\nuse: plain\nat: 30s\n```\n")
+    )
     assert (shown(second)["step"], answers(second)) == ("bet", BOTH)
     assert second.last()["notice"] == BEGUN_AGAIN.format("lesson")
 
 
-def test_a_value_that_is_measured_differently_is_not_shown(house: House) -> None:
+def test_a_value_that_is_measured_differently_is_not_shown(harness: Harness) -> None:
     """This holds for a result from an earlier run too, which no replay measures again."""
-    say(house, "next")
-    second = edited(house, ("2 - lag(B) - lag(C)", "lag(B) + lag(C)"))
+    say(harness, "next")
+    second = edited(harness, ("2 - lag(B) - lag(C)", "lag(B) + lag(C)"))
     assert answers(second) == BOTH
     assert (shown(second)["questions"]["bet"]["result"], shown(second)["runs"]["bet"]) == (None, "ready")
 
 
-def test_a_goal_counts_for_the_successor_of_its_step(house: House) -> None:
-    second = edited(house, ("## look:", "## see:"), moved="small/look: small/see")
+def test_a_goal_counts_for_the_successor_of_its_step(harness: Harness) -> None:
+    second = edited(harness, ("## look:", "## see:"), moved="small/look: small/see")
     assert shown(second)["done"] == ["see", "bet"]
     say(second, "open", lesson="small", step="look")
     assert shown(second)["step"] == "see"
 
 
-def test_a_step_that_moved_to_another_lesson_is_followed(house: House, small: Library) -> None:
+def test_a_step_that_moved_to_another_lesson_is_followed(harness: Harness, small: Library) -> None:
     """The answers in the first lesson are there when the learner returns to it."""
     (small.folders[0] / "02-other.md").write_text(SMALL.replace("id: small", "id: other"), encoding="utf-8")
     changes = [("## bet:", "## quiz:"), (PREDICT, "")]
-    second = edited(house, *changes, moved="small/bet: other/bet")
+    second = edited(harness, *changes, moved="small/bet: other/bet")
     assert (shown(second)["id"], shown(second)["step"]) == ("other", "bet")
     assert second.last()["notice"] == MOVED.format("lesson")
     say(second, "open", lesson="small")
     assert answers(second) == {"later": "after"}
 
 
-def test_a_lesson_that_is_broken_for_a_while_loses_nothing(house: House, small: Library) -> None:
+def test_a_lesson_that_is_broken_for_a_while_loses_nothing(harness: Harness, small: Library) -> None:
     """That's true even if the learner uses the playground in the meantime."""
-    second = edited(house, ("id: small", "id: [small"))
+    second = edited(harness, ("id: small", "id: [small"))
     assert shown(second) is None
     second.command("write x 1")
     third = edited(second)
@@ -306,10 +313,12 @@ def test_the_rooms_of_the_first_release_come_back(tmp_path: Path) -> None:
     """Each has one sentence. A finished experiment stays finished only if today's lesson measured it."""
     store = Store(shutil.copytree(ROOT / "tests/released/c73e251/data", tmp_path / "data"))
     rows = store._database.execute("SELECT key, start FROM room").fetchall()
-    houses = [house_on(ours(), store, key) for key, start in rows if json.loads(start)["lesson"]]
-    pages = {shown(house)["id"]: shown(house) for house in houses}
-    assert {shown(house)["id"]: (shown(house)["step"], answers(house)) for house in houses} == UPGRADED
-    assert all("since you were here" in house.last()["notice"] for house in houses)
+    harnesses = [harness_on(ours(), store, key) for key, start in rows if json.loads(start)["lesson"]]
+    pages = {shown(harness)["id"]: shown(harness) for harness in harnesses}
+    assert {
+        shown(harness)["id"]: (shown(harness)["step"], answers(harness)) for harness in harnesses
+    } == UPGRADED
+    assert all("since you were here" in harness.last()["notice"] for harness in harnesses)
     assert (pages["sync-or-async"]["done"], pages["exactly-one"]["done"]) == (["say", "bet"], ["one"])
     assert pages["my-own-write"]["questions"]["back"]["result"] is None
     store.close()

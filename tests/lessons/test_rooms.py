@@ -23,17 +23,17 @@ from server.web import app as web
 from server.web.protocol import read_request
 from server.web.store import Store
 from tests.support.lesson_rooms import say, shown
-from tests.support.real_rooms import real_house
-from tests.support.rooms import House
+from tests.support.real_rooms import real_harness
+from tests.support.rooms import Harness
 from tests.support.small_lesson import SMALL, library
 
 
 @pytest.fixture
-def house(small: Library) -> House:
-    """Return a house with one tab in its own room."""
-    house = real_house(Store(None))
-    house.open()
-    return house
+def harness(small: Library) -> Harness:
+    """Return a harness with one tab in its own room."""
+    harness = real_harness(Store(None))
+    harness.open()
+    return harness
 
 
 @pytest.fixture
@@ -53,175 +53,175 @@ def exhausted(work: Generator[None, None, int]) -> int:
             return int(end.value)
 
 
-def test_a_room_in_no_lesson_says_so(house: House) -> None:
+def test_a_room_in_no_lesson_says_so(harness: Harness) -> None:
     """Lesson requests are refused with a reason if no lesson is open or the lesson doesn't exist."""
-    assert shown(house) is None
+    assert shown(harness) is None
     with pytest.raises(CommandRefused, match="No lesson is open"):
-        say(house, "next")
+        say(harness, "next")
     with pytest.raises(CommandRefused, match="There's no lesson called gone"):
-        say(house, "open", lesson="gone")
+        say(harness, "open", lesson="gone")
     with pytest.raises(CommandRefused, match="has no step gone"):
-        say(house, "open", lesson="small", step="gone")
+        say(harness, "open", lesson="small", step="gone")
     with pytest.raises(CommandRefused, match="needs the field lesson"):
-        say(house, "open")
+        say(harness, "open")
 
 
-def test_a_whole_lesson(house: House) -> None:
+def test_a_whole_lesson(harness: Harness) -> None:
     """A learner can work through a lesson from its first step to its last."""
-    say(house, "open", lesson="small")
-    assert shown(house)["step"] == "look"
-    house.command("write x 1")
-    house.pass_time(3)
-    assert shown(house)["goal"]["reached"]
-    say(house, "next")
-    say(house, "answer", question="bet", answer="both")
-    say(house, "run", run="bet")
-    house.pass_time(3)
-    assert shown(house)["questions"]["bet"]["result"]["right"] is False
-    say(house, "refute", question="bet", option="both")
-    assert shown(house)["playing"]["kind"] == "refute"
-    house.pass_time(3)
-    say(house, "answer", question="later", answer="after")
-    say(house, "next")
-    assert house.last()["speed"] == 0.5
-    say(house, "run", run="apart")
-    house.pass_time(10)
-    say(house, "answer", question="seen", answer=1)
-    assert shown(house)["done"] == ["look", "bet", "again"]
+    say(harness, "open", lesson="small")
+    assert shown(harness)["step"] == "look"
+    harness.command("write x 1")
+    harness.pass_time(3)
+    assert shown(harness)["goal"]["reached"]
+    say(harness, "next")
+    say(harness, "answer", question="bet", answer="both")
+    say(harness, "run", run="bet")
+    harness.pass_time(3)
+    assert shown(harness)["questions"]["bet"]["result"]["right"] is False
+    say(harness, "refute", question="bet", option="both")
+    assert shown(harness)["playing"]["kind"] == "refute"
+    harness.pass_time(3)
+    say(harness, "answer", question="later", answer="after")
+    say(harness, "next")
+    assert harness.last()["speed"] == 0.5
+    say(harness, "run", run="apart")
+    harness.pass_time(10)
+    say(harness, "answer", question="seen", answer=1)
+    assert shown(harness)["done"] == ["look", "bet", "again"]
     with pytest.raises(CommandRefused, match="last step"):
-        say(house, "next")
-    say(house, "leave")
-    assert shown(house) is None
+        say(harness, "next")
+    say(harness, "leave")
+    assert shown(harness) is None
 
 
-def test_frames_tell_progress_only_when_it_changed(house: House) -> None:
+def test_frames_tell_progress_only_when_it_changed(harness: Harness) -> None:
     """Frames leave out the learner's progress when it hasn't changed."""
-    say(house, "open", lesson="small")
-    house.pass_time(1)
-    before = len(house.sent["tab"])
-    house.pass_time(2)
-    assert not [each for each in house.sent["tab"][before:] if "lesson" in each.payload]
+    say(harness, "open", lesson="small")
+    harness.pass_time(1)
+    before = len(harness.sent["tab"])
+    harness.pass_time(2)
+    assert not [each for each in harness.sent["tab"][before:] if "lesson" in each.payload]
 
 
-def test_opening_where_one_is_restarts_nothing(house: House) -> None:
+def test_opening_where_one_is_restarts_nothing(harness: Harness) -> None:
     """Reopening the current step, as a page reload does, keeps its run; another step starts a new one."""
-    say(house, "open", lesson="small")
-    house.command("write x 1")
-    house.pass_time(1)
-    now_us = house.last()["now_us"]
-    say(house, "open", lesson="small")
-    say(house, "open", lesson="small", step="look")
-    assert house.last()["now_us"] >= now_us
-    say(house, "open", lesson="small", step="again")
-    assert house.last()["now_us"] < now_us
+    say(harness, "open", lesson="small")
+    harness.command("write x 1")
+    harness.pass_time(1)
+    now_us = harness.last()["now_us"]
+    say(harness, "open", lesson="small")
+    say(harness, "open", lesson="small", step="look")
+    assert harness.last()["now_us"] >= now_us
+    say(harness, "open", lesson="small", step="again")
+    assert harness.last()["now_us"] < now_us
 
 
-def test_a_scene_waits_while_a_hall_talks(house: House) -> None:
+def test_a_scene_waits_while_a_hall_talks(harness: Harness) -> None:
     """A step opened or restored with `still` stays paused at its starting time, even after 20 minutes."""
     for action, place in (("open", {"step": "bet"}), ("open", {}), ("restore", {})):
-        say(house, action, lesson="small", still=True, **place)
-        began_us = house.last()["now_us"]
-        house.pass_time(1_200, tick_seconds=10)
-        assert (house.last()["now_us"], house.last()["playing"]) == (began_us, False)
+        say(harness, action, lesson="small", still=True, **place)
+        began_us = harness.last()["now_us"]
+        harness.pass_time(1_200, tick_seconds=10)
+        assert (harness.last()["now_us"], harness.last()["playing"]) == (began_us, False)
 
 
-def test_time_stops_at_a_result_until_the_learner_acts(house: House) -> None:
+def test_time_stops_at_a_result_until_the_learner_acts(harness: Harness) -> None:
     """The run stops at the event that ends an experiment, however far a tick goes, and a command resumes
     it."""
-    say(house, "open", lesson="small", step="bet")
-    say(house, "answer", question="bet", answer="none")
-    house.rooms.playback("tab", PlaybackRequest("speed", 20))
-    say(house, "run", run="bet")
-    assert house.last()["playing"]
-    house.pass_time(5, tick_seconds=0.5)
-    assert shown(house)["runs"]["bet"] == "done"
-    ended_us = house.last()["now_us"]
-    assert not house.last()["playing"]
+    say(harness, "open", lesson="small", step="bet")
+    say(harness, "answer", question="bet", answer="none")
+    harness.rooms.playback("tab", PlaybackRequest("speed", 20))
+    say(harness, "run", run="bet")
+    assert harness.last()["playing"]
+    harness.pass_time(5, tick_seconds=0.5)
+    assert shown(harness)["runs"]["bet"] == "done"
+    ended_us = harness.last()["now_us"]
+    assert not harness.last()["playing"]
     assert ended_us < 5_000_000
-    house.command("write y 1")
-    house.pass_time(1)
-    assert house.last()["playing"]
-    assert house.last()["now_us"] > ended_us
+    harness.command("write y 1")
+    harness.pass_time(1)
+    assert harness.last()["playing"]
+    assert harness.last()["now_us"] > ended_us
 
 
-def test_the_newest_request_wins_even_if_an_older_one_takes_longer(house: House) -> None:
+def test_the_newest_request_wins_even_if_an_older_one_takes_longer(harness: Harness) -> None:
     """A page that's already left can't replace the run of the page that came after it."""
-    rooms = house.rooms
+    rooms = harness.rooms
     older = LessonRequest("open", "small", "bet")
     newer = LessonRequest("open", "small", "again")
     asked = [exhausted(rooms.prepare("tab", request)) for request in (older, newer)]
-    house.take(rooms.lesson("tab", newer, asked[1]))
+    harness.take(rooms.lesson("tab", newer, asked[1]))
     with pytest.raises(CommandRefused, match="Another run has started"):
         rooms.lesson("tab", older, asked[0])
-    assert shown(house)["step"] == "again"
-    house.take(rooms.lesson("tab", newer, asked[0]))  # It's there already.
-    house.take(rooms.lesson("tab", older, exhausted(rooms.prepare("tab", older))))
-    assert shown(house)["step"] == "bet"
+    assert shown(harness)["step"] == "again"
+    harness.take(rooms.lesson("tab", newer, asked[0]))  # It's there already.
+    harness.take(rooms.lesson("tab", older, exhausted(rooms.prepare("tab", older))))
+    assert shown(harness)["step"] == "bet"
 
 
-def test_time_goes_on_until_the_goal_is_reached(house: House) -> None:
+def test_time_goes_on_until_the_goal_is_reached(harness: Harness) -> None:
     """It stops once a solution that was shown has worked. A visitor's own pause doesn't end with a
     command."""
-    say(house, "open", lesson="small")
-    house.command("write y 1")
-    house.pass_time(3)
-    assert shown(house)["goal"]["reached"]
-    assert house.last()["playing"]
-    say(house, "show")
-    house.pass_time(1)
-    assert house.last()["playing"]
-    house.pass_time(10)
-    assert shown(house)["goal"]["reached"]
-    assert not house.last()["playing"]
-    house.command("write y 1")
-    assert house.last()["playing"]
-    house.rooms.playback("tab", PlaybackRequest("pause"))
-    house.command("write y 1")
-    assert not house.last()["playing"]
-    say(house, "show")
-    assert house.last()["playing"]
+    say(harness, "open", lesson="small")
+    harness.command("write y 1")
+    harness.pass_time(3)
+    assert shown(harness)["goal"]["reached"]
+    assert harness.last()["playing"]
+    say(harness, "show")
+    harness.pass_time(1)
+    assert harness.last()["playing"]
+    harness.pass_time(10)
+    assert shown(harness)["goal"]["reached"]
+    assert not harness.last()["playing"]
+    harness.command("write y 1")
+    assert harness.last()["playing"]
+    harness.rooms.playback("tab", PlaybackRequest("pause"))
+    harness.command("write y 1")
+    assert not harness.last()["playing"]
+    say(harness, "show")
+    assert harness.last()["playing"]
 
 
-def test_a_lesson_outlives_a_run_that_wore_out(house: House, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_lesson_outlives_a_run_that_wore_out(harness: Harness, monkeypatch: pytest.MonkeyPatch) -> None:
     """A learner can still answer and run the experiment after the step's run hit the time limit."""
     monkeypatch.setattr(room, "RUN_LIMITS", replace(LIMITS, time_us_max=60_000_000))
-    say(house, "open", lesson="small", step="bet")
-    house.pass_time(600, tick_seconds=0.5)
-    assert "reached the limit" in house.last()["notice"]
-    say(house, "answer", question="bet", answer="none")
-    say(house, "run", run="bet")
-    house.pass_time(3)
-    assert shown(house)["questions"]["bet"]["result"]["right"] is True
+    say(harness, "open", lesson="small", step="bet")
+    harness.pass_time(600, tick_seconds=0.5)
+    assert "reached the limit" in harness.last()["notice"]
+    say(harness, "answer", question="bet", answer="none")
+    say(harness, "run", run="bet")
+    harness.pass_time(3)
+    assert shown(harness)["questions"]["bet"]["result"]["right"] is True
 
 
 def test_a_lesson_comes_back_however_long_its_run_is(small: Library, tmp_path: Path) -> None:
     """After a server restart, a very long run is back where it was, with the learner's
     answers."""
-    house = real_house(Store(tmp_path / "rooms"))
-    house.rooms.limits = replace(house.rooms.limits, replayed_events_max=400)
-    house.open()
-    say(house, "open", lesson="small", step="bet")
-    say(house, "answer", question="bet", answer="none")
-    house.pass_time(120)
-    house.rooms.save()
-    house.rooms.store.close()
-    second = real_house(Store(tmp_path / "rooms"))
+    harness = real_harness(Store(tmp_path / "rooms"))
+    harness.rooms.limits = replace(harness.rooms.limits, replayed_events_max=400)
+    harness.open()
+    say(harness, "open", lesson="small", step="bet")
+    say(harness, "answer", question="bet", answer="none")
+    harness.pass_time(120)
+    harness.rooms.save()
+    harness.rooms.store.close()
+    second = real_harness(Store(tmp_path / "rooms"))
     second.rooms.limits = replace(second.rooms.limits, replayed_events_max=400)
     second.open()
-    assert second.last()["now_us"] == house.last()["now_us"]
+    assert second.last()["now_us"] == harness.last()["now_us"]
     assert shown(second)["step"] == "bet"
     assert shown(second)["questions"]["bet"]["answer"] == "none"
 
 
-def test_a_restored_scene_forgets_no_answer(house: House) -> None:
+def test_a_restored_scene_forgets_no_answer(harness: Harness) -> None:
     """Restoring a step keeps the learner's answers and measured results."""
-    say(house, "open", lesson="small", step="bet")
-    say(house, "answer", question="bet", answer="none")
-    say(house, "run", run="bet")
-    house.pass_time(3)
-    say(house, "restore")
-    assert shown(house)["questions"]["bet"]["result"]["right"] is True
-    assert shown(house)["step"] == "bet"
+    say(harness, "open", lesson="small", step="bet")
+    say(harness, "answer", question="bet", answer="none")
+    say(harness, "run", run="bet")
+    harness.pass_time(3)
+    say(harness, "restore")
+    assert shown(harness)["questions"]["bet"]["result"]["right"] is True
+    assert shown(harness)["step"] == "bet"
 
 
 @pytest.fixture
@@ -233,51 +233,51 @@ def two(small: Library, tmp_path: Path) -> Path:
     return tmp_path / "lessons" / "01-small.md"
 
 
-def test_a_lesson_that_was_left_is_come_back_to(house: House, two: Path) -> None:
+def test_a_lesson_that_was_left_is_come_back_to(harness: Harness, two: Path) -> None:
     """A learner who returns from another lesson or the playground finds their answers again."""
-    bet(house)
-    say(house, "open", lesson="other")
-    assert shown(house)["questions"]["bet"]["answer"] is None
-    say(house, "open", lesson="small")
-    assert shown(house)["questions"]["bet"]["answer"] == "both"
-    say(house, "leave")
-    say(house, "open", lesson="small", step="bet")
-    assert shown(house)["questions"]["bet"]["result"]["right"] is False
+    bet(harness)
+    say(harness, "open", lesson="other")
+    assert shown(harness)["questions"]["bet"]["answer"] is None
+    say(harness, "open", lesson="small")
+    assert shown(harness)["questions"]["bet"]["answer"] == "both"
+    say(harness, "leave")
+    say(harness, "open", lesson="small", step="bet")
+    assert shown(harness)["questions"]["bet"]["result"]["right"] is False
 
 
 def test_a_lesson_that_was_left_outlives_the_server(small: Library, two: Path) -> None:
     """Answers in a lesson that the learner has left survive a server restart."""
     store = Store(None)
-    first = real_house(store)
+    first = real_harness(store)
     first.open()
     bet(first)
     say(first, "open", lesson="other")
-    second = real_house(store)
+    second = real_harness(store)
     second.open()
     second.pass_time(1)
     say(second, "open", lesson="small")
     assert shown(second)["questions"]["bet"]["answer"] == "both"
 
 
-def test_a_lesson_whose_file_changed_meanwhile_goes_on(house: House, small: Library, two: Path) -> None:
+def test_a_lesson_whose_file_changed_meanwhile_goes_on(harness: Harness, small: Library, two: Path) -> None:
     """Answers and results are kept if the lesson's file changed while the learner was away."""
-    bet(house)
-    say(house, "open", lesson="other")
+    bet(harness)
+    say(harness, "open", lesson="other")
     two.write_text(two.read_text(encoding="utf-8").replace("rev: 1", "rev: 2"), encoding="utf-8")
     small.refresh()
-    say(house, "open", lesson="small")
-    assert shown(house)["questions"]["bet"]["result"]["right"] is False
+    say(harness, "open", lesson="small")
+    assert shown(harness)["questions"]["bet"]["result"]["right"] is False
 
 
-def test_a_lesson_can_be_begun_again(house: House) -> None:
+def test_a_lesson_can_be_begun_again(harness: Harness) -> None:
     """Starting a lesson over returns to the first step and clears its progress for good."""
-    bet(house)
-    say(house, "again")
-    assert (shown(house)["step"], shown(house)["done"]) == ("look", [])
-    assert shown(house)["questions"]["bet"]["answer"] is None
-    say(house, "leave")
-    say(house, "open", lesson="small")
-    assert shown(house)["done"] == []
+    bet(harness)
+    say(harness, "again")
+    assert (shown(harness)["step"], shown(harness)["done"]) == ("look", [])
+    assert shown(harness)["questions"]["bet"]["answer"] is None
+    say(harness, "leave")
+    say(harness, "open", lesson="small")
+    assert shown(harness)["done"] == []
 
 
 GOES_ON = """
@@ -307,89 +307,89 @@ def longer(small: Library, tmp_path: Path) -> None:
     small.refresh()
 
 
-def bet(house: House) -> None:
+def bet(harness: Harness) -> None:
     """Answer the question in the step `bet` and run its experiment."""
-    say(house, "open", lesson="small", step="bet")
-    say(house, "answer", question="bet", answer="both")
-    say(house, "run", run="bet")
-    house.pass_time(3)
+    say(harness, "open", lesson="small", step="bet")
+    say(harness, "answer", question="bet", answer="both")
+    say(harness, "run", run="bet")
+    harness.pass_time(3)
 
 
-def entries(house: House) -> str:
+def entries(harness: Harness) -> str:
     """Run the experiment of the step `more`, and return the measured number of entries on A."""
-    if shown(house)["step"] != "more":
-        say(house, "next")
-    say(house, "run", run="third")
-    house.pass_time(3)
-    assert shown(house)["stopped"] is None
-    assert shown(house)["runs"]["third"] == "done"
-    if shown(house)["questions"]["entries"]["open"]:
-        say(house, "answer", question="entries", answer=2)
-    return str(shown(house)["questions"]["entries"]["result"]["happened"])
+    if shown(harness)["step"] != "more":
+        say(harness, "next")
+    say(harness, "run", run="third")
+    harness.pass_time(3)
+    assert shown(harness)["stopped"] is None
+    assert shown(harness)["runs"]["third"] == "done"
+    if shown(harness)["questions"]["entries"]["open"]:
+        say(harness, "answer", question="entries", answer=2)
+    return str(shown(harness)["questions"]["entries"]["result"]["happened"])
 
 
 @pytest.mark.usefixtures("longer")
-def test_a_step_goes_on_from_what_was_taken_back(house: House) -> None:
+def test_a_step_goes_on_from_what_was_taken_back(harness: Harness) -> None:
     """If the learner reset an experiment, the next step replays it before continuing from it."""
-    bet(house)
-    say(house, "refute", question="bet", option="both")
-    house.pass_time(3)
-    say(house, "restore")
-    assert entries(house) == "2"
+    bet(harness)
+    say(harness, "refute", question="bet", option="both")
+    harness.pass_time(3)
+    say(harness, "restore")
+    assert entries(harness) == "2"
 
 
 @pytest.mark.usefixtures("longer")
-def test_a_step_goes_on_from_what_was_passed_over(house: House) -> None:
+def test_a_step_goes_on_from_what_was_passed_over(harness: Harness) -> None:
     """A step starts from the right state even if the learner skipped the steps before it."""
-    say(house, "open", lesson="small")
-    say(house, "next")
-    say(house, "next")
-    assert shown(house)["done"] == []
-    assert entries(house) == "2"
+    say(harness, "open", lesson="small")
+    say(harness, "next")
+    say(harness, "next")
+    assert shown(harness)["done"] == []
+    assert entries(harness) == "2"
 
 
 @pytest.mark.usefixtures("longer")
-def test_a_step_goes_on_with_what_the_learner_did(house: House) -> None:
+def test_a_step_goes_on_with_what_the_learner_did(harness: Harness) -> None:
     """A step that continues the previous run keeps the learner's own writes."""
-    bet(house)
-    house.command("write w 1")
-    house.pass_time(3)
-    assert entries(house) == "3"
+    bet(harness)
+    harness.command("write w 1")
+    harness.pass_time(3)
+    assert entries(harness) == "3"
 
 
 @pytest.mark.usefixtures("longer")
-def test_an_experiment_is_played_once_more_from_its_beginning(house: House) -> None:
+def test_an_experiment_is_played_once_more_from_its_beginning(harness: Harness) -> None:
     """Running an experiment again starts from the same state, so the result is the same."""
-    bet(house)
-    assert [entries(house), entries(house)] == ["2", "2"]
+    bet(harness)
+    assert [entries(harness), entries(harness)] == ["2", "2"]
 
 
-def test_an_experiment_begins_without_what_the_learner_changed(house: House) -> None:
+def test_an_experiment_begins_without_what_the_learner_changed(harness: Harness) -> None:
     """An experiment isn't affected by what the learner tried in the step before running it."""
-    say(house, "open", lesson="small", step="bet")
-    say(house, "answer", question="bet", answer="both")
-    house.command("kill A")
-    say(house, "run", run="bet")
-    house.pass_time(3)
-    assert shown(house)["stopped"] is None
-    assert shown(house)["questions"]["bet"]["result"]["right"] is False
+    say(harness, "open", lesson="small", step="bet")
+    say(harness, "answer", question="bet", answer="both")
+    harness.command("kill A")
+    say(harness, "run", run="bet")
+    harness.pass_time(3)
+    assert shown(harness)["stopped"] is None
+    assert shown(harness)["questions"]["bet"]["result"]["right"] is False
 
 
-def test_show_me_begins_at_the_steps_beginning(house: House) -> None:
+def test_show_me_begins_at_the_steps_beginning(harness: Harness) -> None:
     """*Show me* restarts the step, so the learner's earlier changes don't get in its way."""
-    say(house, "open", lesson="small")
-    house.command("cut A B")
-    house.command("cut A C")
-    say(house, "show")
-    house.pass_time(4)
-    assert shown(house)["goal"]["reached"]
-    assert shown(house)["goal"]["shown"]
+    say(harness, "open", lesson="small")
+    harness.command("cut A B")
+    harness.command("cut A C")
+    say(harness, "show")
+    harness.pass_time(4)
+    assert shown(harness)["goal"]["reached"]
+    assert shown(harness)["goal"]["shown"]
 
 
 def test_a_room_comes_back_in_the_same_place(small: Library, tmp_path: Path) -> None:
     """After a server restart, a room keeps its step and answers, and its experiment continues."""
     store = Store(tmp_path / "data")
-    first = real_house(store)
+    first = real_harness(store)
     first.open()
     say(first, "open", lesson="small")
     first.command("write x 1")
@@ -403,7 +403,7 @@ def test_a_room_comes_back_in_the_same_place(small: Library, tmp_path: Path) -> 
     assert before["playing"] is not None
     first.rooms.save()
     store.close()
-    second = real_house(Store(tmp_path / "data"))
+    second = real_harness(Store(tmp_path / "data"))
     second.open()
     second.pass_time(0.2)
     say(second, "open", lesson="small")
@@ -413,16 +413,16 @@ def test_a_room_comes_back_in_the_same_place(small: Library, tmp_path: Path) -> 
     assert shown(second)["questions"]["bet"]["result"]["right"] is True
 
 
-def test_a_changed_file_is_told_by_its_revision(house: House, small: Library) -> None:
+def test_a_changed_file_is_told_by_its_revision(harness: Harness, small: Library) -> None:
     """The page receives a new revision when the lesson's file changes."""
-    say(house, "open", lesson="small")
-    before = shown(house)["revision"]
+    say(harness, "open", lesson="small")
+    before = shown(harness)["revision"]
     (small.folders[0] / "01-small.md").write_text(SMALL.replace("A small lesson", "Better"))
     small.refresh()
-    house.pass_time(0.2)
-    assert shown(house)["revision"] != before
-    say(house, "open", lesson="small")
-    assert shown(house)["revision"] == small.lessons["small"].revision
+    harness.pass_time(0.2)
+    assert shown(harness)["revision"] != before
+    say(harness, "open", lesson="small")
+    assert shown(harness)["revision"] == small.lessons["small"].revision
 
 
 @pytest.mark.parametrize(
@@ -461,7 +461,7 @@ def app(small: Library, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> flas
         "server.paths.folder", lambda name: tmp_path / name if name == "templates" else ours(name)
     )
     catalogue = Catalogue(small)
-    app = web.create_app(real_house(Store(None)).rooms, catalogue)
+    app = web.create_app(real_harness(Store(None)).rooms, catalogue)
     app.testing = True
     return app
 

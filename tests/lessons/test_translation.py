@@ -27,8 +27,8 @@ from server.web.app import open_rooms
 from server.web.protocol import read_request
 from server.web.store import Store
 from tests.support.lesson_rooms import say, shown
-from tests.support.real_rooms import opened_house
-from tests.support.rooms import House
+from tests.support.real_rooms import opened_harness
+from tests.support.rooms import Harness
 from tests.support.small_lesson import SMALL, folder, lesson
 
 pytestmark = pytest.mark.slow
@@ -307,54 +307,54 @@ def test_ours_can_be_read_in_german() -> None:
 
 
 @pytest.fixture
-def house(library: Library, monkeypatch: pytest.MonkeyPatch) -> House:
+def harness(library: Library, monkeypatch: pytest.MonkeyPatch) -> Harness:
     """Open one tab in its own room."""
     monkeypatch.setattr(ours(), "library", library)
-    return opened_house(Store(None))
+    return opened_harness(Store(None))
 
 
-def test_a_learner_is_told_in_the_language_of_the_page(house: House) -> None:
+def test_a_learner_is_told_in_the_language_of_the_page(harness: Harness) -> None:
     """Hints, nudges and feedback appear in the page's language, and texts still in English are listed."""
-    state = say(house, "open", lesson="small", language="de")
+    state = say(harness, "open", lesson="small", language="de")
     assert (state["language"], state["step"]) == ("de", "look")
-    assert say(house, "hint")["hints"] == ["Schreib."]
-    state = say(house, "hint")
+    assert say(harness, "hint")["hints"] == ["Schreib."]
+    state = say(harness, "hint")
     assert state["hints"] == ["Schreib.", "Write to A."]
     assert "Write to A." in state["english"]
     assert "Schreib." not in state["english"]
-    house.command("read x")
-    house.pass_time(3)
-    assert shown(house)["nudge"]["says"] == "Lesen ändert nichts."
-    house.command("write x 1")
-    house.pass_time(3)
-    assert say(house, "next")["step"] == "bet"
-    state = say(house, "answer", question="later", answer="after")
+    harness.command("read x")
+    harness.pass_time(3)
+    assert shown(harness)["nudge"]["says"] == "Lesen ändert nichts."
+    harness.command("write x 1")
+    harness.pass_time(3)
+    assert say(harness, "next")["step"] == "bet"
+    state = say(harness, "answer", question="later", answer="after")
     assert state["questions"]["later"]["result"]["says"] == "Du hast es gesehen."
 
 
-def test_another_language_keeps_what_was_done(house: House) -> None:
+def test_another_language_keeps_what_was_done(harness: Harness) -> None:
     """Switching languages keeps the learner's step and answers."""
-    say(house, "open", lesson="small", language="de")
-    say(house, "open", lesson="small", step="bet", language="de")
-    say(house, "answer", question="bet", answer="none")
-    state = say(house, "open", lesson="small")
+    say(harness, "open", lesson="small", language="de")
+    say(harness, "open", lesson="small", step="bet", language="de")
+    say(harness, "answer", question="bet", answer="none")
+    state = say(harness, "open", lesson="small")
     assert (state["language"], state["step"], state["english"]) == (None, "bet", [])
     assert state["questions"]["bet"]["answer"] == "none"
-    run = house.rooms._rooms["key"].run
-    say(house, "open", lesson="small")
-    assert house.rooms._rooms["key"].run is run
-    assert say(house, "open", lesson="small", language="xx")["language"] is None
+    run = harness.rooms._rooms["key"].run
+    say(harness, "open", lesson="small")
+    assert harness.rooms._rooms["key"].run is run
+    assert say(harness, "open", lesson="small", language="xx")["language"] is None
 
 
 def test_a_room_comes_back_in_its_language(library: Library, monkeypatch: pytest.MonkeyPatch) -> None:
     """A room keeps its language after a server restart."""
     monkeypatch.setattr(ours(), "library", library)
     store = Store(None)
-    house = opened_house(store)
-    say(house, "open", lesson="small", language="de")
-    say(house, "hint")
-    house.rooms.save()
-    again = opened_house(store)
+    harness = opened_harness(store)
+    say(harness, "open", lesson="small", language="de")
+    say(harness, "hint")
+    harness.rooms.save()
+    again = opened_harness(store)
     again.pass_time(1)
     assert shown(again)["language"] == "de"
     assert shown(again)["hints"] == ["Schreib."]

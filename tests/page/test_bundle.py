@@ -17,7 +17,7 @@ from server import bundle, paths
 from server.lessons.library import Library
 from server.rooms.catalogue import Catalogue
 from server.web.app import create_app
-from tests.support.rooms import House
+from tests.support.rooms import Harness
 from tests.support.serving import ROOT
 
 pytestmark = pytest.mark.slow
@@ -37,9 +37,9 @@ def static(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def browser(static: Path, house: House, monkeypatch: pytest.MonkeyPatch) -> FlaskClient:
+def browser(static: Path, harness: Harness, monkeypatch: pytest.MonkeyPatch) -> FlaskClient:
     monkeypatch.setattr(paths, "folder", lambda name: static if name == "static" else ROOT / name)
-    return create_app(house.rooms, Catalogue(Library([]))).test_client()
+    return create_app(harness.rooms, Catalogue(Library([]))).test_client()
 
 
 def append(path: Path, line: str) -> int:

@@ -16,26 +16,26 @@ from server.rooms.requests import PlaybackRequest
 from server.run.branches import BRANCHES_MAX
 from server.run.run import Run
 from server.web.store import Store
-from tests.support.real_rooms import branch, enter, fold, play, real_house
+from tests.support.real_rooms import branch, enter, fold, play, real_harness
 
 
 @pytest.mark.parametrize("seed", range(5))
 def test_history_folds_to_what_the_server_had_at_any_moment(seed: int) -> None:
     """Replaying the history up to an event gives the state that the server had at that event."""
     chance = Random(seed)
-    house = real_house()
-    house.open()
-    run = play(house)
+    harness = real_harness()
+    harness.open()
+    run = play(harness)
     states = {}
     for _ in range(12):
-        house.pass_time(chance.uniform(0.1, 2))
+        harness.pass_time(chance.uniform(0.1, 2))
         text = chance.choice(["write x 1", "read x", "kill leader", "restart A", "cut A B", "heal"])
         try:
-            house.command(text)
+            harness.command(text)
         except CommandRefused:
             continue
         states[run.event_count - 1] = copy.deepcopy(run.picture.state)
-    history = finish(house.rooms.history("key"))
+    history = finish(harness.rooms.history("key"))
     assert history is not None
     assert [step["sequence"] for step in history["steps"]] == list(range(run.event_count))
     assert states
@@ -45,60 +45,60 @@ def test_history_folds_to_what_the_server_had_at_any_moment(seed: int) -> None:
 
 def test_a_long_history_begins_later_and_folds_the_same() -> None:
     """A long history omits its oldest steps, and replaying the rest still gives the current state."""
-    house = real_house(history_steps=100)
-    house.open()
-    house.command("load writes 2/s")
-    house.pass_time(20)
-    history = finish(house.rooms.history("key"))
+    harness = real_harness(history_steps=100)
+    harness.open()
+    harness.command("load writes 2/s")
+    harness.pass_time(20)
+    history = finish(harness.rooms.history("key"))
     assert history is not None
     assert 100 <= len(history["steps"]) < 300
     assert history["steps"][0]["sequence"] > 0
     folded = fold(history["state"], history["steps"], 10**9)
-    assert folded == play(house).picture.state
+    assert folded == play(harness).picture.state
 
 
 def test_a_branch_leaves_what_came_after_as_it_was() -> None:
     """Branching from before a crash leaves the original run unchanged, and you can switch between the two."""
-    house = real_house()
-    house.open()
-    house.pass_time(1)
-    house.command("write x 1")
-    house.pass_time(2)
-    before_us = play(house).now_us
-    house.pass_time(0.1)
-    house.command("kill leader")
-    house.pass_time(10)
-    main = play(house)
+    harness = real_harness()
+    harness.open()
+    harness.pass_time(1)
+    harness.command("write x 1")
+    harness.pass_time(2)
+    before_us = play(harness).now_us
+    harness.pass_time(0.1)
+    harness.command("kill leader")
+    harness.pass_time(10)
+    main = play(harness)
     digest, main_us = main.simulation.trace_sha256(), main.now_us
-    branch(house, before_us, "write x 2")
-    assert play(house).picture.state["nodes"]["A"]["state"] == "up"
-    assert play(house).now_us == before_us
-    keyframe = house.last()
+    branch(harness, before_us, "write x 2")
+    assert play(harness).picture.state["nodes"]["A"]["state"] == "up"
+    assert play(harness).now_us == before_us
+    keyframe = harness.last()
     assert [each["name"] for each in keyframe["branches"]] == ["main", "write x 2"]
     assert (keyframe["branch"], keyframe["branches"][1]["parent"]) == (2, 1)
-    house.take(house.rooms.playback("tab", PlaybackRequest(action="play")))
-    house.pass_time(5)
-    second = play(house).simulation.trace_sha256()
-    enter(house, 1)
-    assert play(house).simulation.trace_sha256() == digest
-    assert play(house).now_us == main_us
-    enter(house, 2)
-    assert play(house).simulation.trace_sha256() == second
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.pass_time(5)
+    second = play(harness).simulation.trace_sha256()
+    enter(harness, 1)
+    assert play(harness).simulation.trace_sha256() == digest
+    assert play(harness).now_us == main_us
+    enter(harness, 2)
+    assert play(harness).simulation.trace_sha256() == second
 
 
 def test_a_branch_of_a_branch_inherits_from_both() -> None:
     """A branch of a branch inherits the commands of both, but only those before each fork."""
-    house = real_house()
-    house.open()
-    house.command("write x 1")
-    house.pass_time(2)
-    house.command("write x 2")
-    house.pass_time(2)
-    branch(house, 1_500_000, "write y 1")
-    house.take(house.rooms.playback("tab", PlaybackRequest(action="play")))
-    house.pass_time(1)
-    branch(house, 2_000_000, "write z 1")
-    texts = [command.text for command in play(house).commands]
+    harness = real_harness()
+    harness.open()
+    harness.command("write x 1")
+    harness.pass_time(2)
+    harness.command("write x 2")
+    harness.pass_time(2)
+    branch(harness, 1_500_000, "write y 1")
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.pass_time(1)
+    branch(harness, 2_000_000, "write z 1")
+    texts = [command.text for command in play(harness).commands]
     said = [text for text in texts if text.startswith("write") and "by 2" not in text]
     assert said == ["write x 1", "write y 1", "write z 1"]
 
@@ -112,42 +112,42 @@ def test_a_branch_of_a_branch_inherits_from_both() -> None:
     ],
 )
 def test_a_branch_that_cannot_be_begun_changes_nothing(at_us: int, text: str | None, says: str) -> None:
-    house = real_house()
-    house.open()
-    house.pass_time(1)
-    run, count = play(house), len(house.sent["tab"])
+    harness = real_harness()
+    harness.open()
+    harness.pass_time(1)
+    run, count = play(harness), len(harness.sent["tab"])
     with pytest.raises(CommandRefused, match=says):
-        branch(house, at_us, text)
-    assert play(house) is run
-    assert len(house.rooms._rooms["key"].branches.records) == 1
-    assert len(house.sent["tab"]) == count
+        branch(harness, at_us, text)
+    assert play(harness) is run
+    assert len(harness.rooms._rooms["key"].branches.records) == 1
+    assert len(harness.sent["tab"]) == count
 
 
 def test_there_are_only_so_many_branches_and_no_other() -> None:
-    house = real_house()
-    house.open()
+    harness = real_harness()
+    harness.open()
     for _ in range(BRANCHES_MAX - 1):
-        branch(house, 0)
+        branch(harness, 0)
     with pytest.raises(CommandRefused, match=f"{BRANCHES_MAX} branches"):
-        branch(house, 0)
+        branch(harness, 0)
     with pytest.raises(CommandRefused, match="no branch 99"):
-        enter(house, 99)
+        enter(harness, 99)
 
 
 def test_branches_survive_a_restart_of_the_server(tmp_path: Path) -> None:
     """Branches are restored after a server restart, and the one that was shown is shown again."""
-    house = real_house(Store(tmp_path))
-    house.open()
-    house.command("write x 1")
-    house.pass_time(3)
-    main = play(house).simulation.trace_sha256()
-    branch(house, 1_000_000, "kill leader")
-    house.take(house.rooms.playback("tab", PlaybackRequest(action="play")))
-    house.pass_time(8)
-    house.rooms.save()
-    house.rooms.store.close()
-    digest, now_us = play(house).simulation.trace_sha256(), play(house).now_us
-    second = real_house(Store(tmp_path))
+    harness = real_harness(Store(tmp_path))
+    harness.open()
+    harness.command("write x 1")
+    harness.pass_time(3)
+    main = play(harness).simulation.trace_sha256()
+    branch(harness, 1_000_000, "kill leader")
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.pass_time(8)
+    harness.rooms.save()
+    harness.rooms.store.close()
+    digest, now_us = play(harness).simulation.trace_sha256(), play(harness).now_us
+    second = real_harness(Store(tmp_path))
     second.open()
     second.pass_time(0.5)
     room = second.rooms._rooms["key"]
@@ -166,15 +166,15 @@ def test_branches_survive_a_restart_of_the_server(tmp_path: Path) -> None:
 
 def test_step_goes_to_the_next_thing_told() -> None:
     """Each step advances to the next narrated event, past heartbeats and timers."""
-    house = real_house()
-    house.open()
-    house.command("load writes 1/s")
+    harness = real_harness()
+    harness.open()
+    harness.command("load writes 1/s")
     told = []
     for _ in range(6):
-        count = play(house).told_count
-        house.take(house.rooms.playback("tab", PlaybackRequest(action="step")))
-        assert play(house).told_count == count + 1
-        told.append(play(house).now_us)
+        count = play(harness).told_count
+        harness.take(harness.rooms.playback("tab", PlaybackRequest(action="step")))
+        assert play(harness).told_count == count + 1
+        told.append(play(harness).now_us)
     assert told == sorted(told)
 
 
@@ -182,29 +182,29 @@ def test_idle_stretches_are_passed_over_when_asked_for() -> None:
     """Skipping idle time gets a quiet run more than twice as far in the same time."""
     told = {}
     for action in ("dwell", "skip"):
-        house = real_house()
-        house.open()
-        house.command("load stop")
-        house.take(house.rooms.playback("tab", PlaybackRequest(action=action)))
-        house.pass_time(6)
-        house.command("kill leader")
-        house.pass_time(6)
-        told[action] = play(house).now_us
+        harness = real_harness()
+        harness.open()
+        harness.command("load stop")
+        harness.take(harness.rooms.playback("tab", PlaybackRequest(action=action)))
+        harness.pass_time(6)
+        harness.command("kill leader")
+        harness.pass_time(6)
+        told[action] = play(harness).now_us
     assert told["skip"] > 2 * told["dwell"]
 
 
 def test_a_cluster_at_rest_is_not_skipped_through_for_ever() -> None:
     """Skipping stops after a minute without narrated events, and time then passes at its normal speed."""
-    house = real_house()
-    house.open()
-    house.command("load stop")
-    house.pass_time(5)
-    house.take(house.rooms.playback("tab", PlaybackRequest(action="skip")))
-    house.pass_time(40)
-    assert 60_000_000 < play(house).now_us < 125_000_000
-    before_us = play(house).now_us
-    house.pass_time(5)
-    assert play(house).now_us == pytest.approx(before_us + 5_000_000, abs=300_000)
+    harness = real_harness()
+    harness.open()
+    harness.command("load stop")
+    harness.pass_time(5)
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="skip")))
+    harness.pass_time(40)
+    assert 60_000_000 < play(harness).now_us < 125_000_000
+    before_us = play(harness).now_us
+    harness.pass_time(5)
+    assert play(harness).now_us == pytest.approx(before_us + 5_000_000, abs=300_000)
 
 
 def test_why_goes_back_to_the_command_that_began_it() -> None:

@@ -21,7 +21,7 @@ from server.run.run import Run
 from server.run.scenario import WATCHED_MAX, read_scenario
 from server.run.start import Start
 from server.web.store import Store
-from tests.support.rooms import FakeClock, FakeTimer, House, MakeHouse
+from tests.support.rooms import FakeClock, FakeTimer, Harness, MakeHarness
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL, library
 
@@ -118,98 +118,98 @@ class SlowTimer(FakeTimer):
         return self.now
 
 
-def test_others_get_a_turn_by_time_not_by_the_number_of_events(make_house: MakeHouse) -> None:
+def test_others_get_a_turn_by_time_not_by_the_number_of_events(make_harness: MakeHarness) -> None:
     """When events are slow, other visitors get a turn after each one."""
-    house = make_house(timer=SlowTimer(), work_seconds_per_tick=2.0)
-    house.open()
-    house.command("burst 1000")
-    house.clock.now += 0.11
-    beats = house.run().state["beats"]
+    harness = make_harness(timer=SlowTimer(), work_seconds_per_tick=2.0)
+    harness.open()
+    harness.command("burst 1000")
+    harness.clock.now += 0.11
+    beats = harness.run().state["beats"]
     turns = 0
-    for _ in house.rooms.tick():
-        assert house.run().state["beats"] - beats <= 1
-        beats = house.run().state["beats"]
+    for _ in harness.rooms.tick():
+        assert harness.run().state["beats"] - beats <= 1
+        beats = harness.run().state["beats"]
         turns += 1
     assert turns > 3
 
 
-def test_a_command_does_not_wait_for_a_run_that_is_too_busy(make_house: MakeHouse) -> None:
+def test_a_command_does_not_wait_for_a_run_that_is_too_busy(make_harness: MakeHarness) -> None:
     """A command to an overloaded run is refused instead of queued, and accepted once the run catches up."""
-    house = make_house(timer=FakeTimer(), work_seconds_per_tick=0.01)
-    house.open()
-    house.command("burst 1000")
-    house.tick(0.11)
+    harness = make_harness(timer=FakeTimer(), work_seconds_per_tick=0.01)
+    harness.open()
+    harness.command("burst 1000")
+    harness.tick(0.11)
     with pytest.raises(CommandRefused, match="too busy for a command right now"):
-        house.command("write x 1")
-    assert 100 < house.run().state["beats"] < 300
-    house.pass_time(5.0)
-    house.command("write x 1")
+        harness.command("write x 1")
+    assert 100 < harness.run().state["beats"] < 300
+    harness.pass_time(5.0)
+    harness.command("write x 1")
 
 
-def look_at(house: House, look_us: int) -> None:
+def look_at(harness: Harness, look_us: int) -> None:
     """Open a link to a moment in a run."""
-    house.take(house.rooms.begin("tab", Start(), look_us))
+    harness.take(harness.rooms.begin("tab", Start(), look_us))
 
 
-def test_a_replay_goes_only_so_far(make_house: MakeHouse) -> None:
+def test_a_replay_goes_only_so_far(make_harness: MakeHarness) -> None:
     """Replaying a run up to a linked moment stops at the event limit, and the run can go on from there."""
-    house = make_house(timer=FakeTimer(), replayed_events_max=500)
-    house.open()
-    look_at(house, 86_300_000_000)
-    house.pass_time(5.0)
-    assert house.run().event_count == 500
-    assert "This is the run at 50.0 s." in house.last()["notice"]
-    house.command("write x 1")
+    harness = make_harness(timer=FakeTimer(), replayed_events_max=500)
+    harness.open()
+    look_at(harness, 86_300_000_000)
+    harness.pass_time(5.0)
+    assert harness.run().event_count == 500
+    assert "This is the run at 50.0 s." in harness.last()["notice"]
+    harness.command("write x 1")
 
 
-def test_no_replay_goes_on_when_nobody_watches(make_house: MakeHouse, tmp_path: Path) -> None:
+def test_no_replay_goes_on_when_nobody_watches(make_harness: MakeHarness, tmp_path: Path) -> None:
     """A replay stops while its visitor is away and finishes when they return, even after a server restart."""
-    house = make_house(Store(tmp_path), timer=FakeTimer())
-    house.open()
-    look_at(house, 600_000_000)
-    house.tick()
-    house.rooms.close("tab")
-    event_count = house.run().event_count
+    harness = make_harness(Store(tmp_path), timer=FakeTimer())
+    harness.open()
+    look_at(harness, 600_000_000)
+    harness.tick()
+    harness.rooms.close("tab")
+    event_count = harness.run().event_count
     assert 0 < event_count < 1_000
-    house.pass_time(5.0)
-    assert house.run().event_count == event_count
-    house.rooms.save()
-    house.rooms.store.close()
-    again = make_house(Store(tmp_path), timer=FakeTimer())
+    harness.pass_time(5.0)
+    assert harness.run().event_count == event_count
+    harness.rooms.save()
+    harness.rooms.store.close()
+    again = make_harness(Store(tmp_path), timer=FakeTimer())
     again.open()
     again.pass_time(20.0)
     assert (again.last()["now_us"], again.last()["playing"]) == (600_000_000, False)
 
 
-def test_a_branch_is_not_played_for_a_page_that_was_closed(make_house: MakeHouse) -> None:
+def test_a_branch_is_not_played_for_a_page_that_was_closed(make_harness: MakeHarness) -> None:
     """Closing the page cancels a branch or history that's still being computed."""
-    house = make_house(timer=FakeTimer())
-    house.open()
-    house.pass_time(100.0)
-    for work in (house.rooms.branch("tab", BranchRequest(at_us=90_000_000)), house.rooms.history("key")):
+    harness = make_harness(timer=FakeTimer())
+    harness.open()
+    harness.pass_time(100.0)
+    for work in (harness.rooms.branch("tab", BranchRequest(at_us=90_000_000)), harness.rooms.history("key")):
         next(work)
-        house.rooms.close("tab")
+        harness.rooms.close("tab")
         with pytest.raises(CommandRefused, match="The page was closed"):
             next(work)
-        house.open()
+        harness.open()
 
 
-def test_a_hall_of_viewers_is_served_in_turns(make_house: MakeHouse) -> None:
+def test_a_hall_of_viewers_is_served_in_turns(make_harness: MakeHarness) -> None:
     """When 100 tabs watch a busy run, they get their updates in turns instead of all at once."""
-    house = make_house()
+    harness = make_harness()
     tabs = [f"tab {number}" for number in range(100)]
     for tab in tabs:
-        house.open("hall", tab)
+        harness.open("hall", tab)
     with pytest.raises(CommandRefused, match="100 tabs open"):
-        house.open("hall", "one more")
-    house.command("write x 1", tabs[0])
-    assert all(house.sent[tab][-1].event == "frame" for tab in tabs)
+        harness.open("hall", "one more")
+    harness.command("write x 1", tabs[0])
+    assert all(harness.sent[tab][-1].event == "frame" for tab in tabs)
     served: list[str] = []
     for _ in range(2 * len(tabs)):
-        house.sent.clear()
-        house.command("burst 50", tabs[0])
-        house.tick(0.1)
-        keyframes = [each for sent in house.sent.values() for each in sent if each.event == "keyframe"]
+        harness.sent.clear()
+        harness.command("burst 50", tabs[0])
+        harness.tick(0.1)
+        keyframes = [each for sent in harness.sent.values() for each in sent if each.event == "keyframe"]
         assert len(keyframes) <= 2, "one with the command, one with the tick"
         served += [keyframe.connection for keyframe in keyframes]
     assert sorted(served[: len(tabs)]) == sorted(tabs), "each has had one before any has two"
@@ -218,84 +218,84 @@ def test_a_hall_of_viewers_is_served_in_turns(make_house: MakeHouse) -> None:
 # --- making space for new visitors ---------------------------------------------------------------
 
 
-def test_rooms_that_nobody_uses_make_place_on_a_full_server(make_house: MakeHouse) -> None:
+def test_rooms_that_nobody_uses_make_place_on_a_full_server(make_harness: MakeHarness) -> None:
     """A full server closes an idle room to make space for a new visitor, and keeps the active ones open."""
-    house = make_house(rooms_max=5)
-    house.open("busy", "busy tab")
-    house.command("write x 1", "busy tab")
+    harness = make_harness(rooms_max=5)
+    harness.open("busy", "busy tab")
+    harness.command("write x 1", "busy tab")
     for number in range(4):
-        house.open(f"idle {number}", f"idle tab {number}")
+        harness.open(f"idle {number}", f"idle tab {number}")
     with pytest.raises(CommandRefused, match="all 5 rooms are in use"):
-        house.open("new", "new tab")
-    house.clock.now += 11.0
-    house.open("new", "new tab")
-    assert "All" not in house.last("new tab")
-    assert house.sent["idle tab 0"][-1].event == "room.closed"
-    assert "Reload the page to continue" in house.last("idle tab 0")["says"]
-    house.command("write x 2", "busy tab")
+        harness.open("new", "new tab")
+    harness.clock.now += 11.0
+    harness.open("new", "new tab")
+    assert "All" not in harness.last("new tab")
+    assert harness.sent["idle tab 0"][-1].event == "room.closed"
+    assert "Reload the page to continue" in harness.last("idle tab 0")["says"]
+    harness.command("write x 2", "busy tab")
     with pytest.raises(CommandRefused, match="Reload the page"):
-        house.command("write x 1", "idle tab 0")
+        harness.command("write x 1", "idle tab 0")
 
 
-def test_a_room_that_made_place_comes_back_with_its_run(make_house: MakeHouse) -> None:
+def test_a_room_that_made_place_comes_back_with_its_run(make_harness: MakeHarness) -> None:
     """A room that was closed to make space gets its run back when its visitor returns."""
-    house = make_house(rooms_max=1)
-    house.open("slow", "slow tab")
-    house.command("write x 1", "slow tab")
-    house.clock.now += 60.0
+    harness = make_harness(rooms_max=1)
+    harness.open("slow", "slow tab")
+    harness.command("write x 1", "slow tab")
+    harness.clock.now += 60.0
     with pytest.raises(CommandRefused, match="in use"):
-        house.open("new", "new tab")
-    house.clock.now += 61.0
-    house.open("new", "new tab")
-    house.rooms.close("new tab")
-    house.open("slow", "slow tab")
-    assert [text for _, _, text in house.run("slow").state["commands"]] == ["write x 1"]
+        harness.open("new", "new tab")
+    harness.clock.now += 61.0
+    harness.open("new", "new tab")
+    harness.rooms.close("new tab")
+    harness.open("slow", "slow tab")
+    assert [text for _, _, text in harness.run("slow").state["commands"]] == ["write x 1"]
 
 
 # --- the data folder -----------------------------------------------------------------------------
 
 
 def test_a_full_disk_is_told_and_made_up_for(
-    make_house: MakeHouse, tmp_path: Path, caplog: pytest.LogCaptureFixture
+    make_harness: MakeHarness, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     """A full disk is reported, and once there's space again, every acknowledged command is saved."""
     store = Store(tmp_path)
-    house = make_house(store)
-    house.open()
-    house.command("write x 0")
+    harness = make_harness(store)
+    harness.open()
+    harness.command("write x 0")
     (pages,) = store._database.execute("PRAGMA page_count").fetchone()
     store._database.execute(f"PRAGMA max_page_count = {pages}")  # To SQLite, that's a full disk.
     for number in range(1, 90):
-        house.command(f"write {'x' * 60} {number}")
-    assert "can't save this run right now" in house.last()["notice"]
-    assert house.rooms.keeper.fault == "database or disk is full"
+        harness.command(f"write {'x' * 60} {number}")
+    assert "can't save this run right now" in harness.last()["notice"]
+    assert harness.rooms.keeper.fault == "database or disk is full"
     assert caplog.text.count("can't be saved") == 1
-    house.pass_time(3.0)
-    assert house.rooms.keeper.fault is not None
+    harness.pass_time(3.0)
+    assert harness.rooms.keeper.fault is not None
     store._database.execute("PRAGMA max_page_count = 1000000")
-    house.pass_time(3.0)
-    assert house.rooms.keeper.fault is None
-    assert "notice" not in house.last()
-    house.command("write y 1")
+    harness.pass_time(3.0)
+    assert harness.rooms.keeper.fault is None
+    assert "notice" not in harness.last()
+    harness.command("write y 1")
     store.close()  # Nothing more is saved, as if the server had been killed.
-    again = make_house(Store(tmp_path))
+    again = make_harness(Store(tmp_path))
     again.open()
-    assert again.run().state["commands"] == house.run().state["commands"]
+    assert again.run().state["commands"] == harness.run().state["commands"]
     assert len(again.run().state["commands"]) == 91
 
 
-def test_a_full_disk_shows_when_nobody_is_there(house: House, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_full_disk_shows_when_nobody_is_there(harness: Harness, monkeypatch: pytest.MonkeyPatch) -> None:
     """The server checks the store regularly, so it notices a full disk even without any visitors."""
 
     def full() -> None:
         raise StoreUnusable("No space.", "No space left on device")
 
-    monkeypatch.setattr(house.rooms.store, "check", full)
-    house.tick()
-    assert house.rooms.keeper.fault == "No space left on device"
+    monkeypatch.setattr(harness.rooms.store, "check", full)
+    harness.tick()
+    assert harness.rooms.keeper.fault == "No space left on device"
     monkeypatch.undo()
-    house.pass_time(2.0)
-    assert house.rooms.keeper.fault is None
+    harness.pass_time(2.0)
+    assert harness.rooms.keeper.fault is None
 
 
 @pytest.mark.slow
@@ -351,11 +351,11 @@ def test_a_lesson_begins_with_the_run_that_was_prepared() -> None:
 
     clock = FakeClock()
     rooms = Rooms(Noted(ours().library), Store(None), clock)
-    house = House(rooms, clock)
-    house.open()
+    harness = Harness(rooms, clock)
+    harness.open()
     started.clear()
     request = LessonRequest(action="open", lesson="my-own-write")
     assert list(rooms.prepare("tab", request)) == []
-    house.take(rooms.lesson("tab", request))
-    assert house.last()["lesson"]["id"] == "my-own-write"
+    harness.take(rooms.lesson("tab", request))
+    assert harness.last()["lesson"]["id"] == "my-own-write"
     assert started == ["slowly"]

@@ -27,8 +27,8 @@ from server.run.comparison import Lanes
 from server.run.run import Run
 from server.run.start import Start
 from server.web.store import Store
-from tests.support.real_rooms import branch, enter, fold, play, real_house
-from tests.support.rooms import FakeTimer, House
+from tests.support.real_rooms import branch, enter, fold, play, real_harness
+from tests.support.rooms import FakeTimer, Harness
 
 BUSY = ("load writes 20/s", "load reads 20/s")
 FAULTS = (
@@ -156,60 +156,60 @@ def test_a_comparison_lets_go_of_old_events_too() -> None:
 
 def test_no_run_ends_because_it_was_busy() -> None:
     """A room's run goes on, however many events it has had."""
-    house = real_house(events_kept=500)
-    house.open()
+    harness = real_harness(events_kept=500)
+    harness.open()
     for line in BUSY:
-        house.command(line)
-    house.pass_time(60)
-    assert play(house).event_count > 5_000
-    assert len(play(house).simulation.trace) <= 540
-    assert house.last()["playing"] is True
-    house.command("write x 1")
+        harness.command(line)
+    harness.pass_time(60)
+    assert play(harness).event_count > 5_000
+    assert len(play(harness).simulation.trace) <= 540
+    assert harness.last()["playing"] is True
+    harness.command("write x 1")
 
 
 def test_a_long_run_comes_back_whole_after_a_restart(tmp_path: Path) -> None:
     """The visitor watches a long run being restored, and a second restart in the middle loses nothing."""
     limits = {"events_kept": 300, "replayed_events_max": 500}
-    house = real_house(Store(tmp_path), **limits)
-    house.open()
+    harness = real_harness(Store(tmp_path), **limits)
+    harness.open()
     for line in (*BUSY, "kill B"):
-        house.command(line)
-        house.pass_time(2)
-    house.take(house.rooms.playback("tab", PlaybackRequest(action="pause")))
-    before = play(house)
+        harness.command(line)
+        harness.pass_time(2)
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="pause")))
+    before = play(harness)
     assert before.event_count > 1_000
     for ticks in (2, 100):
-        house.rooms.save()
-        house.rooms.store.close()
-        rooms = Rooms(ours(), Store(tmp_path), house.clock, house.rooms.limits, timer=FakeTimer())
-        house = House(rooms, house.clock)
-        house.open()
-        first = house.last()
+        harness.rooms.save()
+        harness.rooms.store.close()
+        rooms = Rooms(ours(), Store(tmp_path), harness.clock, harness.rooms.limits, timer=FakeTimer())
+        harness = Harness(rooms, harness.clock)
+        harness.open()
+        first = harness.last()
         assert first["notice"].startswith("Restoring your run: ")
-        house.pass_time(ticks * 0.05)
-    last = [each.payload for each in house.sent["tab"] if each.event == "keyframe"][-1]
+        harness.pass_time(ticks * 0.05)
+    last = [each.payload for each in harness.sent["tab"] if each.event == "keyframe"][-1]
     assert ("notice" in last, last["playing"], last["run"] > first["run"]) == (False, False, True)
-    assert (last["state"], play(house).commands) == (before.state, before.commands)
-    house.command("write x 2")
-    house.rooms.store.close()
+    assert (last["state"], play(harness).commands) == (before.state, before.commands)
+    harness.command("write x 2")
+    harness.rooms.store.close()
 
 
 # --- going back ------------------------------------------------------------------------------------
 
 
-def long_house(seconds: int = 60, **limits: Any) -> House:
-    """Return a house whose room has a run with several checkpoints."""
-    house = real_house(**{"events_kept": 1_000, "checkpoint_events": 500, "history_steps": 300, **limits})
-    house.open()
+def long_harness(seconds: int = 60, **limits: Any) -> Harness:
+    """Return a harness whose room has a run with several checkpoints."""
+    harness = real_harness(**{"events_kept": 1_000, "checkpoint_events": 500, "history_steps": 300, **limits})
+    harness.open()
     for line in BUSY:
-        house.command(line)
-    house.pass_time(seconds)
-    house.take(house.rooms.playback("tab", PlaybackRequest(action="pause")))
-    return house
+        harness.command(line)
+    harness.pass_time(seconds)
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="pause")))
+    return harness
 
 
-def room_of(house: House) -> Room:
-    return house.rooms._rooms["key"]
+def room_of(harness: Harness) -> Room:
+    return harness.rooms._rooms["key"]
 
 
 def test_a_copied_run_goes_on_like_the_original() -> None:
@@ -234,46 +234,46 @@ def test_a_copied_run_goes_on_like_the_original() -> None:
 @pytest.mark.slow
 def test_a_long_run_can_be_gone_back_in() -> None:
     """A branch of a long run begins exactly as the run was then, and the run itself can be returned to."""
-    house = long_house()
-    main = play(house)
+    harness = long_harness()
+    main = play(harness)
     assert main.event_count > 5_000
     state, now_us, events = copy.deepcopy(main.state), main.now_us, main.event_count
-    branch(house, now_us)
-    assert play(house) is not main
-    assert (play(house).state, play(house).event_count) == (state, events)
-    assert play(house).simulation.first_sequence > 3_000
-    branch(house, now_us - 7_000_000, "kill leader")
-    assert play(house).now_us == now_us - 7_000_000
-    enter(house, 1)
-    assert (play(house).state, play(house).event_count) == (state, events)
+    branch(harness, now_us)
+    assert play(harness) is not main
+    assert (play(harness).state, play(harness).event_count) == (state, events)
+    assert play(harness).simulation.first_sequence > 3_000
+    branch(harness, now_us - 7_000_000, "kill leader")
+    assert play(harness).now_us == now_us - 7_000_000
+    enter(harness, 1)
+    assert (play(harness).state, play(harness).event_count) == (state, events)
 
 
 @pytest.mark.slow
 def test_a_long_run_has_a_history() -> None:
     """The steps of a long run's history lead from the state before them to the state that pages show."""
-    house = long_house()
-    history = finish(house.rooms.history("key"))
+    harness = long_harness()
+    history = finish(harness.rooms.history("key"))
     assert history is not None
     first, last = history["steps"][0]["sequence"], history["steps"][-1]["sequence"]
-    assert (last, last - first >= 300) == (play(house).event_count - 1, True)
+    assert (last, last - first >= 300) == (play(harness).event_count - 1, True)
     assert last - first < 1_500
-    assert fold(history["state"], history["steps"], last) == play(house).state
+    assert fold(history["state"], history["steps"], last) == play(harness).state
 
 
 @pytest.mark.slow
 def test_a_moment_that_was_let_go_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     """A long run lets go of old checkpoints. Only its beginning can still be replayed."""
     monkeypatch.setattr(checkpoints, "OLDER_KEPT", 1)
-    house = long_house()
-    taken = room_of(house).checkpoints.taken[1]
+    harness = long_harness()
+    taken = room_of(harness).checkpoints.taken[1]
     copies = [each.copy is not None for each in taken]
     assert copies[-4:] == [True] * 4
     assert sum(copies) <= 5
     with pytest.raises(CommandRefused, match="too long ago"):
-        branch(house, taken[len(taken) // 2].now_us)
-    assert len(room_of(house).branches.records) == 1
-    branch(house, 1_000_000)
-    assert play(house).now_us == 1_000_000
+        branch(harness, taken[len(taken) // 2].now_us)
+    assert len(room_of(harness).branches.records) == 1
+    branch(harness, 1_000_000)
+    assert play(harness).now_us == 1_000_000
 
 
 @pytest.mark.slow
@@ -300,14 +300,14 @@ def test_a_lesson_can_be_copied_at_any_time() -> None:
 @pytest.mark.slow
 def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
     """A write of a long run is replayed under each policy from the last checkpoint before it."""
-    house = long_house(events_kept=2_000)
-    house.take(house.rooms.playback("tab", PlaybackRequest(action="play")))
-    house.command("write x new")
-    house.pass_time(5)
+    harness = long_harness(events_kept=2_000)
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    harness.command("write x new")
+    harness.pass_time(5)
     operation = next(
-        life.operation for life in play(house).judges.ledger.lives.values() if life.value == "new"
+        life.operation for life in play(harness).judges.ledger.lives.values() if life.value == "new"
     )
-    found = finish(house.rooms.track("key", operation))
+    found = finish(harness.rooms.track("key", operation))
     assert found is not None
     assert found["write"] == "x=new"
     assert [policy["replication"] for policy in found["policies"]] == ["async", "semi-sync", "quorum", "sync"]
@@ -324,27 +324,27 @@ def test_a_write_in_a_long_run_can_be_followed_step_by_step() -> None:
 @pytest.mark.slow
 def test_a_long_run_outlives_its_unloaded_room() -> None:
     """A run that's slow to replay is still there when its visitor returns to an unloaded room."""
-    house = long_house(replayed_events_max=2_000, idle_unload_seconds=60.0)
-    state, now_us = copy.deepcopy(play(house).state), play(house).now_us
-    house.rooms.close("tab")
-    house.pass_time(200, tick_seconds=10)
-    assert house.rooms.count() == 0
-    house.open()
-    assert "notice" not in house.last()
-    assert (play(house).state, play(house).now_us) == (state, now_us)
-    branch(house, now_us - 3_000_000)
-    assert play(house).now_us == now_us - 3_000_000
-    house.command("write x 1")
+    harness = long_harness(replayed_events_max=2_000, idle_unload_seconds=60.0)
+    state, now_us = copy.deepcopy(play(harness).state), play(harness).now_us
+    harness.rooms.close("tab")
+    harness.pass_time(200, tick_seconds=10)
+    assert harness.rooms.count() == 0
+    harness.open()
+    assert "notice" not in harness.last()
+    assert (play(harness).state, play(harness).now_us) == (state, now_us)
+    branch(harness, now_us - 3_000_000)
+    assert play(harness).now_us == now_us - 3_000_000
+    harness.command("write x 1")
 
 
 @pytest.mark.slow
 def test_a_long_branch_can_be_entered_without_checkpoints() -> None:
     """After a server restart, there are no checkpoints, and a long branch is replayed from its start."""
-    house = long_house(20, replayed_events_max=2_000)
-    before = play(house)
-    branch(house, 1_000_000)
-    room_of(house).checkpoints.taken.clear()
-    enter(house, 1)
-    house.tick()
-    assert (play(house).now_us, play(house).state) == (before.now_us, before.state)
+    harness = long_harness(20, replayed_events_max=2_000)
+    before = play(harness)
+    branch(harness, 1_000_000)
+    room_of(harness).checkpoints.taken.clear()
+    enter(harness, 1)
+    harness.tick()
+    assert (play(harness).now_us, play(harness).state) == (before.now_us, before.state)
     assert before.event_count > 2_000

@@ -16,7 +16,7 @@ from server.run.scenario import read_scenario
 from server.run.start import Start
 from server.web.store import Store
 from tests.support import tiers
-from tests.support.real_rooms import real_house
+from tests.support.real_rooms import real_harness
 from tests.support.rooms import FakeTimer
 
 END_US = 60_000_000
@@ -131,7 +131,7 @@ def test_a_start_that_does_not_fit_is_refused_in_words(start: Start) -> None:
 def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) -> None:
     """A restored room replays its scenario and the visitor's commands to the same trace and state."""
     store = Store(tmp_path)
-    first = real_house(store)
+    first = real_harness(store)
     first.open()
     first.take(first.rooms.restart("tab", RestartRequest(seed=3, scenario=scenario)))
     chance = Random(1)
@@ -153,7 +153,7 @@ def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) ->
     first.rooms.save()
     store.close()
     before = first.rooms._rooms["key"].run
-    second = real_house(Store(tmp_path), timer=FakeTimer())
+    second = real_harness(Store(tmp_path), timer=FakeTimer())
     second.open()
     while "tab" not in second.sent:
         second.tick()

@@ -17,158 +17,158 @@ from server.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
 from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
 from server.web.protocol import read_request
 from server.web.store import Store
-from tests.support.rooms import FakeClock, House
+from tests.support.rooms import FakeClock, Harness
 from tests.support.small_lesson import library
 
 
-def opened(store: Store | None = None, **limits: Any) -> House:
-    """Return a house with one tab, whose run has had time to elect a leader."""
+def opened(store: Store | None = None, **limits: Any) -> Harness:
+    """Return a harness with one tab, whose run has had time to elect a leader."""
     clock = FakeClock()
-    house = House(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits)), clock)
-    house.open()
-    house.pass_time(1)
-    return house
+    harness = Harness(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits)), clock)
+    harness.open()
+    harness.pass_time(1)
+    return harness
 
 
-def send(house: House, name: str, **payload: Any) -> None:
+def send(harness: Harness, name: str, **payload: Any) -> None:
     """Carry out a message as if the tab had sent it."""
-    work = Dispatcher(house.rooms).carry_out("tab", read_request(name, payload))
+    work = Dispatcher(harness.rooms).carry_out("tab", read_request(name, payload))
     try:
         while True:
             next(work)
     except StopIteration as end:
-        house.take(end.value.deliveries)
+        harness.take(end.value.deliveries)
 
 
-def room(house: House) -> Room:
-    return house.rooms._rooms["key"]
+def room(harness: Harness) -> Room:
+    return harness.rooms._rooms["key"]
 
 
-def commands(house: House) -> list[str]:
-    return [each.text for each in room(house).commands()]
+def commands(harness: Harness) -> list[str]:
+    return [each.text for each in room(harness).commands()]
 
 
-def moment(house: House) -> tuple[int, int, str]:
+def moment(harness: Harness) -> tuple[int, int, str]:
     """Return all that a page would show."""
-    run = room(house).run
+    run = room(harness).run
     return run.now_us, run.event_count, repr(dict(run.state))
 
 
-def offered(house: House) -> dict[str, str]:
+def offered(harness: Harness) -> dict[str, str]:
     """Return what the tab was last told about its button."""
-    payloads: list[Any] = [each.payload for each in house.sent["tab"]]
+    payloads: list[Any] = [each.payload for each in harness.sent["tab"]]
     return dict([each["undo"] for each in payloads if "undo" in each][-1])
 
 
 def test_each_undo_goes_back_to_just_before_a_command_and_plays_on() -> None:
-    house = opened()
-    assert offered(house) == {"what": "", "why_not": NOTHING}
+    harness = opened()
+    assert offered(harness) == {"what": "", "why_not": NOTHING}
     moments = []
     for text in ("write x 2", "kill A", "write x 3"):
-        moments.append(moment(house))
-        send(house, "command", text=text)
-        house.pass_time(2)
-    assert offered(house) == {"what": "“write x 3”", "why_not": ""}
+        moments.append(moment(harness))
+        send(harness, "command", text=text)
+        harness.pass_time(2)
+    assert offered(harness) == {"what": "“write x 3”", "why_not": ""}
     for before in reversed(moments):
-        send(house, "undo")
-        assert moment(house) == before
-        assert house.last()["playing"]
-        house.pass_time(1)
-    assert offered(house)["why_not"] == NOTHING
+        send(harness, "undo")
+        assert moment(harness) == before
+        assert harness.last()["playing"]
+        harness.pass_time(1)
+    assert offered(harness)["why_not"] == NOTHING
     with pytest.raises(CommandRefused, match="nothing to undo"):
-        send(house, "undo")
+        send(harness, "undo")
 
 
 def test_a_paused_run_stays_paused_and_a_refused_command_leaves_nothing_to_undo() -> None:
-    house = opened()
-    send(house, "playback", action="pause")
+    harness = opened()
+    send(harness, "playback", action="pause")
     for text in ("kill B", "kill C", "kill Q"):
         with suppress(CommandRefused):
-            send(house, "command", text=text)
-    send(house, "undo")
-    assert commands(house) == ["kill B"], "commands of the same instant are taken back one by one"
-    assert not house.last()["playing"]
+            send(harness, "command", text=text)
+    send(harness, "undo")
+    assert commands(harness) == ["kill B"], "commands of the same instant are taken back one by one"
+    assert not harness.last()["playing"]
 
 
 def test_one_press_is_one_undo_even_if_it_starts_another_run() -> None:
-    house = opened()
-    send(house, "command", text="kill C", press=1)
-    house.pass_time(1)
-    before = moment(house)
-    send(house, "command", text="kill B", press=2)
-    send(house, "restart", settings={"nodes": 5}, press=2)
-    send(house, "command", text="kill E", press=2)
-    send(house, "undo")
-    assert moment(house) == before
-    assert offered(house)["what"] == "“kill C”"
+    harness = opened()
+    send(harness, "command", text="kill C", press=1)
+    harness.pass_time(1)
+    before = moment(harness)
+    send(harness, "command", text="kill B", press=2)
+    send(harness, "restart", settings={"nodes": 5}, press=2)
+    send(harness, "command", text="kill E", press=2)
+    send(harness, "undo")
+    assert moment(harness) == before
+    assert offered(harness)["what"] == "“kill C”"
 
 
 def test_a_restart_is_undone_with_all_its_branches() -> None:
     store = Store(None)
-    house = opened(store)
-    send(house, "command", text="kill A")
-    house.pass_time(1)
-    send(house, "branch", at_us=500_000, text="kill B", resumes=True)
-    assert house.last()["playing"]
-    house.pass_time(1)
-    before = moment(house)
-    send(house, "restart", settings={"system": "postgresql"})
-    send(house, "undo")
-    assert moment(house) == before
-    assert len(house.last()["branches"]) == 2
-    send(house, "undo")
-    assert (commands(house), len(house.last()["branches"])) == (["kill A"], 1)
+    harness = opened(store)
+    send(harness, "command", text="kill A")
+    harness.pass_time(1)
+    send(harness, "branch", at_us=500_000, text="kill B", resumes=True)
+    assert harness.last()["playing"]
+    harness.pass_time(1)
+    before = moment(harness)
+    send(harness, "restart", settings={"system": "postgresql"})
+    send(harness, "undo")
+    assert moment(harness) == before
+    assert len(harness.last()["branches"]) == 2
+    send(harness, "undo")
+    assert (commands(harness), len(harness.last()["branches"])) == (["kill A"], 1)
     assert commands(opened(store)) == ["kill A"], "the store has gone back too"
 
 
 def test_a_restored_room_can_undo_its_commands() -> None:
     store = Store(None)
-    house = opened(store)
+    harness = opened(store)
     for text in ("write x 2", "kill A"):
-        send(house, "command", text=text)
-        house.pass_time(1)
-    house.rooms.save()
-    house = opened(store)
-    send(house, "undo")
-    assert commands(house) == ["write x 2"]
-    assert room(house).run.state["nodes"]["A"]["state"] == "up"
+        send(harness, "command", text=text)
+        harness.pass_time(1)
+    harness.rooms.save()
+    harness = opened(store)
+    send(harness, "undo")
+    assert commands(harness) == ["write x 2"]
+    assert room(harness).run.state["nodes"]["A"]["state"] == "up"
 
 
 def test_undo_needs_no_branches_and_its_memory_is_bounded() -> None:
-    house = opened()
+    harness = opened()
     for _ in range(BRANCHES_MAX + 1):
-        send(house, "command", text="kill A")
-        send(house, "undo")
-    assert len(house.last()["branches"]) == 1
+        send(harness, "command", text="kill A")
+        send(harness, "undo")
+    assert len(harness.last()["branches"]) == 1
     for value in range(POINTS_MAX + 5):
-        house.tick()
-        send(house, "command", text=f"write x {value}")
-    assert len(room(house).undo.points) == POINTS_MAX
+        harness.tick()
+        send(harness, "command", text=f"write x {value}")
+    assert len(room(harness).undo.points) == POINTS_MAX
 
 
 def test_a_long_run_goes_back_without_its_later_checkpoints() -> None:
     """A checkpoint from after the undone command would bring that command back."""
-    house = opened(events_kept=200, checkpoint_events=100)
-    house.pass_time(30, 0.5)
-    before = moment(house)
-    send(house, "command", text="kill C")
-    house.pass_time(30, 0.5)
-    send(house, "undo")
-    assert moment(house)[:2] == before[:2]
-    house.pass_time(30, 0.5)
-    send(house, "branch", at_us=room(house).run.now_us)
-    assert room(house).run.state["nodes"]["C"]["state"] == "up"
+    harness = opened(events_kept=200, checkpoint_events=100)
+    harness.pass_time(30, 0.5)
+    before = moment(harness)
+    send(harness, "command", text="kill C")
+    harness.pass_time(30, 0.5)
+    send(harness, "undo")
+    assert moment(harness)[:2] == before[:2]
+    harness.pass_time(30, 0.5)
+    send(harness, "branch", at_us=room(harness).run.now_us)
+    assert room(harness).run.state["nodes"]["C"]["state"] == "up"
 
 
 def test_acting_in_the_past_never_runs_out_of_branches() -> None:
     store = Store(None)
-    house = opened(store)
+    harness = opened(store)
     writes = [f"write x {value}" for value in range(BRANCHES_MAX + 3)]
     for text in writes:
-        house.pass_time(0.2)
-        send(house, "branch", at_us=room(house).run.now_us - 1, text=text, resumes=True)
-    assert len(house.last()["branches"]) == BRANCHES_MAX
-    assert commands(house) == commands(opened(store)) == writes
+        harness.pass_time(0.2)
+        send(harness, "branch", at_us=room(harness).run.now_us - 1, text=text, resumes=True)
+    assert len(harness.last()["branches"]) == BRANCHES_MAX
+    assert commands(harness) == commands(opened(store)) == writes
 
 
 def test_branches_keep_their_commands_when_the_oldest_goes() -> None:
@@ -183,23 +183,23 @@ def test_branches_keep_their_commands_when_the_oldest_goes() -> None:
 
 
 @pytest.fixture
-def learner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> House:
-    """Return a house whose tab has left a run with a command for a lesson."""
+def learner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Harness:
+    """Return a harness whose tab has left a run with a command for a lesson."""
     monkeypatch.setattr(ours(), "library", library(tmp_path / "lessons"))
-    house = opened()
-    send(house, "command", text="kill C")
-    send(house, "lesson", action="open", lesson="small")
-    return house
+    harness = opened()
+    send(harness, "command", text="kill C")
+    send(harness, "lesson", action="open", lesson="small")
+    return harness
 
 
-def test_a_learner_can_undo_a_command_but_not_leave_the_step(learner: House) -> None:
+def test_a_learner_can_undo_a_command_but_not_leave_the_step(learner: Harness) -> None:
     send(learner, "command", text="write z 1")
     send(learner, "undo")
     assert (commands(learner), learner.last()["lesson"]["id"]) == ([], "small")
     assert offered(learner)["why_not"] == IN_LESSON
 
 
-def test_a_reached_goal_is_not_undone(learner: House) -> None:
+def test_a_reached_goal_is_not_undone(learner: Harness) -> None:
     send(learner, "command", text="write y 1")
     learner.pass_time(3)
     assert offered(learner)["why_not"] == IN_LESSON
@@ -207,7 +207,7 @@ def test_a_reached_goal_is_not_undone(learner: House) -> None:
         send(learner, "undo")
 
 
-def test_undo_stops_at_what_the_lesson_has_played(learner: House) -> None:
+def test_undo_stops_at_what_the_lesson_has_played(learner: Harness) -> None:
     send(learner, "command", text="write z 1")
     send(learner, "lesson", action="show")
     assert offered(learner)["why_not"] == IN_LESSON

@@ -19,7 +19,7 @@ from server.web.protocol import read_request
 from server.web.store import Store
 from tests.support.comparison import THREE, lanes
 from tests.support.real_rooms import fold
-from tests.support.rooms import FakeClock, House
+from tests.support.rooms import FakeClock, Harness
 
 
 def lose_one(run: Lanes) -> None:
@@ -178,17 +178,17 @@ def test_a_comparison_is_branched_and_comes_back_after_a_restart(tmp_path: Any) 
     """A comparison can be branched, and is restored after the server restarts."""
     from server.rooms.requests import BranchRequest
 
-    house = House(Rooms(ours(), Store(tmp_path), FakeClock()), FakeClock())
-    house.clock = house.rooms._clock  # type: ignore[assignment]
-    house.take(house.rooms.open("key", "tab", Start(7, lanes=THREE)))
-    house.command("write x 1")
-    house.pass_time(3)
-    house.take(finish(house.rooms.branch("tab", BranchRequest(at_us=1_000_000, text="kill A"))))
-    state = house.rooms._rooms["key"].run.state
+    harness = Harness(Rooms(ours(), Store(tmp_path), FakeClock()), FakeClock())
+    harness.clock = harness.rooms._clock  # type: ignore[assignment]
+    harness.take(harness.rooms.open("key", "tab", Start(7, lanes=THREE)))
+    harness.command("write x 1")
+    harness.pass_time(3)
+    harness.take(finish(harness.rooms.branch("tab", BranchRequest(at_us=1_000_000, text="kill A"))))
+    state = harness.rooms._rooms["key"].run.state
     assert [state["lanes"][lane]["nodes"]["A"]["state"] for lane in "123"] == ["dead"] * 3
-    house.rooms.save()
-    house.rooms.store.close()
-    again = House(Rooms(ours(), Store(tmp_path), FakeClock()), FakeClock())
+    harness.rooms.save()
+    harness.rooms.store.close()
+    again = Harness(Rooms(ours(), Store(tmp_path), FakeClock()), FakeClock())
     again.clock = again.rooms._clock  # type: ignore[assignment]
     again.open()
     again.pass_time(0.5)

@@ -24,7 +24,7 @@ from server.run.start import Start
 from server.run.stops import StopFrame
 from server.run.track import TrackFrame, find_write, track
 from tests.support import random_runs
-from tests.support.real_rooms import fold, play, real_house
+from tests.support.real_rooms import fold, play, real_harness
 
 POLICIES = ("async", "semi-sync", "quorum", "sync")
 SECOND = 1_000_000
@@ -233,20 +233,20 @@ def test_any_write_has_a_truthful_track(
 
 def test_a_room_tracks_its_writes_and_says_why_it_cant() -> None:
     """A room returns the track of any of its writes, and changes nothing in its own run."""
-    house = real_house()
-    house.open()
-    house.command("write x 1")
-    house.command("read x")
-    house.pass_time(3)
-    digest = play(house).simulation.trace_sha256()
-    found = finish(house.rooms.track("key", 1))
+    harness = real_harness()
+    harness.open()
+    harness.command("write x 1")
+    harness.command("read x")
+    harness.pass_time(3)
+    digest = play(harness).simulation.trace_sha256()
+    found = finish(harness.rooms.track("key", 1))
     assert found is not None
     assert found["write"] == "x=1"
-    assert play(house).simulation.trace_sha256() == digest
+    assert play(harness).simulation.trace_sha256() == digest
     for operation in (2, 3):
         with pytest.raises(CommandRefused, match=f"Operation {operation} isn't a write of this run"):
-            finish(house.rooms.track("key", operation))
-    assert finish(house.rooms.track("stranger", 1)) is None
+            finish(harness.rooms.track("key", operation))
+    assert finish(harness.rooms.track("stranger", 1)) is None
 
 
 def test_a_write_too_late_to_replay_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -19,7 +19,7 @@ from server.sharing import digest, exchange, links
 from server.systems import SYSTEMS
 from server.web.store import Store
 from tests.support.random_lines import random_line
-from tests.support.rooms import FakeClock, FakeTimer, House
+from tests.support.rooms import FakeClock, FakeTimer, Harness
 from tests.support.tiers import seeds
 
 CUT_OFF = "v=1&do=1000:write+x+1;3000:partition+A!B+C;12000:write+x+2+to+A;16000:heal&end=22000"
@@ -32,12 +32,12 @@ def shared(link: str) -> str:
     return exchange.share(run)[0]
 
 
-def opened(link: str, timer: FakeTimer | None = None) -> House:
+def opened(link: str, timer: FakeTimer | None = None) -> Harness:
     clock = FakeClock()
-    house = House(Rooms(ours(), Store(None), clock, RoomLimits(), timer=timer), clock)
-    house.open()
-    house.take(finish(Dispatcher(house.rooms).carry_out("tab", OpenRequest(link=link))).deliveries)
-    return house
+    harness = Harness(Rooms(ours(), Store(None), clock, RoomLimits(), timer=timer), clock)
+    harness.open()
+    harness.take(finish(Dispatcher(harness.rooms).carry_out("tab", OpenRequest(link=link))).deliveries)
+    return harness
 
 
 def test_the_digest_of_a_run_never_changes() -> None:
@@ -53,17 +53,17 @@ def test_another_outcome_is_said_on_the_page(change: str) -> None:
     """The notice is there from the first picture, long before the runs differ, and it stays."""
     link = shared(CUT_OFF.replace("A!B+C", "A!B")) if "nodes" in change else shared(CUT_OFF)
     assert "notice" not in opened(link).last()
-    house = opened(f"{link}{change}&look=500")
-    assert house.last()["notice"] == exchange.DIFFERS
-    house.take(house.rooms.playback("tab", PlaybackRequest(action="play")))
-    assert house.last()["notice"] == exchange.DIFFERS
+    harness = opened(f"{link}{change}&look=500")
+    assert harness.last()["notice"] == exchange.DIFFERS
+    harness.take(harness.rooms.playback("tab", PlaybackRequest(action="play")))
+    assert harness.last()["notice"] == exchange.DIFFERS
 
 
 def test_a_long_link_is_checked_while_it_plays() -> None:
-    house = opened(f"{CUT_OFF}&digest=000000", FakeTimer())
-    assert "notice" not in house.last()
-    house.pass_time(3)
-    assert house.last()["notice"] == exchange.DIFFERS
+    harness = opened(f"{CUT_OFF}&digest=000000", FakeTimer())
+    assert "notice" not in harness.last()
+    harness.pass_time(3)
+    assert harness.last()["notice"] == exchange.DIFFERS
 
 
 @pytest.mark.parametrize("link", [CUT_OFF, f"{CUT_OFF}&digest=00"], ids=["none", "cut short"])

@@ -18,7 +18,7 @@ from server.run.start import OWN, Start
 from server.sharing import exchange, links
 from server.web.store import Store
 from tests.support.random_lines import random_ordinary_line
-from tests.support.real_rooms import opened_house
+from tests.support.real_rooms import opened_harness
 from tests.support.tiers import seeds
 
 
@@ -31,15 +31,15 @@ def test_any_accepted_line_survives(seeds: range) -> None:
     """The store, a link and a scenario file each give the same events again."""
     for seed in seeds:
         random, store = Random(seed), Store(None)
-        house = opened_house(store, Start(seed=seed))
+        harness = opened_harness(store, Start(seed=seed))
         for _ in range(14):
-            house.tick(random.random() / 4)
+            harness.tick(random.random() / 4)
             with suppress(CommandRefused):
-                house.command(random_ordinary_line(random, "ABC"))
-        house.rooms.save()
-        run = house.rooms.look("key").run
+                harness.command(random_ordinary_line(random, "ABC"))
+        harness.rooms.save()
+        run = harness.rooms.look("key").run
         assert [print_command(parse(line)) for line in stored_lines(store)] == stored_lines(store)
-        assert opened_house(store).rooms.look("key").run.simulation.trace == run.simulation.trace
+        assert opened_harness(store).rooms.look("key").run.simulation.trace == run.simulation.trace
         link = exchange.share(run)[0]
         # Some programs escape a link's punctuation, and some unescape its letters.
         for passed_on in (
@@ -57,12 +57,12 @@ def test_any_accepted_line_survives(seeds: range) -> None:
 
 def test_one_spelling_is_stored() -> None:
     store = Store(None)
-    house = opened_house(store)
-    house.command("PUT name = “José 100%; a -> b”;")
-    house.command("crash primary")
+    harness = opened_harness(store)
+    harness.command("PUT name = “José 100%; a -> b”;")
+    harness.command("crash primary")
     assert stored_lines(store) == ['write name "José 100%; a -> b"', "kill leader"]
-    house.rooms.restart("tab", RestartRequest(lanes=[{}, {}]))
-    house.command("2 : get x")
+    harness.rooms.restart("tab", RestartRequest(lanes=[{}, {}]))
+    harness.command("2 : get x")
     assert stored_lines(store) == ["2: read x"]
 
 
@@ -73,9 +73,9 @@ def test_a_number_with_two_readings_keeps_its_old_one_where_nobody_can_be_asked(
     shared = links.read_link("v=1&set=capacity:5.000/s&do=0:load+writes+2.000/s&end=0")
     assert (shared.settings, shared.commands[0].text) == ({"capacity": 5}, "load writes 2/s")
     store = Store(None)
-    opened_house(store, Start(scenario=OWN, file=file))
+    opened_harness(store, Start(scenario=OWN, file=file))
     store.add("key", 1, 1, TimedCommand(0, "load reads 3.000/s"))
-    run = opened_house(store).rooms.look("key").run
+    run = opened_harness(store).rooms.look("key").run
     assert run.state["settings"]["capacity"] == 5
     assert [each.text for each in run.commands] == ["load writes 2/s", "load reads 3/s"]
 

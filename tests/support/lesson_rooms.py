@@ -6,20 +6,20 @@ from typing import Any
 
 from server.lessons.requests import LessonRequest
 from server.web.protocol import read_request
-from tests.support.rooms import House
+from tests.support.rooms import Harness
 
 
-def say(house: House, action: str, **fields: Any) -> Any:
+def say(harness: Harness, action: str, **fields: Any) -> Any:
     """Send a learner's message, and return their progress after it."""
     request = read_request("lesson", {"action": action, **fields})
     assert isinstance(request, LessonRequest)
-    house.take(house.rooms.lesson("tab", request))
-    return shown(house)
+    harness.take(harness.rooms.lesson("tab", request))
+    return shown(harness)
 
 
-def shown(house: House) -> Any:
+def shown(harness: Harness) -> Any:
     """Return the learner's progress as last sent to the page."""
-    for delivery in reversed(house.sent["tab"]):
+    for delivery in reversed(harness.sent["tab"]):
         if "lesson" in delivery.payload:
             return delivery.payload["lesson"]
     return None

@@ -12,34 +12,34 @@ from server.rooms.requests import BranchRequest, EnterRequest
 from server.rooms.room import RoomLimits
 from server.run.start import Start
 from server.web.store import Store
-from tests.support.rooms import FakeClock, FakeTimer, House
+from tests.support.rooms import FakeClock, FakeTimer, Harness
 
 
-def real_house(
+def real_harness(
     store: Store | None = None, *, first: Start | None = None, timer: FakeTimer | None = None, **limits: Any
-) -> House:
+) -> Harness:
     """Return rooms of the real catalogue on a fake clock. A new room begins with `first`."""
     clock = FakeClock()
-    return House(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits), first, timer), clock)
+    return Harness(Rooms(ours(), store or Store(None), clock, RoomLimits(**limits), first, timer), clock)
 
 
-def opened_house(store: Store, first: Start | None = None) -> House:
+def opened_harness(store: Store, first: Start | None = None) -> Harness:
     """Return such rooms with one tab open."""
-    house = real_house(store, first=first)
-    house.open()
-    return house
+    harness = real_harness(store, first=first)
+    harness.open()
+    return harness
 
 
-def branch(house: House, at_us: int, text: str | None = None) -> None:
-    house.take(finish(house.rooms.branch("tab", BranchRequest(at_us=at_us, text=text))))
+def branch(harness: Harness, at_us: int, text: str | None = None) -> None:
+    harness.take(finish(harness.rooms.branch("tab", BranchRequest(at_us=at_us, text=text))))
 
 
-def enter(house: House, number: int) -> None:
-    house.take(finish(house.rooms.enter("tab", EnterRequest(branch=number))))
+def enter(harness: Harness, number: int) -> None:
+    harness.take(finish(harness.rooms.enter("tab", EnterRequest(branch=number))))
 
 
-def play(house: House) -> Any:
-    return house.rooms._rooms["key"].run
+def play(harness: Harness) -> Any:
+    return harness.rooms._rooms["key"].run
 
 
 def fold(state: Any, steps: list[Any], until: int) -> Any:

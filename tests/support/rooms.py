@@ -148,7 +148,7 @@ class FakeTimer:
 
 
 @dataclass
-class House:
+class Harness:
     """Rooms on a fake clock, with a record of everything sent to each connection."""
 
     rooms: Rooms
@@ -186,4 +186,4 @@ class House:
         return run
 
 
-MakeHouse = Callable[..., House]
+MakeHarness = Callable[..., Harness]

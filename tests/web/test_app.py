@@ -18,13 +18,13 @@ from server.web import app as web
 from server.web.sockets import CarefulPacket, Sockets
 from server.web.static_files import YEAR_SECONDS
 from server.web.visitors import UNKNOWN_ROOM
-from tests.support.rooms import House
+from tests.support.rooms import Harness
 
 VALID = {"text": "write x 1"}
 
 
 @pytest.fixture
-def site(house: House, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> flask.Flask:
+def site(harness: Harness, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> flask.Flask:
     """Return the application with fake runs and its own templates and static files."""
     for name, content in {
         "lessons/scenes/03-async-loss.yaml": "title: A promise made too early\nscript: [write x 1]",
@@ -41,7 +41,7 @@ def site(house: House, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> flask
         (tmp_path / name).write_text(content)
     monkeypatch.setattr("server.paths.folder", lambda name: tmp_path / name)
     catalogue = Catalogue(Library([tmp_path / "lessons"]))
-    app = web.create_app(house.rooms, catalogue)
+    app = web.create_app(harness.rooms, catalogue)
     app.testing = True
     return app
 
@@ -179,10 +179,10 @@ def test_health_and_data(browser: FlaskClient) -> None:
         assert again.status_code == 304
 
 
-def test_health_says_when_rooms_cannot_be_saved(browser: FlaskClient, house: House) -> None:
+def test_health_says_when_rooms_cannot_be_saved(browser: FlaskClient, harness: Harness) -> None:
     """The health check returns a 503 and the reason when rooms can't be saved."""
-    house.rooms.store.close()
-    house.open()
+    harness.rooms.store.close()
+    harness.open()
     answer = browser.get("/healthz")
     assert answer.status_code == 503
     assert answer.json == {
@@ -250,7 +250,7 @@ def test_only_static_files_are_served(browser: FlaskClient, path: str) -> None:
 
 
 def test_two_tabs_of_one_browser_are_in_one_room(
-    browser: FlaskClient, connect: Connect, house: House
+    browser: FlaskClient, connect: Connect, harness: Harness
 ) -> None:
     """Two tabs of one browser share a room; another browser has its own."""
     browser.get("/play")
@@ -259,7 +259,7 @@ def test_two_tabs_of_one_browser_are_in_one_room(
     stranger_browser.get("/")
     stranger = connect(stranger_browser)
     assert [len(received(socket, "keyframe")) for socket in (first, second, stranger)] == [1, 1, 1]
-    assert house.rooms.count() == 2
+    assert harness.rooms.count() == 2
     assert ask(first, "command", VALID) == {"ok": True}
     for socket in (first, second):
         (frame,) = received(socket, "frame")
@@ -278,7 +278,7 @@ def test_without_a_cookie_the_socket_is_refused_in_words(browser: FlaskClient, c
     assert not connect(None).is_connected()
 
 
-def test_every_message_is_answered(browser: FlaskClient, connect: Connect, house: House) -> None:
+def test_every_message_is_answered(browser: FlaskClient, connect: Connect, harness: Harness) -> None:
     """Playback, resync, restart and completion messages are acknowledged and take effect."""
     browser.get("/")
     socket = connect(browser)
@@ -355,7 +355,7 @@ def test_garbage_is_refused_and_changes_nothing(
     message: tuple[Any, ...],
     browser: FlaskClient,
     connect: Connect,
-    house: House,
+    harness: Harness,
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     """An invalid message gets a short error and has no effect on the room or the connection."""
@@ -368,7 +368,7 @@ def test_garbage_is_refused_and_changes_nothing(
     assert answer["error"]["says"].endswith(".")
     assert socket.get_received() == []
     assert caplog.records == []
-    assert all(room.run.event_count == 0 for room in house.rooms._rooms.values())
+    assert all(room.run.event_count == 0 for room in harness.rooms._rooms.values())
     assert ask(socket, "command", VALID) == {"ok": True}
 
 
@@ -389,20 +389,20 @@ def test_refusals_name_the_field(browser: FlaskClient, connect: Connect) -> None
 
 
 @pytest.mark.slow
-def test_ten_thousand_clicks(browser: FlaskClient, connect: Connect, house: House) -> None:
+def test_ten_thousand_clicks(browser: FlaskClient, connect: Connect, harness: Harness) -> None:
     """Commands over the rate limit are refused, and accepted again a second later."""
     browser.get("/")
     socket = connect(browser)
     answers = [ask(socket, "command", VALID)["ok"] for _ in range(10_000)]
     assert answers.count(True) == 100
-    house.clock.now += 1
+    harness.clock.now += 1
     assert ask(socket, "command", VALID) == {"ok": True}
 
 
 def test_a_fault_of_ours_is_answered_and_logged(
     browser: FlaskClient,
     connect: Connect,
-    house: House,
+    harness: Harness,
     caplog: pytest.LogCaptureFixture,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -413,7 +413,7 @@ def test_a_fault_of_ours_is_answered_and_logged(
     def broken(connection: str) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr(house.rooms, "resync", broken)
+    monkeypatch.setattr(harness.rooms, "resync", broken)
     answer = ask(socket, "resync", {})
     assert answer["ok"] is False
     assert "Something went wrong" in answer["error"]["says"]
@@ -425,7 +425,7 @@ def test_ticking_goes_on_after_a_fault(
     site: flask.Flask,
     browser: FlaskClient,
     connect: Connect,
-    house: House,
+    harness: Harness,
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     """A tick that fails to send is logged, and the room's clock keeps running."""
@@ -433,26 +433,26 @@ def test_ticking_goes_on_after_a_fault(
     socket = connect(browser)
     socket.get_received()
     sockets: Sockets = site.extensions["sockets"]
-    (room,) = house.rooms._rooms.values()
+    (room,) = harness.rooms._rooms.values()
     assert ask(socket, "command", VALID) == {"ok": True}
     room.run.state["unsendable"] = object()  # type: ignore[index]
     room.tabs[next(iter(room.tabs))].needs_keyframe = True
-    house.clock.now += 0.3
+    harness.clock.now += 0.3
     sockets.tick()
     assert "A tick failed" in caplog.text
     del room.run.state["unsendable"]  # type: ignore[attr-defined]
-    house.clock.now += 0.3
+    harness.clock.now += 0.3
     sockets.tick()
     assert received(socket, "frame")[-1]["now_us"] == pytest.approx(600_000, abs=2)
 
 
-def test_a_closed_tab_leaves_its_room(browser: FlaskClient, connect: Connect, house: House) -> None:
+def test_a_closed_tab_leaves_its_room(browser: FlaskClient, connect: Connect, harness: Harness) -> None:
     """Closing a tab frees its connection slot."""
     browser.get("/")
-    for _ in range(3 * house.rooms.limits.connections_max):
+    for _ in range(3 * harness.rooms.limits.connections_max):
         connect(browser).disconnect()
     assert connect(browser).is_connected()
-    assert all(len(room.tabs) == 1 for room in house.rooms._rooms.values())
+    assert all(len(room.tabs) == 1 for room in harness.rooms._rooms.values())
 
 
 @pytest.mark.parametrize(

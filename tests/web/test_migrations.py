@@ -16,7 +16,7 @@ from server.rooms.storage import StoreUnusable
 from server.run.branches import Branch, TimedCommand
 from server.web import migrations
 from server.web.store import Store
-from tests.support.rooms import FakeCatalogue, MakeHouse
+from tests.support.rooms import FakeCatalogue, MakeHarness
 from tests.support.serving import ROOT
 
 RELEASED = sorted((ROOT / "tests/released").glob("*/data"))
@@ -92,10 +92,10 @@ def test_a_room_of_the_first_schema_becomes_a_branch(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("acts", [False, True])
 def test_a_room_whose_scenario_is_missing_is_kept_until_its_visitor_acts(
-    make_house: MakeHouse, monkeypatch: pytest.MonkeyPatch, acts: bool
+    make_harness: MakeHarness, monkeypatch: pytest.MonkeyPatch, acts: bool
 ) -> None:
     """A server that was started once without `--lessons` doesn't cost anybody their run."""
-    first = make_house()
+    first = make_harness()
     first.open()
     first.rooms.restart("tab", RestartRequest(scenario="mine"))
     first.command("write x 1")
@@ -106,13 +106,13 @@ def test_a_room_whose_scenario_is_missing_is_kept_until_its_visitor_acts(
             "start_run",
             lambda self, start: start_run(self, replace(start, scenario=start.scenario and "missing")),
         )
-        second = make_house(first.rooms.store)
+        second = make_harness(first.rooms.store)
         second.open()
         assert second.last()["notice"] == "There is no scenario called missing."
         second.pass_time(10)
         if acts:
             second.command("write y 2")
         second.rooms.save()
-    third = make_house(first.rooms.store)
+    third = make_harness(first.rooms.store)
     third.open()
     assert [text for *_, text in third.run().state["commands"]] == ["write y 2" if acts else "write x 1"]

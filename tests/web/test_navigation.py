@@ -10,7 +10,7 @@ from flask.testing import FlaskClient
 from server.lessons.library import Library
 from server.rooms.catalogue import Catalogue
 from server.web.app import create_app
-from tests.support.rooms import House
+from tests.support.rooms import Harness
 from tests.support.serving import ROOT
 
 pytestmark = pytest.mark.slow
@@ -22,8 +22,8 @@ def library() -> Library:
 
 
 @pytest.fixture
-def browser(house: House, library: Library) -> FlaskClient:
-    return create_app(house.rooms, Catalogue(library)).test_client()
+def browser(harness: Harness, library: Library) -> FlaskClient:
+    return create_app(harness.rooms, Catalogue(library)).test_client()
 
 
 @pytest.mark.parametrize(

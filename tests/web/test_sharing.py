@@ -193,15 +193,15 @@ def test_a_moment_that_is_looked_at_survives_the_server(tmp_path: Path) -> None:
     """A room paused at a linked moment is restored there, even if the server stopped without saving."""
     clock = FakeClock()
     for _ in range(2):
-        house = open_rooms(Store(tmp_path), ours())
-        house._clock = clock
-        house.open("key", "tab")
+        harness = open_rooms(Store(tmp_path), ours())
+        harness._clock = clock
+        harness.open("key", "tab")
         if clock.now == FakeClock().now:
-            house.begin("tab", *exchange.open_link(f"{LINK}&look=2s"))
-        let_pass(house, 1)
-        (room,) = house._rooms.values()
+            harness.begin("tab", *exchange.open_link(f"{LINK}&look=2s"))
+        let_pass(harness, 1)
+        (room,) = harness._rooms.values()
         assert (room.run.now_us, room.playing) == (2_000_000, False)
-        house.store.close()
+        harness.store.close()
 
 
 @pytest.mark.parametrize(
