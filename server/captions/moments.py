@@ -9,7 +9,7 @@ Only what a person or a script did is told, never background traffic. One chain 
 election or a loss comes first, then the newest operation.
 
 `CaptionBase` shows captions, `OperationMoments` follows one operation, and `Moments` adds the cluster's
-events. `streaming.py` and `fetch.py` adapt that to their families. `summary.py` has the sentence that stays
+events. A family's subclass, in a module of its name, adapts that. `summary.py` has the sentence that stays
 between captions.
 """
 
@@ -23,6 +23,7 @@ from server.captions.cues import chained, end_us, make_cue, remaining
 from server.captions.operations import OperationMoments
 from server.cluster import events
 from server.cluster.events import Event
+from server.cluster.families import family_of
 from server.cluster.messages import (
     AppendEntries,
     RequestVote,
@@ -31,7 +32,6 @@ from server.cluster.messages import (
 from server.cluster.phrases import counted, them
 from server.guarantees import Finding
 from server.language.facts import replicas_of
-from server.narration.binlog import trouble
 from server.narration.operation_words import noun_of, some, verb_for, writes_of
 from server.narration.words import opening
 
@@ -64,13 +64,16 @@ class Moments(OperationMoments):
 
     def observe(self, event: Event, findings: Sequence[Finding] = ()) -> None:
         """Take in an event and what the judges found."""
+        self._follow(event)
+        if findings:
+            self._on_findings(event, findings)
+
+    def _follow(self, event: Event) -> None:
         follow = _FOLLOWERS.get(type(event))
         if follow is not None:
             self._shard = getattr(event, "shard", None)
             if not self._shard or self._shard < len(self._state["shards"]):
                 follow(self, event)
-        if findings:
-            self._on_findings(event, findings)
 
     def _candidates(self, term: int) -> list[str]:
         in_term = [name for name in self._voters if self._replica(name)["term"] == term]
@@ -95,8 +98,7 @@ class Moments(OperationMoments):
     # --- crashes, elections and losses --------------------------------------------------------------
 
     def _on_node_killed(self, event: events.NodeKilled) -> None:
-        settings = self._state["settings"]
-        is_process = settings.get("streaming") or settings.get("transaction-ids", "none") != "none"
+        is_process = family_of(self._state["settings"]).kills_process
         dead = self._gather(("killed", event.at_us), event.node)
         die = (
             verb_for("crash", dead)
@@ -310,11 +312,6 @@ class Moments(OperationMoments):
             until_us = event.at_us + self._scaled(CRASH_US)
             self._show(event, text, [event.node], until_us, is_about_cluster=True)
 
-    def _on_trouble(self, event: Any) -> None:
-        if self._state["settings"].get("transaction-ids", "none") != "none" and (text := trouble(event)):
-            until_us = event.at_us + self._scaled(LOSS_US)
-            self._show(event, text, [event.node], until_us, tone="bad", is_about_cluster=True)
-
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
         names = [entry.label for entry in event.entries if entry.key is not None]
         is_told = self._dropping.pop((event.node, event.shard), None) == event.from_index + len(event.entries)
@@ -328,7 +325,6 @@ class Moments(OperationMoments):
                 self.hop = None  # The picture shows both at once, so one caption has to tell both.
                 text = f"{event.node} hears from the new leader, steps down and drops {writes_of(names)}."
             self._tell_loss(event, text, [event.node])
-        self._on_trouble(event)
 
     def _conflicting(self, event: events.LogTruncated) -> list[str]:
         """Return the writes that a follower will drop next, when the leader's own entries arrive."""
@@ -377,10 +373,6 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.OperationEnded: Moments._on_operation_ended,
     events.EntryAppended: Moments._on_entry_appended,
     events.EntryReceived: Moments._on_entry_received,
-    events.ErrantWritten: Moments._on_trouble,
-    events.ReplicationStopped: Moments._on_trouble,
-    events.StandbyDiverged: Moments._on_trouble,
-    events.RelayLogAwaited: Moments._on_trouble,
     events.WriteAcknowledged: Moments._on_write_acknowledged,
     events.RequestRefused: Moments._on_request_refused,
     events.ReadDeferred: Moments._on_read_deferred,

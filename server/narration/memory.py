@@ -13,6 +13,7 @@ from server.cluster import events
 from server.cluster.acknowledge import Condition, SenderRow
 from server.cluster.commands import Command
 from server.cluster.events import Event, MessageSent
+from server.cluster.families import family_of
 from server.cluster.leadership import DECISIVE, Leadership
 from server.cluster.messages import AppendEntries, InstallSnapshot, Members, NodeId
 from server.cluster.settings import SECOND
@@ -36,6 +37,7 @@ class Memory:
     def __init__(self, judges: Judges) -> None:
         self.cluster = judges.cluster
         self.settings = judges.cluster.settings
+        self.family = family_of(self.settings)
         self.cuts = judges.cluster.cuts
         self.operations = judges.ledger.lives
         self.is_real = False
@@ -122,7 +124,7 @@ class Memory:
 
     def holders(self, index: int, term: int, shard: int) -> list[NodeId]:
         """Return the voters that have an entry: on disk, or just in memory at level `received`."""
-        is_memory_enough = self.settings.get("level") == "received" or bool(self.assignments)
+        is_memory_enough = self.settings.get("level") == "received" or self.family.followers_fetch
         found = []
         for node, is_voter in self.placed[shard].items():
             replica = self.replica(node, shard)
@@ -168,6 +170,8 @@ class Memory:
                 self.messages.pop(event.message_id, None)
             case events.CommandAccepted():
                 self.command, self.command_sequence = event.command, event.sequence
+            case events.SettingChanged(node=None):
+                self.family = family_of({**self.settings, **event.values})
             case events.LoadChanged():
                 self.loads[event.client, event.operation_kind] = event.interval_us
             case events.EntryAppended():

@@ -7,22 +7,23 @@ neither does dense background traffic, unless something goes wrong.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import cache
 
 from server.cluster.events import Event, OperationEnded
+from server.cluster.families import load_part
 from server.guarantees import Finding, Judges
-from server.narration import agents, binlog, environment, fetch, operations, replication, shards, standbys
+from server.narration import environment, operations, replication, shards, standbys
 from server.narration.memory import HEAVY_PAUSE_US, Memory
+from server.narration.replication import Teller
 from server.narration.words import Telling
 
-_TELLERS = {
-    **environment.TELLERS,
-    **replication.TELLERS,
-    **operations.TELLERS,
-    **standbys.TELLERS,
-    **agents.TELLERS,
-}
-_SHARDED_TELLERS = {**_TELLERS, **shards.TELLERS}
-_TOLD = frozenset({*_SHARDED_TELLERS, *fetch.TELLERS})
+_TELLERS = {**environment.TELLERS, **replication.TELLERS, **operations.TELLERS, **standbys.TELLERS}
+
+
+@cache
+def _tellers(narration: str, is_sharded: bool = True) -> dict[type[Event], Teller]:
+    """Return the teller for each kind of event: the family's own, else the shards', else the general one."""
+    return _TELLERS | (shards.TELLERS if is_sharded else {}) | (load_part(narration) if narration else {})
 
 
 class Narrator:
@@ -49,10 +50,7 @@ class Narrator:
 
     def tell(self, event: Event) -> Telling | None:
         """Return the event's caption, or None if it isn't worth one."""
-        if type(event) in binlog.TELLERS and self.memory.settings.get("transaction-ids", "none") != "none":
-            telling = binlog.TELLERS[type(event)](self.memory, event)
-        else:
-            telling = self._caption(event) if type(event) in _TOLD else None
+        telling = self._caption(event) if type(event) in _tellers(self.memory.family.narration) else None
         self.memory.observe(event)
         if self._own_judges is not None:
             self._own_judges.observe(event)
@@ -60,13 +58,11 @@ class Narrator:
 
     def _caption(self, event: Event) -> Telling | None:
         memory = self.memory
-        own = fetch.TELLERS.get(type(event)) if memory.assignments else None
+        teller = _tellers(memory.family.narration, memory.is_sharded).get(type(event))
         if not memory.is_sharded:
-            teller = own or _TELLERS.get(type(event))
             return teller(memory, event) if teller is not None else None
         shard = getattr(event, "shard", None)
         memory.shard, count = shard or 0, memory.cluster.shard_count
-        teller = own or _SHARDED_TELLERS.get(type(event))
         telling = teller(memory, event) if teller is not None and memory.shard < count else None
         if telling is None or shard is None or count == 1:
             return telling

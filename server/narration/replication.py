@@ -191,25 +191,21 @@ def _recognised(memory: Memory, event: events.LeaderRecognised) -> Telling | Non
     if event.leader is None or memory.caused_by_delivery(event) is None:
         return None
     precise = f"{event.node} follows {event.leader} in term {event.term}."
-    if memory.settings.get("agents"):
-        return info(f"{event.node}'s agent points it at {event.leader}, which has the leader key.", precise)
     return info(f"{event.node} hears from {event.leader} and follows it.", precise)
 
 
-def _diverged(memory: Memory, event: events.StandbyDiverged) -> Telling:
+def diverged(memory: Memory, event: events.StandbyDiverged, tool: str = "") -> Telling:
+    """Tell that a standby can't follow. `tool` says with what to rewind it."""
     node, primary = event.node, event.primary
     record = memory.replica(node, event.shard).log.get(event.index)
     extra = "entries" if record is None else entry_text(record.entry)
     plain = f"{node} can't copy {primary}: it has {extra}, which {primary} doesn't have."
     if not memory.settings.get("auto-rewind"):
-        tool = " with the rewind tool" if memory.settings.get("streaming") else ""
         plain = with_more(plain, f"Rewind {node}{tool} first.")
     return bad(plain, f"{node}'s log differs from {primary}'s at entry {event.index}: rewind {node}.")
 
 
 def _semi_sync_adjusted(memory: Memory, event: events.SemiSyncAdjusted) -> Telling | None:
-    if memory.settings.get("streaming"):
-        return None  # The caption about its connections says it.
     node, condition = event.node, event.condition
     if condition is None:
         return good(f"Enough followers have caught up, so {node} waits for them again before it says OK.")
@@ -239,8 +235,6 @@ def _hand_over_ended(memory: Memory, event: events.HandOverEnded) -> Telling:
 def _appended(memory: Memory, event: events.EntryAppended) -> Telling | None:
     entry = event.entry
     where = f"{event.node} appended entry {entry.index} (term {entry.term}): {entry.label}"
-    if entry.kind == "noop" and memory.settings.get("streaming"):
-        return info(f"{event.node} marks the point in its log where term {entry.term} branches off.", where)
     if entry.kind == "noop":
         return info(
             f"{event.node} begins its term with an empty entry. Once that's committed, so is all before it.",
@@ -280,7 +274,7 @@ def _members_changed(memory: Memory, leader: str, entry: LogEntry, where: str) -
 def _committed(memory: Memory, event: events.CommitAdvanced) -> Telling | None:
     """Tell of a commit on the leader only: followers learn of it later."""
     replica = memory.replica(event.node, event.shard)
-    if not replica.is_leader or memory.settings.get("streaming"):
+    if not replica.is_leader:
         return None
     records = [replica.log.get(index) for index in range(replica.commit_index + 1, event.index + 1)]
     entries = [record.entry for record in records if record is not None]
@@ -318,7 +312,8 @@ def _applied(memory: Memory, event: events.EntryApplied) -> Telling | None:
     return info(f"{entry.label} changes nothing: {key} is {found}, not {expected}.", precise)
 
 
-def _truncated(memory: Memory, event: events.LogTruncated) -> Telling:
+def truncated(memory: Memory, event: events.LogTruncated, tool: str = "") -> Telling:
+    """Tell that a node loses entries. `tool` says with what it discards them."""
     gone = labels(event.entries)
     last = event.entries[-1].index if event.entries else event.from_index
     span = f"entry {last}" if last == event.from_index else f"entries {event.from_index} to {last}"
@@ -328,7 +323,6 @@ def _truncated(memory: Memory, event: events.LogTruncated) -> Telling:
             f"{event.node} loses {gone}: {_they(event.entries)} hadn't been written to its disk yet.", precise
         )
     missing = "it isn't" if len(event.entries) == 1 else "they aren't"
-    tool = " with the rewind tool" if event.reason == "rewind" and memory.settings.get("streaming") else ""
     return bad(f"{event.node} discards {gone}{tool}: {missing} in the leader's log.", precise)
 
 
@@ -359,11 +353,11 @@ TELLERS: dict[type[Event], Teller] = {
     events.LeaderRecognised: _recognised,
     events.HandOverStarted: _hand_over,
     events.HandOverEnded: _hand_over_ended,
-    events.StandbyDiverged: _diverged,
+    events.StandbyDiverged: diverged,
     events.SemiSyncAdjusted: _semi_sync_adjusted,
     events.EntryAppended: _appended,
     events.EntryApplied: _applied,
     events.CommitAdvanced: _committed,
-    events.LogTruncated: _truncated,
+    events.LogTruncated: truncated,
     events.SnapshotInstalled: _snapshot,
 }

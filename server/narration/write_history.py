@@ -12,6 +12,7 @@ from typing import Any
 
 from server.cluster import events
 from server.cluster.events import Event
+from server.cluster.families import family_of
 from server.cluster.messages import LogEntry, NodeId, entries_of
 from server.cluster.phrases import counted
 from server.narration.words import listed
@@ -21,8 +22,8 @@ _WAITED_FOR = {
     "semi-sync": "Under semi-sync, it waits for a set number of followers, whichever confirm first.",
     "quorum": "Under quorum, it waits for a majority.",
     "sync": "Under sync, it waits for every follower.",
-    "fetch async": "With acks=1, it doesn't wait for any follower.",
-    "fetch sync": "With acks=all, it waits for the replicas that are in sync, however few they are.",
+    "own async": "With acks=1, it doesn't wait for any follower.",
+    "own sync": "With acks=all, it waits for the replicas that are in sync, however few they are.",
 }
 
 
@@ -42,7 +43,7 @@ def course(
         shard, end, is_lost = 0, shard, bool(end)
     elif end is None:
         shard, end = 0, shard
-    following = _Course(operation, shard, is_lost)
+    following = _History(operation, shard, is_lost)
     for event in trace:
         if getattr(event, "shard", shard) != shard and getattr(event, "operation", None) != operation:
             continue
@@ -60,7 +61,7 @@ def course(
 
 
 @dataclass(slots=True)
-class _Course:
+class _History:
     """Everything known about the write so far."""
 
     operation: int
@@ -68,7 +69,7 @@ class _Course:
     is_lost: bool
     links: dict[int, str] = field(default_factory=dict)
     """The sentence to add to each event, by sequence number."""
-    protocol: str = ""
+    clients_choose_policy: bool = False
     policy: str = "async"
     entry: LogEntry | None = None
     leader: NodeId = ""
@@ -115,7 +116,7 @@ class _Course:
         if event.setting == "replication":
             self.policy = str(event.value)
         elif event.setting == "protocol":
-            self.protocol = str(event.value)
+            self.clients_choose_policy = family_of(event.values).clients_choose_policy
 
     def on_added(self, event: events.NodeAdded | events.ReplicaAdded) -> None:
         if isinstance(event, events.ReplicaAdded) or self.shard in event.shards:
@@ -147,8 +148,8 @@ class _Course:
         """Note an event that names the operation."""
         if event.operation == self.operation:
             self.links[event.sequence] = ""
-            if self.protocol == "fetch" and isinstance(event, events.OperationStarted):
-                self.policy = f"fetch {event.replication}"
+            if self.clients_choose_policy and isinstance(event, events.OperationStarted):
+                self.policy = f"own {event.replication}"
             self.has_answer |= isinstance(event, events.OperationEnded)
 
     def on_appended(self, event: events.EntryAppended) -> None:
@@ -247,34 +248,34 @@ class _Course:
 
 
 _FOLDS: dict[type[Event], Any] = {
-    events.SettingChanged: _Course.on_setting,
-    events.AssignmentChanged: _Course.on_assignment,
-    events.NodeAdded: _Course.on_added,
-    events.ReplicaAdded: _Course.on_added,
-    events.NodeRemoved: _Course.on_removed,
-    events.NetworkPartitioned: _Course.on_split,
-    events.LinkCut: _Course.on_cut,
-    events.LinkHealed: _Course.on_healed,
-    events.LinkChanged: _Course.on_link,
-    events.OperationStarted: _Course.on_own,
-    events.OperationRetried: _Course.on_own,
-    events.OperationEnded: _Course.on_own,
-    events.ReadDeferred: _Course.on_own,
-    events.ReadAnswered: _Course.on_own,
-    events.RequestRefused: _Course.on_own,
-    events.RequestDeduplicated: _Course.on_own,
-    events.EntryAppended: _Course.on_appended,
-    events.WriteAcknowledged: _Course.on_acknowledged,
-    events.CommitAdvanced: _Course.on_commit,
-    events.MessageSent: _Course.on_sent,
-    events.MessageDelivered: _Course.on_delivered,
-    events.MessageDropped: _Course.on_dropped,
-    events.EntryReceived: _Course.on_received,
-    events.LogTruncated: _Course.on_truncated,
-    events.NodeKilled: _Course.on_leader_gone,
-    events.NodePaused: _Course.on_leader_gone,
-    events.LeaderStepped: _Course.on_leader_gone,
-    events.ElectionStarted: _Course.on_standing,
-    events.VoteGranted: _Course.on_vote,
-    events.LeaderStarted: _Course.on_leader,
+    events.SettingChanged: _History.on_setting,
+    events.AssignmentChanged: _History.on_assignment,
+    events.NodeAdded: _History.on_added,
+    events.ReplicaAdded: _History.on_added,
+    events.NodeRemoved: _History.on_removed,
+    events.NetworkPartitioned: _History.on_split,
+    events.LinkCut: _History.on_cut,
+    events.LinkHealed: _History.on_healed,
+    events.LinkChanged: _History.on_link,
+    events.OperationStarted: _History.on_own,
+    events.OperationRetried: _History.on_own,
+    events.OperationEnded: _History.on_own,
+    events.ReadDeferred: _History.on_own,
+    events.ReadAnswered: _History.on_own,
+    events.RequestRefused: _History.on_own,
+    events.RequestDeduplicated: _History.on_own,
+    events.EntryAppended: _History.on_appended,
+    events.WriteAcknowledged: _History.on_acknowledged,
+    events.CommitAdvanced: _History.on_commit,
+    events.MessageSent: _History.on_sent,
+    events.MessageDelivered: _History.on_delivered,
+    events.MessageDropped: _History.on_dropped,
+    events.EntryReceived: _History.on_received,
+    events.LogTruncated: _History.on_truncated,
+    events.NodeKilled: _History.on_leader_gone,
+    events.NodePaused: _History.on_leader_gone,
+    events.LeaderStepped: _History.on_leader_gone,
+    events.ElectionStarted: _History.on_standing,
+    events.VoteGranted: _History.on_vote,
+    events.LeaderStarted: _History.on_leader,
 }

@@ -23,7 +23,7 @@ from server.run.comparison import AnyRun
 from server.run.replay import give
 from server.run.scenario import LINES_MAX, Scenario, ScriptLine, write_scenario
 from server.run.start import OWN, Start
-from server.view.state import Patch
+from server.view.document import Patch
 
 EVENTS_MAX = 20_000
 """The most events that may come before a result: they're replayed for each candidate."""

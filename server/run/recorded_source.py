@@ -12,7 +12,8 @@ from server.cluster.events import Event, Remark
 from server.cluster.leadership import DECISIVE
 from server.narration import Telling
 from server.run.recording import BeliefChanged, Recording, ServersStarted, ServersStopped
-from server.view.state import Patch, StateProjection
+from server.view.document import Patch
+from server.view.state import StateProjection
 
 UNCHANGEABLE = (
     "This happened on real servers, so it can't be played another way. Try that in a simulated run."

@@ -12,10 +12,8 @@ from itertools import chain
 from typing import Any, Protocol
 
 from server.captions.cues import Cue
-from server.captions.fetch import FetchMoments
 from server.captions.moments import Moments
 from server.captions.pacing import Pacer, slowest
-from server.captions.streaming import StreamingMoments
 from server.captions.summary import Summarizer
 from server.cluster import Simulation
 from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting, StartLoad
@@ -33,6 +31,7 @@ from server.cluster.events import (
     ReplicaAdded,
     SettingChanged,
 )
+from server.cluster.families import load_part
 from server.guarantees import Finding, Judges, Verdict, labels
 from server.language import (
     Directive,
@@ -54,9 +53,9 @@ from server.run.scenario import Scenario, ScriptPlayer
 from server.systems import TEXTBOOK, System, system_of
 from server.systems.versions import VERSION
 from server.view.demand import Demand
-from server.view.fetch import FetchProjection
+from server.view.document import Patch
 from server.view.schema import ConfigurationState
-from server.view.state import Patch, StateProjection
+from server.view.state import StateProjection, blank_state
 from server.view.traffic import Meter
 
 LEDGER_LINES = 100
@@ -118,13 +117,12 @@ class Run:
         self.feed = None if self.scenario.tape is None else RecordedSource(self.scenario.tape)
         """The events of real servers, if they take the simulation's place."""
         self.simulation = self.feed or Simulation(self.scenario.first_settings, self.scenario.seed)
-        is_fetch = self.simulation.settings.protocol == "fetch"
-        picture, moments = (FetchProjection, FetchMoments) if is_fetch else (StateProjection, Moments)
-        moments = StreamingMoments if self.simulation.settings.streaming else moments
-        self.picture = picture(self.scenario.seed, self.scenario.system, operations_shown)
+        self.picture = StateProjection(self.scenario.seed, self.scenario.system, operations_shown)
         self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""
-        self.moments = moments(self.picture.state, self.pacer is not None)
+        self.moments: Moments = load_part(self.simulation.settings.family.captions)(
+            self.picture.state, self.pacer is not None
+        )
         self._moment: Cue | None = None
         self.judges = Judges()
         self.summarizer = Summarizer(self.picture.state, self.judges, self.system.wording)
@@ -278,7 +276,7 @@ class Run:
 
     def blank_state(self) -> dict[str, Any]:
         """Return the visible state before the first event."""
-        return StateProjection(self.scenario.seed, self.scenario.system).state
+        return blank_state(self.scenario.seed, self.scenario.system)
 
     @property
     def script_frame(self) -> ScriptFrame | None:

@@ -22,7 +22,8 @@ from server.language import parse, print_command, spoken_time
 from server.run.recording import Recording
 from server.run.run import Run
 from server.run.scenario import Scenario, ScriptLine
-from server.view.state import Document, Patch, StateProjection
+from server.view.document import Document, Patch
+from server.view.state import StateProjection
 
 TWIN = "-twin"
 """Added to the name of a real run, it names the twin."""

@@ -15,6 +15,11 @@ from typing import Any, NamedTuple
 from server.cluster import events
 from server.cluster.messages import LogEntry, NodeId
 from server.cluster.settings import NODE_LETTERS
+from server.view.document import StateDocument
+from server.view.fold import Fold, on
+from server.view.logs import shown_entry
+from server.view.messages import SignalFold
+from server.view.waiting import WaitingFold
 
 ERRANT_SHOWN = 50
 
@@ -135,6 +140,23 @@ GTID_EVENTS = frozenset({
     events.ReplicationStopped, events.EntryAppended, events.EntryReceived, events.EntryApplied,
     events.ErrantWritten, events.LogTruncated, events.SnapshotInstalled,
 })  # fmt: skip
+
+
+class GtidFold(Fold):
+    """Keeps each replica's `gtids`, `errant` and `stopped` up to date."""
+
+    def __init__(self, document: StateDocument) -> None:
+        super().__init__(document)
+        self._gtids = Gtids(self.state["settings"]["transaction-ids"])
+
+    @on(*GTID_EVENTS)
+    def _on_event(self, event: Any) -> None:
+        for name, value in self._gtids.observe(event).items():
+            shown = list(map(shown_entry, value)) if name == "errant" else value
+            self.document.set(["nodes", event.node, "replicas", 0, name], shown)
+
+
+FOLDS = (WaitingFold, SignalFold, GtidFold)
 
 
 def _includes(outer: GtidRange, inner: GtidRange) -> bool:

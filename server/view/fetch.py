@@ -2,72 +2,74 @@
 
 from __future__ import annotations
 
-from functools import cached_property
-
 from server.cluster import events
 from server.cluster.acknowledge import Awaited
-from server.cluster.events import Event
 from server.cluster.protocols.fetch.messages import Fetch, Records
-from server.view.state import Document, Patch, StateProjection
+from server.view.document import Document, StateDocument
+from server.view.fold import on
+from server.view.waiting import WaitingFold
 
 
-class FetchProjection(StateProjection):
+class FetchFold(WaitingFold):
     """Adds the controller's assignments, and what each leader knows from fetches."""
 
-    @cached_property
-    def _fetches(self) -> dict[int, tuple[int, Fetch]]:
+    def __init__(self, document: StateDocument) -> None:
+        super().__init__(document)
+        self._fetches: dict[int, tuple[int, Fetch]] = {}
         """The fetches in flight with their shards, by message."""
-        return {}
-
-    @cached_property
-    def _views(self) -> dict[tuple[str, int], events.InSyncLearned]:
+        self._views: dict[tuple[str, int], events.InSyncLearned] = {}
         """The followers that each leader waits for, by node and shard."""
-        return {}
 
-    def observe(self, event: Event) -> list[Patch]:
-        """Fold one event in, and return what changed."""
-        super().observe(event)
-        match event:
-            case events.MessageSent(message=Fetch() as fetch):
+    @on(events.MessageSent)
+    def _on_sent(self, event: events.MessageSent) -> None:
+        match event.message:
+            case Fetch() as fetch:
                 self._fetches[event.message_id] = event.shard, fetch
                 self._show_on_lane(event, event.target, fetch.term, fetch.new_count)
-            case events.MessageSent(message=Records() as records):
+            case Records() as records:
                 count = 1 if records.snapshot else len(records.entries)
                 self._show_on_lane(event, event.source, records.term, count)
                 if records.is_refused or records.diverging:
-                    self._set(["messages", str(event.message_id), "success"], False)
-            case events.MessageDelivered() if event.message_id in self._fetches:
-                self._on_fetch(event.source, event.target, *self._fetches.pop(event.message_id))
-            case events.MessageDropped():
-                self._fetches.pop(event.message_id, None)
-            case events.AssignmentChanged():
-                shown = {name: list(getattr(event, name)) for name in ("replicas", "in_sync", "eligible")}
-                assignments = list(self.state["assignments"])
-                assignments[event.shard : event.shard + 1] = [
-                    {"leader": event.leader, "term": event.term, **shown}
-                ]
-                self._set(["assignments"], assignments)
-            case events.InSyncLearned():
-                self._views[event.node, event.shard] = event
-                self._set(["nodes", event.node, "replicas", event.shard, "in_sync"], list(event.in_sync))
-                self._note_waiting()
-        return self._patches
+                    self.document.set(["messages", str(event.message_id), "success"], False)
+
+    @on(events.MessageDelivered)
+    def _on_delivered(self, event: events.MessageDelivered) -> None:
+        if event.message_id in self._fetches:
+            self._on_fetch(event, *self._fetches.pop(event.message_id))
+
+    @on(events.MessageDropped)
+    def _on_dropped(self, event: events.MessageDropped) -> None:
+        self._fetches.pop(event.message_id, None)
+
+    @on(events.AssignmentChanged)
+    def _on_assignment(self, event: events.AssignmentChanged) -> None:
+        shown = {name: list(getattr(event, name)) for name in ("replicas", "in_sync", "eligible")}
+        assignments = list(self.state["assignments"])
+        assignments[event.shard : event.shard + 1] = [{"leader": event.leader, "term": event.term, **shown}]
+        self.document.set(["assignments"], assignments)
+
+    @on(events.InSyncLearned)
+    def _on_in_sync(self, event: events.InSyncLearned) -> None:
+        self._views[event.node, event.shard] = event
+        self.document.set(["nodes", event.node, "replicas", event.shard, "in_sync"], list(event.in_sync))
+        self._note_waiting(event)
 
     def _show_on_lane(self, event: events.MessageSent, leader: str, term: int, count: int) -> None:
         lane = self.state["nodes"][leader]["replicas"][event.shard]["lane"]
         for field, value in (("lane", lane), ("term", term), ("count", count)):
-            self._set(["messages", str(event.message_id), field], value)
+            self.document.set(["messages", str(event.message_id), field], value)
 
-    def _on_fetch(self, follower: str, leader: str, shard: int, fetch: Fetch) -> None:
+    def _on_fetch(self, event: events.MessageDelivered, shard: int, fetch: Fetch) -> None:
         """Note how much a follower has, if its log agrees with the leader's."""
+        follower, leader = event.source, event.target
         replica, index = self.state["nodes"][leader]["replicas"][shard], fetch.last_index
         log = replica["log"]
         position = index - (log[0]["index"] if log else 1)
         agrees = position < 0 or (position < len(log) and log[position]["term"] == fetch.last_term)
         if replica["role"] == "leader" and replica["term"] == fetch.term and agrees:
             for field, value in (("next", index + 1), ("match", index), ("held", index)):
-                self._set_progress(leader, shard, follower, field, value)
-            self._note_waiting()
+                self.document.set_progress(leader, shard, follower, field, value)
+            self._note_waiting(event)
 
     def _awaited(self, operation: Document) -> Awaited | None:
         """Return the followers whose fetch a write waits for, or those that would have to rejoin."""
@@ -81,3 +83,6 @@ class FetchProjection(StateProjection):
             return Awaited(max(1, needed - len(view.in_sync)), tuple(sorted({*replicas} - {*view.in_sync})))
         holders = [node for node, known in replica["progress"].items() if known["held"] >= operation["index"]]
         return view.condition.awaited(holders)
+
+
+FOLDS = (FetchFold,)

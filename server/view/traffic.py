@@ -20,8 +20,9 @@ from server.cluster.settings import SECOND
 from server.guarantees import Judges
 from server.systems import TEXTBOOK
 from server.view.demand import Demand
+from server.view.document import Patch
 from server.view.schema import FlowState, OutcomeRates, RefusalState, TrafficSample, TrafficState
-from server.view.state import Patch, StateProjection
+from server.view.state import StateProjection
 
 SAMPLE_US = SECOND // 2
 SAMPLES_SHOWN = 60

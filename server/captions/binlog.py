@@ -1,0 +1,24 @@
+"""The key moments of a source and its replicas."""
+
+from __future__ import annotations
+
+from server.captions.base import LOSS_US
+from server.captions.moments import Moments
+from server.cluster import events
+from server.narration.binlog import trouble
+
+_TROUBLES = (
+    events.ErrantWritten, events.ReplicationStopped, events.StandbyDiverged, events.RelayLogAwaited,
+    events.LogTruncated,
+)  # fmt: skip
+
+
+class BinlogMoments(Moments):
+    """Adds what holds a replica up or makes it differ."""
+
+    def _follow(self, event: events.Event) -> None:
+        super()._follow(event)
+        if isinstance(event, _TROUBLES) and (text := trouble(event)):
+            self._shard = 0
+            until_us = event.at_us + self._scaled(LOSS_US)
+            self._show(event, text, [event.node], until_us, tone="bad", is_about_cluster=True)

@@ -1,0 +1,101 @@
+"""The visible state as a document that records each change as a patch.
+
+A patch is a list: `["=", path, value]` sets, `["-", path]` deletes, `["+", path, value]` appends to a
+list, `["<", path, n]` keeps a list's first n, `[">", path, n]` drops a list's first n.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+Patch = list[Any]
+Document = dict[str, Any]
+
+
+class StateDocument:
+    """The state that all folds share. `operations_shown` and `entries_shown` bound what it keeps."""
+
+    def __init__(self, state: Document, operations_shown: int, entries_shown: int) -> None:
+        self.state = state
+        self.operations_shown = operations_shown
+        self.entries_shown = entries_shown
+        self.patches: list[Patch] = []
+        """The changes that the current event has made."""
+        self.asked: set[int] = set()
+        """The unfinished operations that aren't background traffic. They stay in view under any load."""
+
+    def at(self, path: list[Any]) -> Any:
+        """Return the value at a path."""
+        value: Any = self.state
+        for key in path:
+            value = value[key]
+        return value
+
+    def set(self, path: list[Any], value: Any) -> None:
+        """Set the value at a path."""
+        self.at(path[:-1])[path[-1]] = value
+        self.patches.append(["=", path, _as_it_is(value)])
+
+    def add(self, part: str, name: str, record: Document) -> None:
+        """Do the same as `set` for a new record without nested values, in less time."""
+        self.state[part][name] = record
+        self.patches.append(["=", [part, name], record.copy()])
+
+    def delete(self, path: list[Any]) -> None:
+        """Delete the value at a path."""
+        del self.at(path[:-1])[path[-1]]
+        self.patches.append(["-", path])
+
+    def append(self, path: list[Any], value: Any) -> None:
+        """Append a value that never changes, so that the patch can share it."""
+        self.at(path).append(value)
+        self.patches.append(["+", path, value])
+
+    def keep_first(self, path: list[Any], count: int) -> None:
+        """Cut a list after its first items."""
+        del self.at(path)[count:]
+        self.patches.append(["<", path, count])
+
+    def drop_first(self, path: list[Any], count: int) -> None:
+        """Remove a list's first items."""
+        del self.at(path)[:count]
+        self.patches.append([">", path, count])
+
+    def set_replica(self, node: str, shard: int, field: str, value: Any) -> None:
+        """Set a field of a replica; nothing happens when it has that value."""
+        replica = self.state["nodes"][node]["replicas"][shard]
+        if replica[field] != value:
+            replica[field] = value
+            path = ["nodes", node, "replicas", shard, field]
+            self.patches.append(["=", path, _as_it_is(value)])
+
+    def clear_timer(self, node: str, shard: int) -> None:
+        """Show no election timer on a replica."""
+        self.set_replica(node, shard, "election_at_us", None)
+        self.set_replica(node, shard, "election_set_us", None)
+
+    def replica(self, node: str, shard: int) -> Document | None:
+        """Return a node's replica, or None if the node has left or the replica has moved."""
+        machine = self.state["nodes"].get(node)
+        return machine["replicas"][shard] if machine else None
+
+    def set_progress(self, leader: str, shard: int, follower: str, field: str, index: int) -> None:
+        """Note what a leader knows of a follower: the next entry to send, and how far their logs match."""
+        progress = self.state["nodes"][leader]["replicas"][shard]["progress"]
+        if follower not in progress:
+            path = ["nodes", leader, "replicas", shard, "progress", follower]
+            self.set(path, {"next": index if field == "next" else 1, "match": 0, "held": 0})
+        if progress[follower][field] != index:
+            self.set(["nodes", leader, "replicas", shard, "progress", follower, field], index)
+
+
+def _as_it_is(value: Any) -> Any:
+    """Return a copy of a value for a patch, since later events change the original."""
+    kind = type(value)
+    if kind is dict:
+        copied = value.copy()
+        for key, item in value.items():
+            if type(item) is dict or type(item) is list:
+                copied[key] = _as_it_is(item)
+        return copied
+    return [_as_it_is(item) for item in value] if kind is list else value

@@ -1,0 +1,223 @@
+"""The messages in flight in the visible state, and what leaders learn from them."""
+
+from __future__ import annotations
+
+from collections import defaultdict, deque
+from typing import NamedTuple
+
+from server.cluster import events
+from server.cluster.acknowledge import policy_and_level
+from server.cluster.messages import (
+    AppendEntries,
+    AppendEntriesReply,
+    CancelRequest,
+    ClientReply,
+    ClientRequest,
+    ImportKeys,
+    InstallSnapshot,
+    LogEntry,
+    RequestVoteReply,
+    Signal,
+)
+from server.view.document import Document, StateDocument
+from server.view.fold import Fold, on
+
+Way = tuple[str, str, int]
+"""A message's source, target and shard."""
+DROPPED_SHOWN_US = 2_000_000
+"""How long a message that died stays in the state, so that its end can be seen."""
+MESSAGES_SHOWN = 300
+"""With this many messages in flight, further requests of background traffic and their answers are left
+out."""
+_OF_CLIENTS = (ClientRequest, CancelRequest, ClientReply)
+
+
+class Confirmation(NamedTuple):
+    """The contents of a follower's answer that agrees with its leader."""
+
+    shard: int
+    term: int
+    match_index: int
+    """Up to here, its log equals the leader's …"""
+    held_index: int
+    """… and up to here, it holds it at the level that counts towards an OK."""
+
+
+class MessageFold(Fold):
+    """Keeps `messages`, the nodes' queues and the leaders' `progress` up to date."""
+
+    def __init__(self, document: StateDocument) -> None:
+        super().__init__(document)
+        self.dropped: deque[tuple[int, str]] = deque()
+        """The dropped messages that are still shown, oldest first, with the time of each drop."""
+        self._lost: dict[Way, tuple[int, int]] = {}
+        """Term and index of the last entry that was lost on each way."""
+        self._carrying: defaultdict[Way, dict[int, tuple[int, int]]] = defaultdict(dict)
+        """For each message with entries on its way: its last entry's term and index."""
+        self._confirming: defaultdict[Way, dict[int, Confirmation]] = defaultdict(dict)
+        """The followers' agreeing answers on their way to a leader, by message."""
+        self._ways: dict[int, Way] = {}
+        """The way of each of those messages."""
+        self._queued: dict[int, str] = {}
+        """The busy node that each waiting message is at."""
+
+    @on(events.MessageSent)
+    def _on_sent(self, event: events.MessageSent) -> None:
+        message = event.message
+        is_crowded = len(self.state["messages"]) >= MESSAGES_SHOWN
+        if is_crowded and isinstance(message, _OF_CLIENTS) and message.operation not in self.document.asked:
+            return
+        shown: Document = {
+            "id": event.message_id, "kind": message.kind, "source": event.source, "target": event.target,
+            "sent_us": event.at_us, "arrives_us": event.arrives_at_us, "label": message.label,
+            "lane": None, "term": None, "count": 0, "operation": None, "success": None, "dropped_us": None,
+            "reason": None, "shard": event.shard,
+        }  # fmt: skip
+        entries: list[LogEntry] = getattr(message, "entries", [])
+        if len(entries) > 1:
+            shown["first"], shown["more"] = entries[0].label, len(entries) - 1
+        if isinstance(message, _OF_CLIENTS):
+            shown["operation"] = message.operation
+            if isinstance(message, ClientReply) and message.outcome == "ok" and message.value is not None:
+                shown["value"] = message.value
+        elif isinstance(message, Signal):
+            shown["routine"] = message.is_routine
+        elif not isinstance(message, ImportKeys):
+            is_answer = isinstance(message, AppendEntriesReply | RequestVoteReply)
+            speaker = self.document.replica(event.target if is_answer else event.source, event.shard)
+            shown["lane"] = speaker["lane"] if speaker else None
+            shown["term"] = message.term
+        if isinstance(message, AppendEntries):
+            shown["count"] = self._news(event, message)
+            next_index = message.previous_index + len(message.entries) + 1
+            self.document.set_progress(event.source, event.shard, event.target, "next", next_index)
+        elif isinstance(message, InstallSnapshot):
+            shown["count"] = 1
+        elif isinstance(message, AppendEntriesReply):
+            shown["success"] = message.success
+            if message.success:
+                held = {"received": message.received_index, "flushed": message.flushed_index}
+                held_index = held.get(policy_and_level(self.state["settings"])[1], message.applied_index)
+                shown["count"] = max(
+                    0, held_index - self._told_index(event.source, event.target, event.shard)
+                )
+                way = self._ways[event.message_id] = (event.source, event.target, event.shard)
+                told = Confirmation(event.shard, message.term, message.received_index, held_index)
+                self._confirming[way][event.message_id] = told
+        elif isinstance(message, RequestVoteReply):
+            shown["success"] = message.granted
+        elif isinstance(message, ClientReply):
+            shown["success"] = message.kind == "ok"
+        self.document.add("messages", str(event.message_id), shown)
+
+    @on(events.MessageQueued)
+    def _on_queued(self, event: events.MessageQueued) -> None:
+        self._hide(event.message_id)
+        self._queued[event.message_id] = event.target
+        self.document.set(["nodes", event.target, "queue"], self.state["nodes"][event.target]["queue"] + 1)
+
+    def _leave_queue(self, message_id: int) -> bool:
+        """Take a message out of its target's queue. Return False if it isn't in one."""
+        node = self._queued.pop(message_id, None)
+        if node in self.state["nodes"]:
+            self.document.set(["nodes", node, "queue"], self.state["nodes"][node]["queue"] - 1)
+        return node is not None
+
+    @on(events.MessageDelivered)
+    def _on_delivered(self, event: events.MessageDelivered) -> None:
+        if not self._leave_queue(event.message_id):
+            self._hide(event.message_id)
+        told = self._end_way(event.message_id)
+        if told is None or event.target not in self.state["nodes"]:
+            return
+        leader = self.state["nodes"][event.target]["replicas"][told.shard]
+        if leader["role"] == "leader" and leader["term"] == told.term:
+            known = leader["progress"].get(event.source, {"match": 0, "held": 0})
+            for field, index in (("match", told.match_index), ("held", told.held_index)):
+                self.document.set_progress(
+                    event.target, told.shard, event.source, field, max(index, known[field])
+                )
+
+    def _hide(self, message_id: int) -> None:
+        name = str(message_id)
+        if self.state["messages"].pop(name, None) is not None:
+            self.document.patches.append(["-", ["messages", name]])
+
+    def _end_way(self, message_id: int) -> Confirmation | None:
+        """Forget a message between nodes, and return what it confirms, if anything."""
+        way = self._ways.pop(message_id, None)
+        if way is None:
+            return None
+        self._carrying[way].pop(message_id, None)
+        return self._confirming[way].pop(message_id, None)
+
+    def _news(self, event: events.MessageSent, message: AppendEntries) -> int:
+        """Return how many of a message's entries its target neither has nor is about to get.
+
+        Entries that were lost on the way only count again once they can get through."""
+        if (replica := self.document.replica(event.target, event.shard)) is None:
+            return 0
+        first_index = replica["log"][0]["index"] if replica["log"] else 1
+        way = (event.source, event.target, event.shard)
+        coming = max(self._carrying[way].values(), default=(0, 0))
+        link = self.state["links"].get(f"{event.source}>{event.target}")
+        if self.state["nodes"][event.target]["state"] == "dead" or (link and link["cut"]):
+            coming = max(coming, self._lost.get(way, (0, 0)))
+
+        def lacks(term: int, index: int) -> bool:
+            position = index - first_index
+            # The document drops a log's oldest entries, but the node still has them.
+            has_it = position < 0 or (
+                position < len(replica["log"]) and replica["log"][position]["term"] == term
+            )
+            return not has_it and (term, index) > coming
+
+        fresh = sum(lacks(entry.term, entry.index) for entry in message.entries)
+        # After a gap, the target will refuse these entries.
+        if message.entries and not lacks(message.previous_term, message.previous_index):
+            last = message.entries[-1]
+            self._ways[event.message_id] = way
+            self._carrying[way][event.message_id] = (last.term, last.index)
+        return fresh
+
+    def _told_index(self, follower: str, leader: str, shard: int) -> int:
+        """Return up to where a follower has told a leader that it holds the log.
+
+        This includes answers that are still on their way. A leader that has left knows nothing."""
+        if (replica := self.document.replica(leader, shard)) is None:
+            return 0
+        progress = replica["progress"]
+        known: int = progress.get(follower, {}).get("held", 0)
+        way = (follower, leader, shard)
+        return max([known, *(each.held_index for each in self._confirming[way].values())])
+
+    @on(events.MessageDropped)
+    def _on_dropped(self, event: events.MessageDropped) -> None:
+        if (way := self._ways.get(event.message_id)) and (last := self._carrying[way].get(event.message_id)):
+            self._lost[way] = last
+        self._end_way(event.message_id)
+        name = str(event.message_id)
+        if self._leave_queue(event.message_id) or name not in self.state["messages"]:
+            return
+        self.document.set(["messages", name, "dropped_us"], event.at_us)
+        self.document.set(["messages", name, "reason"], event.reason)
+        self.dropped.append((event.at_us, name))
+
+    def forget_dropped(self, now_us: int) -> None:
+        """Remove the dropped messages that have been shown long enough."""
+        while self.dropped and self.dropped[0][0] + DROPPED_SHOWN_US < now_us:
+            self.document.delete(["messages", self.dropped.popleft()[1]])
+
+    @on(events.MessageDelayed)
+    def _on_delayed(self, event: events.MessageDelayed) -> None:
+        if str(event.message_id) in self.state["messages"]:
+            self.document.set(["messages", str(event.message_id), "arrives_us"], event.arrives_at_us)
+
+
+class SignalFold(Fold):
+    """For families whose signals open and close connections: draws those that aren't routine as news."""
+
+    @on(events.MessageSent)
+    def _on_sent(self, event: events.MessageSent) -> None:
+        if isinstance(event.message, Signal) and not event.message.is_routine:
+            self.document.set(["messages", str(event.message_id), "count"], 1)

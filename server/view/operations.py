@@ -1,0 +1,88 @@
+"""The clients' operations in the visible state."""
+
+from __future__ import annotations
+
+from server.cluster import commands, events
+from server.view.document import StateDocument
+from server.view.fold import Fold, on
+
+_OPERATIONS = (commands.Write, commands.CompareAndSet, commands.Delete, commands.Read)
+
+
+class OperationFold(Fold):
+    """Keeps `operations`, and what each client knows, up to date."""
+
+    def __init__(self, document: StateDocument) -> None:
+        super().__init__(document)
+        self._asked_for: int | None = None
+        """Sequence number of the newest command, if it asked a client for an operation."""
+
+    @on(events.CommandAccepted)
+    def _on_command(self, event: events.CommandAccepted) -> None:
+        self._asked_for = event.sequence if isinstance(event.command, _OPERATIONS) else None
+
+    @on(events.OperationStarted)
+    def _on_operation_started(self, event: events.OperationStarted) -> None:
+        operations = self.state["operations"]
+        if len(operations) >= self.document.operations_shown:
+            # Heavy traffic mustn't push out an operation that somebody is waiting for.
+            spare = (name for name, each in operations.items() if each["id"] not in self.document.asked)
+            self.document.delete(["operations", next(spare, None) or next(iter(operations))])
+        name = str(event.operation)
+        operation = {
+            "id": event.operation, "client": event.client, "kind": event.operation_kind, "key": event.key,
+            "value": event.value, "expected": event.expected, "target": event.target, "attempts": 1,
+            "replication": event.replication, "background": event.cause != self._asked_for,
+            "called_us": event.at_us, "returned_us": None, "outcome": "pending", "result": None,
+            "version": 0, "node": None, "index": None, "term": None, "acknowledged_us": None,
+            "lost": False, "lost_because": None, "stale": None, "staleness": None, "waits_for": None,
+            "shard": event.shard,
+        }  # fmt: skip
+        self.document.add("operations", name, operation)
+        if not operation["background"]:
+            self.document.asked.add(event.operation)
+        self.document.set(["clients", event.client, "last"], event.operation)
+
+    @on(events.LeaderLearned)
+    def _on_learned(self, event: events.LeaderLearned) -> None:
+        self.document.set(["clients", event.client, "knows", event.shard], event.leader)
+        if event.cached_until_us is not None:
+            self.document.set(
+                ["clients", event.client, "cached_until_us", event.shard], event.cached_until_us
+            )
+        path = ["clients", event.client, "noticed_us", event.shard]
+        if event.after_us is not None and self.document.at(path) is None:
+            self.document.set(path, event.after_us)
+
+    @on(events.OperationRetried)
+    def _on_retried(self, event: events.OperationRetried) -> None:
+        name = str(event.operation)
+        if name in self.state["operations"]:
+            self.document.set(["operations", name, "attempts"], event.attempt)
+            self.document.set(["operations", name, "target"], event.target)
+            self.document.set(["operations", name, "shard"], event.shard)
+
+    @on(events.RequestRefused)
+    def _on_refused(self, event: events.RequestRefused) -> None:
+        if event.reason == "queue full":
+            self.document.set(
+                ["nodes", event.node, "refused"], self.state["nodes"][event.node]["refused"] + 1
+            )
+
+    @on(events.OperationEnded)
+    def _on_operation_ended(self, event: events.OperationEnded) -> None:
+        self.document.asked.discard(event.operation)
+        name = str(event.operation)
+        operation = self.state["operations"].get(name)
+        if operation is None:
+            return
+        ending = {
+            "outcome": event.outcome, "returned_us": event.at_us, "result": event.value,
+            "version": event.version, "node": event.node,
+        }  # fmt: skip
+        if event.outcome == "ok" and operation["kind"] != "read":
+            ending["acknowledged_us"] = event.at_us
+        operation |= ending
+        self.document.patches += [
+            ["=", ["operations", name, field], value] for field, value in ending.items()
+        ]

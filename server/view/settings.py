@@ -1,0 +1,47 @@
+"""The settings and the background traffic in the visible state."""
+
+from __future__ import annotations
+
+from server.cluster import events
+from server.cluster.families import family_of
+from server.cluster.settings import SAFETY_SWITCHES
+from server.view.fold import Fold, on
+
+
+class SettingsFold(Fold):
+    """Keeps `settings`, `run` and the clients' load up to date."""
+
+    @on(events.SettingChanged)
+    def _on_setting(self, event: events.SettingChanged) -> None:
+        if event.node is not None:
+            self.document.set(["nodes", event.node, "settings", event.setting], event.value)
+            return
+        for setting, value in event.values.items():
+            self.document.set(["settings", setting], value)
+        if event.setting in SAFETY_SWITCHES:
+            is_off = [name for name in SAFETY_SWITCHES if self.state["settings"].get(name) is False]
+            if is_off != self.state["run"]["modified"]:
+                self.document.set(["run", "modified"], is_off)
+        for name, node in self.state["nodes"].items():
+            if event.setting in node["settings"]:
+                self.document.delete(["nodes", name, "settings", event.setting])
+        if event.setting == "clients" and event.at_us == 0:
+            for number in range(1, int(event.value) + 1):
+                client = {
+                    "knows": [None],
+                    "noticed_us": [None],
+                    "cached_until_us": [None],
+                    "load": {"write": None, "read": None},
+                    "last": None,
+                }
+                self.document.set(["clients", str(number)], {**client, "load_commands": {}})
+
+    @on(events.LoadChanged)
+    def _on_load(self, event: events.LoadChanged) -> None:
+        self.document.set(["clients", event.client, "load", event.operation_kind], event.interval_us)
+
+    @on(events.NodeAdded)
+    def _on_node_added(self, event: events.NodeAdded) -> None:
+        """Name the dialect, now that the opening settings are complete."""
+        if (dialect := family_of(self.state["settings"]).dialect) != self.state["run"]["dialect"]:
+            self.document.set(["run", "dialect"], dialect)

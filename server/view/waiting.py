@@ -1,0 +1,74 @@
+"""The followers that a write still waits for, in the visible state."""
+
+from __future__ import annotations
+
+from server.cluster import events
+from server.cluster.acknowledge import Awaited, Condition, SemiSync, condition_of, policy_and_level
+from server.cluster.events import Event
+from server.language.facts import replicas_of
+from server.view.document import Document
+from server.view.fold import Fold, on
+
+_CHANGE_WAITING = frozenset(
+    {
+        events.EntryAppended,
+        events.EntryReceived,
+        events.LogFlushed,
+        events.EntryApplied,
+        events.SettingChanged,
+        events.SendersChanged,
+        events.NodeAdmitted,
+        events.NodeDismissed,
+        events.NodeRemoved,
+        events.LeaderStarted,
+        events.OperationEnded,
+    }
+)
+"""Events after which a write may wait for other followers than before."""
+
+
+class WaitingFold(Fold):
+    """Keeps the operations' `waits_for` up to date, by the leader's acknowledge policy."""
+
+    @on(*_CHANGE_WAITING)
+    def _note_waiting(self, event: Event) -> None:
+        """Note which followers the newest write of each client still waits for."""
+        for client in self.state["clients"].values():
+            operation = self.state["operations"].get(str(client["last"]))
+            if operation is None or operation["index"] is None:
+                continue
+            found = self._awaited(operation) if operation["outcome"] == "pending" else None
+            waits_for = None if found is None else {"more": found.more, "nodes": list(found.nodes)}
+            if waits_for != operation["waits_for"]:
+                self.document.set(["operations", str(operation["id"]), "waits_for"], waits_for)
+
+    def _awaited(self, operation: Document) -> Awaited | None:
+        """Return what an appended write waits for; None if its entry has no leader any more."""
+        settings, nodes, shard = self.state["settings"], self.state["nodes"], operation["shard"]
+        leader = self.state["leaders"][shard]
+        if leader is None:
+            return None
+        settings = {**settings, **own} if (own := nodes[leader]["settings"]) else settings
+        replication, level = policy_and_level(settings, operation["replication"])
+        mark = {"flushed": "flushed_index", "applied": "applied_index"}.get(level)
+
+        def holds(node: str, mark: str | None = mark) -> bool:
+            replica = nodes[node]["replicas"][shard]
+            log, index = replica["log"], operation["index"]
+            position = index - log[0]["index"] if log else 0
+            has_entry = 0 <= position < len(log) and log[position]["term"] == operation["term"]
+            return has_entry and (mark is None or index <= replica[mark])
+
+        if not holds(leader, mark and "flushed_index"):
+            return None
+        followers = tuple(
+            name for name, each in replicas_of(self.state, shard).items() if each["voter"] and name != leader
+        )
+        rule = SemiSync(settings["semi-sync-followers"], settings["semi-sync-nodes"])
+        shown = nodes[leader]["replicas"][shard]["semi_sync"]
+        adjusted = None if shown is None else Condition(shown["needed"], tuple(shown["nodes"]))
+        condition = condition_of(replication, followers, rule, adjusted)
+        return condition.awaited([name for name in followers if holds(name)])
+
+
+FOLDS = (WaitingFold,)
