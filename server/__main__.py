@@ -120,6 +120,8 @@ def parser() -> argparse.ArgumentParser:
     exploring.add_argument("--seeds", default="200", metavar="N", help="how many runs (default: %(default)s)")
     exploring.add_argument("--from", dest="first", default="0", metavar="SEED", help="default: %(default)s")
     exploring.add_argument("--protocol", default="votes", help="votes (the default), primary or fetch")
+    exploring.add_argument("--family", help="instead of a protocol: a family such as binlog, or all")
+    exploring.add_argument("--shards", default="1", metavar="N", help="shards to start with (default: 1)")
     exploring.add_argument("--system", choices=["textbook"], help="only the textbook system can be explored")
     exploring.add_argument("--policy", default="all", help="a value of the replication setting, or all")
     exploring.add_argument(
@@ -422,7 +424,8 @@ def delegate(flags: argparse.Namespace) -> int:
     if flags.subcommand == "explore":
         from server import explore
 
-        return explore.main(flags.seeds, flags.first, flags.protocol, flags.policy, flags.off, flags.out)
+        given = flags.seeds, flags.first, flags.protocol, flags.policy, flags.off, flags.out
+        return explore.main(*given, family=flags.family, shards=flags.shards)
     if flags.subcommand == "fidelity":
         from server.real.fidelity import command as comparing
 

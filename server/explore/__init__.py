@@ -1,24 +1,26 @@
 """Behind `python -m server explore`: random runs with random faults, checked against the promises.
 
-- `promises.py`: `PROMISES`, the guarantees of each replication policy, and why they hold.
-- `chaos.py`: draws a run's settings and moves from a seed; `disturb` does the same to any cluster.
-- `moves.py`: single operations and faults. `storms.py`: harmful sequences of faults.
-- `trial.py`: a cluster with its judges, and the record of what was done to it.
-- `case.py`: the run of one seed, and a run replayed from its commands.
-- `shrink.py`: reduces a run to the few commands that matter. `story.py`: writes them as a scenario file.
+- `families/`: one `Profile` (`profile.py`) for each family, with its settings, faults, repairs and promises.
+- `promises.py`: the promises that a run can make.
+- `random_settings.py` and `random_faults.py`: draw a run's settings and moves from a seed.
+- `moves.py`: single operations and faults. `fault_sequences.py` and `shard_moves.py` build on them.
+- `trial.py`: a cluster with its judges, and the record of what was done to it. `recovery.py` settles it.
+- `case.py`: the run of one seed, a run replayed from its commands, and random faults on any cluster.
+- `shrink.py`: reduces a run to the few commands that matter. `counterexample.py` writes them as a scenario.
 - `report.py`: prints the results for each policy.
 
 `sweeps/` also plays many runs, but measures them instead of looking for broken promises.
 """
 
-from server.explore.case import Case, Played, play_seed, replay
-from server.explore.chaos import disturb
-from server.explore.counterexample import is_reproduced, write_story
-from server.explore.promises import POLICIES, PROMISES, ROWS, row_of
+from server.explore.case import Case, Played, disturb, play_seed, replay
+from server.explore.counterexample import is_reproduced, write_counterexample
+from server.explore.families import PROMISES, ROWS, row_of
+from server.explore.promises import POLICIES
 from server.explore.report import main
 from server.explore.shrink import shrink
 
 __all__ = [
     "POLICIES", "PROMISES", "ROWS", "Case", "Played", "disturb", "is_reproduced", "main", "play_seed",
-    "replay", "row_of", "shrink", "write_story",
+    "replay", "row_of", "shrink", "write_counterexample",
+    "write_story",  # Its old name, which `moved.txt` supplies to `import *`.
 ]  # fmt: skip

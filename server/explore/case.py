@@ -9,14 +9,15 @@ from pathlib import Path
 from random import Random
 
 from server.cluster import CommandRefused, Settings, commands
-from server.explore.chaos import NODES_MAX, Chaos, draw_capacity, draw_settings
-from server.explore.fetching import FetchChaos, draw_fetch_settings
-from server.explore.moves import pick
-from server.explore.promises import promises_of, row_of
-from server.explore.streaming import STREAMING
-from server.explore.trial import Breach, Move, Trial
+from server.explore.families import PROFILES, profile_of, promises_of, row_of
+from server.explore.moves import Target
+from server.explore.promises import Breach
+from server.explore.random_settings import NODES_MAX, draw_capacity, draw_settings, draw_shards
+from server.explore.trial import Move, Trial
 
-SETTLED = ("available", "copies_agree")
+TAKING_TURNS = {"primary": ("primary", "streaming")}
+"""The families that the seeds of one `protocol` take turns in, if it's more than the one with its name."""
+SETTLED = tuple(dict.fromkeys(key for each in PROFILES.values() for key in each.recovery.promises))
 """Promises about the cluster after all faults have ended."""
 HISTORIES = ("linearizable", "writes_linearizable")
 """Promises that are checked by a search after the run."""
@@ -72,23 +73,31 @@ class Played:
     """Promises of this run that broke."""
 
 
-def play_seed(policy: str, seed: int, switched_off: Sequence[str] = (), protocol: str = "votes") -> Played:
-    """Draw a run from a seed, play it, let the cluster settle, and judge it."""
+def play_seed(
+    policy: str,
+    seed: int,
+    switched_off: Sequence[str] = (),
+    protocol: str = "votes",
+    *,
+    family: str | None = None,
+    shards: int = 1,
+) -> Played:
+    """Draw a run from a seed, play it, let the cluster settle, and judge it. A `family` overrides the
+    protocol."""
+    families = (family,) if family else families_of(protocol)
+    profile = PROFILES[families[seed % len(families)]]
     random = Random(f"{seed}/explore/{policy}")
     values = draw_settings(policy, random, switched_off)
     values |= draw_capacity(Random(f"{seed}/capacity/{policy}"))
-    if protocol == "primary":
-        values |= {"protocol": protocol, "failover": "manual", "leader-reads": "plain"}
-        if seed % 2:
-            values |= {name: pick(random, choices) for name, choices in STREAMING.items()}
-    if protocol == "fetch":
-        values = draw_fetch_settings(policy, random, values)
+    if shards > 1:
+        values |= draw_shards(shards, policy, Random(f"{seed}/shards/{policy}"), values)
+    values = profile.draw(policy, random, values)
     settings = Settings().with_values(values)
     nodes_max = min(NODES_MAX, settings.nodes + max(0, int(random.random() * 4) - 1))
     trial = Trial(settings, seed)
     entry_count = 0
     try:
-        (FetchChaos if protocol == "fetch" else Chaos)(trial, random, nodes_max).play()
+        profile.faults(trial, random, nodes_max, shards > 1).play()
         entry_count = len(trial.entries)
         trial.settle()
         trial.judge_histories(promises_of(settings, nodes_max, _has_promotion(trial.entries)))
@@ -100,6 +109,19 @@ def play_seed(policy: str, seed: int, switched_off: Sequence[str] = (), protocol
     promises = promises_of(settings, nodes_max, case.has_promotion)
     broken = [trial.breaches[key] for key in promises if key in trial.breaches]
     return Played(row_of(settings, nodes_max, case.has_promotion), case, trial, broken)
+
+
+def families_of(protocol: str) -> tuple[str, ...]:
+    """Return the families that are explored for a protocol."""
+    return TAKING_TURNS.get(protocol, (protocol,))
+
+
+def disturb(target: Target | None = None, seed: str = "", *, ground: Target | None = None) -> None:
+    """Run random operations and faults on an existing cluster. `ground` is the old name of `target`."""
+    if (target := target or ground) is None:
+        raise TypeError("disturb() needs a target.")
+    simulation = target.simulation
+    profile_of(simulation.settings).faults(target, Random(seed), len(simulation.nodes) + 1).play()
 
 
 def replay(case: Case, promise: str) -> Case | None:

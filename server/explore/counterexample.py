@@ -13,14 +13,14 @@ from itertools import groupby
 
 from server.cluster.settings import MILLISECOND, SECOND
 from server.explore.case import Case
-from server.explore.promises import SENTENCES
+from server.explore.families import SENTENCES
 from server.language import print_command, print_value, spoken_time
 from server.language.vocabulary import FACTS
 from server.run.run import Run
 from server.run.scenario import read_scenario
 
 
-def write_story(case: Case) -> str:
+def write_counterexample(case: Case) -> str:
     """Return the scenario's text. Its expectation has been verified by playing it."""
     text = ""
     for expectation in _expectations(case):
@@ -34,7 +34,7 @@ def write_story(case: Case) -> str:
 def is_reproduced(text: str) -> bool:
     """Play a scenario, and return whether its expectations hold. One about a crash of the program has
     none."""
-    run = Run(scenario=read_scenario(text, "story"), operations_shown=100_000)
+    run = Run(scenario=read_scenario(text, "counterexample"), operations_shown=100_000)
     run.play_script()
     return bool(run.script.expectations) and all(each.held for each in run.script.expectations)
 
@@ -51,13 +51,10 @@ def _expectations(case: Case) -> tuple[str, ...]:
     breach = case.breach
     assert breach is not None
     promise = breach.promise
+    if breach.shown_by:
+        return breach.shown_by
     if promise == "durable":
         return ("lost == 1", "lost > 0", "ever(lost > 0)")
-    if promise == "available":
-        return ("last_write.outcome != ok",)
-    if promise == "copies_agree":
-        one, other = breach.nodes
-        return (f"log({one}) != log({other})", f"store({one}) != store({other})")
     if promise in ("linearizable", "writes_linearizable"):
         return ("not linearizable",)
     if promise == "runs_on":

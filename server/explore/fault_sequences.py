@@ -1,43 +1,31 @@
-"""Storms: sequences of faults in an order that can do harm.
+"""Sequences of faults in an order that can do harm.
 
-Each storm is a family of schedules that random single moves would hardly ever produce; its details are still
-random. If the cluster refuses a step, the storm skips it and continues.
+Random single moves would hardly ever produce these schedules; their details are still random. If the cluster
+refuses a step, the sequence skips it and continues.
 """
 
 from __future__ import annotations
 
 from server.cluster import commands, events
 from server.cluster.settings import SECOND
-from server.explore.moves import KEYS, Moves
+from server.explore.moves import Moves
 
 
-class Storms(Moves):
+class FaultSequences(Moves):
     """The moves that are sequences of faults."""
 
     # --- common steps ---------------------------------------------------------------------------------
 
-    def _leader_after_repair(self) -> str | None:
-        """Return the leader, usually after repairing everything: a storm rarely does harm in a cluster that's
-        already broken."""
-        if self._chance(70):
-            self._repair_all()
-        if self._leader() is None:
-            self._await(events.LeaderStarted)
-        return self._leader()
-
     def _others(self, leader: str) -> list[str]:
         """Return the running voters other than the leader, in random order."""
-        others = [name for name in self.trial.simulation.placements[0].running_voters() if name != leader]
+        others = [name for name in self._placement().running_voters() if name != leader]
         self.random.shuffle(others)
         return others
-
-    def _await(self, *kinds: type[events.Event]) -> events.Event | None:
-        return self.trial.advance_to(kinds, self.trial.now_us + 2 * self.settings.election_timeout_max_us)
 
     def _await_leader(self, old: str) -> str | None:
         """Wait for a leader other than `old`, and return it. Under manual failover, promote one first."""
         if self.is_manual:
-            self._do(commands.Promote(self._other_than(old)))
+            self._do(commands.Promote(self._other_than(old), self.shard))
         end_us = self.trial.now_us + 2 * self.settings.election_timeout_max_us
         while (leader := self._leader()) in (None, old):
             if self.trial.advance_to((events.LeaderStarted,), end_us) is None:
@@ -72,7 +60,7 @@ class Storms(Moves):
         if leader is None or len(self._others(leader)) < 2:
             return
         first, *rest = self.clients
-        key = self._pick(KEYS)
+        key = self._pick(self.keys)
         if is_quiet := self._chance(70):
             self._do(commands.StopLoad())  # A node that lacks the latest write can't be elected.
         self._write(key, first, leader)
@@ -143,14 +131,14 @@ class Storms(Moves):
 
     def _hand_over(self, leader: str) -> str:
         """Make the leader hand over, so nobody waits for it to fall silent."""
-        self._do(commands.Switchover(self._pick(self._others(leader))))
+        self._do(self._switchover_to(self._pick(self._others(leader))))
         self._await(events.ElectionStarted, events.LeaderStarted)
         return leader
 
     def _win_late(self, leader: str) -> str:
         """Pause a candidate while votes come in: it wins once it resumes."""
         one = self._pick(self._others(leader))
-        self._do(commands.Switchover(one) if self._chance(70) else commands.Cut(leader, one, False))
+        self._do(self._switchover_to(one) if self._chance(70) else commands.Cut(leader, one, False))
         stood = self._await(events.ElectionStarted)
         if not isinstance(stood, events.ElectionStarted):
             return leader
@@ -176,7 +164,7 @@ class Storms(Moves):
 
     # --- entries on few nodes -------------------------------------------------------------------------
 
-    def _relay(self) -> None:
+    def _figure_8(self) -> None:
         """Play Raft's figure 8: two nodes lead in turn, each with an entry that no other node has. The first
         one returns, replicates its old entry, and dies as soon as a node considers it safe."""
         self._leader_after_repair()
@@ -215,7 +203,7 @@ class Storms(Moves):
         if leader is None:
             return None
         self._cut_off([leader], client)
-        self._do(self._next_write(self._pick(KEYS), client, leader))
+        self._do(self._next_write(self._pick(self.keys), client, leader))
         self._await_flush(leader)
         return leader
 
@@ -244,7 +232,7 @@ class Storms(Moves):
                 self._do(commands.SetSetting("flush", 4 * SECOND, name))
             else:
                 self._do(commands.Cut(leader, name, False))
-        self._write(self._pick(KEYS), self.clients[-1], leader)
+        self._write(self._pick(self.keys), self.clients[-1], leader)
         for name in leaving:
             self._remove_node(name)
         for name in lagging:
@@ -262,7 +250,7 @@ class Storms(Moves):
         leader = self._leader_after_repair()
         if leader is None or not (others := self._others(leader)):
             return
-        client, key = self._pick(self.clients), self._pick(KEYS)
+        client, key = self._pick(self.clients), self._pick(self.keys)
         self._crash_briefly(leader)  # It no longer leads, and says that there's no leader.
         known = tuple(self.trial.simulation.network.in_flight)
         self._do(self._next_write(key, client, others[0]))
@@ -292,7 +280,7 @@ class Storms(Moves):
         leader = self._leader_after_repair()
         if self.has_proven_reads or leader is None:
             return
-        key, client = self._pick(KEYS), self._pick(self.clients)
+        key, client = self._pick(self.keys), self._pick(self.clients)
         slow = self._other_than(leader)
         self._write(key, client, leader)
         self._let_replicate()

@@ -8,21 +8,21 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from random import Random
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from server.cluster import Simulation, commands, events
-from server.cluster.acknowledge import COMMIT_LEVELS
 from server.cluster.commands import Command
 from server.cluster.settings import MILLISECOND, NODE_LETTERS
+from server.cluster.shards.placement import Placement
 from server.explore.promises import proves_reads
-from server.explore.streaming import STREAMING_SWITCHED
+from server.explore.random_settings import Choices, Item, pick
 
 GAPS = 48
 """Number of pauses between moves in one run."""
 KEYS = ("x", "y")
 DROPPED_KINDS = ("append", "heartbeat", "reply", "vote-request", "vote", "hand-over", "message")
 
-SWITCHED: dict[str, tuple[str | int | bool, ...]] = {
+SWITCHED: Choices = {
     "batch": (1, 2, 16),
     "window": (2, 128),
     "keep-log": (1, 10, 10_000),
@@ -40,8 +40,6 @@ AS_SAFE = {
 }
 """For each policy: the ones that promise at least as much."""
 
-Item = TypeVar("Item")
-
 MOMENTS: tuple[tuple[type[events.Event], int], ...] = (
     (events.WriteAcknowledged, 5),
     (events.EntryAppended, 2),
@@ -55,11 +53,6 @@ MOMENTS: tuple[tuple[type[events.Event], int], ...] = (
     (events.HandOverStarted, 1),
 )
 """Moments at which a fault is most likely to matter, each with its weight."""
-
-
-def pick(random: Random, items: Sequence[Item]) -> Item:
-    """Return a random item; all are equally likely."""
-    return items[int(random.random() * len(items))]
 
 
 class Target(Protocol):
@@ -77,10 +70,14 @@ class Target(Protocol):
 class Moves:
     """The random moves that can be made on a cluster, one at a time."""
 
-    def __init__(self, trial: Target, random: Random, nodes_max: int) -> None:
+    def __init__(self, trial: Target, random: Random, nodes_max: int, is_sharded: bool = False) -> None:
         self.trial = trial
         self.random = random
         self.nodes_max = nodes_max
+        self.is_sharded = is_sharded
+        self.shard = 0
+        """The shard that the present move aims at."""
+        self.keys: tuple[str, ...] = KEYS
         self.gaps_left = GAPS
         settings = trial.simulation.settings
         self.settings = settings
@@ -116,6 +113,9 @@ class Moves:
         ))  # fmt: skip
         self.trial.advance(self.trial.now_us + self._up_to(scale_us))
 
+    def _await(self, *kinds: type[events.Event]) -> events.Event | None:
+        return self.trial.advance_to(kinds, self.trial.now_us + 2 * self.settings.election_timeout_max_us)
+
     # --- choosing nodes -----------------------------------------------------------------------------
 
     def _names(self, *states: str) -> list[str]:
@@ -125,8 +125,11 @@ class Moves:
     def _any_node(self) -> str:
         return self._pick(tuple(self.trial.simulation.nodes))
 
+    def _placement(self) -> Placement:
+        return self.trial.simulation.placements[self.shard]
+
     def _leader(self) -> str | None:
-        leader = self.trial.simulation.leader()
+        leader = self.trial.simulation.leader(self.shard)
         return leader.name if leader is not None else None
 
     def _leader_or_any(self) -> str:
@@ -157,7 +160,7 @@ class Moves:
             self._do(self._operation(self._pick(self.clients)))
 
     def _operation(self, client: str) -> Command:
-        key = self._pick(KEYS)
+        key = self._pick(self.keys)
         to = self._any_node() if self._chance(15) else None
         kind = self._pick(("write", "write", "write", "read", "read", "cas", "delete"))
         if kind == "read":
@@ -167,12 +170,13 @@ class Moves:
             return self._delete(key, client, to)
         before = self._values_written.get(key)
         write = self._next_write(key, client, to)
-        own_policy = "sync" if self._chance(5) else None  # Strict enough for every promise.
-        if self.settings.streaming and self._chance(30):
-            own_policy = self._pick(COMMIT_LEVELS)
+        own_policy = self._own_policy()
         if kind == "cas":
             return commands.CompareAndSet(key, before, write.value, client, to, own_policy)
         return replace(write, replication=own_policy)
+
+    def _own_policy(self) -> str | None:
+        return "sync" if self._chance(5) else None  # Strict enough for every promise.
 
     def _next_write(self, key: str, client: str, to: str | None) -> commands.Write:
         self._value += 1
@@ -203,17 +207,17 @@ class Moves:
         self._hit(victim)
 
     def _hit(self, victim: str) -> None:
-        blow = self._pick(("kill", "kill", "kill", "pause", "isolate", "one way", "restart"))
-        if blow == "kill":
+        fault = self._pick(("kill", "kill", "kill", "pause", "isolate", "one way", "restart"))
+        if fault == "kill":
             self._do(commands.Kill(victim))
             if self._chance(30):
                 self._wait()
                 self._do(commands.Restart(victim))
-        elif blow == "pause":
+        elif fault == "pause":
             self._do(commands.Pause(victim))
-        elif blow == "isolate":
+        elif fault == "isolate":
             self._isolate(victim)
-        elif blow == "one way":
+        elif fault == "one way":
             self._do(commands.Cut(victim, self._other_than(victim), True))
         else:
             self._restart()
@@ -260,6 +264,15 @@ class Moves:
         for name in self._names("paused"):
             self._do(commands.Resume(name))
 
+    def _leader_after_repair(self) -> str | None:
+        """Return the leader, usually after repairing everything: faults rarely do harm in a cluster that's
+        already broken."""
+        if self._chance(70):
+            self._repair_all()
+        if self._leader() is None:
+            self._await(events.LeaderStarted)
+        return self._leader()
+
     # --- the network --------------------------------------------------------------------------------
 
     def _other_than(self, name: str) -> str:
@@ -280,9 +293,6 @@ class Moves:
         group += self.clients[:1]
         rest += self.clients[1:] if self._chance(50) else ()
         self._do(commands.Partition((tuple(group), tuple(rest))))
-
-    def _await(self, kind: type[events.Event]) -> events.Event | None:
-        return self.trial.advance_to((kind,), self.trial.now_us + 2 * self.settings.election_timeout_max_us)
 
     def _partition(self) -> None:
         names = list(self.trial.simulation.nodes)
@@ -359,24 +369,22 @@ class Moves:
     def _switch_over(self) -> None:
         """Switch over to another node, and sometimes hit one of the two meanwhile."""
         leader, successor = self._leader(), self._any_node()
-        if not self._do(commands.Switchover(successor)) or leader is None or self._chance(50):
+        if not self._do(self._switchover_to(successor)) or leader is None or self._chance(50):
             return
         kinds = (events.ElectionStarted, events.VoteGranted, events.LeaderStarted)
         within_us = self.settings.election_timeout_max_us
         self.trial.advance_to((self._pick(kinds),), self.trial.now_us + within_us)
         self._hit(self._pick((leader, successor)))
 
+    def _switchover_to(self, node: str) -> Command:
+        return commands.MoveShard(self.shard, node) if self.shard else commands.Switchover(node)
+
     def _promote(self) -> None:
-        if self.settings.agents and self._do(commands.Cut(self._leader_or_any(), "store", self._chance(30))):
-            self.trial.advance(self.trial.now_us + self.settings.key_lifetime_us)
-        self._do(commands.Promote(self._pick((self._any_node(), "freshest", "stalest"))))
+        self._do(commands.Promote(self._pick((self._any_node(), "freshest", "stalest")), self.shard))
 
     def _rejoin(self) -> None:
-        """Let a node follow the newest leader. With the protocol `primary`, it may have to be rewound."""
-        name = self._any_node()
-        self._do(commands.Rejoin(name))
-        if self.settings.protocol == "primary" and self._chance(70):
-            self._do(commands.Rewind(name))
+        """Let a node follow the newest leader."""
+        self._do(commands.Rejoin(self._any_node()))
 
     def _change_node(self) -> None:
         """Give one node a disk or clock of a different speed. Leases and staleness bounds allow clocks to
@@ -391,14 +399,16 @@ class Moves:
 
     def _change_setting(self) -> None:
         """Switch the acknowledge policy, or one of `SWITCHED`."""
-        if self.settings.streaming and self._chance(70):
-            name, node = self._pick(tuple(STREAMING_SWITCHED)), self._pick((None, "leader", self._any_node()))
-            self._do(commands.SetSetting(name, self._pick(STREAMING_SWITCHED[name]), node))
-        elif self._chance(40):
+        if self._chance(40):
             self._do(commands.SetSetting("replication", self._pick(AS_SAFE[self.settings.replication])))
         else:
-            name = self._pick(tuple(SWITCHED))
-            self._do(commands.SetSetting(name, self._pick(SWITCHED[name])))
+            self._switch(SWITCHED)
+
+    def _switch(self, choices: Choices, is_per_node: bool = False) -> None:
+        """Give one of these settings another of its values: everywhere or, sometimes, on one node."""
+        name = self._pick(tuple(choices))
+        node = self._pick((None, "leader", self._any_node())) if is_per_node else None
+        self._do(commands.SetSetting(name, self._pick(choices[name]), node))
 
     def _change_timing(self) -> None:
         """Switch to other heartbeats or election timeouts, on all nodes or on one, or to another way to prove
@@ -437,6 +447,6 @@ class Moves:
 
     def _remove_node(self, name: str | None = None) -> None:
         """Remove a node if enough followers remain for the policy to acknowledge writes at all."""
-        voters = self.trial.simulation.placements[0].present_members().voters
+        voters = self._placement().present_members().voters
         if self.nodes_max > 3 and len(voters) > max(3, self.settings.semi_sync_followers + 1):
             self._do(commands.RemoveNode(name or self._any_node()))

@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from time import perf_counter
 from typing import TextIO
 
 from server import paths
 from server.cluster import CommandRefused
+from server.cluster.families import FAMILIES, PROTOCOLS
 from server.cluster.phrases import counted, plural
-from server.cluster.protocols import PROTOCOLS
-from server.cluster.settings import NOT_IN_FETCH, SAFETY_SWITCHES
+from server.cluster.settings import LIMITS, SAFETY_SWITCHES
 from server.explore.case import Case, Played, play_seed
-from server.explore.counterexample import is_reproduced, write_story
-from server.explore.promises import POLICIES, PROMISES, ROWS, SENTENCES
+from server.explore.counterexample import is_reproduced, write_counterexample
+from server.explore.families import PROFILES, PROMISES, ROWS, SENTENCES
+from server.explore.promises import POLICIES
 from server.explore.shrink import shrink
 from server.run.scenario import SEED_MAX
 
@@ -39,6 +41,14 @@ class Arguments:
     count: int
     switched_off: tuple[str, ...]
     out: Path
+    family: str | None = None
+    """If set, it's explored instead of the protocol."""
+    shards: int = 1
+
+    def title(self, policy: str) -> str:
+        """Return the name of the runs under one policy: `quorum`, or `fetch, 3 shards, quorum`."""
+        shards = counted(self.shards, "shard") if self.shards > 1 else None
+        return ", ".join(filter(None, (self.family, shards, policy)))
 
 
 @dataclass(slots=True)
@@ -97,6 +107,8 @@ def main(
     to: TextIO = sys.stdout,
     *,
     system: str = "textbook",
+    family: str | None = None,
+    shards: str = "1",
 ) -> int:
     """Explore, report, and return the exit status. Older callers pass the system in place of a protocol."""
     protocol = "votes" if protocol == "textbook" else protocol
@@ -104,16 +116,18 @@ def main(
         if system != "textbook":
             raise CommandRefused(f"Only the textbook system can be explored, not {system!r}.")
         plan = read_plan(seeds, first, protocol, policy, off, out)
+        plans = _for_families(plan, family, _number("--shards", shards, 1))
     except CommandRefused as problem:
         print(problem, file=sys.stderr)
         return BAD_USE
     is_broken = False
-    for name in plan.policies:
-        tally = explore(plan, name)
-        _report(tally, to)
-        for promise in tally.broken:
-            is_broken = True
-            print(_tell_breach(tally, promise, plan.out), file=to, flush=True)
+    for plan in plans:
+        for name in plan.policies:
+            tally = explore(plan, name)
+            _report(tally, plan, to)
+            for promise in tally.broken:
+                is_broken = True
+                print(_tell_breach(tally, promise, plan), file=to, flush=True)
     return BROKEN if is_broken else ALL_HELD
 
 
@@ -129,13 +143,44 @@ def read_plan(seeds: str, first: str, protocol: str, policy: str, off: Sequence[
     for name in off:
         if name not in SAFETY_SWITCHES:
             raise CommandRefused(f"--off must be one of {', '.join(SAFETY_SWITCHES)}, not {name!r}.")
-        if protocol == "fetch" and name in NOT_IN_FETCH:
-            raise CommandRefused(f"--off: the protocol fetch has no switch {name}.")
+        if name not in PROFILES[protocol].switches:
+            raise CommandRefused(f"--off: the protocol {protocol} has no switch {name}.")
     folder = Path(out)
     if not folder.is_dir():
         raise CommandRefused(f"--out: the folder {out} doesn't exist.")
     policies = POLICIES if policy == "all" else (policy,)
     return Arguments(protocol, policies, start, count, tuple(dict.fromkeys(off)), folder)
+
+
+def _for_families(plan: Arguments, family: str | None, shards: int) -> list[Arguments]:
+    """Return the arguments for each family to explore. `all` leaves out those that the flags don't fit."""
+    if shards > LIMITS.shards_max:
+        raise CommandRefused(f"--shards must be at most {LIMITS.shards_max}, not {shards}.")
+    if family is None and shards == 1:
+        return [replace(plan, policies=_policies(plan, plan.protocol))]
+    if family not in (None, "all", *FAMILIES):
+        raise CommandRefused(f"--family must be one of {', '.join(FAMILIES)} or all, not {family!r}.")
+    names = list(FAMILIES) if family == "all" else [family or plan.protocol]
+    misfits = {name: _misfit(plan, name, shards) for name in names}
+    if all(misfits.values()):
+        raise CommandRefused(misfits[names[0]])
+    fitting = (name for name in names if not misfits[name])
+    return [replace(plan, family=name, shards=shards, policies=_policies(plan, name)) for name in fitting]
+
+
+def _policies(plan: Arguments, family: str) -> tuple[str, ...]:
+    return tuple(name for name in plan.policies if name in PROFILES[family].policies)
+
+
+def _misfit(plan: Arguments, family: str, shards: int) -> str:
+    """Return why a family can't be explored with these arguments, or an empty text."""
+    profile = PROFILES[family]
+    if shards > 1 and FAMILIES[family].shards_refusal:
+        return f"--shards: the family {family} can't have shards."
+    if not _policies(plan, family):
+        return f"--policy: the family {family} only has {' and '.join(profile.policies)}."
+    unknown = [name for name in plan.switched_off if name not in profile.switches]
+    return f"--off: the family {family} has no switch {unknown[0]}." if unknown else ""
 
 
 def _number(flag: str, text: str, least: int) -> int:
@@ -149,13 +194,15 @@ def explore(plan: Arguments, policy: str) -> Tally:
     tally = Tally(policy)
     start = said = perf_counter()
     for seed in range(plan.first, plan.first + plan.count):
-        tally.add(play_seed(policy, seed, plan.switched_off, plan.protocol))
+        tally.add(
+            play_seed(policy, seed, plan.switched_off, plan.protocol, family=plan.family, shards=plan.shards)
+        )
         now = perf_counter()
         if now - said > PROGRESS_SECONDS:
             said = now
             done, broken = tally.counts["seeds"], sum(len(seeds) for seeds in tally.broken.values())
             print(
-                f"{policy}: {done:,} of {plan.count:,} seeds, {counted(broken, 'breach')} …",
+                f"{plan.title(policy)}: {done:,} of {plan.count:,} seeds, {counted(broken, 'breach')} …",
                 file=sys.stderr,
                 flush=True,
             )
@@ -166,16 +213,17 @@ def explore(plan: Arguments, policy: str) -> Tally:
 # --- printing --------------------------------------------------------------------------------------
 
 
-def _report(tally: Tally, to: TextIO) -> None:
+def _report(tally: Tally, plan: Arguments, to: TextIO) -> None:
     counts, seconds = tally.counts, max(tally.seconds, 1e-9)
     print(
-        f"{tally.policy}: {counted(counts['seeds'], 'seed')}, {counted(counts['events'], 'event')} "
+        f"{plan.title(tally.policy)}: "
+        f"{counted(counts['seeds'], 'seed')}, {counted(counts['events'], 'event')} "
         f"in {seconds:.1f} s ({counts['seeds'] / seconds:.1f} seeds/s, "
         f"{counts['events'] / seconds:,.0f} events/s); "
         f"{counted(counts['committed'], 'entry')} committed, {counted(counts['elections'], 'election')}.",
         file=to,
     )
-    for name in PROMISES:
+    for name in (row.name for row in PROFILES[plan.family or plan.protocol].rows):
         if name in tally.rows:
             print(f"  {name} ({ROWS[name]}): {_tell_row(tally, name)}", file=to)
     to.flush()
@@ -192,7 +240,7 @@ def _tell_row(tally: Tally, name: str) -> str:
     return "; ".join(parts) + "."
 
 
-def _tell_breach(tally: Tally, promise: str, out: Path) -> str:
+def _tell_breach(tally: Tally, promise: str, plan: Arguments) -> str:
     seeds = [seed for seed, _ in tally.broken[promise]]
     rows = dict.fromkeys(row for _, row in tally.broken[promise])
     case, says = tally.examples[promise]
@@ -204,8 +252,9 @@ def _tell_breach(tally: Tally, promise: str, out: Path) -> str:
     small = shrink(case, promise)
     if small is None:
         return told + "    Replaying its commands doesn't break the promise: that's a bug in the explorer."
-    text = write_story(small)
-    path = out / f"{tally.policy}-{promise.replace('_', '-')}-seed-{seeds[0]}.yaml"
+    text = write_counterexample(small)
+    stem = re.sub(r"[ ,_]+", "-", f"{plan.title(tally.policy)} {promise} seed {seeds[0]}")
+    path = plan.out / f"{stem}.yaml"
     path.write_text(text, encoding="utf-8")
     lines = counted(len(small.entries), "command")
     is_seen = promise == "runs_on" or is_reproduced(text)

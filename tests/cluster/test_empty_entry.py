@@ -6,7 +6,7 @@ import pytest
 
 from server.cluster import Simulation, commands
 from server.cluster.events import LeaderStarted, NodeAdmitted
-from server.explore import case, chaos
+from server.explore import case, random_settings
 from tests.support.driving import SECOND, after, copy_of, run_to, start, write
 from tests.support.tiers import seeds
 
@@ -57,6 +57,8 @@ def test_a_new_leader_appends_it_at_once_if_a_change_is_waiting() -> None:
 @seeds(by_day=10, at_night=300)
 def test_random_faults_break_no_promise_without_it(seeds: range, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
-        case, "draw_settings", lambda *given: chaos.draw_settings(*given) | {"empty-entry": "when-needed"}
+        case,
+        "draw_settings",
+        lambda *given: random_settings.draw_settings(*given) | {"empty-entry": "when-needed"},
     )
     assert [(seed, each) for seed in seeds for each in case.play_seed("quorum", seed).broken] == []

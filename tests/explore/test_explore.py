@@ -11,7 +11,17 @@ import pytest
 from server.cluster import Settings, commands
 from server.cluster.protocols.votes.replica import RaftReplica
 from server.cluster.settings import SAFETY_SWITCHES
-from server.explore import POLICIES, PROMISES, ROWS, main, play_seed, replay, row_of, shrink, write_story
+from server.explore import (
+    POLICIES,
+    PROMISES,
+    ROWS,
+    main,
+    play_seed,
+    replay,
+    row_of,
+    shrink,
+    write_counterexample,
+)
 from server.explore.case import Case
 from server.explore.report import BAD_USE, BROKEN
 from server.explore.trial import STILL_MAX, Move, Trial
@@ -84,7 +94,7 @@ def test_a_broken_rule_is_found_and_shrunk_to_a_few_lines(
         small = shrink(found.case, "durable")
         assert small is not None
         assert len(small.entries) < len(found.case.entries) // 4
-        story.write_text(write_story(small), "utf-8")
+        story.write_text(write_counterexample(small), "utf-8")
         assert len(story.read_text("utf-8").splitlines()) <= 15
         assert run_file(story, as_json=False, out=io.StringIO()) == 0
     assert run_file(story, as_json=False, out=io.StringIO()) == 1

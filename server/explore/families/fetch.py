@@ -1,24 +1,32 @@
-"""Random runs of the protocol `fetch`: its settings, and faults that involve the controller.
+"""Followers fetch and a controller elects, as in Kafka.
 
-The protocol has no acknowledge policies, so their names choose among its settings: `async` waits for the
+The family has no acknowledge policies, so their names choose among its settings: `async` waits for the
 leader, `sync` for any in-sync set, and `quorum` for one that's a majority. `semi-sync` takes the risks:
 unclean elections, and crashes that lose the page cache.
+
+Every replica that can win a clean election has every committed entry. That only holds if no crash takes an
+entry away: replicas confirm entries before they flush them.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from random import Random
 
-from server.cluster import commands, events
+from server.cluster import Settings, commands, events
+from server.cluster.families import FAMILIES
 from server.cluster.protocols.fetch.messages import CONTROLLER
-from server.cluster.settings import MILLISECOND, NOT_IN_FETCH, SECOND
-from server.explore.chaos import Chaos
-from server.explore.moves import pick
+from server.cluster.settings import MILLISECOND, SAFETY_SWITCHES, SECOND
+from server.explore.profile import Profile
+from server.explore.promises import ALWAYS, ASYNC, ORDERED, PROMOTED, RECEIVED, Row
+from server.explore.random_faults import RandomFaults, Weighted
+from server.explore.random_settings import Choices, Values, pick, pick_each
+from server.explore.recovery import Recovery
 
-Values = dict[str, str | int | bool]
+UNCLEAN = Row("unclean", "the controller may elect a replica that is out of sync", ALWAYS)
+IN_SYNC = Row("in-sync", "every replica in sync has all acknowledged writes", ORDERED)
 
-_SWITCHED = {
+_UNUSED = FAMILIES["fetch"].unused_settings
+_SWITCHED: Choices = {
     "min-in-sync": (1, 2, 3),
     "lag-timeout": (2 * SECOND, 5 * SECOND),
     "session-timeout": (2 * SECOND, 4 * SECOND),
@@ -29,11 +37,11 @@ _SWITCHED = {
 
 def draw_fetch_settings(policy: str, random: Random, general: Values) -> Values:
     """Return those of the general settings that apply, and random ones of the protocol's own."""
-    values = {name: value for name, value in general.items() if name not in NOT_IN_FETCH}
-    values |= {name: pick(random, choices) for name, choices in _SWITCHED.items()}
+    values = {name: value for name, value in general.items() if name not in _UNUSED}
+    values |= pick_each(random, _SWITCHED)
     is_risky = policy == "semi-sync"
     if policy == "quorum":
-        values["min-in-sync"] = int(values.get("nodes", 3)) // 2 + 1
+        values["min-in-sync"] = int(values.get("replication-factor") or values.get("nodes", 3)) // 2 + 1
     return values | {
         "protocol": "fetch",
         "wait-for": "leader" if policy == "async" else "in-sync",
@@ -45,10 +53,10 @@ def draw_fetch_settings(policy: str, random: Random, general: Values) -> Values:
     }
 
 
-class FetchChaos(Chaos):
+class FetchFaults(RandomFaults):
     """Plays one random run on a cluster with a controller."""
 
-    def _weighted(self) -> tuple[tuple[Callable[[], None], int], ...]:
+    def _weighted(self) -> Weighted:
         return (*super()._weighted(), (self._disturb_controller, 10), (self._race_decision, 10))
 
     def _disturb_controller(self) -> None:
@@ -80,8 +88,36 @@ class FetchChaos(Chaos):
         self._do(commands.SetSetting("clock", self._pick((50, 80, 125, 200)), self._any_node()))
 
     def _shrink(self) -> None:
-        """Do nothing: nodes can't be removed, and this storm would also slow down disks."""
+        """Do nothing: nodes can't be removed, and this sequence would also slow down disks."""
 
     def _change_timing(self) -> None:
-        name = self._pick(tuple(_SWITCHED))
-        self._do(commands.SetSetting(name, self._pick(_SWITCHED[name])))
+        self._switch(_SWITCHED)
+
+
+class FetchRecovery(Recovery):
+    """Allows for followers that get only one batch per round trip."""
+
+    def _let_nodes_catch_up(self) -> None:
+        super()._let_nodes_catch_up()
+        longest = max(replica.log.last_index for replica in self._replicas())
+        self._wait(longest // self.settings.batch * 2 * self.settings.latency_us)
+
+
+def _choose_row(settings: Settings, nodes_max: int, has_promotion: bool) -> Row:
+    if has_promotion:
+        return PROMOTED
+    if settings.unclean_election:
+        return UNCLEAN
+    if settings.flush_us:
+        return RECEIVED
+    return IN_SYNC if settings.wait_for == "in-sync" else ASYNC
+
+
+PROFILE = Profile(
+    draw_fetch_settings,
+    FetchFaults,
+    FetchRecovery,
+    switches=tuple(name for name in SAFETY_SWITCHES if name not in _UNUSED),
+    rows=(PROMOTED, RECEIVED, ASYNC, UNCLEAN, IN_SYNC),
+    choose_row=_choose_row,
+)

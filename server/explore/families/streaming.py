@@ -1,0 +1,79 @@
+"""A primary with streaming replication, as in PostgreSQL, with or without agents that fail it over."""
+
+from __future__ import annotations
+
+from random import Random
+
+from server.cluster import commands
+from server.cluster.acknowledge import COMMIT_LEVELS
+from server.cluster.settings import MILLISECOND, SECOND
+from server.explore.families.primary import PrimaryFaults, PrimaryRecovery, draw_primary_settings
+from server.explore.profile import Profile
+from server.explore.random_settings import Choices, Values, pick_each
+
+STREAMING_SWITCHED: Choices = {
+    "commit-level": COMMIT_LEVELS,
+    "lazy-flush": (200 * MILLISECOND, SECOND),
+    "apply-delay": (0, 0, SECOND),
+    "sender-timeout": (0, 3 * SECOND, 60 * SECOND),
+    "receiver-timeout": (0, 3 * SECOND, 60 * SECOND),
+    "reconnect-interval": (500 * MILLISECOND, SECOND),
+    "standby-writes": ("redirect", "error"),
+    "cancel": ("warning", "disconnect"),
+    "promotion-lag": (0, 2**20),
+    "auto-rewind": (False, True),
+    "semi-sync-order": ("any", "first"),
+}
+"""The settings that can change in mid-run, and their values."""
+
+STREAMING: Choices = {
+    **STREAMING_SWITCHED,
+    "streaming": (True,),
+    "agents": (False, True),
+    "key-lifetime": (5 * SECOND,),
+    "agent-interval": (SECOND,),
+    "agent-timeout": (2 * SECOND,),
+    "level": ("flushed",),
+    "semi-sync-timeout": (0,),
+}
+"""The values that a run can begin with."""
+
+
+def _draw_settings(policy: str, random: Random, general: Values) -> Values:
+    return draw_primary_settings(policy, random, general) | pick_each(random, STREAMING)
+
+
+class StreamingFaults(PrimaryFaults):
+    """Plays one random run with commit levels, connections and agents."""
+
+    def _own_policy(self) -> str | None:
+        general = super()._own_policy()
+        return self._pick(COMMIT_LEVELS) if self._chance(30) else general
+
+    def _change_setting(self) -> None:
+        if self._chance(70):
+            self._switch(STREAMING_SWITCHED, is_per_node=True)
+        else:
+            super()._change_setting()
+
+    def _promote(self) -> None:
+        """Let the leader key expire first, if there is one."""
+        if self.settings.agents and self._do(commands.Cut(self._leader_or_any(), "store", self._chance(30))):
+            self.trial.advance(self.trial.now_us + self.settings.key_lifetime_us)
+        super()._promote()
+
+
+class StreamingRecovery(PrimaryRecovery):
+    """Leaves the agents time for their part."""
+
+    def _failover_us(self) -> int:
+        return super()._failover_us() + (self.settings.key_lifetime_us if self.settings.agents else 0)
+
+    def _compare_replicas(self) -> None:
+        if self.settings.agents:  # While nodes were still overloaded, they may have failed over once more.
+            for name in self.simulation.nodes:
+                self.trial.execute(commands.Rewind(name))
+        super()._compare_replicas()
+
+
+PROFILE = Profile(_draw_settings, StreamingFaults, StreamingRecovery)

@@ -1,0 +1,35 @@
+"""Everything that the explorer needs to know about one family."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from random import Random
+
+from server.cluster import Settings
+from server.cluster.settings import SAFETY_SWITCHES
+from server.explore.promises import MANUAL, POLICIES, Row
+from server.explore.random_faults import RandomFaults
+from server.explore.random_settings import Values
+from server.explore.recovery import Recovery
+
+
+def _manual(settings: Settings, nodes_max: int, has_promotion: bool) -> Row:
+    return MANUAL
+
+
+@dataclass(frozen=True, slots=True)
+class Profile:
+    """The `PROFILE` of a module in `families/`. Only `draw` is needed to explore a new family."""
+
+    draw: Callable[[str, Random, Values], Values]
+    """Returns a run's settings, given its policy, a random stream and the general random settings."""
+    faults: type[RandomFaults] = RandomFaults
+    recovery: type[Recovery] = Recovery
+    policies: tuple[str, ...] = POLICIES
+    switches: tuple[str, ...] = SAFETY_SWITCHES
+    """The safety switches that can be turned off."""
+    rows: tuple[Row, ...] = (MANUAL,)
+    """In the order of reports."""
+    choose_row: Callable[[Settings, int, bool], Row] = _manual
+    """Returns a run's row, given its settings, the most nodes it has, and whether anybody promotes one."""
