@@ -1,4 +1,4 @@
-"""The base of all captions: it shows a hop, and reads the visible state."""
+"""The base of all captions: it shows a cue, and reads the visible state."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from server.language.facts import replicas_of
 from server.narration.client_names import Sentence, spellings
 
 HOLD_US = 220_000
-"""How long the last hop of a chain lasts, in virtual time."""
+"""How long the last cue of a chain lasts, in virtual time."""
 LOSS_US = 480_000
 CRASH_US = 350_000
 REAL_TIME_SCALE = 1000
@@ -34,19 +34,19 @@ class CaptionBase:
     def __init__(self, state: Mapping[str, Any], is_real_time: bool = False) -> None:
         self._state = state
         self._is_real_time = is_real_time
-        self.hop: Cue | None = None
-        """The newest hop, with those that follow it under `then`. It may already be over."""
+        self.cue: Cue | None = None
+        """The newest cue, with those that follow it under `then`. It may already be over."""
         self.topic = Topic("", 0)
-        """The topic of that hop."""
+        """The topic of that cue."""
         self._shard: int | None = None
         """The shard of the event being followed; None if it's about a whole machine."""
         self._is_about_cluster = False
-        """True if the hop is about the cluster rather than an operation."""
+        """True if the cue is about the cluster rather than an operation."""
         self._gathering: tuple[Any, ...] = ()
         self._gathered: list[str] = []
         """The names in a caption that grows while more nodes do the same."""
 
-    # --- showing a hop ------------------------------------------------------------------------------
+    # --- showing a cue ------------------------------------------------------------------------------
 
     def _scaled(self, duration_us: int) -> int:
         """Return one of this module's durations on the run's time scale."""
@@ -64,29 +64,29 @@ class CaptionBase:
         is_about_cluster: bool = False,
         topic: Topic | None = None,
     ) -> None:
-        """Begin a hop now. If `is_quiet`, nothing happens until it ends, so time may pass quickly."""
-        is_busy = self._is_about_cluster and self.hop is not None and end_us(self.hop) > event.at_us
+        """Begin a cue now. If `is_quiet`, nothing happens until it ends, so time may pass quickly."""
+        is_busy = self._is_about_cluster and self.cue is not None and end_us(self.cue) > event.at_us
         if is_busy and not is_about_cluster:
             return
         self._is_about_cluster = is_about_cluster and not is_quiet
         self.topic = topic or self._topic_of(event, tone, is_about_cluster)
         texts = spellings(sentence, self._state["run"].get("names", {}))
         times = event.at_us, until_us
-        self.hop = make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
+        self.cue = make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
 
     def _topic_of(self, event: Event, tone: str, is_about_cluster: bool) -> Topic:
-        """Return the topic of a hop that doesn't name its own."""
+        """Return the topic of a cue that doesn't name its own."""
         return Topic(f"{event.name} {tone}", event.at_us)
 
     def _then(
         self, text: str, place: Iterable[str], until_us: int, *, tone: str = "info", is_quiet: bool = False
     ) -> None:
-        """Add a hop that begins when the newest one ends."""
-        hops = remaining(self.hop, -1)
-        sequence, from_us = hops[-1]["sequence"], hops[-1]["until_us"]
+        """Add a cue that begins when the newest one ends."""
+        cues = remaining(self.cue, -1)
+        sequence, from_us = cues[-1]["sequence"], cues[-1]["until_us"]
         if until_us > from_us:
-            hop = make_cue(sequence, self._shard, text, place, from_us, until_us, tone, is_quiet)
-            self.hop = chained([*hops, hop])
+            cue = make_cue(sequence, self._shard, text, place, from_us, until_us, tone, is_quiet)
+            self.cue = chained([*cues, cue])
 
     def _gather(self, topic: tuple[Any, ...], *names: str) -> list[str]:
         """Add names to those already told about the same topic, and return them all."""

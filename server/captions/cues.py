@@ -1,4 +1,4 @@
-"""Hops: captions that each cover a stretch of virtual time, and set how fast it passes."""
+"""Cues: captions that each cover a stretch of virtual time, and set how fast it passes."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def make_cue(
     tone: str,
     is_quiet: bool,
 ) -> Cue:
-    """Return a hop that lasts as long as it takes to read. Only a quiet one may speed time up."""
+    """Return a cue that lasts as long as it takes to read. Only a quiet one may speed time up."""
     pace = (until_us - from_us) / 1000 / reading_ms(text)
     return {
         "sequence": sequence, "shard": shard, "text": text, "tone": tone, "place": list(place),
@@ -36,33 +36,33 @@ def make_cue(
     }  # fmt: skip
 
 
-def chained(hops: Sequence[Cue]) -> Cue | None:
-    """Return the first hop, with the others under `then`. All are copies: pages may hold the originals."""
-    return {**hops[0], "then": chained(hops[1:])} if hops else None
+def chained(cues: Sequence[Cue]) -> Cue | None:
+    """Return the first cue, with the others under `then`. All are copies: pages may hold the originals."""
+    return {**cues[0], "then": chained(cues[1:])} if cues else None
 
 
-def remaining(hop: Cue | None, at_us: int) -> list[Cue]:
-    """Return a hop and those that follow it, except those that are over at a moment."""
-    hop = cue_at(hop, at_us)
-    return [] if hop is None else [hop, *remaining(hop["then"], at_us)]
+def remaining(cue: Cue | None, at_us: int) -> list[Cue]:
+    """Return a cue and those that follow it, except those that are over at a moment."""
+    cue = cue_at(cue, at_us)
+    return [] if cue is None else [cue, *remaining(cue["then"], at_us)]
 
 
-def end_us(hop: Cue) -> int:
-    """Return when a hop and those that follow it are over."""
-    while hop["then"] is not None:
-        hop = hop["then"]
-    return int(hop["until_us"])
+def end_us(cue: Cue) -> int:
+    """Return when a cue and those that follow it are over."""
+    while cue["then"] is not None:
+        cue = cue["then"]
+    return int(cue["until_us"])
 
 
-def cue_at(hop: Cue | None, at_us: float) -> Cue | None:
-    """Return the hop that covers a moment, out of one and those that follow it."""
-    while hop is not None and at_us >= hop["until_us"]:
-        hop = hop["then"]
-    return hop
+def cue_at(cue: Cue | None, at_us: float) -> Cue | None:
+    """Return the cue that covers a moment, out of one and those that follow it."""
+    while cue is not None and at_us >= cue["until_us"]:
+        cue = cue["then"]
+    return cue
 
 
-def pace(hop: Cue, speed: float) -> float:
-    """Return how many virtual seconds pass in a second during a hop. Slow motion is slowed no further than
+def pace(cue: Cue, speed: float) -> float:
+    """Return how many virtual seconds pass in a second during a cue. Slow motion is slowed no further than
     reading needs."""
-    rate: float = hop["rate"]
+    rate: float = cue["rate"]
     return min(speed, rate) if rate < 1 else speed * rate

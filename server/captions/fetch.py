@@ -29,7 +29,7 @@ class FetchMoments(Moments):
 
     def observe(self, event: Event, findings: Sequence[Finding] = ()) -> None:
         """Take in an event and what the judges found."""
-        before = self.hop
+        before = self.cue
         self._shard = getattr(event, "shard", None)
         match event:
             case events.MessageSent(message=Records() as records):
@@ -42,7 +42,7 @@ class FetchMoments(Moments):
                 self._tell_silence(event, event.node, f"{event.node} crashes.")
                 self._on_findings(event, findings)
             case events.EntryAppended() if self._followed(event.entry.operation):
-                self._phase = SAVING  # Nobody waits for a disk, so that isn't a hop.
+                self._phase = SAVING  # Nobody waits for a disk, so that needs no cue.
             case events.EntryReceived():
                 if self._followed(event.entry.operation) and self._phase == COPYING:
                     self._phase = CONFIRMING
@@ -50,7 +50,7 @@ class FetchMoments(Moments):
                 "replication"
             ) == "nobody":
                 super().observe(event, findings)
-                self.hop = before  # The request is still on its way.
+                self.cue = before  # The request is still on its way.
             case _:
                 super().observe(event, findings)
 

@@ -1,8 +1,8 @@
 """Key moments: captions for the few events that decide, and how slowly time passes during each.
 
-A *hop* runs from one link of a causal chain to the next: from a client's request to its arrival, from there
-until the entry is on disk, and so on. The end of a flight or a flush is known when it begins, so a hop's pace
-is known at once, live as well as in the past. If something else comes first, such as a crash, it begins a hop
+A *cue* runs from one link of a causal chain to the next: from a client's request to its arrival, from there
+until the entry is on disk, and so on. The end of a flight or a flush is known when it begins, so a cue's pace
+is known at once, live as well as in the past. If something else comes first, such as a crash, it begins a cue
 of its own.
 
 Only what a person or a script did is told, never background traffic. One chain is told at a time: a crash, an
@@ -112,7 +112,7 @@ class Moments(OperationMoments):
 
     def _tell_silence(self, event: Event, node: str, text: str) -> None:
         """Say that a node has fallen silent and, if it led, how long the others wait."""
-        missed = self._missed_hop if self._missed_us == event.at_us else None
+        missed = self._missed_cue if self._missed_us == event.at_us else None
         self._show(
             event, text, [node], event.at_us + self._scaled(CRASH_US), tone="bad", is_about_cluster=True
         )
@@ -135,15 +135,15 @@ class Moments(OperationMoments):
 
     def _on_timer_set(self, event: events.ElectionTimerSet) -> None:
         """Prolong the wait for a silent leader if its last heartbeat was still on the way."""
-        hops = remaining(self.hop, event.at_us)
-        if not hops or (wait := hops.pop())["text"] != self._waiting:
+        cues = remaining(self.cue, event.at_us)
+        if not cues or (wait := cues.pop())["text"] != self._waiting:
             return
         if (ring_us := self._first_timeout_us(wait["place"]) or 0) > wait["until_us"]:
             times = max(wait["from_us"], event.at_us), ring_us
             longer = make_cue(
                 event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", True
             )
-            self.hop = chained([*hops, longer])
+            self.cue = chained([*cues, longer])
 
     def _on_network_changed(self, event: events.NetworkPartitioned | events.NetworkHealed) -> None:
         self._is_healed = isinstance(event, events.NetworkHealed)
@@ -165,10 +165,10 @@ class Moments(OperationMoments):
 
     def _on_node_resumed(self, event: events.NodeResumed) -> None:
         self._woken = (event.node, event.at_us)
-        if self.hop is not None:
-            is_own = self.hop["place"] == [event.node] and self.hop["then"] is not None
-            if is_own or self.hop["text"] == self._waiting:
-                self.hop = None  # The others have stopped waiting for it.
+        if self.cue is not None:
+            is_own = self.cue["place"] == [event.node] and self.cue["then"] is not None
+            if is_own or self.cue["text"] == self._waiting:
+                self.cue = None  # The others have stopped waiting for it.
         text = f"{event.node} wakes up and reads the messages it missed."
         topic = Topic(event.name, event.at_us)
         self._show(event, text, [event.node], event.at_us + self._scaled(HOLD_US), topic=topic)
@@ -215,7 +215,7 @@ class Moments(OperationMoments):
                 self._objectors = {ballot: [*self._objectors.get(ballot, []), voter]}
             text = self._ballots(event, message.term, sorted(self._objectors.get(ballot, [])))
         elif (
-            self._gathering[:1] == ("votes",) and self.hop is not None and self.hop["from_us"] == event.at_us
+            self._gathering[:1] == ("votes",) and self.cue is not None and self.cue["from_us"] == event.at_us
         ):
             return  # A vote that's given at the same time matters more.
         else:
@@ -322,7 +322,7 @@ class Moments(OperationMoments):
             names = [*doomed, *names]
             text = f"{event.node} drops {writes_of(names)}: the new leader doesn't have {them(names)}."
             if self._deposed == (event.node, event.at_us):
-                self.hop = None  # The picture shows both at once, so one caption has to tell both.
+                self.cue = None  # The picture shows both at once, so one caption has to tell both.
                 text = f"{event.node} hears from the new leader, steps down and drops {writes_of(names)}."
             self._tell_loss(event, text, [event.node])
 
@@ -358,8 +358,8 @@ class Moments(OperationMoments):
 
     def _tell_loss(self, event: Event, text: str, place: list[str]) -> None:
         """Tell of a loss, after its cause if that happened at the same moment."""
-        if self.hop is not None and self.hop["from_us"] == event.at_us and self._is_about_cluster:
-            self._then(text, place, end_us(self.hop) + self._scaled(LOSS_US), tone="bad")
+        if self.cue is not None and self.cue["from_us"] == event.at_us and self._is_about_cluster:
+            self._then(text, place, end_us(self.cue) + self._scaled(LOSS_US), tone="bad")
         else:
             self._show(
                 event, text, place, event.at_us + self._scaled(LOSS_US), tone="bad", is_about_cluster=True

@@ -80,7 +80,7 @@ class OperationMoments(CaptionBase):
         self._missed_us = -1
         self._missed: dict[str, list[str]] = {}
         """The writes that each follower missed because of the cuts at one moment."""
-        self._missed_hop: Cue | None = None
+        self._missed_cue: Cue | None = None
         self._too_few_for: int | None = None
         """The operation that was refused because too few replicas are in sync."""
 
@@ -137,7 +137,7 @@ class OperationMoments(CaptionBase):
         ):
             self._operation = None
             if is_burst and not self._is_about_cluster:
-                self.hop = None
+                self.cue = None
             return
         self._operation, self._phase = event.operation, ASKING
         policy = self._policy(event.target, {"replication": event.replication})
@@ -199,7 +199,7 @@ class OperationMoments(CaptionBase):
             return
         self._operation, self._shard = None, operation["shard"]
         if operation["returned_us"] == operation["called_us"]:
-            self.hop = None  # It only prepared the scene.
+            self.cue = None  # It only prepared the scene.
             return
         is_ok = event.outcome == "ok"
         late = self._lacking(operation) if is_ok and operation["index"] is not None else []
@@ -261,7 +261,7 @@ class OperationMoments(CaptionBase):
         operation = self._followed(self._operation)
         if operation is None or self._phase not in (SAVING, COPYING) or operation["waits_for"] is None:
             return  # If the OK needs no copy, it's told first.
-        is_later = self._phase == COPYING and self.hop is not None and self.hop["from_us"] < event.at_us
+        is_later = self._phase == COPYING and self.cue is not None and self.cue["from_us"] < event.at_us
         if is_later and not self._reaches(event.source, event.target):
             return
         if any(entry.operation == self._operation for entry in message.entries):
@@ -321,7 +321,7 @@ class OperationMoments(CaptionBase):
             text += f" {some(worse, 'The others')} {verb_for('miss', worse)} even more."
         place, until_us = [event.source, *targets], event.at_us + self._scaled(LOSS_US)
         self._show(event, text, place, until_us, tone="bad", is_about_cluster=True)
-        self._missed_hop = self.hop
+        self._missed_cue = self.cue
 
     def _tell_stuck(self, event: events.MessageDelivered | events.MessageDropped) -> None:
         """Say so when the operation being told can't end until the client gives up."""

@@ -94,11 +94,11 @@ class Pacer:
 
 def slowest(paces: Iterable[Pace | Cue | None], from_us: int) -> Pace:
     """Combine paces from a moment on: at any time, the slowest one applies."""
-    current = [hop for pace in paces if (hop := cue_at(pace, from_us)) is not None]
+    current = [cue for pace in paces if (cue := cue_at(pace, from_us)) is not None]
     if not current:
         return _stretch(from_us, from_us, 1.0)
-    until_us = min(hop["until_us"] for hop in current)
-    first = _stretch(from_us, until_us, min(WAITING_RATE, *(hop["rate"] for hop in current)))
+    until_us = min(cue["until_us"] for cue in current)
+    first = _stretch(from_us, until_us, min(WAITING_RATE, *(cue["rate"] for cue in current)))
     rest = slowest(current, until_us)
     if rest["rate"] == first["rate"]:
         return {**rest, "from_us": from_us}

@@ -1,6 +1,6 @@
 """The summary: what a person or a script last did, and what has come of it so far.
 
-A caption lasts for one hop. The summary stays until it's no longer true, so a page can show it at any moment
+A caption lasts for one cue. The summary stays until it's no longer true, so a page can show it at any moment
 between captions. Background traffic never changes it, unless an acknowledged write is lost.
 """
 

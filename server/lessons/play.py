@@ -76,17 +76,17 @@ class LessonPlay(Run):
         if self._has_gauges and isinstance(self.simulation, Simulation):
             before = self.state.get("gauges")
             if (gauges := read_gauges(before, event, self.simulation)) != before:
-                self._steps[-1]["patches"].append(self.picture.amend(["gauges"], gauges))
+                self._steps[-1]["patches"].append(self.projection.amend(["gauges"], gauges))
 
     def _first_names(self) -> dict[str, str]:
         return self._names
 
     def _captions(self, event: Event) -> Cue | None:
         if self._subtitles is None or self.session.act is None:
-            return self.moments.hop
+            return self.moments.cue
         lines = self.script.script[self.script.next_line :]
         wait = next((line for line in lines if isinstance(line.action, Wait | WaitUntil)), None)
-        return self._subtitles.follow(event, self.moments.hop, wait)
+        return self._subtitles.follow(event, self.moments.cue, wait)
 
     # --- what the room asks ---
 

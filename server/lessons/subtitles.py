@@ -55,23 +55,23 @@ class Subtitles:
             return self._shown
         if event.at_us != self._at_us:
             self._at_us, self._before = event.at_us, remaining(self._shown, event.at_us)
-        hops = [_within(hop, wait) for hop in remaining(told, event.at_us)]
+        cues = [_within(cue, wait) for cue in remaining(told, event.at_us)]
         if line is not None and line is not self._line:
             self._authored = line.caption
-        elif hops and any(
+        elif cues and any(
             old["text"] == self._authored and event.at_us - old["from_us"] > GAP_US_MAX
             for old in self._before
         ):
             self._authored = ""
         self._told, self._line = told, line
         if self._authored:
-            from_us = hops[-1]["until_us"] if hops else event.at_us
+            from_us = cues[-1]["until_us"] if cues else event.at_us
             own = make_cue(event.sequence, 0, self._authored, (), from_us, END_US, "info", is_quiet=False)
-            hops.append({**own, "rate": WAITING_RATE if self._is_real_time else 1.0})
-        self._shown = chained(self._after_unread(hops))
+            cues.append({**own, "rate": WAITING_RATE if self._is_real_time else 1.0})
+        self._shown = chained(self._after_unread(cues))
         return self._shown
 
-    def _after_unread(self, hops: list[Cue]) -> list[Cue]:
+    def _after_unread(self, cues: list[Cue]) -> list[Cue]:
         """Return new captions, after those that they would cut short."""
         at_us = self._at_us
         unread = [
@@ -79,24 +79,24 @@ class Subtitles:
             for old in self._before
             if old["until_us"] - old["from_us"] < WAIT_US_MIN
             and _left_ms(old, at_us) >= UNREAD_MS_MIN
-            and not any(_continues(new, old) for new in hops)
+            and not any(_continues(new, old) for new in cues)
         ]
-        room_us = hops[0]["until_us"] - at_us if hops else END_US
+        room_us = cues[0]["until_us"] - at_us if cues else END_US
         each_us = min(BORROWED_US_MAX, room_us // (len(unread) + 2))
         if not unread or not each_us:
-            return hops
+            return cues
         borders = [at_us + place * each_us for place in range(len(unread) + 1)]
-        spans = zip([*unread, *hops[:1]], borders, [*borders[1:], at_us + room_us], strict=False)
+        spans = zip([*unread, *cues[:1]], borders, [*borders[1:], at_us + room_us], strict=False)
         moved = [
-            {**hop, "from_us": start, "until_us": end, "rate": _rate(hop, at_us, end - start)}
-            for hop, start, end in spans
+            {**cue, "from_us": start, "until_us": end, "rate": _rate(cue, at_us, end - start)}
+            for cue, start, end in spans
         ]
-        return [*moved, *hops[1:]]
+        return [*moved, *cues[1:]]
 
 
-def _is_routine(hop: Cue, event: Event) -> bool:
-    """Return whether a hop is new, and only tells of a step that every operation takes."""
-    if hop["sequence"] != event.sequence or hop["tone"] == "bad":
+def _is_routine(cue: Cue, event: Event) -> bool:
+    """Return whether a cue is new, and only tells of a step that every operation takes."""
+    if cue["sequence"] != event.sequence or cue["tone"] == "bad":
         return False
     match event:
         case events.EntryAppended() | events.EntryReceived() | events.OperationEnded(outcome="ok"):
@@ -110,22 +110,22 @@ def _is_routine(hop: Cue, event: Event) -> bool:
     return False
 
 
-def _within(hop: Cue, wait: ScriptLine | None) -> Cue:
+def _within(cue: Cue, wait: ScriptLine | None) -> Cue:
     """Slow a caption about a long wait down, if the script is going to end that wait early."""
     if wait is None or not isinstance(wait.action, Wait):
-        return hop
-    rate_max = max(1.0, wait.action.time_us / 1000 / reading_ms(hop["text"]))
-    return {**hop, "rate": min(hop["rate"], rate_max)}
+        return cue
+    rate_max = max(1.0, wait.action.time_us / 1000 / reading_ms(cue["text"]))
+    return {**cue, "rate": min(cue["rate"], rate_max)}
 
 
-def _left_ms(hop: Cue, at_us: int) -> float:
+def _left_ms(cue: Cue, at_us: int) -> float:
     """Return how much longer a caption would be on the screen."""
-    return float((hop["until_us"] - max(hop["from_us"], at_us)) / 1000 / hop["rate"])
+    return float((cue["until_us"] - max(cue["from_us"], at_us)) / 1000 / cue["rate"])
 
 
-def _rate(hop: Cue, at_us: int, length_us: int) -> float:
+def _rate(cue: Cue, at_us: int, length_us: int) -> float:
     """Return the rate that keeps a caption on the screen just as long in another stretch of virtual time."""
-    return float(hop["rate"]) if length_us >= WAIT_US_MIN else length_us / 1000 / _left_ms(hop, at_us)
+    return float(cue["rate"]) if length_us >= WAIT_US_MIN else length_us / 1000 / _left_ms(cue, at_us)
 
 
 def _continues(new: Cue, old: Cue) -> bool:

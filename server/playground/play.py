@@ -53,7 +53,7 @@ class PlaygroundRun(Run):
             return []
         before = self.card.shown
         self.card.observe(event, findings)
-        return [] if self.card.shown is before else [self.picture.amend(["result"], self.card.frame())]
+        return [] if self.card.shown is before else [self.projection.amend(["result"], self.card.frame())]
 
 
 @cache
@@ -136,9 +136,9 @@ class RecipeRun(PlaygroundRun):
         if self.commands and self.script.is_done:
             self._follow(event)
         if self.card.shown is not shown:
-            patches.append(self.picture.amend(["result"], self.card.frame()))
+            patches.append(self.projection.amend(["result"], self.card.frame()))
         if (frame := self._frame()) != self.state.get("recipe"):
-            patches.append(self.picture.amend(["recipe"], frame))
+            patches.append(self.projection.amend(["recipe"], frame))
         return patches
 
     def _follow(self, event: events.Event) -> None:

@@ -40,8 +40,8 @@ def settle(run: Run) -> None:
         if (next_us := run.next_at_us()) is None or next_us > SETTLING_US_MAX:
             break
         run.advance(next_us)
-    if (hop := cue_at(run.moment, run.now_us)) is not None and _is_everywhere(run):
-        run.advance(hop["until_us"])
+    if (cue := cue_at(run.moment, run.now_us)) is not None and _is_everywhere(run):
+        run.advance(cue["until_us"])
 
 
 def _is_everywhere(run: Run) -> bool:

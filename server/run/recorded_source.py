@@ -25,7 +25,7 @@ _CHANGE_TRUTH = DECISIVE | {
 
 
 class RecordedSource(EventLog):
-    """Plays a tape, one event at a time."""
+    """Plays a recording, one event at a time."""
 
     def __init__(self, tape: Recording) -> None:
         super().__init__(tape.settings)
@@ -39,7 +39,7 @@ class RecordedSource(EventLog):
         return not self.tape.is_live and self.next_at_us() is None and self.now_us >= self.tape.now_us
 
     def next_at_us(self) -> int | None:
-        """Return the time of the next event, or None if the tape has no more."""
+        """Return the time of the next event, or None if the recording has no more."""
         return self.tape.trace[self.event_count].at_us if self.event_count < self.tape.event_count else None
 
     def step(self) -> bool:
@@ -69,14 +69,14 @@ class RecordedSource(EventLog):
             return telling
         return Telling(f"{telling.plain} (Inferred.)", f"{telling.precise} (Inferred.)", telling.tone)
 
-    def amend(self, picture: StateProjection, event: Event) -> list[Patch]:
+    def amend(self, projection: StateProjection, event: Event) -> list[Patch]:
         """Keep `real` of the visible state up to date, and return what changed."""
         if isinstance(event, ServersStarted):
             lists = {name: list(getattr(event, name)) for name in ("seen", "inferred", "unseen")}
             real = {"server": event.server, "is_live": self.tape.is_live, **lists, "beliefs": {}}
-            return [picture.amend(["real"], real)]
+            return [projection.amend(["real"], real)]
         if isinstance(event, ServersStopped):
-            return [picture.amend(["real", "is_live"], False)]
+            return [projection.amend(["real", "is_live"], False)]
         if type(event) not in _CHANGE_TRUTH:
             return []
         if isinstance(event, BeliefChanged):
@@ -85,10 +85,10 @@ class RecordedSource(EventLog):
             self._beliefs.pop(event.node, None)
         say = self.tape.system.wording.say
         beliefs = {
-            node: {"says": say(belief.says), "truth": say(" ".join(_corrections(belief, picture.state)))}
+            node: {"says": say(belief.says), "truth": say(" ".join(_corrections(belief, projection.state)))}
             for node, belief in self._beliefs.items()
         }
-        return [picture.amend(["real", "beliefs"], beliefs)]
+        return [projection.amend(["real", "beliefs"], beliefs)]
 
 
 def _corrections(belief: BeliefChanged, state: Mapping[str, Any]) -> Iterator[str]:

@@ -100,7 +100,7 @@ class Recording(EventLog):
         self.record(event)
 
     def lines(self, fields: Mapping[str, Any]) -> Iterator[str]:
-        """Yield the tape as a file that begins with a scenario's fields."""
+        """Yield the recording as a file that begins with a scenario's fields."""
         trace, now_us = self.trace[self._first :], self.now_us
         yield write_line({**FORMAT, **fields})
         for event in trace:

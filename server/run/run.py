@@ -1,7 +1,7 @@
-"""A run: the cluster together with its script, its picture, its judges and its narrator.
+"""A run: the cluster together with its script, its visible state, its judges and its narrator.
 
 Rooms, lessons and the command line all use `Run`. It passes every event of the cluster, in order, to the
-picture, the narrator and the judges, and collects the changes as steps.
+projection, the narrator and the judges, and collects the changes as steps.
 """
 
 from __future__ import annotations
@@ -77,7 +77,7 @@ _LASTING = frozenset({
 """Events that are kept for good: they're few, and they explain what happens much later."""
 
 _AMENDED = frozenset({CommandAccepted, ReadAnswered, SettingChanged, NodeAdded})
-"""Events about which the picture needs more than they say themselves."""
+"""Events about which the projection needs more than they say themselves."""
 
 JUDGED_EVENTS = 20_000
 """How far back the judges of a long run remember everything, in events."""
@@ -117,17 +117,17 @@ class Run:
         self.feed = None if self.scenario.tape is None else RecordedSource(self.scenario.tape)
         """The events of real servers, if they take the simulation's place."""
         self.simulation = self.feed or Simulation(self.scenario.first_settings, self.scenario.seed)
-        self.picture = StateProjection(self.scenario.seed, self.scenario.system, operations_shown)
-        self.pacer = Pacer(self.picture.state) if self.system is not TEXTBOOK else None
+        self.projection = StateProjection(self.scenario.seed, self.scenario.system, operations_shown)
+        self.pacer = Pacer(self.state) if self.system is not TEXTBOOK else None
         """Sets the speed of playback if the run is in real time, as every real system's is."""
         self.moments: Moments = load_part(self.simulation.settings.family.captions)(
-            self.picture.state, self.pacer is not None
+            self.state, self.pacer is not None
         )
         self._moment: Cue | None = None
         self.judges = Judges()
-        self.summarizer = Summarizer(self.picture.state, self.judges, self.system.wording)
+        self.summarizer = Summarizer(self.state, self.judges, self.system.wording)
         simulated = self.simulation if isinstance(self.simulation, Simulation) else None
-        self.meter = Meter(self.picture, self.judges, Demand(self.picture.state, simulated, self.system))
+        self.meter = Meter(self.projection, self.judges, Demand(self.state, simulated, self.system))
         self.narrator = Narrator(self.judges)
         self.narrator.memory.is_real = self.feed is not None
         self.commands: list[TimedCommand] = []
@@ -144,7 +144,7 @@ class Run:
         self._lost_at: dict[int, int] = {}
         """The event at which each lost write was lost, by operation."""
         self._seen = 0
-        """How many events of the trace have been shown to the picture, the narrator and the judges."""
+        """How many events of the trace have been shown to the projection, the narrator and the judges."""
         self._judged_from = 0
         """The first event since which the judges remember everything."""
         self._watch_new_events()
@@ -267,7 +267,12 @@ class Run:
     @property
     def state(self) -> dict[str, Any]:
         """The visible state."""
-        return self.picture.state
+        return self.projection.state
+
+    @property
+    def picture(self) -> StateProjection:
+        """The name that `projection` had in earlier releases."""
+        return self.projection
 
     @property
     def moment(self) -> Cue | None:
@@ -325,7 +330,7 @@ class Run:
 
     def facts(self) -> Facts:
         """Return the facts that expressions can use, as of now."""
-        return Facts(self.picture.state, self.judges, self.now_us)
+        return Facts(self.state, self.judges, self.now_us)
 
     def evaluate(self, text: str) -> Any:
         """Return the value of an expression now. Raises `CommandRefused`.
@@ -356,9 +361,7 @@ class Run:
 
     def ledger(self) -> list[dict[str, Any]]:
         """Return the newest writes, newest first: where each one went and what happened to it."""
-        writes = [
-            number for number, each in self.picture.state["operations"].items() if each["kind"] != "read"
-        ]
+        writes = [number for number, each in self.state["operations"].items() if each["kind"] != "read"]
         lines = (self.judges.ledger.line(int(number)) for number in reversed(writes[-LEDGER_LINES:]))
         return [line for line in lines if line is not None]
 
@@ -489,12 +492,12 @@ class Run:
     def _watch_event(self, event: Event) -> None:
         if type(event) in _LASTING:
             self._lasting[event.sequence] = event
-        patches = self.picture.observe(event)
+        patches = self.projection.observe(event)
         if event.sequence == 0 and (names := self._first_names()):
-            patches = [*patches, self.picture.amend(["run", "names"], names)]
+            patches = [*patches, self.projection.amend(["run", "names"], names)]
         telling = self.narrator.tell(event)  # Reads the judges' model as it was before the event.
         if self.feed is not None:
-            patches = patches + self.feed.amend(self.picture, event)
+            patches = patches + self.feed.amend(self.projection, event)
             telling = self.feed.marked(event, telling)
         findings = self.judges.observe(event)
         for finding in findings:
@@ -524,7 +527,7 @@ class Run:
                 "patches": patches, "text": text, "tone": tone,
             }
         )  # fmt: skip
-        if self.picture.state["shards"] and hasattr(event, "shard"):
+        if self.state["shards"] and hasattr(event, "shard"):
             self._steps[-1]["shard"] = event.shard
 
     def _narrator_changes(
@@ -535,11 +538,13 @@ class Run:
         self.moments.observe(event, findings)
         before, self._moment = self._moment, self._captions(event)
         if has_caption := self._moment is not before:
-            patches.append(self.picture.amend(["moment"], self._reworded(self._moment)))
+            patches.append(self.projection.amend(["moment"], self._reworded(self._moment)))
         if self.pacer is not None and (self.pacer.observe(event) or has_caption):
-            patches.append(self.picture.amend(["pace"], slowest([self.pacer.pace, self.moment], event.at_us)))
+            patches.append(
+                self.projection.amend(["pace"], slowest([self.pacer.pace, self.moment], event.at_us))
+            )
         if self.summarizer.observe(event, findings, telling):
-            patches.append(self.picture.amend(["summary"], self.summarizer.summary))
+            patches.append(self.projection.amend(["summary"], self.summarizer.summary))
         return patches
 
     def _first_names(self) -> dict[str, str]:
@@ -549,14 +554,14 @@ class Run:
 
     def _captions(self, event: Event) -> Cue | None:
         """Return the captions to show after an event."""
-        return self.moments.hop
+        return self.moments.cue
 
-    def _reworded(self, hop: Cue | None) -> Cue | None:
+    def _reworded(self, cue: Cue | None) -> Cue | None:
         """Return a key moment in the system's words."""
-        return hop and {
-            **hop,
-            **{field: self.system.wording.say(hop[field]) for field in ("text", "named") if field in hop},
-            "then": self._reworded(hop["then"]),
+        return cue and {
+            **cue,
+            **{field: self.system.wording.say(cue[field]) for field in ("text", "named") if field in cue},
+            "then": self._reworded(cue["then"]),
         }
 
     def _note_loss(self, finding: Finding, sequence: int) -> None:
@@ -573,32 +578,32 @@ class Run:
                 watcher.observe(facts)
 
     def _amendments(self, event: Event, findings: list[Finding]) -> list[Patch]:
-        """Add the text of a command and the judges' findings to the picture, and return the changes."""
+        """Add the text of a command and the judges' findings to the projection, and return the changes."""
         patches = []
         if isinstance(event, CommandAccepted):
-            patches.append(self.picture.amend(["command"], print_command(event.command)))
+            patches.append(self.projection.amend(["command"], print_command(event.command)))
             if self.state["run"].get("names") == {"1": YOU} and involves_other_client(event.command):
-                patches.append(self.picture.amend(["run", "names"], {}))
+                patches.append(self.projection.amend(["run", "names"], {}))
             if isinstance(load := event.command, StartLoad) and load.burst_us is None:
                 path = ["clients", load.client, "load_commands", load.operation_kind]
-                patches.append(self.picture.amend(path, print_command(load)))
+                patches.append(self.projection.amend(path, print_command(load)))
         if isinstance(event, SettingChanged | NodeAdded) and self.system.parameters and self.state["nodes"]:
-            patches.append(self.picture.amend(["run", "configuration"], self._configuration()))
-        operations = self.picture.state["operations"]
+            patches.append(self.projection.amend(["run", "configuration"], self._configuration()))
+        operations = self.state["operations"]
         for number in (
             each for finding in findings if finding.promise == "durable" for each in finding.operations
         ):
             if str(number) in operations:
                 path = ["operations", str(number)]
                 because = self.judges.lost.get(number)
-                patches.append(self.picture.amend([*path, "lost"], because is not None))
-                patches.append(self.picture.amend([*path, "lost_because"], because))
+                patches.append(self.projection.amend([*path, "lost"], because is not None))
+                patches.append(self.projection.amend([*path, "lost_because"], because))
         if isinstance(event, ReadAnswered) and str(event.operation) in operations:
             judgement = self.judges.read(event.operation)
             if judgement is not None:
                 path = ["operations", str(event.operation)]
-                patches.append(self.picture.amend([*path, "stale"], judgement.stale))
-                patches.append(self.picture.amend([*path, "staleness"], judgement.says))
+                patches.append(self.projection.amend([*path, "stale"], judgement.stale))
+                patches.append(self.projection.amend([*path, "staleness"], judgement.says))
         return patches
 
     def _configuration(self) -> dict[str, ConfigurationState]:
@@ -613,7 +618,7 @@ class Run:
     def _changed_verdicts(self) -> list[Patch]:
         shown, self._verdicts = self._verdicts, self.judges.verdicts()
         return [
-            self.picture.amend(["verdicts", name], self._reworded_verdict(name, verdict))
+            self.projection.amend(["verdicts", name], self._reworded_verdict(name, verdict))
             for name, verdict in self._verdicts.items()
             if verdict != shown.get(name)
         ]

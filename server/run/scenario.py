@@ -124,14 +124,14 @@ def load_scenario(path: Path) -> Scenario:
 
 
 def begin_recording(fields: Mapping[str, Any]) -> tuple[Scenario, Recording]:
-    """Return a scenario with these fields and its tape, which is still empty. Raises `CommandRefused`."""
+    """Return a scenario with these fields and its empty recording. Raises `CommandRefused`."""
     scenario = finish(building_scenario(fields, tuple(FORMAT)))
     tape = Recording(system_of(scenario.settings), scenario.first_settings)
     return replace(scenario, tape=tape), tape
 
 
 def read_recording(text: str, name: str) -> Scenario:
-    """Read a recorded real run, as `tape.py` describes it. Errors refer to it as `name`."""
+    """Read a recorded real run, as `recording.py` describes it. Errors refer to it as `name`."""
     first, *lines = text.strip().split("\n")
     number = 1
     try:
@@ -143,11 +143,11 @@ def read_recording(text: str, name: str) -> Scenario:
             tape.add(read_line(line))
     except CommandRefused as problem:
         raise CommandRefused(f"{name}, line {number}: {problem}") from None
-    picture = StateProjection(scenario.seed)
+    projection = StateProjection(scenario.seed)
     with suppress(LookupError, TypeError, ValueError, AttributeError):
         for event in tape.trace:
-            picture.observe(event)
-        if picture.state["nodes"]:
+            projection.observe(event)
+        if projection.state["nodes"]:
             return scenario
     raise CommandRefused(f"{name}: its events don't fit together. Record the run again.")
 

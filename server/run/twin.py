@@ -31,7 +31,7 @@ COMPARE_US = 250_000
 SETTLE_US = 1_500_000
 """How long a difference must last. A real promotion or restart takes a moment; a simulated one doesn't."""
 LOAD_INTERVAL_US_MIN = 50_000
-"""Simulating a write takes longer than watching one, so heavy traffic would hold up the real picture."""
+"""Simulating a write takes longer than watching one, so heavy traffic would hold up the real run."""
 _COMPARED = DECISIVE | {
     events.SettingChanged, events.NodeAdded, events.NodeRestarted, events.NodePaused, events.NodeResumed,
     events.EntryApplied, events.EntryRevealed, events.StoreRebuilt, events.OperationEnded,
@@ -61,17 +61,17 @@ class TwinCompared(Remark):
 
 
 class Twin(Run):
-    """A simulated run that follows a tape and never gets ahead of it."""
+    """A simulated run that follows a recording and never gets ahead of it."""
 
     def __init__(self, real: Scenario, tape: Recording, scenario_id: str | None = None) -> None:
         self.tape = tape
         self.differences: tuple[Difference, ...] = ()
         self._real = StateProjection(real.seed)
         self._read_count = self._given_count = 0
-        """How many of the tape's events and commands it has taken in."""
+        """How many of the recording's events and commands it has taken in."""
         self._compare_at_us = COMPARE_US
         self._asked: dict[int | None, tuple[str, Document]] = {}
-        """Each operation that a person asked the twin for, by the tape's event of that command."""
+        """Each operation that a person asked the twin for, by the recording's event of that command."""
         self._pairs: list[tuple[str, Document, Document]] = []
         """Its command, and the real and the simulated operation."""
         self._loaded_keys: set[str] = set()
@@ -83,7 +83,7 @@ class Twin(Run):
 
     @property
     def real_now_us(self) -> int:
-        """The end of the tape. The page shows the twin's past beside that of the real run."""
+        """The end of the recording. The page shows the twin's past beside that of the real run."""
         return self.tape.now_us
 
     @property
@@ -92,7 +92,7 @@ class Twin(Run):
         return not self.tape.is_live and self.now_us >= self.tape.now_us and self.next_at_us() is None
 
     def next_at_us(self) -> int | None:
-        """Return when the next event, command or comparison is due, if the tape has come that far."""
+        """Return when the next event, command or comparison is due, if the recording has come that far."""
         next_us, own_us = self._compare_at_us, self.simulation.next_at_us()
         if own_us is not None:
             next_us = min(next_us, own_us)
@@ -101,7 +101,7 @@ class Twin(Run):
         return next_us if next_us <= self.tape.now_us else None
 
     def step(self) -> bool:
-        """Let the next thing happen; return False if the twin has to wait for the tape."""
+        """Let the next thing happen; return False if the twin has to wait for the recording."""
         next_us = self.next_at_us()
         if next_us is None:
             return False
@@ -119,13 +119,13 @@ class Twin(Run):
         return True
 
     def advance(self, until_us: int) -> None:
-        """Let everything happen that is due up to `until_us`, or up to the end of the tape."""
+        """Let everything happen that is due up to `until_us`, or up to the end of the recording."""
         super().advance(min(until_us, self.tape.now_us))
 
     # --- commands -----------------------------------------------------------------------------------
 
     def command(self, text: str) -> None:
-        """Raise `CommandRefused`: all commands come from the tape."""
+        """Raise `CommandRefused`: all commands come from the recording."""
         raise CommandRefused("The twin only repeats what the real servers were told.")
 
     def _give(self, event: events.CommandAccepted) -> None:
@@ -203,7 +203,7 @@ class Twin(Run):
 
     def _amendments(self, event: Event, findings: list[Finding]) -> list[Patch]:
         if isinstance(event, TwinCompared):
-            return [self.picture.amend(["differences"], [each._asdict() for each in event.differences])]
+            return [self.projection.amend(["differences"], [each._asdict() for each in event.differences])]
         return super()._amendments(event, findings)
 
     def case(self) -> Scenario:

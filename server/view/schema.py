@@ -426,7 +426,7 @@ class RunFacts(TypedDict):
 
 
 class MomentState(TypedDict):
-    """A caption for one hop of a key moment, and how fast time passes during it."""
+    """A cue: the caption for one stretch of a key moment, and how fast time passes during it."""
 
     sequence: int
     """The event that it began with."""
@@ -444,7 +444,7 @@ class MomentState(TypedDict):
     rate: float
     """Virtual seconds per real second, at normal speed."""
     then: MomentState | None
-    """The hop that follows, if it's already known."""
+    """The cue that follows, if it's already known."""
 
 
 class SummaryState(TypedDict):

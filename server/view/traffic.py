@@ -54,9 +54,9 @@ class Counts:
 class Meter:
     """Keeps `traffic` of the visible state up to date. It sees each event after the judges."""
 
-    def __init__(self, picture: StateProjection, judges: Judges, demand: Demand | None = None) -> None:
-        self._demand = demand or Demand(picture.state, None, TEXTBOOK)
-        self._picture = picture
+    def __init__(self, projection: StateProjection, judges: Judges, demand: Demand | None = None) -> None:
+        self._demand = demand or Demand(projection.state, None, TEXTBOOK)
+        self._projection = projection
         self._judges = judges
         self._due_us: int | None = None
         """The time of the next sample; None until there's heavy traffic."""
@@ -72,7 +72,7 @@ class Meter:
             self._due_us = event.at_us + SAMPLE_US
             demand = self._demand.describe(None, Counter())
             traffic: TrafficState = {"samples": {}, "flows": [], "refusals": {}, "demand": demand}
-            return [self._picture.amend(["traffic"], traffic)]
+            return [self._projection.amend(["traffic"], traffic)]
         patches = self._take_samples(self._due_us, event.at_us) if event.at_us >= self._due_us else []
         count = _COUNTERS.get(type(event))
         if count is not None:
@@ -81,11 +81,11 @@ class Meter:
 
     def _show_demand(self, sample: TrafficSample | None) -> list[Patch]:
         keys: Counter[str] = sum((each.keys for each in self._recent), Counter())
-        shown, demand = self._picture.state["traffic"]["demand"], self._demand.describe(sample, keys)
+        shown, demand = self._projection.state["traffic"]["demand"], self._demand.describe(sample, keys)
         if shown is None or demand is None:
-            return [] if shown is demand else [self._picture.amend(["traffic", "demand"], demand)]
+            return [] if shown is demand else [self._projection.amend(["traffic", "demand"], demand)]
         changed = ((name, value) for name, value in demand.items() if value != shown[name])
-        return [self._picture.amend(["traffic", "demand", name], value) for name, value in changed]
+        return [self._projection.amend(["traffic", "demand", name], value) for name, value in changed]
 
     # --- counting -----------------------------------------------------------------------------------
 
@@ -120,14 +120,14 @@ class Meter:
 
     def _take_samples(self, due_us: int, now_us: int) -> list[Patch]:
         """Take the samples that are due. After a long silence, that's only as many as are shown."""
-        amend, patches = self._picture.amend, []
+        amend, patches = self._projection.amend, []
         times_us = range(due_us, now_us + 1, SAMPLE_US)
         for at_us in times_us[-SAMPLES_SHOWN - AVERAGE_US // SAMPLE_US :]:
             place = str(at_us // SAMPLE_US % SAMPLES_SHOWN)
             sample = self._sample(at_us)
             patches.append(amend(["traffic", "samples", place], sample))
             for name, value in (("flows", self._flows()), ("refusals", self._refusals())):
-                if value != self._picture.state["traffic"][name]:
+                if value != self._projection.state["traffic"][name]:
                     patches.append(amend(["traffic", name], value))
             if at_us == times_us[-1]:
                 patches += self._show_demand(sample)
@@ -142,7 +142,7 @@ class Meter:
         staleness_us = list(chain.from_iterable(each.staleness_us for each in self._recent))
         return {
             "at_us": at_us,
-            "nodes": sum(node["state"] == "up" for node in self._picture.state["nodes"].values()),
+            "nodes": sum(node["state"] == "up" for node in self._projection.state["nodes"].values()),
             "write": self._outcomes("write"),
             "read": self._outcomes("read"),
             "stale": self._per_second(len(staleness_us)),

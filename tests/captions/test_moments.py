@@ -15,22 +15,22 @@ from tests.support.rooms import Harness, MakeHarness
 SECOND = 1_000_000
 
 
-def hops(script: str, settings: str = "nodes: 3", until_s: float = 8) -> list[Cue]:
-    """Play a script and return the hops as a page shows them, one after the other."""
+def cues(script: str, settings: str = "nodes: 3", until_s: float = 8) -> list[Cue]:
+    """Play a script and return the cues as a page shows them, one after the other."""
     run = Run(scenario=read_scenario(f"{{settings: {{{settings}}}, script: [{script}]}}", "test"))
     shown: list[Cue] = []
     while run.now_us < until_s * SECOND:
         run.step()
         at_us, next_us = run.now_us, run.next_at_us() or 0
-        while at_us < next_us and (hop := cue_at(run.moment, at_us)) is not None:
-            if not shown or (shown[-1]["sequence"], shown[-1]["text"]) != (hop["sequence"], hop["text"]):
-                shown.append(hop)
-            at_us = hop["until_us"]
+        while at_us < next_us and (cue := cue_at(run.moment, at_us)) is not None:
+            if not shown or (shown[-1]["sequence"], shown[-1]["text"]) != (cue["sequence"], cue["text"]):
+                shown.append(cue)
+            at_us = cue["until_us"]
     return shown
 
 
 def captions(script: str, settings: str = "nodes: 3", until_s: float = 8) -> list[str]:
-    return [hop["text"] for hop in hops(script, settings, until_s)]
+    return [cue["text"] for cue in cues(script, settings, until_s)]
 
 
 # --- what is told --------------------------------------------------------------------------------
@@ -74,7 +74,7 @@ def test_a_vote_that_comes_after_the_election_is_not_told() -> None:
 
 
 def test_a_last_heartbeat_makes_the_wait_longer() -> None:
-    told = hops("wait 2100ms, kill A", "jitter: 0, election-timeout-min: 3s, election-timeout-max: 3100ms")
+    told = cues("wait 2100ms, kill A", "jitter: 0, election-timeout-min: 3s, election-timeout-max: 3100ms")
     _, wait, asking, *_ = told
     assert wait["text"] == "No more heartbeats come from A, so the timers run down."
     assert wait["until_us"] == asking["from_us"]
@@ -126,8 +126,8 @@ def test_a_freeze_has_a_caption_at_both_ends() -> None:
 def test_the_wait_after_each_retry_passes_quickly() -> None:
     """A client that keeps asking a dead node waits in quiet time, and not only on its first try."""
     settings = "failover: manual, discovery: names, retries: 1, operation-timeout: 5s"
-    shown = hops("kill A, wait 1s, write x 1", settings, 10)
-    assert [hop["rate"] > 1 for hop in shown if "nobody answers" in hop["text"]] == [True, True]
+    shown = cues("kill A, wait 1s, write x 1", settings, 10)
+    assert [cue["rate"] > 1 for cue in shown if "nobody answers" in cue["text"]] == [True, True]
 
 
 def test_the_votes_of_a_contested_election_can_be_counted() -> None:
@@ -192,25 +192,25 @@ def test_a_series_is_told_once() -> None:
     ]  # fmt: skip
 
 
-def test_a_hop_ends_before_the_next_begins() -> None:
+def test_a_cue_ends_before_the_next_begins() -> None:
     """Captions never overlap, and each names nodes and clients that exist."""
     for settings in ("replication: sync", "nodes: 5, replication: quorum"):
-        told = hops("write x 1, wait 2s, read x, wait 2s, kill leader", settings, 15)
+        told = cues("write x 1, wait 2s, read x, wait 2s, kill leader", settings, 15)
         assert len(told) > 10
-        for hop, following in itertools.pairwise(told):
-            assert hop["from_us"] < hop["until_us"]
-            assert hop["from_us"] <= following["from_us"]
-        assert {name for hop in told for name in hop["place"]} <= set("1ABCDE")
+        for cue, following in itertools.pairwise(told):
+            assert cue["from_us"] < cue["until_us"]
+            assert cue["from_us"] <= following["from_us"]
+        assert {name for cue in told for name in cue["place"]} <= set("1ABCDE")
 
 
 # --- how slowly time passes ----------------------------------------------------------------------
 
 
-def test_a_hop_lasts_as_long_as_reading_it() -> None:
+def test_a_cue_lasts_as_long_as_reading_it() -> None:
     """At normal speed each caption stands long enough to be read, and no longer if it says nothing new."""
-    for hop in hops("write x 1, wait 3s, kill leader", "replication: quorum"):
-        seconds = (hop["until_us"] - hop["from_us"]) / SECOND / hop["rate"]
-        assert seconds * 1000 >= reading_ms(hop["text"]) - 1
+    for cue in cues("write x 1, wait 3s, kill leader", "replication: quorum"):
+        seconds = (cue["until_us"] - cue["from_us"]) / SECOND / cue["rate"]
+        assert seconds * 1000 >= reading_ms(cue["text"]) - 1
 
 
 @pytest.mark.parametrize(
@@ -219,7 +219,7 @@ def test_a_hop_lasts_as_long_as_reading_it() -> None:
 def test_slow_motion_is_slowed_no_further_than_reading_needs(
     rate: float, speed: float, expected: float
 ) -> None:
-    """A hop's rate is a limit for slow motion, not one more factor."""
+    """A cue's rate is a limit for slow motion, not one more factor."""
     assert pace({"rate": rate}, speed) == expected
 
 
@@ -237,8 +237,8 @@ def say(harness: Harness, action: str, speed: float | None = None) -> None:
     harness.take(harness.rooms.playback("tab", PlaybackRequest(action=action, speed=speed)))  # type: ignore[arg-type]
 
 
-def test_a_room_passes_a_hop_at_its_pace(slow: Harness) -> None:
-    """Time is slow until the hop ends, and normal from exactly then on."""
+def test_a_room_passes_a_cue_at_its_pace(slow: Harness) -> None:
+    """Time is slow until the cue ends, and normal from exactly then on."""
     slow.pass_time(1)
     assert slow.run().now_us == pytest.approx(100_000, abs=2)
     assert slow.last()["rate"] == 0.1

@@ -108,7 +108,7 @@ def _check_variant(player: Player, step: Step, task: Task, experiment: Experimen
     if play is None:
         return
     name = experiment.id
-    is_other = bool(play.picture.state["run"]["modified"])
+    is_other = bool(play.state["run"]["modified"])
     says = f"{name}: {WHERE}, its run has every safety rule on; turn one off."
     player.hold(experiment.line, 2, is_other, says, seed)
     watch = _Goal(task, play)

@@ -368,7 +368,7 @@ interface RunFacts {
   configuration?: Record<string, ConfigurationState>;
 }
 
-/** A caption for one hop of a key moment, and how fast time passes during it. */
+/** A cue: the caption for one stretch of a key moment, and how fast time passes during it. */
 interface MomentState {
   /** The event that it began with. */
   sequence: number;
@@ -385,7 +385,7 @@ interface MomentState {
   until_us: number;
   /** Virtual seconds per real second, at normal speed. */
   rate: number;
-  /** The hop that follows, if it's already known. */
+  /** The cue that follows, if it's already known. */
   then: MomentState | null;
 }
 
