@@ -73,7 +73,9 @@ class Availability:
         if self.unanswered is None or life is None or life.outcome == "failed" or self._leader_then is None:
             return False
         is_same_leader = self.leaders.get(life.shard) == self._leader_then
-        return is_same_leader and life.present > 0 and life.confirmed_us is None
+        # A successor may have the entry too, but it owes the client no answer.
+        is_its_own = any(record.created_by == self._leader_then for record in life.records)
+        return is_same_leader and is_its_own and life.present > 0 and life.confirmed_us is None
 
     def trouble(self) -> str:
         """Return in a few words why the cluster isn't available, such as `Writes are waiting`."""

@@ -71,6 +71,8 @@ def unanswered(judges: Judges, write: Life, target: str | None, awaited: str) ->
         why = f"{leader.node} was waiting for {awaited}. "
     elif leader is not None and target not in (None, leader.node):
         why = f"The write went to {target}, but {leader.node} was the leader. "
+        if any(record.created_by == target for record in write.records):
+            why = f"{target} took the write, but no OK came back, and {leader.node} took over. "
     if write.outcome == "failed":
         if leader is not None and write.answered_by not in (None, leader.node):
             why = f"Only the leader takes writes, and that was {leader.node}. "

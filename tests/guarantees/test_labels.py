@@ -35,6 +35,11 @@ def headlines(replication: str, *lines: str | int) -> list[str]:
             ["Stale read", "Own write missing"],
         ),
         ("sync", ("kill C", "write x 2", 30), ["Writes are waiting"]),
+        (
+            "quorum",
+            ("set operation-timeout 20s", "cut B -> A", "cut C -> A", "write x 2", 1, "kill A", 30),
+            ["A write timed out"],
+        ),
         ("sync", ("kill C", "write x 2", 30, "restart C", 10), ["A write timed out"]),
         ("sync", ("kill C", "write x 2", 30, "restart C", 10, "write x 3", 5), []),
     ],

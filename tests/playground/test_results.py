@@ -189,6 +189,13 @@ def test_a_write_stops_waiting_for_a_leader_once_there_is_one() -> None:
     assert player.state["result"] is None
 
 
+def test_a_write_that_its_leader_never_answered_was_not_misdirected() -> None:
+    player = played(["cut B -> A", "cut C -> A", "write x 2", "wait 0.1", "kill A", "wait 9"], "raft")
+    assert re.match(
+        r"A took the write, but no OK came back, and [BC] took over", player.state["result"]["says"]
+    )
+
+
 def test_a_write_stops_waiting_for_followers_once_its_leader_is_dead() -> None:
     player = played(BLOCK, replication="sync")
     assert player.state["result"]["kind"] == "waiting"
