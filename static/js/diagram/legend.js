@@ -33,6 +33,8 @@ class Legend {
   known = new Set();
   /** The mark that the tip stands by, and the selector that it must keep matching. @type {{ element: Element, selector: string } | null} */
   #subject = null;
+  /** The layout for which the tip's side was chosen. @type {import("./layout.js").Layout | null} */
+  #layout = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
 
@@ -109,6 +111,12 @@ class Legend {
     this.#subject = { element, selector };
     this.tip.replaceChildren(...lines.map((line) => make("p", {}, line)));
     this.tip.hidden = false;
+    this.#chooseSide(element);
+  }
+
+  /** Stand on the side of a mark where the tip covers fewer texts. @param {Element} element */
+  #chooseSide(element) {
+    this.#layout = this.page.diagram.layout;
     const sides = element.closest(".link") ? [true, false] : [false, true];
     const [usual, other] = sides.map((isAbove) => {
       this.#place(element, isAbove);
@@ -125,9 +133,11 @@ class Legend {
       ...this.page.diagram.below.querySelectorAll("text"),
       ...document.querySelectorAll(".narration > *"),
     ];
+    // A line's box is taller than its letters.
     return texts
       .map((text) => text.getBoundingClientRect())
-      .filter((box) => box.left < right && box.right > left && box.top < bottom && box.bottom > top).length;
+      .filter((box) => box.left < right && box.right > left && box.top + 5 < bottom && box.bottom - 3 > top)
+      .length;
   }
 
   #hide() {
@@ -140,8 +150,9 @@ class Legend {
     if (this.#subject === null) return;
     const { element, selector } = this.#subject;
     const isThere = element.matches(selector) && isDrawn(element);
-    if (isThere && this.page.diagram.hop === null) this.#place(element);
-    else this.#hide();
+    if (!isThere || this.page.diagram.hop !== null) this.#hide();
+    else if (this.page.diagram.layout === this.#layout) this.#place(element);
+    else this.#chooseSide(element);
   }
 
   /** Stand below the mark, or above it. @param {Element} element */
