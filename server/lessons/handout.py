@@ -15,6 +15,7 @@ from server.language import Expect
 from server.lessons import results
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.run import Experiment
+from server.lessons.blocks.tries import Tries
 from server.lessons.check.player import Player, Truths, merge
 from server.lessons.library import Library, scenes_of
 from server.lessons.play import LessonPlay
@@ -99,7 +100,7 @@ def _through(player: Player, play: LessonPlay, step: Step) -> Iterator[None]:
 def answers(lesson: Lesson, truths: Truths) -> dict[str, Any]:
     """Return the right answers, the results of experiments and the solutions of tasks, each by id.
 
-    Unmeasured questions are left out."""
+    Unmeasured questions are left out. The settings that a step offers to try are listed under its id."""
     right = {each.id: _right(each, truths) for each in lesson.questions()}
     runs = [run for step in lesson.steps for run in step.experiments]
     tasks = [step.task for step in lesson.steps if step.task is not None]
@@ -107,6 +108,10 @@ def answers(lesson: Lesson, truths: Truths) -> dict[str, Any]:
         "questions": {name: found for name, found in right.items() if found is not None},
         "runs": {run.id: _shown(lesson, run, truths) for run in runs},
         "tasks": {task.id: [line.text for line in task.solution] for task in tasks if task.solution},
+        "tries": {
+            step.id: {item.id: item for each in step.blocks if isinstance(each, Tries) for item in each.items}
+            for step in lesson.steps
+        },
     }
 
 

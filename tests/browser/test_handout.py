@@ -33,3 +33,14 @@ def test_a_handout_that_could_not_be_fetched_says_so(page: Page) -> None:
     expect(page.get_by_text("Couldn’t load the results")).to_be_visible()
     expect(page.locator(".explain").first).to_be_visible()
     expect(page.locator(".blank-line").first).to_be_visible()
+
+
+def test_paper_has_dark_ink_and_the_answer_to_a_choice_of_settings(page: Page) -> None:
+    """A dark screen prints like a light one, and the key marks the setting that does what's asked."""
+    page.goto("/lessons/partitions/print?answers")
+    ink = page.locator(".lead").evaluate("(lead) => getComputedStyle(lead).color")
+    page.emulate_media(media="print", color_scheme="dark")
+    expect(page.locator(".lead")).to_have_css("color", ink)
+    choice = page.locator(".sheet-question", has=page.locator(".ask"))
+    expect(choice.locator("li.right")).to_have_count(1)
+    expect(choice.locator(".answer p")).to_have_count(choice.locator("li").count())
