@@ -33,6 +33,7 @@ const BANDS_MAX = 400;
 const TERM_COLOURS = 6;
 /** How often a live run is shown anew: it only creeps, and moving the slider costs a layout. */
 const LIVE_EVERY_MS = 200;
+const RANGE_US_MIN = 100_000;
 
 export class Timeline {
   /** @type {{ from: number, term: number }[]} the start of each term's leadership; term 0 means no leader */
@@ -101,7 +102,9 @@ export class Timeline {
     if (isLive && this.#live?.run === store.run && atMs - this.#live.atMs < LIVE_EVERY_MS) return;
     this.#live = isLive ? { run: store.run, atMs } : null;
     const scrub = /** @type {HTMLInputElement} */ (byId("scrub"));
-    scrub.min = String(Math.floor(store.earliestUs / 1000) * 1000);
+    // In an empty range, the thumb would stand on the left, as if this were the start of the run.
+    const fromUs = Math.max(0, Math.min(store.earliestUs, store.nowUs - RANGE_US_MIN));
+    scrub.min = String(Math.floor(fromUs / 1000) * 1000);
     scrub.max = String(store.nowUs);
     if (!this.#isDragged) scrub.value = viewUs === null ? scrub.max : String(viewUs);
     scrub.setAttribute(
