@@ -349,7 +349,7 @@ def _named(lesson: Lesson) -> tuple[str, Lesson]:
 
 def _files(folder: Path, pattern: str) -> list[Path]:
     found = folder.glob(pattern)
-    # Files with names in capitals are documentation, such as AUTHORING.md.
+    # Files with names in capitals are documentation, such as README.md.
     return sorted(path for path in found if not path.name.startswith((".", "_")) and not path.stem.isupper())
 
 

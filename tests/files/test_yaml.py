@@ -16,7 +16,6 @@ from server.explore.sweeps.sweep import read_sweep
 from server.files.yaml_reader import finish, reading_yaml
 from server.lessons.fields import load
 from server.lessons.loader import read_lesson
-from server.run.run import Run
 from server.run.scenario import (
     Scenario,
     load_scenario,
@@ -261,15 +260,3 @@ def test_quoted_and_block_texts_are_read_as_yaml_reads_them(
     document = {"title": text, "script": [*items, {"at": text, "do": items[:]}]}
     written = yaml.safe_dump(document, default_flow_style=flow, default_style=style)
     assert finish(reading_yaml(written, "a.yaml")) == document
-
-
-def test_the_examples_in_the_manual_load() -> None:
-    """Each YAML example is a whole scenario or sweep, and its expectations hold."""
-    examples = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/scenarios.md").read_text("utf-8"), re.DOTALL)
-    assert len(examples) >= 3
-    for text in examples:
-        scenario = read_sweep(text, "a").scenario(0) if "vary:" in text else read_scenario(text, "a")
-        run = Run(scenario=scenario)
-        run.play_script()
-        assert run.script.expectations
-        assert all(each.held for each in run.script.expectations)

@@ -226,13 +226,8 @@ def test_every_line_of_a_shown_configuration_can_be_typed(system) -> None:
         assert system.translate(parse(line), system.defaults).setting == name
 
 
-def test_examples_of_the_manual_parse() -> None:
-    """In the manual, each line of a code block is a command, and each spelling means what its row says."""
+def test_spellings_in_the_manual_mean_what_their_row_says() -> None:
     page = (ROOT / "docs" / "commands.md").read_text("utf-8")
-    lines = [
-        line for block in re.findall(r"```text\n(.*?)```", page, re.DOTALL) for line in block.splitlines()
-    ]
-    assert {print_command(parse(line)).split()[0] for line in lines} == set(complete("").words)
     table = page.partition("| You can type")[2].partition("\n\n")[0]
     rows = [re.findall(r"`(.*?)`", row.replace("\\|", "|")) for row in table.splitlines()[2:]]
     assert len(rows) > 10

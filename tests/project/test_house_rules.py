@@ -39,8 +39,8 @@ READERS = ("guarantees", "narration", "language")
 
 
 def layers() -> list[str]:
-    """Return the layers of `server/` from top to bottom, as the README lists them."""
-    text = (ROOT / "README.md").read_text("utf-8")
+    """Return the layers of `server/` from top to bottom, as the map in docs/architecture.md lists them."""
+    text = (ROOT / "docs/architecture.md").read_text("utf-8")
     block = text[text.index("\nserver/\n") :].split("\n```", 1)[0]
     return re.findall(r"^  (\w+)(?:/|\.py) ", block, re.MULTILINE)
 
@@ -128,7 +128,7 @@ def sources(*endings: str) -> list[Path]:
 
 
 def test_the_map_names_every_folder() -> None:
-    """The README's map lists exactly the folders and modules in `server/`."""
+    """The manual's map lists exactly the folders and modules in `server/`."""
     found = {part(path) for path in server_files()} - {"__init__"}
     assert found == set(layers())
 

@@ -35,7 +35,7 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.mark.slow
 def test_a_wheel_carries_everything_and_nothing_else(wheel: Path) -> None:
-    """The wheel contains the pages, scripts, Socket.IO client and lessons, but no tests or build tools."""
+    """The wheel contains the pages, their libraries, the lessons and the manual, but no tests or build tools."""
     assert wheel.name.startswith(f"follow_the_leader-{package.__version__}-")
     names = zipfile.ZipFile(wheel).namelist()
     assert not [name for name in names if "/test_" in name]
@@ -47,6 +47,7 @@ def test_a_wheel_carries_everything_and_nothing_else(wheel: Path) -> None:
         "server/static/vendor/inter.LICENSE.txt",
         "server/static/vendor/jetbrains-mono.LICENSE.txt",
         "server/templates/play.html",
+        "server/docs/authoring.md",
     ):
         assert wanted in names
     tops = {name.split("/")[0] for name in names if ".dist-info/" not in name}

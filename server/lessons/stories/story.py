@@ -1,4 +1,4 @@
-"""Reads a story's file. `lessons/AUTHORING.md` describes its fields."""
+"""Reads a story's file. `docs/authoring.md` describes its fields."""
 
 from __future__ import annotations
 

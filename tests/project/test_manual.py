@@ -1,0 +1,230 @@
+"""The README and docs/ are true: their references are current, their examples run, and their links lead on.
+
+After a change to the code, `--rewrite` updates the references."""
+
+from __future__ import annotations
+
+import doctest
+import os
+import pkgutil
+import re
+import shlex
+import subprocess
+import sys
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+from markdown_it import MarkdownIt
+from markdown_it.token import Token
+from PIL import Image, ImageSequence
+
+from server.__main__ import parser
+from server.language import parse
+from tests import bench
+from tests.picture import PICTURE, PICTURE_BYTES_MAX
+from tests.support import reference
+from tests.support.serving import ROOT
+
+README = ROOT / "README.md"
+PAGES = [README, *sorted((ROOT / "docs").glob("*.md"))]
+START = "python -m server"
+each_page = pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+
+
+@cache
+def tokens(page: Path) -> list[Token]:
+    """Return a page's blocks, each followed by its inline parts."""
+    blocks = MarkdownIt().enable("table").parse(page.read_text("utf-8"))
+    return [token for block in blocks for token in (block, *(block.children or ()))]
+
+
+def spans(page: Path) -> list[str]:
+    """Return what a page has between backticks."""
+    return [token.content for token in tokens(page) if token.type == "code_inline"]
+
+
+# --- references ----------------------------------------------------------------------------------
+
+
+@each_page
+def test_generated_parts_are_current(page: Path, request: pytest.FixtureRequest) -> None:
+    text = page.read_text("utf-8")
+    current = reference.regenerated(text)
+    if current != text and request.config.getoption("--rewrite"):
+        page.write_text(text := current, "utf-8")
+    assert text == current, "Update it with: python3 -m tests tests/project/test_manual.py --rewrite"
+
+
+def test_every_generated_part_is_on_one_page() -> None:
+    used = [found[2] for page in PAGES for found in reference.GENERATED.finditer(page.read_text("utf-8"))]
+    assert sorted(used) == sorted(reference.PARTS)
+
+
+SECONDS = {"s": 1, "minutes": 60, "hours": 3600, "days": 86_400}
+UNITS = {"": 1, "KiB": 1024, "MiB": 1024**2, **SECONDS}
+
+
+def test_limits_are_those_of_the_code() -> None:
+    """Each row of a table in limits.md has the value of the name beside it."""
+    page = (ROOT / "docs/limits.md").read_text("utf-8")
+    tables = re.findall(r"\| in the code \|\n.*\n((?:\|.*\n)+)", page)
+    rows = [line.split(" | ") for table in tables for line in table.splitlines()]
+    assert len(rows) > 20
+    for *_, stated, name in rows:
+        name = name.strip("` |")
+        amount, _, unit = stated.replace(",", "").partition(" ")
+        owner, _, attribute = f"server.{name}".rpartition(".")
+        found = pkgutil.resolve_name(owner)
+        value = getattr(found() if isinstance(found, type) else found, attribute)
+        scale = 1e-6 if "_us" in attribute.lower() else SECONDS["days"] if "DAYS" in attribute else 1
+        assert int(amount) * UNITS[unit] == pytest.approx(value * scale, rel=1e-12), name
+
+
+def test_every_part_of_the_benchmark_has_its_figures() -> None:
+    assert {cells[0].partition(":")[0] for cells in reference.benchmark_rows()} == set(bench.PARTS)
+
+
+# --- links and names -----------------------------------------------------------------------------
+
+
+def anchors(page: Path) -> set[str]:
+    """Return the anchors that GitHub gives a page's headings."""
+    found = tokens(page)
+    titles = [found[at + 1].content for at, token in enumerate(found) if token.type == "heading_open"]
+    return {re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-") for title in titles}
+
+
+def links(page: Path) -> list[tuple[Path, str]]:
+    """Return the file and the anchor of each link and image that stays within the repository."""
+    targets = [str(token.attrs.get("href") or token.attrs.get("src") or "") for token in tokens(page)]
+    parts = [target.partition("#") for target in targets if target and "://" not in target]
+    return [((page.parent / (name or page.name)).resolve(), anchor) for name, _, anchor in parts]
+
+
+@each_page
+def test_links_lead_to_files_and_headings(page: Path) -> None:
+    assert [
+        f"{target.name}#{anchor}"
+        for target, anchor in links(page)
+        if not target.exists() or (anchor and anchor not in anchors(target))
+    ] == []
+
+
+def test_the_readme_lists_every_page() -> None:
+    assert set(PAGES) - {target for target, _ in links(README)} == {README}
+
+
+@cache
+def tracked() -> list[str]:
+    """Return the repository's files, each with a slash in front."""
+    command = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
+    listed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    return [f"/{name}" for name in listed.splitlines() if (ROOT / name).exists()]
+
+
+OUR_PATH = re.compile(
+    r"(?<![\w./<>-])"
+    r"(?:(?:server|static|templates|lessons|tests|docs)/[\w./-]*|[\w./-]+\.(?:py|js|css|toml))"
+    r"(?![\w./<>-])"
+)
+"""Matches a path below one of our folders, or the end of a source file's path."""
+NOT_TRACKED = {"static/vendor", "server/docs", "server.py", "./name.js"}
+"""Made by the build, or the reader's own."""
+
+
+@each_page
+def test_named_files_exist(page: Path) -> None:
+    text = "\n".join(span for span in spans(page) if not span.startswith("/"))
+    names = {name.rstrip("/") for name in OUR_PATH.findall(text)} - NOT_TRACKED
+    assert [name for name in sorted(names) if not any(f"/{name}/" in f"{path}/" for path in tracked())] == []
+
+
+def test_pages_that_the_code_names_exist() -> None:
+    sources = [ROOT / path[1:] for path in tracked() if path.endswith((".py", ".html", ".js", ".toml"))]
+    named = {name for path in sources for name in re.findall(r"docs/[\w-]+\.md", path.read_text("utf-8"))}
+    assert named
+    assert [name for name in named if not (ROOT / name).is_file()] == []
+
+
+# --- examples ------------------------------------------------------------------------------------
+
+
+@each_page
+def test_command_lines_have_real_subcommands_and_flags(page: Path) -> None:
+    """This covers those that can't run in a test, such as `serve` and `fidelity`."""
+    blocks = [token.content for token in tokens(page) if token.type == "fence"]
+    for line in re.findall(rf"{START} ([a-z].*)", "\n".join([*spans(page), *blocks])):
+        parser().parse_args(shlex.split(line, comments=True))
+
+
+def test_commands_in_examples_parse() -> None:
+    """A block marked `text commands` has one command a line."""
+    blocks = [token.content for page in PAGES for token in tokens(page) if token.info == "text commands"]
+    assert [parse(line) for block in blocks for line in block.splitlines()]
+
+
+class Example(NamedTuple):
+    """A command, the output that the page shows, and the files that the page has shown before it."""
+
+    line: str
+    output: str
+    files: dict[str, str]
+
+
+def examples(page: Path) -> Iterator[Example]:
+    """Yield the commands of a page's `console` blocks.
+
+    A block is a file if the sentence before it ends with the file's name in backticks and a colon."""
+    files: dict[str, str] = {}
+    before = ""
+    for token in tokens(page):
+        if token.type == "fence" and token.info == "console":
+            for line, output in re.findall(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", token.content, re.MULTILINE):
+                yield Example(line, output, dict(files))
+        elif token.type == "fence" and (named := re.search(r"`([\w./-]+)`:$", before)):
+            files[named[1]] = token.content
+        if token.type in ("inline", "fence"):
+            before = token.content
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("page", [page for page in PAGES if any(examples(page))], ids=lambda page: page.stem)
+def test_examples_print_what_the_page_shows(page: Path, tmp_path: Path) -> None:
+    """`…` stands for any text. A command exits with 0, unless its comment says `exits with N`."""
+    for line, output, files in examples(page):
+        for name, text in files.items():
+            (tmp_path / name).parent.mkdir(exist_ok=True)
+            (tmp_path / name).write_text(text, "utf-8")
+        assert line.startswith(START)
+        done = subprocess.run(
+            [sys.executable, *shlex.split(line, comments=True)[1:]],
+            cwd=tmp_path,
+            env={**os.environ, "PYTHONPATH": str(ROOT), "PYTHONUTF8": "1"},
+            capture_output=True,
+            encoding="utf-8",
+            timeout=120,
+        )
+        status = re.search(r"# exits with (\d)$", line)
+        assert done.returncode == (int(status[1]) if status else 0), done.stdout + done.stderr
+        wanted = output.replace("…", doctest.ELLIPSIS_MARKER)
+        flags = doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE
+        assert doctest.OutputChecker().check_output(wanted, done.stdout, flags), f"{line}\n{done.stdout}"
+    assert [
+        name for name in files if not any(Path(name).parts[0] in each.line for each in examples(page))
+    ] == []
+
+
+# --- the picture ---------------------------------------------------------------------------------
+
+
+def test_the_readme_has_a_small_moving_picture() -> None:
+    (image,) = [token for token in tokens(README) if token.type == "image"]
+    assert ROOT / str(image.attrs["src"]) == PICTURE
+    assert len(image.content.split()) > 15, "The alt text has to tell the story."
+    assert PICTURE.stat().st_size < PICTURE_BYTES_MAX
+    with Image.open(PICTURE) as picture:
+        assert picture.info["loop"] == 0
+        assert 12_000 < sum(frame.info["duration"] for frame in ImageSequence.Iterator(picture)) < 20_000

@@ -1,0 +1,192 @@
+"""The generated parts of the README and the manual. Each function returns the Markdown of one part.
+
+A page asks for a part with `<!-- generated: NAME -->` and `<!-- end -->`; `PARTS` has the names."""
+
+from __future__ import annotations
+
+import argparse
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from server.__main__ import data_folder, parser
+from server.cluster.phrases import capital
+from server.cluster.settings import SETTINGS, Setting, Settings
+from server.language.grammar import GROUPS, ROWS
+from server.language.settings import print_value
+from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION
+from server.real.fidelity.command import case_files
+from server.systems import SYSTEMS, TEXTBOOK, System
+from tests.support.serving import ROOT
+
+PRESETS = [system for system in SYSTEMS.values() if system is not TEXTBOOK]
+GENERATED = re.compile(r"(<!-- generated: ([\w-]+) -->\n).*?(<!-- end -->)", re.DOTALL)
+
+
+def regenerated(page: str) -> str:
+    """Return a page with its generated parts up to date."""
+    return GENERATED.sub(lambda found: f"{found[1]}\n{PARTS[found[2]]()}\n\n{found[3]}", page)
+
+
+def table(headings: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
+    """Return a Markdown table."""
+    lines = [f"| {' | '.join(str(cell).replace('|', chr(92) + '|') for cell in row)} |" for row in rows]
+    return "\n".join((f"| {' | '.join(headings)} |", "|---" * len(headings) + "|", *lines))
+
+
+def code(*texts: object) -> str:
+    """Return texts as a list of code spans."""
+    return ", ".join(f"`{text}`" for text in texts)
+
+
+def sections(parts: Iterable[tuple[str, str]], level: int = 2) -> str:
+    """Return texts under their headings."""
+    return "\n\n".join(f"{'#' * level} {heading}\n\n{text}" for heading, text in parts)
+
+
+# --- the language --------------------------------------------------------------------------------
+
+
+def commands() -> str:
+    """Return every form of every command, by group."""
+
+    def group_table(group: str) -> str:
+        rows = [(code(row.form), row.says, code(*row.examples[:2])) for row in ROWS if row.group == group]
+        return table(("command", "what it does", "examples"), rows)
+
+    return sections(((capital(group), group_table(group)) for group in GROUPS), level=3)
+
+
+def facts() -> str:
+    """Return the facts, functions and fields that an expression can use."""
+    parts = [
+        ("Facts", table(("fact", "meaning"), [(code(row.form), row.says) for row in FACTS.values()])),
+        (
+            "Functions",
+            table(("function", "meaning"), [(code(CALLS[name]), CALLS_SAY[name]) for name in CALLS]),
+        ),
+    ]
+    for kind, owner in {NODE: "a node", LOG: "a log", LINK: "a link", OPERATION: "an operation"}.items():
+        rows = [(code(f".{row.name}"), row.says) for row in FIELDS[kind].values()]
+        parts.append((f"Fields of {owner}", table(("field", "meaning"), rows)))
+    return sections(parts)
+
+
+def settings() -> str:
+    """Return every setting: the general ones, the safety switches, and those of some protocols only."""
+    groups: dict[str, list[Setting]] = {"General": [], "Safety switches": []}
+    for row in SETTINGS.values():
+        own = f"Only with `protocol: {'` or `'.join(row.protocols)}`" if row.protocols else "General"
+        groups.setdefault("Safety switches" if row.defends else own, []).append(row)
+    headings = ("setting", "values", "default", "what it does")
+    return sections((title, table(headings, map(_setting_cells, rows))) for title, rows in groups.items())
+
+
+def _setting_cells(row: Setting) -> tuple[str, ...]:
+    ends = " to ".join(code(print_value(row.name, end)) for end in (row.minimum, row.maximum))
+    by_kind = {"switch": code("on", "off"), "nodes": code("all", "B,C"), "keys": code("even", "g,p")}
+    values = code(*row.choices) or by_kind.get(row.kind) or (f"{ends}, or `{row.zero}`" if row.zero else ends)
+    per_node = f"*Per node with `protocol: {row.per_node_in}`.*" if row.per_node_in else "*Per node.*"
+    notes = [row.says, *["*Fixed.*"] * row.is_fixed, *[per_node] * row.per_node]
+    notes += [f"It ensures that {row.defends}."] * bool(row.defends)
+    return code(row.name), values, code(print_value(row.name, Settings().value(row.name))), " ".join(notes)
+
+
+# --- the command line ----------------------------------------------------------------------------
+
+
+def subcommands() -> str:
+    """Return every subcommand with its arguments and flags."""
+    return sections(_subcommands(parser(), ()), level=3)
+
+
+def _subcommands(above: argparse.ArgumentParser, words: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+    for group in above._actions:
+        for choice in group._choices_actions if isinstance(group, argparse._SubParsersAction) else ():
+            own, path = group.choices[choice.dest], (*words, choice.dest)
+            actions = [each for each in own._actions if each.dest != "help"]
+            if any(isinstance(each, argparse._SubParsersAction) for each in actions):
+                yield from _subcommands(own, path)
+                continue
+            places = [_spelled(each) for each in actions if not each.option_strings]
+            lines = [f"- {code(_spelled(each))}: {_explained(each)}" for each in actions if each.help]
+            yield code(" ".join((*path, *places))), "\n".join((f"{capital(choice.help)}.\n", *lines)).strip()
+
+
+def _spelled(action: argparse.Action) -> str:
+    value = action.metavar or "|".join(action.choices or ()) or action.dest.upper()
+    if action.option_strings:
+        return action.option_strings[0] + ("" if action.nargs == 0 else f" {value}")
+    return {"?": f"[{value}]", "*": f"[{value}…]", "+": f"{value}…"}.get(action.nargs, str(value))
+
+
+def _explained(action: argparse.Action) -> str:
+    return (str(action.help) % vars(action)).replace(
+        str(data_folder()), "[your data folder](limits.md#one-process)"
+    )
+
+
+# --- systems -------------------------------------------------------------------------------------
+
+
+def comparisons() -> str:
+    """Return each preset's last comparison with real servers, as the app shows it."""
+    rows = []
+    for system in PRESETS:
+        compared = system.compared or {"version": "never", "date": "", "cases": 0}
+        left = len(case_files(system.name)) - int(compared["cases"])
+        rows.append(
+            (system.title, code(system.name), compared["version"], compared["date"], compared["cases"], left)
+        )
+    return table(("system", "`system:`", "held against", "on", "same outcome", "not driven"), rows)
+
+
+def presets() -> str:
+    """Return what each preset models, what it doesn't, and its sources."""
+    return sections((system.title, _preset(system)) for system in PRESETS)
+
+
+def _preset(system: System) -> str:
+    rows = [
+        (code(each.name), code(each.initial or each.default) if each.default else "empty", each.says)
+        for each in system.parameters.values()
+    ]
+    parts = [system.about, table(("setting", "starts as", "what it does"), rows)]
+    for title, lines in {"Not modelled:": system.not_modelled, "Sources:": system.sources}.items():
+        parts += [title, "\n".join(f"- {line}" for line in lines)]
+    return "\n\n".join(parts)
+
+
+# --- the README's figures ------------------------------------------------------------------------
+
+HEADLINES = {
+    "core: 3 nodes": "Simulator, 3 nodes under write load",
+    "page: click to paint": "From a click to its first paint, p95",
+    "page: frames": "Diagram with 9 nodes and about 100 messages",
+    "page: first load of /play": "First load of the playground",
+    "rooms: lateness": "Lateness of 300 playing rooms in one process, p99",
+}
+"""The benchmark's rows that the README shows: how each begins, and what the README calls it."""
+
+
+def benchmark_rows() -> list[list[str]]:
+    """Return the cells of the benchmark's output in docs/performance.md."""
+    page = (ROOT / "docs/performance.md").read_text("utf-8")
+    output = re.search(r"```text\nwhat .*?\n(.*?)```", page, re.DOTALL)
+    assert output is not None, "docs/performance.md has lost the benchmark's output."
+    return [re.split(r" {2,}", line) for line in output[1].splitlines()]
+
+
+def headlines() -> str:
+    """Return the README's figures, taken from docs/performance.md and the presets."""
+    rows = []
+    for start, title in HEADLINES.items():
+        (cells,) = [cells for cells in benchmark_rows() if cells[0].startswith(start)]
+        rows.append((title, *cells[1:3]))
+    cases = sum(int(system.compared["cases"]) for system in PRESETS if system.compared)
+    rows.append(("Scenarios that end the same on real servers", cases, f"{len(PRESETS)} systems"))
+    return table(("what", "measured", "compared with"), rows)
+
+
+PARTS: dict[str, Callable[[], str]] = {
+    part.__name__: part for part in (commands, facts, settings, subcommands, comparisons, presets, headlines)
+}
