@@ -35,7 +35,7 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.mark.slow
 def test_a_wheel_carries_everything_and_nothing_else(wheel: Path) -> None:
-    """The wheel contains the pages, their libraries, the lessons and the manual, but no tests or build tools."""
+    """The wheel contains the pages, their libraries, lessons and manual, but no tests or build tools."""
     assert wheel.name.startswith(f"follow_the_leader-{package.__version__}-")
     names = zipfile.ZipFile(wheel).namelist()
     assert not [name for name in names if "/test_" in name]
