@@ -8,13 +8,13 @@ from random import Random
 
 from server.cluster import Settings
 from server.cluster.settings import SAFETY_SWITCHES
-from server.explore.promises import MANUAL, POLICIES, Row
+from server.explore.promises import MANUAL, POLICIES, PromiseRow
 from server.explore.random_faults import RandomFaults
 from server.explore.random_settings import Values
 from server.explore.recovery import Recovery
 
 
-def _manual(settings: Settings, nodes_max: int, has_promotion: bool) -> Row:
+def _manual(settings: Settings, nodes_max: int, has_promotion: bool) -> PromiseRow:
     return MANUAL
 
 
@@ -29,7 +29,7 @@ class Profile:
     policies: tuple[str, ...] = POLICIES
     switches: tuple[str, ...] = SAFETY_SWITCHES
     """The safety switches that can be turned off."""
-    rows: tuple[Row, ...] = (MANUAL,)
+    rows: tuple[PromiseRow, ...] = (MANUAL,)
     """In the order of reports."""
-    choose_row: Callable[[Settings, int, bool], Row] = _manual
+    choose_row: Callable[[Settings, int, bool], PromiseRow] = _manual
     """Returns a run's row, given its settings, the most nodes it has, and whether anybody promotes one."""

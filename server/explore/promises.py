@@ -15,7 +15,7 @@ POLICIES = ("async", "semi-sync", "quorum", "sync")
 """Values of the `replication` setting that can be explored, in the order of reports."""
 
 
-class Row(NamedTuple):
+class PromiseRow(NamedTuple):
     """The runs that make the same promises."""
 
     name: str
@@ -63,10 +63,10 @@ ORDERED = {
     "writes_linearizable": "One order of all writes, cas and deletes explains all their answers.",
 }
 
-MANUAL = Row("manual", "an operator promotes leaders, perhaps one that's behind", ALWAYS)
-PROMOTED = Row("promoted", "nodes elect their leaders, but an operator has promoted one too", ALWAYS)
-RECEIVED = Row("received", "followers count once they have an entry in memory", ALWAYS)
-ASYNC = Row("async", "the leader's own disk is enough", COMMITTED)
+MANUAL = PromiseRow("manual", "an operator promotes leaders, perhaps one that's behind", ALWAYS)
+PROMOTED = PromiseRow("promoted", "nodes elect their leaders, but an operator has promoted one too", ALWAYS)
+RECEIVED = PromiseRow("received", "followers count once they have an entry in memory", ALWAYS)
+ASYNC = PromiseRow("async", "the leader's own disk is enough", COMMITTED)
 
 _OWN_WRITES = {"read_your_writes": "No read misses a write that its client was told had succeeded."}
 _BACKWARDS = {"monotonic_reads": "No client reads an older value of a key after a newer one."}

@@ -23,16 +23,16 @@ from server.cluster.shards.placement import Placement
 from server.explore.families.primary import draw_primary_settings
 from server.explore.moves import Target
 from server.explore.profile import Profile
-from server.explore.promises import ALWAYS, DURABLE, MANUAL, Row
+from server.explore.promises import ALWAYS, DURABLE, MANUAL, PromiseRow
 from server.explore.random_faults import RandomFaults, Weighted
 from server.explore.random_settings import Choices, Values, pick, pick_each
 from server.explore.recovery import Recovery
 
-ERRANT = Row("errant", "replicas accept writes of their own", ALWAYS)
-ONE_SOURCE = Row(
+ERRANT = PromiseRow("errant", "replicas accept writes of their own", ALWAYS)
+ONE_SOURCE = PromiseRow(
     "one source", "the source only changes in a switchover", ALWAYS | {"durable": DURABLE["durable"]}
 )
-LOSSLESS = Row(
+LOSSLESS = PromiseRow(
     "lossless",
     "semi-sync never times out, and the source is lost at the end",
     ALWAYS | {"survives_failover": "The freshest replica has every write that its source acknowledged."},
@@ -75,7 +75,7 @@ def _draw_settings(policy: str, random: Random, general: Values) -> Values:
     return draw_primary_settings(policy, random, general) | own
 
 
-def _choose_row(settings: Settings, nodes_max: int, has_promotion: bool) -> Row:
+def _choose_row(settings: Settings, nodes_max: int, has_promotion: bool) -> PromiseRow:
     if has_promotion or settings.recover_as == "follower":
         return MANUAL
     if settings.standby_writes == "accept":

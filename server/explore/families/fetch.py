@@ -17,13 +17,13 @@ from server.cluster.families import FAMILIES
 from server.cluster.protocols.fetch.messages import CONTROLLER
 from server.cluster.settings import MILLISECOND, SAFETY_SWITCHES, SECOND
 from server.explore.profile import Profile
-from server.explore.promises import ALWAYS, ASYNC, ORDERED, PROMOTED, RECEIVED, Row
+from server.explore.promises import ALWAYS, ASYNC, ORDERED, PROMOTED, RECEIVED, PromiseRow
 from server.explore.random_faults import RandomFaults, Weighted
 from server.explore.random_settings import Choices, Values, pick, pick_each
 from server.explore.recovery import Recovery
 
-UNCLEAN = Row("unclean", "the controller may elect a replica that is out of sync", ALWAYS)
-IN_SYNC = Row("in-sync", "every replica in sync has all acknowledged writes", ORDERED)
+UNCLEAN = PromiseRow("unclean", "the controller may elect a replica that is out of sync", ALWAYS)
+IN_SYNC = PromiseRow("in-sync", "every replica in sync has all acknowledged writes", ORDERED)
 
 _UNUSED = FAMILIES["fetch"].unused_settings
 _SWITCHED: Choices = {
@@ -103,7 +103,7 @@ class FetchRecovery(Recovery):
         self._wait(longest // self.settings.batch * 2 * self.settings.latency_us)
 
 
-def _choose_row(settings: Settings, nodes_max: int, has_promotion: bool) -> Row:
+def _choose_row(settings: Settings, nodes_max: int, has_promotion: bool) -> PromiseRow:
     if has_promotion:
         return PROMOTED
     if settings.unclean_election:

@@ -29,22 +29,22 @@ from server.explore.promises import (
     ORDERED,
     PROMOTED,
     RECEIVED,
-    Row,
+    PromiseRow,
     proves_reads,
 )
 
-SEMI_SYNC = Row("semi-sync", "fewer nodes than a majority are enough", COMMITTED)
-MAJORITY = Row("semi-sync majority", "the leader and enough followers to make a majority", DURABLE)
-SYNC = Row("sync", "every node has all acknowledged writes", DURABLE | COMMITTED_FIRST)
-QUORUM = Row("quorum", "a majority has all acknowledged writes", ORDERED)
-PROVEN_READS = Row(
+SEMI_SYNC = PromiseRow("semi-sync", "fewer nodes than a majority are enough", COMMITTED)
+MAJORITY = PromiseRow("semi-sync majority", "the leader and enough followers to make a majority", DURABLE)
+SYNC = PromiseRow("sync", "every node has all acknowledged writes", DURABLE | COMMITTED_FIRST)
+QUORUM = PromiseRow("quorum", "a majority has all acknowledged writes", ORDERED)
+PROVEN_READS = PromiseRow(
     "quorum proven reads",
     "the same, and a leader proves that it leads before it answers a read",
     ORDERED | {"linearizable": "One order of all operations, reads included, explains every answer."},
 )
 
 
-def _choose_row(settings: Settings, nodes_max: int, has_promotion: bool) -> Row:
+def _choose_row(settings: Settings, nodes_max: int, has_promotion: bool) -> PromiseRow:
     if settings.failover == "manual":
         return MANUAL
     if has_promotion:
