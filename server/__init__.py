@@ -1,17 +1,19 @@
 """Follow the Leader: watch leader-follower replication happen.
 
-Modules and names that have moved since a release can still be imported from their old places. `moved.txt`
-lists them, and nothing in it is imported until a program asks for it.
+Modules and names that have moved since a release can still be imported from their old places, and renamed
+attributes answer to their old names. `moved.txt` lists them all, and nothing in it is imported until a
+program asks for it.
 """
 
 from __future__ import annotations
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import cache, partial
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder
 from importlib.util import spec_from_file_location
+from operator import attrgetter
 from pathlib import Path
 from types import ModuleType
 
@@ -41,10 +43,27 @@ def _find_name(module: str, name: str) -> object:
         return getattr(import_module(names[name][0]), names[name][1])
     if name == "__all__":  # For `import *`.
         rest = vars(import_module(names["*"][0] if "*" in names else module))
-        return [each for each in {**rest, **names} if each[0] not in "_*"]
+        return [each for each in {**rest, **names} if each.isidentifier() and each[0] != "_"]
     if "*" in names and not name.startswith("__"):
         return getattr(import_module(names["*"][0]), name)
     raise AttributeError(f"module {module!r} has no attribute {name!r}")
+
+
+def _alias(path: str) -> property:
+    """Return a property that stands for another attribute, such as `saver` or `ticker.backlog`."""
+    owner, _, name = path.rpartition(".")
+    return property(
+        attrgetter(path), lambda self, value: setattr(attrgetter(owner)(self) if owner else self, name, value)
+    )
+
+
+def _run_and_add_aliases(run: Callable[[ModuleType], None], module: ModuleType) -> None:
+    """Run a module's code, then give its classes their old attributes."""
+    run(module)
+    for was, (_, now) in moved().get(module.__name__, {}).items():
+        kind, _, attribute = was.partition(".")
+        if attribute:
+            setattr(getattr(module, kind), attribute, _alias(now))
 
 
 class _OldPaths:
@@ -59,6 +78,7 @@ class _OldPaths:
         if spec is None or spec.loader is None:  # Git may leave an empty folder behind.
             return ModuleSpec(name, self, is_package=True)  # type: ignore[arg-type]
         spec.loader.create_module = self.create_module  # type: ignore[method-assign]
+        spec.loader.exec_module = partial(_run_and_add_aliases, spec.loader.exec_module)  # type: ignore[method-assign]
         return spec
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:

@@ -8,8 +8,8 @@ from typing import Any
 import hypothesis
 import pytest
 
+from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
-from server.rooms.room import RoomLimits
 from server.web.store import Store
 from tests.support.rooms import FakeCatalogue, FakeClock, FakeTimer, Harness, MakeHarness
 

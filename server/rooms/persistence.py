@@ -10,37 +10,16 @@ import logging
 from collections.abc import Callable, Iterable
 from functools import partial
 
+from server.rooms import resuming
 from server.rooms.room import Room
 from server.rooms.storage import Storage, StoredRoom, StoreUnusable
+from server.run.branches import TimedCommand
 
 log = logging.getLogger(__name__)
 
 RETRY_SECONDS = 1.0
 """How long to wait after a failed write before trying again."""
 UNREADABLE = "Your last run couldn't be loaded from the server's disk, so we started a new one."
-
-GAVE_PLACE = (
-    "This page was disconnected because the server is full and you hadn't used the page for a while. Your "
-    "run is saved. Reload the page to continue."
-)
-
-
-def least_missed(rooms: Iterable[Room], wall: float) -> Room | None:
-    """Return the room to unload when the server is full, or None if all are in use.
-
-    The order is: rooms without a tab, rooms without a command, the least recently used. Unsaved rooms go
-    last."""
-
-    def is_idle(room: Room) -> bool:
-        limits = room.limits
-        seconds = limits.place_seconds if room.has_commands else limits.fresh_place_seconds
-        return not room.tabs or wall - room.touched_at >= seconds
-
-    return min(
-        filter(is_idle, rooms),
-        key=lambda room: (not room.is_stored, bool(room.tabs), room.has_commands, room.touched_at),
-        default=None,
-    )
 
 
 class RoomSaver:
@@ -57,6 +36,30 @@ class RoomSaver:
         """Save part of a room. If that fails, the room keeps running and its visitor is told."""
         if room.is_stored:
             room.is_stored = self._try(action)
+
+    def save_whole(self, room: Room) -> None:
+        """Save a room with all of its commands, in place of what was stored under its key."""
+        self.keep(room, partial(self._write, room))
+
+    def save_command(self, room: Room, accepted: TimedCommand) -> None:
+        """Save a room's newest command. With its first one, a stand-in replaces the stored room."""
+        if room.is_stand_in:
+            room.is_stand_in = False
+            self.save_whole(room)
+            return
+        number = room.branches.shown
+        position = len(room.branches.own[number])
+        self.keep(room, lambda: self.store.add(room.key, number, position, accepted))
+
+    def save_position(self, room: Room) -> None:
+        """Save how far a room has played, and its learner's progress if that has changed."""
+        room.noted_at = self._clock()
+        if room.replay is None and not room.is_stand_in:  # Otherwise, the store already has the right place.
+            save = self.store.note
+            if resuming.update_bookmark(room):
+                save = self.store.begin
+                room.undo.points.clear()  # Undo never takes back progress in a lesson.
+            self.keep(room, lambda: save(room.stored()))
 
     def load(self, key: str) -> tuple[StoredRoom | None, str | None]:
         """Return the saved room, if there is one, and a message for its visitor if it can't be read."""

@@ -1,4 +1,4 @@
-"""Limits how often somebody can do something (`Bucket`) and how many can do it at once (`Line`)."""
+"""Limits how often somebody can do something (`Bucket`) and how many can do it at once (`Queue`)."""
 
 from __future__ import annotations
 

@@ -1,43 +1,37 @@
 """One room: a visitor's run, advanced by the wall clock and shown in all of the visitor's tabs.
 
-A room turns wall time into virtual time, applies commands in order, and sends what happened as numbered
-frames. It has no clock or socket of its own: it's told the wall time, and returns what to send to each tab.
-`registry` holds all rooms.
+A room turns wall time into virtual time and applies commands in order. It has no clock or socket of its own:
+it's told the wall time, and returns what to send to each tab.
 """
 
 from __future__ import annotations
 
-from collections import Counter, deque
 from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
-from server.captions.cues import Cue, cue_at, pace
+from server.captions.cues import cue_at
 from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import LIMITS as RUN_LIMITS
 from server.playground.play import RecipeRun
+from server.rooms.broadcast import Broadcaster, Tab
+from server.rooms.broadcast import Delivery as Delivery
 from server.rooms.checkpoints import Checkpoints
-from server.rooms.rate_limit import Bucket, Pace
+from server.rooms.limits import RoomLimits
 from server.rooms.slices import Slice
+from server.rooms.slow_motion import pacing_cue, rate
 from server.rooms.storage import StoredRoom
 from server.rooms.undo import UndoPoint, UndoStack
 from server.run.branches import Branches, TimedCommand
 from server.run.calm import settle
 from server.run.comparison import AnyRun, canonical_line
-from server.run.frames import BranchFrame, Frame, Keyframe, Narrated, StepFrame, UndoFrame
+from server.run.frames import BranchFrame, UndoFrame
 from server.run.replay import play_again
 from server.run.run import Run
 from server.run.start import CALM, Start
 
 MICROSECONDS = 1_000_000
 """In one second."""
-UNSAVED = (
-    "The server can't save this run right now; its disk may be full. You can keep going, but you'll lose the "
-    "run if the server restarts."
-)
-ALIKE_CHARACTERS = 16
-"""Two sentences that start with the same characters, this many of them, count as the same kind of event."""
 
 
 class StillLoading(CommandRefused):
@@ -45,107 +39,6 @@ class StillLoading(CommandRefused):
 
     def __init__(self) -> None:
         super().__init__("Your run is still loading. Try again in a moment.")
-
-
-@dataclass(frozen=True, slots=True)
-class RoomLimits:
-    """Limits for one room and for all rooms together. If one is reached, the visitor is told."""
-
-    rooms_max: int = 500
-    """Rooms in memory. At this limit, an unused room is unloaded to make space for a new one."""
-    fresh_place_seconds: float = 10.0
-    """How long a room counts as in use if its visitor hasn't given a command yet."""
-    place_seconds: float = 120.0
-    """How long any other room counts as in use after the visitor's last action."""
-    connections_max: int = 100
-    """Open tabs per room. Each costs about a tenth as much as the room itself."""
-    events_kept: int = 100_000
-    """The newest events of a run, which it keeps. It lets older ones go, so it can run for hours."""
-    replayed_events_max: int = 500_000
-    """The furthest that a link's run is played at once. A stored room is replayed however long it is."""
-    commands_max: int = 10_000
-    """Accepted commands in one run."""
-    requests_per_second: float = 50.0
-    requests_burst: float = 100.0
-    """Requests that one connection can send at once, refilled at `requests_per_second`."""
-    catch_up_seconds: float = 0.5
-    """The most wall time that one tick catches up on. After a busy moment, a run continues without a jump."""
-    slice_seconds: float = 0.01
-    """How long a room works before sockets are served again."""
-    work_seconds_per_tick: float = 0.1
-    """The work time of one tick, shared by all running rooms."""
-    work_seconds_per_room_min: float = 0.005
-    """The work time that every room gets in a tick, no matter how many rooms there are."""
-    command_seconds: float = 0.1
-    """The longest that a command or a manual step can keep others waiting."""
-    steps_per_frame_max: int = 400
-    """A frame with more steps than this is replaced by a keyframe."""
-    steps_per_flush_max: int = 1_600
-    """The same limit for all tabs' frames together, because they're sent without yielding to others."""
-    keyframes_per_flush_max: int = 8
-    """How many new tabs can get a keyframe in one flush. Of the tabs that can't keep up, only one can."""
-    quiet_seconds: float = 0.1
-    """How often tabs are sent the time while nothing else happens."""
-    keyframe_seconds: float = 0.25
-    """How often a tab that can't keep up is sent a keyframe."""
-    backlog_max: int = 20
-    """Packets that can wait for a slow connection before it's skipped."""
-    recent_max: int = 50
-    """Narrated events in a keyframe."""
-    idle_pause_seconds: float = 300.0
-    """How long a room keeps running after its last tab is closed."""
-    untouched_pause_seconds: float = 900.0
-    """How long a room keeps running in open tabs that nobody uses."""
-    idle_unload_seconds: float = 1_800.0
-    """How long a room stays in memory after its last tab is closed."""
-    forgotten_seconds: float = 24 * 3600.0
-    """How long a room is stored after its last tab is closed."""
-    idle_us: int = 1_000_000
-    """How long nothing must be narrated for the run to count as idle."""
-    skipped_us_max: int = 60_000_000
-    """The most idle time that's skipped at once."""
-    step_us_max: int = 2_000_000
-    """How far one step goes if nothing is narrated."""
-    checkpoint_events: int = 25_000
-    """Events from one checkpoint of a long run to the next."""
-    history_steps: int = 10_000
-    """Past events that a page gets, at least. It can get up to twice as many."""
-    note_seconds: float = 5.0
-    """How often a running room's position is stored."""
-
-
-@dataclass(frozen=True, slots=True)
-class Delivery:
-    """A socket event for one connection."""
-
-    connection: str
-    event: str
-    payload: Frame | Keyframe | dict[str, str]
-
-
-@dataclass(slots=True)
-class Tab:
-    """One connection to a room."""
-
-    connection: str
-    bucket: Bucket
-    """Its rate limit."""
-    number: int = 0
-    """The number of the last frame sent to it."""
-    needs_keyframe: bool = True
-    keyframe_at: float = float("-inf")
-
-    def start_anew(self) -> None:
-        """Send this tab a keyframe as soon as possible, because its state is outdated."""
-        self.needs_keyframe, self.keyframe_at = True, float("-inf")
-
-    def spend(self, wall: float, limits: RoomLimits) -> None:
-        """Count one request. Raises `CommandRefused` if the rate limit is reached."""
-        if not self.bucket.spend(wall, Pace(limits.requests_burst, limits.requests_per_second)):
-            raise CommandRefused(
-                f"That was too fast. The limit is {limits.requests_per_second:g} requests a second. Wait a "
-                "moment and try again."
-            )
 
 
 @dataclass(slots=True)
@@ -215,14 +108,8 @@ class Room:
     commands_count: int = 0
     target_us: float = 0.0
     """Virtual time the run should have reached by now."""
-    flushed_at: float = 0.0
-    shown: tuple[bool, float, str | None, int] = (True, 1.0, None, 0)
-    """The playing state, speed, notice and number of finished script lines last sent to the tabs."""
-    shown_lesson: dict[str, Any] | None = None
-    """The lesson progress last sent to the tabs."""
-    shown_undo: UndoFrame | None = None
+    broadcaster: Broadcaster = field(default_factory=Broadcaster)
     noted_at: float = 0.0
-    recent: deque[Narrated] = field(default_factory=deque)
     touched_at: float = field(init=False)
     """Wall time of the visitor's last action."""
     checkpoints: Checkpoints = field(init=False)
@@ -252,47 +139,10 @@ class Room:
             self.target_us = self.run.real_now_us
         elif self.playing:
             start_us = max(self.target_us, self.run.now_us)
-            hop = self._hop(start_us)
-            self.target_us = start_us + elapsed * self._rate(start_us) * MICROSECONDS
-            if hop is not None:
-                self.target_us = min(self.target_us, hop["until_us"])
-
-    @property
-    def _pace(self) -> Cue | None:
-        """The newest hop that may set the pace. A run in real time slows down at any speed."""
-        if not self.follows or self.run.real_now_us is not None:
-            return None
-        if isinstance(self.run, Run) and self.run.pacer is not None and self._hurries():
-            return self.run.pacer.pace  # Its messages would be too fast to see.
-        return self.run.state.get("pace") or (self.run.moment if self.speed <= 1 else None)
-
-    def _hurries(self) -> bool:
-        """Return whether the current caption gets no time to be read. In a lesson or a script, all do."""
-        run = self.run
-        if self.explained is None or not isinstance(run, Run) or cue_at(run.moment, run.now_us) is None:
-            return False
-        if self.start.lesson is not None or run.feed is not None or self.replay is not None:
-            return False
-        if (run.state["traffic"] or {}).get("demand") and run.state["summary"]["is_aside"]:
-            return True  # The person is waiting to see what a change does to heavy load.
-        return self.explained.is_skipping or (
-            run.script.is_done and self.explained.hurries(run.moments.topic)
-        )
-
-    def _hop(self, at_us: float) -> Cue | None:
-        """Return the key moment that sets the pace, if there is one."""
-        return cue_at(self._pace, at_us)
-
-    def _rate(self, at_us: float) -> float:
-        """Return how many virtual seconds pass in a second."""
-        if self.run.real_now_us is not None:
-            return 1.0
-        hop = self._hop(at_us)
-        if hop is None:
-            return self.speed
-        if "pace" in self.run.state:
-            return self.speed * float(hop["rate"])
-        return max(pace(hop, self.speed), self.speed if self._hurries() else 0)
+            cue = cue_at(pacing_cue(self), start_us)
+            self.target_us = start_us + elapsed * rate(self, start_us) * MICROSECONDS
+            if cue is not None:
+                self.target_us = min(self.target_us, cue["until_us"])
 
     def work(self, time_slice: Slice) -> None:
         """Advance the run towards its target time until it gets there or the slice is over.
@@ -368,13 +218,13 @@ class Room:
     def _advance(self, until_us: int, time_slice: Slice) -> None:
         """Play everything due by `until_us`, as far as the slice allows. Stop where a key moment begins
         and at a lesson's results."""
-        moment, results = self._pace, self.run.results
+        moment, results = pacing_cue(self), self.run.results
         if self._has_stopped(results):
             return
         while (next_us := self.run.next_at_us()) is not None and next_us <= until_us:
             self.run.step()
-            if self._pace is not moment:
-                moment, until_us = self._pace, self.run.now_us
+            if pacing_cue(self) is not moment:
+                moment, until_us = pacing_cue(self), self.run.now_us
                 self.target_us = float(until_us)
             if self._has_stopped(results) or time_slice.is_over():
                 return
@@ -455,12 +305,12 @@ class Room:
         if isinstance(self.run, RecipeRun):
             self.run.catch_up(text, time_slice.is_over)
         self._finish_moment(time_slice)
-        at_us, moment = self.run.now_us, self._pace
+        at_us, moment = self.run.now_us, pacing_cue(self)
         self.run.command(text)
         if self.explained is not None:
             self.explained.is_skipping = False
-        if self._pace is not moment:
-            self.target_us = float(self.run.now_us)  # The rest of this tick could skip a whole hop.
+        if pacing_cue(self) is not moment:
+            self.target_us = float(self.run.now_us)  # The rest of this tick could skip a whole cue.
         self.commands_count += 1
         accepted = TimedCommand(at_us, canonical_line(text))
         self.branches.own[self.branches.shown].append(accepted)
@@ -531,136 +381,23 @@ class Room:
         self.commands_count = len(self.commands())
         self.target_us, self.told_at_us = float(run.now_us), run.now_us
         self.explained = self.explained and self.explained.for_another_run()
-        self.recent.clear()
-        self._fresh_steps()
-        for tab in self.tabs.values():
-            tab.start_anew()
+        self.broadcaster.reset(self)
         self._note_progress()
 
     # --- frames ---
 
     def flush(self, wall: float, backlog: Callable[[str], int], *, is_urgent: bool) -> list[Delivery]:
         """Return what to send to each tab now. If urgent, that's a frame even if nothing has happened."""
-        steps = self._fresh_steps()
-        is_quiet = self.playing and abs(wall - self.flushed_at) >= self.limits.quiet_seconds
-        shown = (self.playing, self.speed, self._says(), self.run.script_done)
-        lesson, shown_lesson = self.run.lesson, self.shown_lesson
-        is_due = bool(steps) or is_urgent or is_quiet or shown != self.shown or lesson is not shown_lesson
-        is_hidden = self.replay is not None and not self.replay.is_shown
-        if is_hidden or not (is_due or any(tab.needs_keyframe for tab in self.tabs.values())):
-            return []
-        self.flushed_at, self.shown, self.shown_lesson = wall, shown, lesson
-        shown_undo, self.shown_undo = self.shown_undo, self.undo_frame()
-        deliveries = []
-        keyframes = 0
-        steps_max = min(
-            self.limits.steps_per_frame_max, self.limits.steps_per_flush_max // max(1, len(self.tabs))
-        )
-        if self.run.real_now_us is not None and "real" in self.run.state:
-            steps_max = self.limits.steps_per_flush_max  # Nobody else uses a server that has real clusters.
-        for tab in sorted(self.tabs.values(), key=lambda tab: tab.keyframe_at):
-            if backlog(tab.connection) > self.limits.backlog_max:
-                tab.needs_keyframe = True  # It reads too slowly. Skip it now and send a keyframe later.
-            elif tab.needs_keyframe or len(steps) > steps_max:
-                tab.needs_keyframe = True
-                is_new = tab.keyframe_at == float("-inf")
-                is_due_again = abs(wall - tab.keyframe_at) >= self.limits.keyframe_seconds
-                if is_due_again and keyframes < (self.limits.keyframes_per_flush_max if is_new else 1):
-                    keyframes += 1
-                    deliveries.append(self._keyframe(tab, wall))
-            elif is_due:
-                frame = self._frame(tab, steps)
-                if lesson is not shown_lesson:
-                    frame["lesson"] = lesson
-                if self.shown_undo != shown_undo:
-                    frame["undo"] = self.shown_undo
-                deliveries.append(Delivery(tab.connection, "frame", frame))
-        return deliveries
+        return self.broadcaster.flush(self, wall, backlog, is_urgent=is_urgent)
+
+    def resync_tabs(self) -> None:
+        """Send every tab a keyframe as soon as possible."""
+        for tab in self.tabs.values():
+            tab.start_anew()
 
     def undo_frame(self) -> UndoFrame:
         """Return what *Undo* would take back, or why it can't."""
         return self.undo.frame(is_lesson=self.start.lesson is not None)
-
-    def _says(self) -> str | None:
-        """Return the current message for the visitor, if any."""
-        if self.replay is not None and self.replay.is_shown:
-            percent = min(99, 100 * self.run.event_count // self.replay.events)
-            return f"Restoring your run: {percent}%. It's a long one, and none of it is lost."
-        is_unsaved = not self.is_stored and self.can_be_stored
-        return self.notice or (UNSAVED if is_unsaved else self.run.notice)
-
-    def _fresh_steps(self) -> list[StepFrame]:
-        fresh = self.run.take_steps()
-        for step in fresh:
-            if step["text"] is not None:
-                self.recent.append(
-                    {
-                        "sequence": step["sequence"],
-                        "at_us": step["at_us"],
-                        "name": step["name"],
-                        "text": step["text"],
-                        "tone": step["tone"],
-                    }
-                )
-        while len(self.recent) > self.limits.recent_max:
-            # Drop the oldest sentence of the most common kind, so that rare ones, such as lost writes, stay.
-            kinds = [each["text"].lstrip("0123456789 ")[:ALIKE_CHARACTERS] for each in self.recent]
-            del self.recent[kinds.index(Counter(kinds).most_common(1)[0][0])]
-        return fresh
-
-    def _hurried_until_us(self) -> int | None:
-        """Return when the pace may change next, if the current caption is hurried."""
-        hop = self._hurries() and (self._hop(self.run.now_us) or cue_at(self.run.moment, self.run.now_us))
-        return hop["until_us"] if hop else None
-
-    def _frame(self, tab: Tab, steps: list[StepFrame]) -> Frame:
-        tab.number += 1
-        frame: Frame = {
-            "number": tab.number,
-            "now_us": self.run.now_us,
-            "playing": self.playing,
-            "speed": self.speed,
-            "rate": self._rate(self.run.now_us),
-            "follows": self.follows,
-            "steps": steps,
-        }
-        if (notice := self._says()) is not None:
-            frame["notice"] = notice
-        if (until_us := self._hurried_until_us()) is not None:
-            frame["hurried_until_us"] = until_us
-        if self.run.script_done:
-            frame["script_done"] = self.run.script_done
-        if self.run.script_broken:
-            frame["script_broken"] = self.run.script_broken
-        return frame
-
-    def _keyframe(self, tab: Tab, wall: float) -> Delivery:
-        tab.number += 1
-        tab.needs_keyframe = False
-        tab.keyframe_at = wall
-        keyframe: Keyframe = {
-            "number": tab.number,
-            "now_us": self.run.now_us,
-            "playing": self.playing,
-            "speed": self.speed,
-            "rate": self._rate(self.run.now_us),
-            "follows": self.follows,
-            "sequence": self.run.event_count - 1,
-            "state": dict(self.run.state),
-            "recent": list(self.recent),
-            "start": self.run.start,
-            "script": self.run.script_frame,
-            "run": self.number,
-            "branches": self.branch_frames(),
-            "branch": self.branches.shown,
-            "lesson": self.run.lesson,
-            "undo": self.undo_frame(),
-        }
-        if (notice := self._says()) is not None:
-            keyframe["notice"] = notice
-        if (until_us := self._hurried_until_us()) is not None:
-            keyframe["hurried_until_us"] = until_us
-        return Delivery(tab.connection, "keyframe", keyframe)
 
     def branch_frames(self) -> list[BranchFrame]:
         """Return the branches in the form that pages expect."""

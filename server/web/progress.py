@@ -40,13 +40,13 @@ def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
     def keep() -> flask.Response:
         flask.request.max_content_length = BODY_BYTES_MAX
         body = flask.request.get_data(cache=False)
-        with rooms.turn() as wall:
+        with rooms.locked() as wall:
             code = shelf.keep(known(), body, wall)
         return flask.jsonify({"ok": True, "code": code, "days": KEPT_DAYS})
 
     def fetch() -> flask.Response:
         code = _asked()
-        with rooms.turn() as wall:
+        with rooms.locked() as wall:
             document = shelf.fetch(known(), code, wall)
         return flask.Response(f'{{"ok":true,"progress":{document}}}', mimetype="application/json")
 

@@ -14,9 +14,10 @@ from socketio.packet import EVENT, Packet
 
 from server.cluster.commands import CommandRefused
 from server.lessons.library import Library
+from server.rooms.broadcast import Delivery
 from server.rooms.dispatcher import Answer, Dispatcher, Done, refused
-from server.rooms.registry import TICK_SECONDS, Rooms, rest_seconds
-from server.rooms.room import Delivery
+from server.rooms.registry import Rooms
+from server.rooms.ticker import TICK_SECONDS, rest_seconds
 from server.web import lessons, protocol
 from server.web.middleware import is_from_here
 from server.web.scheduler import share_sockets
@@ -87,16 +88,16 @@ def make_socketio(app: flask.Flask, async_mode: str, message_bytes_max: int) -> 
 
 
 class Sockets:
-    """Passes requests from connections to the desk, and deliveries back."""
+    """Passes requests from connections to the dispatcher, and deliveries back."""
 
     def __init__(self, socketio: SocketIO, rooms: Rooms, library: Library, visitors: Visitors) -> None:
         self.socketio = socketio
         self.rooms = rooms
-        self.desk = Dispatcher(rooms)
+        self.dispatcher = Dispatcher(rooms)
         self.library = library
         self.visitors = visitors
         self.tick_seconds = TICK_SECONDS
-        rooms.backlog = self.backlog
+        rooms.ticker.backlog = self.backlog
         share_sockets(socketio, visitors.turns)
         socketio.on_event("connect", self.connect)
         socketio.on_event("disconnect", self.disconnect)
@@ -132,7 +133,7 @@ class Sockets:
             if len(payloads) > 1:
                 raise CommandRefused("A message takes a single JSON object.")
             request = protocol.read_request(name, payloads[0] if payloads else {})
-            work = self.desk.carry_out(_connection(), request)
+            work = self.dispatcher.carry_out(_connection(), request)
             try:
                 next(work)
             except StopIteration as end:

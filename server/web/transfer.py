@@ -127,7 +127,7 @@ def read_code(text: str) -> str:
 class TransferStore:
     """Documents waiting to be fetched by another device.
 
-    Callers must hold the registry's turn (`Rooms.turn`), which also provides the wall time."""
+    Callers must hold the registry's lock (`Rooms.locked`), which also provides the wall time."""
 
     VISITOR = Pace(burst=10, per_second=1 / 6)
     """Leaves room for a few typing mistakes."""

@@ -11,8 +11,9 @@ from typing import Any
 from server.cluster import Settings, Simulation, commands
 from server.language import parse
 from server.rooms.catalogue import ours
-from server.rooms.registry import TICK_SECONDS, Rooms, rest_seconds
-from server.rooms.room import RoomLimits
+from server.rooms.limits import RoomLimits
+from server.rooms.registry import Rooms
+from server.rooms.ticker import TICK_SECONDS, rest_seconds
 from server.run.start import Start
 from server.web.store import Store
 

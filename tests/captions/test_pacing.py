@@ -6,7 +6,8 @@ from collections import Counter
 
 import pytest
 
-from server.rooms.room import Room, RoomLimits
+from server.rooms.limits import RoomLimits
+from server.rooms.room import Room
 from server.rooms.slices import Slice
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run

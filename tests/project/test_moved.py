@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import inspect
 import io
 import json
 import pickle
+import re
 import subprocess
 import sys
 from importlib import import_module
@@ -20,9 +22,12 @@ from server.cluster import Simulation, Snapshot, commands
 from server.cluster.settings import SECOND
 from server.guarantees import Judges
 from server.narration import Narrator, course
+from server.rooms.catalogue import ours
+from server.rooms.registry import Rooms
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.trace import write_trace
+from server.web.store import Store
 from tests.support.serving import ROOT
 
 
@@ -33,6 +38,12 @@ def test_every_row_of_the_table_leads_to_the_moved_thing() -> None:
             target = import_module(new)
             if was == "*":
                 assert not hasattr(import_module(old), "__file__"), f"{old} still exists"
+            elif "." in was:
+                kind, attribute = was.split(".")
+                source = inspect.getsource(getattr(import_module(old), kind))
+                member = r"(?m)(def |self\.|^    ){}\b(\(|:|,| =)"
+                assert re.search(member.format(now.partition(".")[0]), source), f"{old}.{was}"
+                assert not re.search(member.format(attribute), source), f"{old}.{was} is in use"
             else:
                 assert getattr(import_module(old), was) is getattr(target, now), f"{old}.{was}"
 
@@ -53,6 +64,17 @@ print("".join(mermaid.write_mermaid(run)))
     done = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, encoding="utf-8")
     assert done.stderr == ""
     assert "sequenceDiagram" in done.stdout
+
+
+def test_a_renamed_attribute_answers_to_its_old_name() -> None:
+    """It can be read, called and set, even if it now belongs to a part of the object."""
+    rooms: Any = Rooms(ours(), Store(None), lambda: 7.0)
+    assert rooms.keeper is rooms.saver
+    with rooms.turn() as wall:
+        assert wall == 7.0
+    rooms.backlog = len
+    assert rooms.backlog is rooms.ticker.backlog is len
+    rooms.store.close()
 
 
 def test_pickles_with_an_old_path_load() -> None:

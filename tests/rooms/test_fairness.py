@@ -268,13 +268,13 @@ def test_a_full_disk_is_told_and_made_up_for(
     for number in range(1, 90):
         harness.command(f"write {'x' * 60} {number}")
     assert "can't save this run right now" in harness.last()["notice"]
-    assert harness.rooms.keeper.fault == "database or disk is full"
+    assert harness.rooms.saver.fault == "database or disk is full"
     assert caplog.text.count("can't be saved") == 1
     harness.pass_time(3.0)
-    assert harness.rooms.keeper.fault is not None
+    assert harness.rooms.saver.fault is not None
     store._database.execute("PRAGMA max_page_count = 1000000")
     harness.pass_time(3.0)
-    assert harness.rooms.keeper.fault is None
+    assert harness.rooms.saver.fault is None
     assert "notice" not in harness.last()
     harness.command("write y 1")
     store.close()  # Nothing more is saved, as if the server had been killed.
@@ -292,10 +292,10 @@ def test_a_full_disk_shows_when_nobody_is_there(harness: Harness, monkeypatch: p
 
     monkeypatch.setattr(harness.rooms.store, "check", full)
     harness.tick()
-    assert harness.rooms.keeper.fault == "No space left on device"
+    assert harness.rooms.saver.fault == "No space left on device"
     monkeypatch.undo()
     harness.pass_time(2.0)
-    assert harness.rooms.keeper.fault is None
+    assert harness.rooms.saver.fault is None
 
 
 @pytest.mark.slow

@@ -10,9 +10,9 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import LIMITS
 from server.rooms import room
-from server.rooms.registry import REST_SECONDS, TICK_SECONDS, rest_seconds
 from server.rooms.requests import PlaybackRequest, RestartRequest
 from server.rooms.storage import StoreUnusable
+from server.rooms.ticker import REST_SECONDS, TICK_SECONDS, rest_seconds
 from server.web.protocol import read_request
 from server.web.store import Store
 from tests.support.rooms import BEAT_US, FakeClock, FakeTimer, Harness, MakeHarness
@@ -223,7 +223,7 @@ def test_a_slow_connection_is_skipped_and_then_started_anew(harness: Harness) ->
     harness.open("key", "slow")
     harness.open("key", "quick")
     waiting = {"slow": 1_000, "quick": 0}
-    harness.rooms.backlog = lambda connection: waiting[connection]
+    harness.rooms.ticker.backlog = lambda connection: waiting[connection]
     harness.pass_time(2.0)
     assert len(harness.sent["slow"]) == 1
     assert len(harness.sent["quick"]) > 15

@@ -11,8 +11,9 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
 from server.rooms.dispatcher import Dispatcher
+from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
-from server.rooms.room import Room, RoomLimits
+from server.rooms.room import Room
 from server.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
 from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
 from server.web.protocol import read_request

@@ -10,9 +10,9 @@ import pytest
 from server.cluster import CommandRefused
 from server.rooms.catalogue import ours
 from server.rooms.dispatcher import Dispatcher
+from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.rooms.requests import OpenRequest, PlaybackRequest
-from server.rooms.room import RoomLimits
 from server.run.run import Run
 from server.run.scenario import finish
 from server.sharing import digest, exchange, links

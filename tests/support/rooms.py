@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from server.cluster.commands import CommandRefused
+from server.rooms.broadcast import Delivery
 from server.rooms.registry import Rooms
-from server.rooms.room import Delivery
 from server.run.frames import StepFrame
 from server.run.start import Start
 

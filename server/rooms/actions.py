@@ -1,0 +1,229 @@
+"""Carries out what a visitor does in the present: commands, playback, new runs and lesson steps."""
+
+from __future__ import annotations
+
+from collections.abc import Generator
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from server.captions.explained import Explained
+from server.cluster.commands import CommandRefused
+from server.lessons.requests import LessonRequest, Plan
+from server.playground.cures import find_result
+from server.rooms.broadcast import Delivery, Tab
+from server.rooms.catalogue import Catalogue
+from server.rooms.persistence import RoomSaver
+from server.rooms.requests import PlaybackRequest, RestartRequest
+from server.rooms.room import Check, Replay, Room
+from server.rooms.slices import Slice, Slices
+from server.rooms.table import SUPERSEDED, RoomTable
+from server.rooms.ticker import Ticker
+from server.rooms.undo import ANOTHER_RUN
+from server.run.replay import play_again
+from server.run.start import OWN, Start
+
+LESSONS_KEPT_MAX = 30
+"""Other lessons whose progress a room remembers, besides its current one."""
+
+
+class Actions:
+    """The requests that change a room's run or start another. Each returns what to send to the tabs."""
+
+    def __init__(
+        self, table: RoomTable, ticker: Ticker, saver: RoomSaver, catalogue: Catalogue, slices: Slices
+    ) -> None:
+        self._table = table
+        self._ticker = ticker
+        self._saver = saver
+        self._catalogue = catalogue
+        self._slices = slices
+
+    # --- the current run ---
+
+    def command(self, connection: str, text: str, press: int | None = None) -> list[Delivery]:
+        """Carry out a command in the connection's room now. Raises `CommandRefused`."""
+        with self._table.lock:
+            room = self._ticker.caught_up(connection)
+            point = room.undo_point(f"“{text}”", press)
+            accepted = room.command(text, self._longer_slice())
+            room.undo.push(point)
+            self._saver.save_command(room, accepted)
+            if room.is_held:
+                room.play()
+            return self._ticker.flush(room)
+
+    def playback(self, connection: str, request: PlaybackRequest) -> list[Delivery]:
+        """Play, pause, step, or change the speed. Raises `CommandRefused`."""
+        with self._table.lock:
+            if request.action == "speed" and request.speed is None:
+                raise CommandRefused("The field speed is missing. It takes a number such as 0.5.")
+            room = self._ticker.caught_up(connection)
+            match request.action:
+                case "play":
+                    room.release()
+                case "pause":
+                    room.pause()
+                case "step":
+                    room.step(self._longer_slice())
+                case "skip" | "dwell":
+                    room.skips_idle = request.action == "skip"
+                case "follow" | "steady":
+                    room.follows = request.action == "follow"
+                    room.explained = room.explained and Explained()
+                case "hurry" if room.explained is not None:
+                    room.explained.is_skipping = True
+            room.speed = room.speed if request.speed is None else request.speed
+            self._saver.save_position(room)
+            return self._ticker.flush(room)
+
+    def resync(self, connection: str) -> list[Delivery]:
+        """Send the connection a keyframe. Raises `CommandRefused`."""
+        with self._table.lock:
+            room = self._ticker.caught_up(
+                connection, is_touch=False
+            )  # Pages send this request by themselves.
+            room.tabs[connection].start_anew()
+            return self._ticker.flush(room)
+
+    # --- new runs ---
+
+    def restart(self, connection: str, request: RestartRequest) -> list[Delivery]:
+        """Start a new run in the same room, at the same speed. Raises `CommandRefused`."""
+        with self._table.lock:
+            old = self._table.room_for(connection)
+            file = old.start.file if request.scenario == OWN else None
+            start = Start(
+                request.seed, dict(request.settings or {}), request.scenario, file=file,
+                lanes=[dict(own) for own in request.lanes or ()],
+            )  # fmt: skip
+            if request.look_us is not None:
+                return self.begin(connection, start, request.look_us)
+            return self._ticker.flush(self._begin(old, start, request.press))
+
+    def retry(self, connection: str, result_id: int) -> list[Delivery]:
+        """Play the run's commands again under the setting that `cure` has found. Raises `CommandRefused`."""
+        with self._table.lock:
+            run, result = find_result(self._table.room_for(connection).run, result_id)
+            cure = run.cures.get(result_id)
+            if cure is None or cure.start is None:
+                raise CommandRefused("No setting has been found that prevents this.")
+            return self.begin(connection, cure.start, max(0, result.from_us - 1), plays=True)
+
+    def begin(
+        self,
+        connection: str,
+        start: Start,
+        look_us: int | None = None,
+        check: Check | None = None,
+        *,
+        plays: bool = False,
+    ) -> list[Delivery]:
+        """Start a run from `start`. If `look_us` is given, go to that moment, and pause there unless it
+        `plays`. Raises `CommandRefused`."""
+        with self._table.lock:
+            room = self._begin(self._table.room_for(connection), start)
+            room.check = check
+            self._ticker.check_safely(room, self._longer_slice())  # This is enough for a short run.
+            if look_us is not None:
+                room.replay, room.playing = Replay(play_again(room.run, (), look_us), playing=plays), False
+                room.branches.present.now_us = look_us  # If the room is restored, it returns to this moment.
+                self._saver.keep(room, lambda: self._saver.store.note(room.stored()))
+                self._ticker.work_safely(room)
+            return self._ticker.flush(room)
+
+    def _begin(self, old: Room, start: Start, press: int | None = None) -> Room:
+        """Replace a room's run with a new one."""
+        wall = self._table.clock()
+        start = replace(start, kept=_other_progress(old, start))
+        prepared_start, run = old.prepared or (None, old.run)
+        old.prepared = None
+        if prepared_start != start:
+            run = self._catalogue.start_run(start)
+        room = Room(old.key, start, run, self._table.limits, wall=wall, seen_at=wall)
+        room.skip_opening()
+        # A lesson has its own ways back, and real servers have none.
+        if old.start.lesson is None and start.lesson is None and old.run.real_now_us is None:
+            old.undo.push(old.undo_point(ANOTHER_RUN, press), old.start)
+            room.undo = old.undo
+        self._table.replace(old, room)
+        return room
+
+    # --- lessons ---
+
+    def lesson(self, connection: str, request: LessonRequest, asked: int | None = None) -> list[Delivery]:
+        """Carry out a learner's message: start a new run, send a command to the current one, or both.
+
+        `asked` is what `prepare` returned. Raises `CommandRefused`."""
+        with self._table.lock:
+            room = self._ticker.caught_up(connection)
+            if room.replay is not None:
+                if request.action == "open" and request.lesson == room.start.lesson:
+                    return []  # The room is already returning to the learner's place in this lesson.
+                room.check_ready()
+            if room.is_over and request.action in ("answer", "next", "run"):
+                # The run reached its limit in the meantime. Restart the step and keep the learner's answers.
+                restored = self._plan_lesson(room, LessonRequest(action="restore"))
+                room = self._begin(room, restored.start or self._table.loader.first_start)
+            plan = self._plan_lesson(room, request)
+            if asked is not None and asked < room.asked:
+                if plan == Plan():
+                    return []
+                raise CommandRefused(SUPERSEDED)
+            if plan.leaves or plan.start is not None:
+                room = self._begin(room, plan.start or self._table.loader.first_start)
+                room.asked = room.asked if asked is None else asked
+            if plan.speed is not None:
+                room.speed = plan.speed
+            results = room.run.results
+            if plan.line is not None:
+                room.undo.points.clear()  # Going back would take the learner's answer or experiment with it.
+                self._saver.save_command(room, room.command(plan.line, self._longer_slice()))
+            is_playing = room.run.lesson is not None and room.run.lesson["playing"] is not None
+            if room.run.results != results or (request.still and not is_playing):
+                room.hold()
+            elif request.is_play:
+                room.play()
+            self._saver.save_position(room)
+            return self._ticker.flush(room)
+
+    def prepare(self, connection: str, request: LessonRequest) -> Generator[None, None, int]:
+        """Prepare the run that `lesson` will start, if any. Replaying the earlier steps can take a while.
+
+        Return a number that's higher than for any earlier request."""
+        with self._table.lock:
+            asked = self._table.take_number()
+            room = self._table.by_connection.get(connection)
+            start = None if room is None else self._lesson_start(room, room.tabs[connection], request)
+        if room is not None and start is not None:
+            with suppress(CommandRefused):  # `lesson` will raise it again, with the reason.
+                room.prepared = start, (yield from self._slices.cut(self._catalogue.start_slowly(start)))
+        return asked
+
+    def _lesson_start(self, room: Room, tab: Tab, request: LessonRequest) -> Start | None:
+        """Return the start of the run that a learner's message would begin, or None."""
+        if room.replay is not None or tab.bucket.tokens < 1:
+            return None
+        with suppress(CommandRefused):
+            start = self._plan_lesson(room, request).start
+            return None if start is None else replace(start, kept=_other_progress(room, start))
+        return None
+
+    def _plan_lesson(self, room: Room, request: LessonRequest) -> Plan:
+        return self._catalogue.plan_lesson(request, room.run, room.start.kept)
+
+    def _longer_slice(self) -> Slice:
+        """Return a longer slice, for work that a person is waiting for."""
+        return self._slices.begin(self._table.limits.command_seconds)
+
+
+def _other_progress(old: Room, start: Start) -> dict[str, dict[str, Any]]:
+    """Return the progress in all lessons except the one that's starting, most recent last."""
+    kept = dict(old.start.kept)
+    if old.start.lesson is not None:
+        kept.pop(old.start.lesson, None)
+        if memory := old.run.memory:
+            kept[old.start.lesson] = memory
+    if start.lesson is not None:
+        kept.pop(start.lesson, None)
+    return dict(list(kept.items())[-LESSONS_KEPT_MAX:])

@@ -1,0 +1,107 @@
+"""Opens rooms: a new one for a new visitor, and the stored one for a visitor who returns."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+
+from server.cluster.commands import CommandRefused
+from server.rooms import resuming
+from server.rooms.catalogue import Catalogue
+from server.rooms.checkpoints import Asleep, RunCopy
+from server.rooms.limits import RoomLimits
+from server.rooms.persistence import RoomSaver
+from server.rooms.room import Room
+from server.rooms.storage import StoredRoom
+from server.run.branches import Branches
+from server.run.start import Start
+
+ASLEEP_MAX = 100
+"""How many runs that are slow to replay stay in memory without their rooms."""
+
+
+class RoomLoader:
+    """Creates rooms and restores stored ones."""
+
+    def __init__(
+        self, catalogue: Catalogue, saver: RoomSaver, limits: RoomLimits, first_start: Start, wall: float
+    ) -> None:
+        self.limits = limits
+        self.first_start = first_start
+        """The run that new visitors see."""
+        self._catalogue = catalogue
+        self._saver = saver
+        self._asleep: dict[str, Asleep] = {}
+        """The runs of unloaded rooms that are slow to replay, by the room's key."""
+        self._number = int(wall * 1000)
+        """The newest run's number. It starts from the clock, so that numbers keep growing after a restart."""
+
+    def take_number(self) -> int:
+        """Return a number for a run or a request that's higher than all earlier ones."""
+        self._number += 1
+        return self._number
+
+    def load(self, key: str, wall: float, first_start: Start | None) -> Room:
+        """Return the room that's stored under a key, or a new one if there's none."""
+        stored, problem = self._saver.load(key)
+        if stored is None:
+            return self._new_room(key, wall, first_start, problem)
+        return self._restore(stored, wall)
+
+    def _new_room(self, key: str, wall: float, first_start: Start | None, problem: str | None) -> Room:
+        """Return a new room. `problem` says why it stands in for a stored one, if it does."""
+        start = first_start or self.first_start
+        room = Room(key, start, self._catalogue.start_run(start), self.limits, wall=wall, seen_at=wall)
+        room.number, room.notice, room.is_stand_in = self.take_number(), problem, problem is not None
+        room.skip_opening()
+        if problem is None:
+            self._saver.save_whole(room)
+        return room
+
+    def _restore(self, stored: StoredRoom, wall: float) -> Room:
+        """Return a stored room. Its run is replayed from the start, one slice per tick."""
+        try:
+            run = self._catalogue.start_run(stored.start)
+        except CommandRefused as problem:  # Its scenario no longer exists, for example.
+            return self._replacement(stored, wall, str(problem))
+        room = Room(stored.key, stored.start, run, self.limits, wall=wall, seen_at=wall, speed=stored.speed)
+        room.number = self.take_number()
+        branches = Branches(stored.branches, stored.branch)
+        for number, commands in stored.commands.items():
+            branches.own[number] = list(commands)
+        if stored.start.lesson is None:
+            room.undo.rebuild(branches)
+        if (asleep := self._asleep.pop(stored.key, None)) is not None:
+            room.start, room.checkpoints = asleep.start, asleep.checkpoints
+            room.take_run(asleep.run.restore(), branches, room.number)
+            return room
+        room.branches = branches
+        room.replay_branch(room.commands(), playing=stored.playing)
+        if room.replay is not None and stored.start.lesson is not None:
+            room.replay.steps = resuming.resume(self._catalogue, room, stored, room.replay.steps)
+        return room
+
+    def _replacement(self, stored: StoredRoom, wall: float, problem: str) -> Room:
+        """Return a room in place of one that can't be started: the step's successor, or else a stand-in."""
+        if stored.start.lesson is not None:
+            with suppress(CommandRefused):
+                start, notice = resuming.start_again(self._catalogue, stored)
+                room = self._new_room(stored.key, wall, start, None)
+                room.notice = notice
+                room.hold()
+                return room
+        start = replace(self.first_start, kept=resuming.kept_in(stored))
+        return self._new_room(stored.key, wall, start, problem)
+
+    def cache_run(self, room: Room) -> None:
+        """Keep a copy of an unloaded room's run if it would be slow to replay."""
+        is_long = room.run.event_count > self.limits.replayed_events_max
+        if is_long and room.replay is None and not room.is_stand_in:
+            self._asleep[room.key] = Asleep(room.start, RunCopy(room.run), room.checkpoints, room.seen_at)
+            for key in list(self._asleep)[:-ASLEEP_MAX]:
+                del self._asleep[key]
+
+    def forget_unseen_since(self, wall: float) -> None:
+        """Delete the cached runs and stored rooms whose last tab closed before `wall`."""
+        self._asleep = {key: each for key, each in self._asleep.items() if each.seen_at >= wall}
+        self._saver.forget_unseen_since(wall)

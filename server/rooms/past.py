@@ -1,0 +1,84 @@
+"""Answers questions about a room's past by replaying it: its history, one write's track, a result's cure."""
+
+from __future__ import annotations
+
+from collections.abc import Generator
+from copy import deepcopy
+from typing import Any
+
+from server.playground.cures import CureFrame, find_cure, find_result
+from server.rooms.checkpoints import still_to_give
+from server.rooms.replayer import Replayer, while_watched
+from server.rooms.room import Room
+from server.rooms.slices import Slices
+from server.rooms.table import RoomTable
+from server.run.frames import StepFrame
+from server.run.replay import play_again
+from server.run.track import TrackFrame, find_write, track
+
+
+class Past:
+    """The requests that replay a room's run and change nothing."""
+
+    def __init__(self, table: RoomTable, replayer: Replayer, slices: Slices) -> None:
+        self._table = table
+        self._replayer = replayer
+        self._slices = slices
+
+    def history(self, key: str) -> Generator[None, None, dict[str, Any] | None]:
+        """Return a room's past: the state before the first step, and the steps that its pages apply to it.
+
+        Return None if there's no such room. Raises `StillLoading`."""
+        with self._table.lock:
+            if (room := self._table.find(key)) is None:
+                return None
+        return (yield from self._slices.cut(self._history(room)))
+
+    def _history(self, room: Room) -> Generator[None, None, dict[str, Any]]:
+        with self._table.lock:
+            number, commands = room.number, room.commands()
+            events, now_us = room.run.event_count, room.run.now_us
+            shown = room.branches.shown
+            checkpoint = room.checkpoints.find(
+                room.branches, shown, now_us, max(0, events - self._table.limits.history_steps)
+            )
+        run = yield from self._replayer.resumed(room, checkpoint)
+        course = play_again(run, still_to_give(commands, checkpoint), now_us, events)
+        older: list[StepFrame] = []
+        steps: list[StepFrame] = []
+        before_older = before_steps = run.blank_state() if checkpoint is None else deepcopy(dict(run.state))
+        for _ in while_watched(room, course):
+            steps += run.take_steps()
+            if len(steps) >= self._table.limits.history_steps:
+                before_older, before_steps = before_steps, deepcopy(dict(run.state))
+                older, steps = steps, []  # Drops any steps before these.
+            yield
+        steps += run.take_steps()
+        return {"run": number, "state": before_older, "steps": older + steps}
+
+    def track(self, key: str, operation: int) -> Generator[None, None, TrackFrame | None]:
+        """Return a write of a room's run step by step, under each replication policy.
+
+        Return None if there's no such room. Raises `CommandRefused` if the write can't be replayed."""
+        with self._table.lock:
+            if (room := self._table.find(key)) is None:
+                return None
+            write = find_write(room.run, operation)
+            checkpoint = room.checkpoints.find(
+                room.branches, room.branches.shown, write.called_us, write.called_sequence
+            )
+            commands = still_to_give(room.commands(), checkpoint)
+        work = track(write, self._replayer.beginning(room, checkpoint), commands)
+        return (yield from self._replayer.sliced(room, work))
+
+    def cure(self, key: str, result_id: int) -> Generator[None, None, CureFrame | None]:
+        """Return the setting that prevents a result of a room's run, as replays have measured it.
+
+        Return None if there's no such room. Raises `CommandRefused` if there's no such result."""
+        with self._table.lock:
+            if (room := self._table.find(key)) is None:
+                return None
+            run, result = find_result(room.run, result_id)
+        if result_id not in run.cures:
+            run.cures[result_id] = yield from self._replayer.sliced(room, find_cure(run, result))
+        return run.cures[result_id].frame()

@@ -1,0 +1,67 @@
+"""Plays a room's run again on the side, from its start or from a checkpoint. The room doesn't change."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Sequence
+
+from server.cluster.commands import CommandRefused
+from server.rooms.catalogue import Catalogue
+from server.rooms.checkpoints import Checkpoint, still_to_give
+from server.rooms.room import Room
+from server.rooms.slices import Result, Slices
+from server.run.branches import TimedCommand
+from server.run.comparison import AnyRun
+from server.run.replay import play_again
+from server.run.track import Begin
+
+
+class Replayer:
+    """Makes new runs. Its generators pause at the end of each slice."""
+
+    def __init__(self, catalogue: Catalogue, slices: Slices) -> None:
+        self._catalogue = catalogue
+        self._slices = slices
+
+    def resumed(self, room: Room, checkpoint: Checkpoint | None) -> Generator[None, None, AnyRun]:
+        """Return a new run as it was at a checkpoint, or at its start if that's None."""
+        if checkpoint is not None and checkpoint.copy is not None:
+            return checkpoint.copy.restore()
+        return (yield from self._slices.cut(self._catalogue.start_slowly(room.start)))
+
+    def played(
+        self,
+        room: Room,
+        checkpoint: Checkpoint | None,
+        commands: Sequence[TimedCommand],
+        until_us: int,
+        events: int | None = None,
+    ) -> Generator[None, None, AnyRun]:
+        """Return a new run that replays a room's commands up to a moment, from a checkpoint if there's
+        one."""
+        run = yield from self.resumed(room, checkpoint)
+        course = play_again(run, still_to_give(commands, checkpoint), until_us, events)
+        yield from self.sliced(room, course)
+        return run
+
+    def beginning(self, room: Room, checkpoint: Checkpoint | None) -> Begin:
+        """Return a function that begins a run again at a checkpoint, or at its start if that's None."""
+        start = room.start
+        copied = None if checkpoint is None else checkpoint.copy
+        return lambda: self._catalogue.open_run(start) if copied is None else (copied.restore(), iter(()))
+
+    def sliced(self, room: Room, work: Generator[None, None, Result]) -> Generator[None, None, Result]:
+        """Do work in slices. Raises `CommandRefused` once the room isn't open in any tab."""
+        return self._slices.cut(while_watched(room, work))
+
+
+def while_watched(room: Room, work: Generator[None, None, Result]) -> Generator[None, None, Result]:
+    """Continue as long as the room is open in a tab. Raises `CommandRefused` once it isn't."""
+    while True:
+        try:
+            next(work)
+        except StopIteration as end:
+            result: Result = end.value
+            return result
+        if not room.tabs:
+            raise CommandRefused("The page was closed before this finished.")
+        yield

@@ -1,0 +1,191 @@
+"""The rooms in memory and the tabs that watch them. Unused rooms are paused, and later unloaded."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from threading import RLock
+
+from server.cluster.commands import CommandRefused
+from server.rooms.broadcast import Delivery, Tab
+from server.rooms.limits import RoomLimits
+from server.rooms.loader import RoomLoader
+from server.rooms.persistence import RoomSaver
+from server.rooms.rate_limit import Bucket
+from server.rooms.room import Room, StillLoading
+from server.run.start import Start
+
+SWEEP_SECONDS = 60.0
+"""How often to look for unused rooms."""
+UNTOUCHED = "Paused, because nobody has used this page for a while. Press Play to continue."
+SUPERSEDED = "Another run has started in the meantime. Try again."
+GAVE_PLACE = (
+    "This page was disconnected because the server is full and you hadn't used the page for a while. Your "
+    "run is saved. Reload the page to continue."
+)
+
+
+def least_missed(rooms: Iterable[Room], wall: float) -> Room | None:
+    """Return the room to unload when the server is full, or None if all are in use.
+
+    The order is: rooms without a tab, rooms without a command, the least recently used. Unsaved rooms go
+    last."""
+
+    def is_idle(room: Room) -> bool:
+        limits = room.limits
+        seconds = limits.place_seconds if room.has_commands else limits.fresh_place_seconds
+        return not room.tabs or wall - room.touched_at >= seconds
+
+    return min(
+        filter(is_idle, rooms),
+        key=lambda room: (not room.is_stored, bool(room.tabs), room.has_commands, room.touched_at),
+        default=None,
+    )
+
+
+class RoomTable:
+    """Finds a room by its key or by a connection. Callers hold `lock`, except where a method takes it."""
+
+    def __init__(self, loader: RoomLoader, saver: RoomSaver, clock: Callable[[], float]) -> None:
+        self.loader = loader
+        self.clock = clock
+        self.take_number = loader.take_number
+        self.lock = RLock()
+        """Needed when requests and ticks run in separate threads. Each holds it only briefly."""
+        self.by_key: dict[str, Room] = {}
+        self.by_connection: dict[str, Room] = {}
+        self._saver = saver
+        self._closed: list[Delivery] = []
+        self._swept_at = float("-inf")
+
+    @property
+    def limits(self) -> RoomLimits:
+        """The limits that new rooms get."""
+        return self.loader.limits
+
+    # --- connections ---
+
+    def connect(self, key: str, connection: str, first_start: Start | None) -> Room:
+        """Add a tab to a room, which is loaded if needed. Raises `CommandRefused` if there's no space."""
+        wall = self.clock()
+        room = self.by_key.get(key) or self._load(key, wall, first_start)
+        if len(room.tabs) >= self.limits.connections_max:
+            raise CommandRefused(
+                f"You already have {self.limits.connections_max} tabs open, which is the limit. Close "
+                "one and reload this page."
+            )
+        room.tabs[connection] = Tab(connection, Bucket(self.limits.requests_burst, wall))
+        room.seen_at = room.touched_at = wall
+        self.by_connection[connection] = room
+        return room
+
+    def disconnect(self, connection: str) -> None:
+        """Disconnect a tab. Its room keeps running for a while."""
+        with self.lock:
+            room = self.by_connection.pop(connection, None)
+            if room is not None:
+                del room.tabs[connection]
+                room.seen_at = self.clock()
+                self._saver.save_position(room)
+
+    def take_closed(self) -> list[Delivery]:
+        """Return the messages for tabs whose rooms were unloaded to make space, once."""
+        closed, self._closed = self._closed, []
+        return closed
+
+    # --- finding a room ---
+
+    def room_for(self, connection: str, *, is_touch: bool = True) -> Room:
+        """Return the connection's room. The call counts towards its rate limit.
+
+        `is_touch` marks the room as in use. Raises `CommandRefused` if it's gone or the limit is reached."""
+        with self.lock:
+            room = self.by_connection.get(connection)
+            if room is None:
+                raise CommandRefused("This page is no longer connected to its run. Reload the page.")
+            wall = self.clock()
+            room.tabs[connection].spend(wall, self.limits)
+            if is_touch:
+                room.touched_at = wall
+            return room
+
+    def look(self, key: str) -> Room:
+        """Return a room. Raises `CommandRefused` if it isn't open in any tab or is still loading."""
+        with self.lock:
+            room = self.by_key.get(key)
+            if room is None or not room.tabs:
+                raise CommandRefused("This run isn't open in any tab. Open the playground first.")
+            if room.replay is not None:
+                raise StillLoading
+            return room
+
+    def find(self, key: str) -> Room | None:
+        """Return a room, or None if it isn't in memory. Raises `StillLoading`."""
+        room = self.by_key.get(key)
+        if room is not None and room.replay is not None:
+            raise StillLoading
+        return room
+
+    def check_unchanged(self, room: Room, number: int) -> None:
+        """Raise `CommandRefused` unless the room still shows the run with this number."""
+        if self.by_key.get(room.key) is not room or room.number != number:
+            raise CommandRefused(SUPERSEDED)
+
+    # --- loading and unloading ---
+
+    def replace(self, old: Room, room: Room) -> None:
+        """Put a room in the place of another one, with the same tabs and speed."""
+        room.number = room.asked = self.take_number()
+        room.speed, room.skips_idle, room.follows = old.speed, old.skips_idle, old.follows
+        room.explained = old.explained and old.explained.for_another_run()
+        room.tabs = old.tabs
+        for tab in room.tabs.values():
+            tab.start_anew()
+            self.by_connection[tab.connection] = room
+        self.by_key[room.key] = room
+        self._saver.save_whole(room)
+
+    def _load(self, key: str, wall: float, first_start: Start | None) -> Room:
+        if len(self.by_key) >= self.limits.rooms_max:
+            self._make_space(wall)
+        room = self.by_key[key] = self.loader.load(key, wall, first_start)
+        return room
+
+    def _make_space(self, wall: float) -> None:
+        """Unload the least used room. Raises `CommandRefused` if all are in use."""
+        room = least_missed(self.by_key.values(), wall)
+        if room is None:
+            raise CommandRefused(
+                f"This server is full: all {self.limits.rooms_max:,} rooms are in use. Try again later."
+            )
+        for connection in room.tabs:
+            del self.by_connection[connection]
+            self._closed.append(Delivery(connection, "room.closed", {"says": GAVE_PLACE}))
+        self._unload(room)
+
+    def sweep(self, wall: float) -> None:
+        """Pause rooms that nobody is using, unload those without a tab, and delete the oldest."""
+        if abs(wall - self._swept_at) < SWEEP_SECONDS:
+            return
+        self._swept_at = wall
+        for room in list(self.by_key.values()):
+            if room.tabs:
+                room.seen_at = wall
+                if room.playing and wall - room.touched_at >= self.limits.untouched_pause_seconds:
+                    room.pause()
+                    room.notice = UNTOUCHED
+                    self._saver.save_position(room)
+                continue
+            idle_seconds = wall - room.seen_at
+            if idle_seconds >= self.limits.idle_unload_seconds and room.is_stored:
+                self._unload(room)
+            elif idle_seconds >= self.limits.idle_pause_seconds and room.playing:
+                room.pause()
+                self._saver.save_position(room)
+        self.loader.forget_unseen_since(wall - self.limits.forgotten_seconds)
+
+    def _unload(self, room: Room) -> None:
+        """Pause a room and remove it from memory. It's restored from the store when its visitor returns."""
+        room.pause()
+        self._saver.save_position(room)
+        del self.by_key[room.key]
+        self.loader.cache_run(room)
