@@ -32,7 +32,9 @@ def moved() -> dict[str, dict[str, tuple[str, str]]]:
             old, new, *names = words
             for name in names:
                 was, _, now = name.partition("=")
-                table.setdefault(f"server.{old}", {})[was] = f"server.{new}", now or was
+                kind, dot, several = was.rpartition(".")
+                for each in several.split(","):
+                    table.setdefault(f"server.{old}", {})[kind + dot + each] = f"server.{new}", now or each
     return table
 
 

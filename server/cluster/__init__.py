@@ -4,7 +4,7 @@ This is how a write travels: a `client` sends a request over the `network` to a 
 passes it to its current role. The `leader` appends it to its `log`, flushes it and replicates it to every
 `follower`; a policy in `acknowledge` decides when the leader may answer OK. If the followers stop hearing
 from the leader, one of them becomes a `candidate`. The replicas of a machine share its `disk` and, if its
-capacity is limited, its `inbox`. `controller` carries out the `commands` that people give; `simulation` owns
+capacity is limited, its `inbox`. `handlers` carry out the `commands` that people give; `simulation` owns
 time and the trace of `events`.
 
 >>> from server.cluster import Simulation, commands

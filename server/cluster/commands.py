@@ -8,6 +8,7 @@ carried out. A link end is a node's letter or a client's number.
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import NoReturn
 
 from server.cluster.messages import Address, ClientId
 
@@ -17,6 +18,11 @@ Selector = str
 
 class CommandRefused(Exception):
     """The command isn't possible now. The message is a sentence for a person; nothing has changed."""
+
+
+def refuse(says: str) -> NoReturn:
+    """Refuse a command with a sentence."""
+    raise CommandRefused(says)
 
 
 @dataclass(frozen=True, slots=True)

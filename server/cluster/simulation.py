@@ -17,7 +17,6 @@ from typing import Protocol
 from server.cluster.actors import Actor
 from server.cluster.client import Client
 from server.cluster.commands import Command
-from server.cluster.controller import Controller
 from server.cluster.event_log import EventLog
 from server.cluster.events import (
     ActorAdded,
@@ -26,6 +25,7 @@ from server.cluster.events import (
     NodeRemoved,
     ReplicaAdded,
 )
+from server.cluster.handlers import CommandExecutor
 from server.cluster.machine import Node
 from server.cluster.messages import Address, ClientId, NodeId
 from server.cluster.network import Network
@@ -108,7 +108,7 @@ class Simulation(EventLog):
         self.router = Router(self)
         self.rebalancer = Rebalancer(self)
         self.network = Network(self)
-        self.controller = Controller(self)
+        self.executor = CommandExecutor(self)
         self._times_us: list[int] = []
         """A heap of the times at which something is due. Plain numbers compare much faster than tuples."""
         self._due: dict[int, list[Due]] = {}
@@ -184,7 +184,7 @@ class Simulation(EventLog):
     def execute(self, command: Command) -> None:
         """Carry out a command now. Raises `CommandRefused` and changes nothing if it isn't possible."""
         self.cause = None
-        self.controller.execute(command)
+        self.executor.execute(command)
 
     def schedule(self, at_us: int, due: Due) -> None:
         """Put an item in the queue; items due at the same time happen in the order they were scheduled."""

@@ -19,7 +19,7 @@ import pymysql
 from pymysql.constants import CLIENT, CR, ER
 from pymysql.cursors import Cursor
 
-from server.cluster.controller import refuse
+from server.cluster.commands import refuse
 from server.cluster.messages import NodeId
 from server.real.clients import RealOperation
 from server.real.cluster import RealCluster

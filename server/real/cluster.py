@@ -13,8 +13,8 @@ from itertools import permutations, product
 from typing import ClassVar, NoReturn, Self
 
 from server.cluster import commands
-from server.cluster.commands import Command
-from server.cluster.controller import refuse, refuse_cut_rewind
+from server.cluster.commands import Command, refuse
+from server.cluster.handlers.failover import refuse_cut_rewind
 from server.cluster.messages import Address, NodeId
 from server.cluster.settings import LIMITS, SETTINGS, Settings, check_value
 from server.language import print_command

@@ -13,7 +13,7 @@ from contextlib import closing
 from http.client import HTTPConnection, HTTPException
 from typing import Any
 
-from server.cluster.controller import refuse
+from server.cluster.commands import refuse
 from server.cluster.messages import NodeId
 from server.real.clients import RealOperation
 from server.real.cluster import RealCluster

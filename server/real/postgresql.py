@@ -19,7 +19,7 @@ from typing import Any, ClassVar
 import psycopg
 
 from server import paths
-from server.cluster.controller import refuse
+from server.cluster.commands import refuse
 from server.cluster.messages import NodeId
 from server.real.clients import RealOperation
 from server.real.cluster import RealCluster

@@ -153,7 +153,7 @@ class Demand:
             self._system.check(AddShard())
             if simulation is None:
                 raise CommandRefused("These real servers can't have shards.")
-            _, names = simulation.controller.plan_shard()
+            _, names = simulation.executor.plan_shard()
         except CommandRefused as problem:
             return offer("Add a shard", refusal=str(problem))
         label = f"Add a shard and {counted(len(names), 'node')}" if names else "Add a shard"

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
-from server.cluster import LIMITS, CommandRefused, Settings, commands, controller
+from server.cluster import LIMITS, CommandRefused, Settings, commands, handlers
 from server.cluster.commands import Command
 from server.cluster.events import (
     CommandAccepted,
@@ -19,6 +20,7 @@ from server.cluster.events import (
     RequestRefused,
     SettingChanged,
 )
+from server.cluster.handlers.targets import find_nodes
 from server.cluster.protocols import leader
 from server.cluster.settings import SETTINGS
 from tests.support.driving import MS, SECOND, after, copy_of, happened, run_to, start, write
@@ -73,7 +75,7 @@ def test_every_command_has_an_action_and_an_example_here() -> None:
         for kind in vars(commands).values()
         if isinstance(kind, type) and issubclass(kind, Command) and kind is not Command
     }
-    assert set(controller._ACTIONS) == kinds
+    assert set(handlers.HANDLERS) == kinds
     assert set(EXAMPLES) == kinds
 
 
@@ -234,7 +236,7 @@ def test_role_words_name_nodes_by_what_they_are_now() -> None:
         run.execute(commands.Cut("A", cut_off, False))
         write(run, value)
         after(run, 2 * SECOND)
-    select = run.controller._nodes
+    select = partial(find_nodes, run)
     assert [node.name for node in select("leader")] == ["A"]
     assert [node.name for node in select("followers")] == ["B", "C", "D"]
     assert [node.name for node in select("freshest")] == ["B"]

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from server.cluster import LIMITS, CommandRefused, Simulation, commands, controller, network
+from server.cluster import LIMITS, CommandRefused, Simulation, commands, handlers, network
 from server.cluster.events import (
     LeaderStarted,
     LimitReached,
@@ -441,7 +441,7 @@ def test_full_wire_loses_messages_and_says_so_once(monkeypatch: pytest.MonkeyPat
 
 def test_full_wire_refuses_a_duplicate(monkeypatch: pytest.MonkeyPatch) -> None:
     """Duplicating a message is refused when too many messages are in flight."""
-    monkeypatch.setattr(controller, "LIMITS", replace(LIMITS, messages_in_flight_max=3))
+    monkeypatch.setattr(handlers.messages, "LIMITS", replace(LIMITS, messages_in_flight_max=3))
     run = after(start(), 100 * MS)
     duplicate = commands.DuplicateMessage(message_to(run, "B", "heartbeat"))
     run.execute(duplicate)

@@ -13,8 +13,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
-from server.cluster.commands import Command, CommandRefused, SetSetting
-from server.cluster.controller import refuse
+from server.cluster.commands import Command, CommandRefused, SetSetting, refuse
 from server.cluster.settings import SECOND
 from server.language import Expect, Expression, Wait, WaitUntil
 from server.real.cluster import GENERAL_SETTINGS, RealCluster

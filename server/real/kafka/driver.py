@@ -10,8 +10,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import ClassVar, NamedTuple
 
-from server.cluster.commands import Command, SetSetting
-from server.cluster.controller import refuse
+from server.cluster.commands import Command, SetSetting, refuse
 from server.cluster.messages import Address, NodeId
 from server.cluster.settings import MILLISECOND
 from server.real.clients import RealOperation

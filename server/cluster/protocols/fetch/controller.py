@@ -188,7 +188,7 @@ class MetadataController(Actor):
     def _appoint(self, command: Command, selector: str, shard: int) -> None:
         """Put a replica first in the assignment, and elect it. Only a shard without a leader can have an
         unclean election."""
-        node = self.simulation.controller.successor(selector, shard).machine.name
+        node = self.simulation.executor.successor(selector, shard).machine.name
         before = self.assignments[shard]
         if not self.registrations[node].is_active:
             raise CommandRefused(f"The controller has fenced {node}. Wait until its heartbeats arrive again.")

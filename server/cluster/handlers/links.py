@@ -1,0 +1,109 @@
+"""Commands that cut, heal and slow down links."""
+
+from __future__ import annotations
+
+from itertools import permutations
+from typing import TYPE_CHECKING
+
+from server.cluster import commands
+from server.cluster.commands import refuse
+from server.cluster.events import NetworkPartitioned
+from server.cluster.handlers.settings import use_settings
+from server.cluster.handlers.targets import (
+    find_ends,
+    find_link_group,
+    find_links,
+    spoken,
+)
+from server.cluster.messages import Address
+from server.cluster.settings import check_value
+
+if TYPE_CHECKING:
+    from server.cluster.simulation import Simulation
+
+
+def cut(simulation: Simulation, command: commands.Cut) -> None:
+    """Cut a link, in one direction or both."""
+    pairs = find_links(simulation, command.source, command.target, command.one_way)
+    simulation.accept(command)
+    for source, target in pairs:
+        simulation.network.cut(source, target)
+
+
+def partition(simulation: Simulation, command: commands.Partition) -> None:
+    """Cut every link between the groups and heal all the others."""
+    groups = _groups(simulation, command.groups)
+    simulation.accept(command)
+    simulation.record(NetworkPartitioned(groups))
+    group_of = {address: number for number, group in enumerate(groups) for address in group}
+    addresses = (*simulation.nodes, *simulation.clients, *simulation.actors)
+    for source, target in permutations(addresses, 2):
+        if source not in simulation.nodes and target not in simulation.nodes:
+            continue
+        if source in group_of and target in group_of and group_of[source] != group_of[target]:
+            simulation.network.cut(source, target)
+        else:
+            simulation.network.heal(source, target)
+
+
+def _groups(
+    simulation: Simulation, named: tuple[tuple[Address, ...], ...]
+) -> tuple[tuple[Address, ...], ...]:
+    groups: list[tuple[Address, ...]] = []
+    seen: dict[Address, None] = {}
+    for group in named:
+        addresses = tuple(address for end in group for address in find_ends(simulation, end))
+        for address in addresses:
+            if address in seen:
+                refuse(f"{spoken(address)} is named twice: put it in one group.")
+            seen[address] = None
+        groups.append(addresses)
+    rest = tuple(name for name in simulation.nodes if name not in seen)
+    if rest:
+        groups.append(rest)
+    if len(groups) < 2:
+        refuse("A partition needs nodes on both sides: partition A | B C.")
+    # Another actor stands for a quorum, which keeps working on the larger side.
+    largest = max(reversed(groups), key=lambda group: sum(end in simulation.nodes for end in group))
+    groups[groups.index(largest)] += tuple(end for end in simulation.actors if end not in seen)
+    return tuple(groups)
+
+
+def heal(simulation: Simulation, command: commands.Heal) -> None:
+    """Heal one link, or all of them."""
+    network = simulation.network
+    if command.source is None:
+        simulation.accept(command)
+        network.heal_all()
+        return
+    assert command.target is not None
+    pairs = find_links(simulation, command.source, command.target, command.one_way)
+    simulation.accept(command)
+    for source, target in pairs:
+        network.heal(source, target)
+        network.change(source, target, None, 0)
+
+
+def set_latency(simulation: Simulation, command: commands.SetLatency) -> None:
+    """Change the latency of links; `all` and `clients` change the run's setting."""
+    name = {"all": "latency", "clients": "client-latency"}.get(command.source)
+    check_value(name or "latency", command.latency_us)
+    pairs = find_link_group(simulation, command.source, command.target, command.one_way)
+    simulation.accept(command)
+    network = simulation.network
+    if name is not None:
+        use_settings(simulation, simulation.settings.changed(name, command.latency_us), [name])
+    for source, target in pairs:
+        own_us = None if name is not None else command.latency_us
+        network.change(source, target, own_us, network.link(source, target).loss_percent)
+
+
+def set_loss(simulation: Simulation, command: commands.SetLoss) -> None:
+    """Make links lose some of their messages."""
+    if not 0 <= command.percent <= 100:
+        refuse(f"Loss must be from 0% to 100%, not {command.percent}%.")
+    pairs = find_link_group(simulation, command.source, command.target, command.one_way)
+    simulation.accept(command)
+    network = simulation.network
+    for source, target in pairs:
+        network.change(source, target, network.link(source, target).latency_us, command.percent)

@@ -1,0 +1,140 @@
+"""Finds what a command names: nodes by letter or role, replicas, clients and links."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from itertools import permutations
+from typing import TYPE_CHECKING
+
+from server.cluster.commands import refuse
+from server.cluster.messages import ACTORS, Address
+from server.cluster.phrases import conjugated
+
+if TYPE_CHECKING:
+    from server.cluster.client import Client
+    from server.cluster.machine import Node
+    from server.cluster.replica import Replica
+    from server.cluster.simulation import Simulation
+
+
+ROLE_WORDS = ("leader", "followers", "freshest", "stalest")
+"""Selectors that name nodes by their current role or state."""
+
+
+def find_nodes(simulation: Simulation, selector: str, shard: int = 0) -> list[Node]:
+    """Return the nodes that `selector` names; at least one. A role is one in this shard."""
+    nodes = simulation.nodes
+    if selector in nodes:
+        return [nodes[selector]]
+    if "," in selector:
+        named = (node.name for each in selector.split(",") for node in find_nodes(simulation, each, shard))
+        return [nodes[name] for name in dict.fromkeys(named)]
+    leader, placement = simulation.leader(shard), simulation.placements[shard]
+    if selector == "leader":
+        if leader is None:
+            refuse("There's no leader right now. Name a node instead.")
+        return [leader]
+    others = [nodes[name] for name in placement.nodes if nodes[name] is not leader]
+    if selector == "followers":
+        return others or refuse("With a replication factor of 1, there are no followers.")
+    if selector in ("freshest", "stalest"):
+        running = [node for node in others if node.name in placement.running_voters()]
+        if not running:
+            refuse(f"No follower is running, so none is the {selector}.")
+        choose = max if selector == "freshest" else min
+        return [choose(running, key=lambda node: node.replicas[shard].log.last_id)]
+    refuse(f"There is no node {selector} here. Nodes: {', '.join(nodes)}; or {', '.join(ROLE_WORDS)}.")
+
+
+def find_node(simulation: Simulation, selector: str, shard: int = 0) -> Node:
+    """Return the one node that `selector` names."""
+    nodes = find_nodes(simulation, selector, shard)
+    if len(nodes) > 1:
+        refuse(f"{selector} means several nodes ({listed(nodes)}): name one.")
+    return nodes[0]
+
+
+def find_replica(simulation: Simulation, selector: str, shard: int) -> Replica:
+    """Return the named node's replica of a shard."""
+    node = find_node(simulation, selector, shard)
+    if shard not in node.replicas:
+        holders = listed(each.machine for each in simulation.replicas(shard))
+        refuse(f"{node.name} has no replica of shard {shard}, which is on {holders}.")
+    return node.replicas[shard]
+
+
+def find_holder(simulation: Simulation, selector: str, key: str) -> str:
+    """Return the letter of the named node, if it holds a key's shard."""
+    return find_replica(simulation, selector, simulation.router.shard_of(key)).machine.name
+
+
+def find_client(simulation: Simulation, name: str) -> Client:
+    """Return the client with this number."""
+    clients = simulation.clients
+    if name not in clients:
+        refuse(f"There is no client {name} here. Clients: {', '.join(clients)}.")
+    return clients[name]
+
+
+def find_ends(simulation: Simulation, end: Address) -> list[Address]:
+    """Return the addresses that one end of a link stands for."""
+    if end in ACTORS:
+        return [end] if end in simulation.actors else refuse(f"This cluster has no {end}.")
+    if end.isdigit():
+        find_client(simulation, end)
+        return [end]
+    return [node.name for node in find_nodes(simulation, end)]
+
+
+def find_links(
+    simulation: Simulation, source: Address, target: Address, one_way: bool
+) -> list[tuple[Address, Address]]:
+    """Return the links between two ends, each direction as a pair of addresses."""
+    pairs: list[tuple[Address, Address]] = []
+    for one in find_ends(simulation, source):
+        others = [name for name in simulation.nodes if name != one]
+        for other in others if target == "others" else find_ends(simulation, target):
+            if one == other:
+                refuse(f"There is no link from {spoken(one)} to itself: name two different ends.")
+            if one.isdigit() and other.isdigit():
+                refuse("Clients don't talk to each other: one end must be a node.")
+            if one not in simulation.nodes and other not in simulation.nodes:
+                refuse("There's no such link: one end must be a node.")
+            pairs.append((one, other))
+            if not one_way:
+                pairs.append((other, one))
+    return pairs
+
+
+def find_link_group(
+    simulation: Simulation, source: Address, target: Address | None, one_way: bool
+) -> list[tuple[Address, Address]]:
+    """Return the same as `find_links`, but `source` may also be `all` or `clients`."""
+    nodes, clients = simulation.nodes, simulation.clients
+    if source == "all":
+        return list(permutations((*nodes, *simulation.actors), 2))
+    if source == "clients":
+        return [pair for client in clients for node in nodes for pair in ((client, node), (node, client))]
+    assert target is not None
+    return find_links(simulation, source, target, one_way)
+
+
+def in_shard(simulation: Simulation, shard: int) -> str:
+    """Return the words that name a shard, or none if there's only one."""
+    return f" in shard {shard}" if len(simulation.placements) > 1 else ""
+
+
+def listed(nodes: Iterable[Node]) -> str:
+    """Return the nodes' letters for a sentence: `A, B and C`."""
+    names = [node.name for node in nodes]
+    return " and ".join(filter(None, [", ".join(names[:-1]), names[-1]]))
+
+
+def listed_with_verb(nodes: list[Node]) -> str:
+    """Return the start of a sentence about nodes: `A is` or `A and B are`."""
+    return f"{listed(nodes)} {conjugated(len(nodes), 'are')}"
+
+
+def spoken(address: Address) -> str:
+    """Return an address as a sentence names it."""
+    return f"client {address}" if address.isdigit() else address
