@@ -13,6 +13,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Reque
 
 from tests.__main__ import CHROMIUM, installed_browser
 from tests.support.browser.hosting import other_site
+from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import PATIENCE_MS, QUICKLY, Visitor
 from tests.support.serving import ROOT, Server
 
@@ -26,29 +27,6 @@ FLAGS = [
     # Use a fake microphone, so that tests don't depend on the machine's devices.
     "--use-fake-device-for-media-stream",
 ]
-
-FEWER_FRAMES = """{
-  const ask = requestAnimationFrame.bind(window);
-  let running, held, timer;
-  const run = (paint) => ask((at) => {
-    running = paint;
-    try { paint(at); } finally { running = null; }
-  });
-  const release = () => {
-    clearTimeout(timer);
-    if (held) run(held);
-    held = null;
-  };
-  const playback = new MutationObserver(release);
-  window.requestAnimationFrame = (paint) => {
-    const button = document.getElementById('play');
-    if (paint !== running || held || !button) return release(), run(paint);
-    playback.observe(button, { attributes: true });
-    [held, timer] = [paint, setTimeout(release, 70)];
-  };
-}"""
-"""JavaScript that slows a playing page to about 12 frames a second, because drawing is most of what a test costs.
-The next frame comes at once if playback stops or anything else asks for one, as `Visitor.see` does."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -127,9 +105,8 @@ def make_context(chromium: Browser, server: Server, request: pytest.FixtureReque
     contexts: list[BrowserContext] = []
 
     def make(**options: object) -> BrowserContext:
-        context = chromium.new_context(base_url=server.url, **options)  # type: ignore[arg-type]
+        context = new_context(chromium, base_url=server.url, **options)
         context.set_default_timeout(PATIENCE_MS)
-        context.add_init_script(FEWER_FRAMES)
         context.on("page", watcher.watch)
         if times := request.config.getoption("--slow-browser"):
             context.on("page", lambda page: slow_down(page, times))

@@ -124,7 +124,7 @@ def test_choices_change_the_cluster(quiet: Visitor, group: str, name: str, setti
 def test_sync_blocks_when_a_follower_is_dead(quiet: Visitor) -> None:
     """Under sync replication, a write gets no OK while a follower is dead."""
     quiet.radio("Replication", "Sync").check()
-    quiet.say("set operation-timeout 600s", "kill C", "write k 1")
+    quiet.command("set operation-timeout 600s", "kill C", "write k 1")
     quiet.go_at("5")
     quiet.play()
     expect(quiet.cell("B", "k=1")).to_have_class(re.compile(r"\bflushed\b"))
@@ -154,7 +154,7 @@ def test_a_lost_write_is_red_and_explained(visitor: Visitor) -> None:
 
 def test_a_partition_has_two_sides(quiet: Visitor) -> None:
     """A partition shows which side has a majority, and disappears when it's healed."""
-    quiet.say("set quorum-check off")
+    quiet.command("set quorum-check off")
     quiet.settings()
     quiet.press("Isolate")
     regions = quiet.page.locator(".region:visible")
@@ -192,7 +192,7 @@ def test_a_leaders_own_box_opens_its_menu(quiet: Visitor) -> None:
 
 def test_a_message_can_be_dropped_on_its_way(quiet: Visitor) -> None:
     """A message can be dropped from its menu, and the run is paused while the menu is open."""
-    quiet.say("set client-latency 4s")  # At the slowest speed, that outlasts every wait.
+    quiet.command("set client-latency 4s")  # At the slowest speed, that outlasts every wait.
     quiet.write("k", "1")
     quiet.go_at("0.05")
     message = quiet.page.get_by_role("button", name=re.compile("^write k=1, client 1 to A"))
@@ -220,7 +220,7 @@ def test_nodes_come_and_go_one_at_a_time(quiet: Visitor) -> None:
     quiet.press("Add a node")
     expect(quiet.page.locator(".node:visible .letter")).to_have_text(list("ABCDF"))
     expect(quiet.node("F")).to_contain_text("Follower")
-    quiet.say("add I")
+    quiet.command("add I")
     expect(quiet.button("Add a node")).to_be_disabled()
     quiet.button("Add a node").click(force=True)
     expect(quiet.page.locator("#reason")).to_contain_text("Start over")
@@ -236,7 +236,7 @@ def test_a_verb_that_cannot_work_says_why(quiet: Visitor) -> None:
     quiet.options("write").get_by_label("Value", exact=True).fill("")
     expect(quiet.verb("write")).to_have_accessible_description("Type a value first.")
     quiet.page.keyboard.press("Escape")
-    quiet.say("kill B")
+    quiet.command("kill B")
     quiet.do("restart")
     quiet.page.get_by_role("menuitem", name="Restart all").click()
     expect(quiet.page.locator(".node.dead")).to_have_count(0)
@@ -253,7 +253,7 @@ def test_write_counts_on_after_a_reload(quiet: Visitor) -> None:
 
 def test_k_kills_a_paused_leader(quiet: Visitor) -> None:
     """The `k` key kills a paused leader, which is still the leader."""
-    quiet.say("set failover manual", "pause leader")
+    quiet.command("set failover manual", "pause leader")
     expect(quiet.node("A").locator(".role")).to_have_text("Leader")
     quiet.page.keyboard.press("Escape")
     quiet.page.keyboard.press("k")
@@ -262,7 +262,7 @@ def test_k_kills_a_paused_leader(quiet: Visitor) -> None:
 
 def test_k_spares_an_old_leader(quiet: Visitor) -> None:
     """The `k` key doesn't kill an old leader after the new leader has died."""
-    quiet.say("set failover manual", "partition A | B C", "promote B", "kill B")
+    quiet.command("set failover manual", "partition A | B C", "promote B", "kill B")
     expect(quiet.node("A").locator(".role")).to_have_text("Old leader")
     quiet.page.keyboard.press("Escape")
     quiet.page.keyboard.press("k")
@@ -317,13 +317,13 @@ def test_what_a_log_lacks_is_told_by_index_and_term(page: Page) -> None:
 
 def test_who_was_superseded_leads_no_more(quiet: Visitor) -> None:
     """A replaced leader is still shown as an old leader after its successor dies."""
-    quiet.say("set quorum-check off", "write x 1")
+    quiet.command("set quorum-check off", "write x 1")
     quiet.play()
     expect(quiet.cell("C", "x=1")).to_be_visible()
-    quiet.say("partition A client 1 | B C client 2", "write x 2")
+    quiet.command("partition A client 1 | B C client 2", "write x 2")
     expect(quiet.node("A")).to_contain_text("Old leader")
     expect(quiet.log("A").locator(".lag")).to_contain_text("1 extra")
-    quiet.say("kill leader")
+    quiet.command("kill leader")
     expect(quiet.page.locator(".node.dead")).to_have_count(1)
     quiet.hold()
     expect(quiet.page.locator(".node", has_text="Old leader")).to_have_count(1)
@@ -332,9 +332,9 @@ def test_who_was_superseded_leads_no_more(quiet: Visitor) -> None:
 
 def test_a_client_shows_its_cached_name_and_a_node_its_fence(quiet: Visitor) -> None:
     """The diagram says why a client still asks a fenced leader, and how long its proxy took to move on."""
-    quiet.say("set discovery names", "fence A", "promote B", "write x 1")
+    quiet.command("set discovery names", "fence A", "promote B", "write x 1")
     expect(quiet.node("A")).to_contain_text("fenced")
     expect(quiet.page.locator('.link[data-id="1-A"]')).to_contain_text("A cached until")
-    quiet.say("set discovery proxy")
+    quiet.command("set discovery proxy")
     quiet.play()
     expect(quiet.page.locator('.link[data-id="1-B"]')).to_contain_text("proxy found B after")

@@ -9,7 +9,6 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from server import paths
-from server.run.scenario import read_scenario
 from tests.browser.conftest import MakeContext
 from tests.support.browser.learner import LESSONS, Learner
 from tests.support.browser.visitor import QUICKLY, Visitor, hurry, until
@@ -26,7 +25,10 @@ OVERLAPS = """async (moments) => {
   for (let moment = 1; moment <= moments; moment++) {
     scrub.value = String(Number(scrub.max) * moment / moments);
     scrub.dispatchEvent(new Event('input', { bubbles: true }));
-    await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+    // Drawing costs more than the rest. Now and then, let the page load parts and follow changes of size.
+    if (moment % 15 === 1) await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+    paintNow();
+    for (const animation of document.getAnimations()) animation.finish();
     const texts = [...document.querySelectorAll('#diagram text:not(.bubble text), #diagram .bubble .box')].filter(
       (text) => (text.textContent !== '' || text.matches('.box')) && text.checkVisibility({ opacityProperty: true })
         && text.getBoundingClientRect().width > 0 && !text.closest('.dropped')).map((text) => [text, box(text)]);
@@ -59,13 +61,8 @@ CROWDED = "07-split-vote"
 )
 def test_no_text_covers_another(make_context: MakeContext, scene: Path, size: tuple[int, int]) -> None:
     """At every moment of a scene, each text on the diagram can be read."""
-    scenario = read_scenario(scene.read_text("utf-8"), scene.stem)
-    context = make_context(viewport={"width": size[0], "height": size[1]})
-    visitor = Visitor(context.new_page()).open()
-    visitor.go_at(QUICKLY)
-    visitor.scenario(scenario.title)
-    expect(visitor.page.locator("#script-lines li:not(.done)")).to_have_count(0, timeout=60_000)
-    visitor.hold()
+    visitor = Visitor(make_context(viewport={"width": size[0], "height": size[1]}).new_page()).open()
+    visitor.begin_at_end_of(scene.stem.partition("-")[2])
     assert visitor.page.evaluate(OVERLAPS, 120) == []
 
 
@@ -232,7 +229,7 @@ def test_fast_traffic_flows_and_a_visitors_own_write_stays_a_message(visitor: Vi
     """Background reads are one ribbon instead of many messages, and the machine's level rises with them."""
     page = visitor.page
     visitor.begin_quietly()
-    visitor.say("set capacity 60/s", "set outstanding none", "load reads 100/s by 2")
+    visitor.command("set capacity 60/s", "set outstanding none", "load reads 100/s by 2")
     visitor.play()
     expect(page.locator(".diagram .flow.read")).to_have_count(1)
     expect(visitor.client("2")).to_contain_text("100 reads/s")

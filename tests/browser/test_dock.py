@@ -5,21 +5,16 @@ from __future__ import annotations
 import re
 
 import pytest
-from playwright.sync_api import Locator, Route, expect
+from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor, until
-
-LOSS = "The write that was acknowledged and then vanished"
 
 
 @pytest.fixture
 def lost(visitor: Visitor) -> Visitor:
     """Return a visitor viewing a finished run that lost an acknowledged write."""
-    visitor.go_at(QUICKLY)
-    visitor.scenario(LOSS)
-    expect(visitor.page.locator("#script-lines li:not(.done)")).to_have_count(0)
-    visitor.hold()
+    visitor.begin_at_end_of("async-loss")
     return visitor
 
 
@@ -167,14 +162,13 @@ def test_a_dock_that_closes_puts_the_light_out(lost: Visitor) -> None:
     expect(lost.cell("B", "x=1")).to_have_css("opacity", "1")
 
 
-def test_the_logs_open_at_their_end(quiet: Visitor) -> None:
+def test_the_logs_open_at_their_end(page: Page) -> None:
     """The Logs tab opens scrolled to the newest entry."""
     writes = ";".join(f"{number * 200}:write+x+{number}" for number in range(1, 26))
-    quiet.open(f"/play?v=1&do={writes}&end=6000")
-    expect(quiet.cell("A", "x=25")).to_be_visible()
-    quiet.hold()
-    quiet.dock("Logs")
-    last = quiet.page.locator(".log-grid .log-cell").filter(has_text="x=25").first
+    visitor = Visitor(page).open(f"/play?v=1&do={writes}&end=6000&look=6000")
+    expect(visitor.cell("A", "x=25")).to_be_visible()
+    visitor.dock("Logs")
+    last = page.locator(".log-grid .log-cell").filter(has_text="x=25").first
     expect(last).to_be_in_viewport()
 
 
@@ -215,7 +209,7 @@ def test_the_tables_agree_with_the_state(lost: Visitor) -> None:
 
 def test_logs_that_differ_are_marked(quiet: Visitor) -> None:
     """The Logs tab marks an isolated leader's entry that the new leader doesn't have."""
-    quiet.say("set quorum-check off", "partition A | B C", "write x 1")
+    quiet.command("set quorum-check off", "partition A | B C", "write x 1")
     quiet.play()
     expect(quiet.page.locator(".node.leader")).to_have_count(2)
     quiet.hold()
@@ -386,7 +380,7 @@ def test_a_long_run_makes_no_long_page(visitor: Visitor) -> None:
     """Only visible rows are in the DOM, even with 10,000 events."""
     page = visitor.page
     visitor.begin_quietly()
-    visitor.say("load writes 1/s by 1", "load reads 1/s by 2")
+    visitor.command("load writes 1/s by 1", "load reads 1/s by 2")
     visitor.dock("Events")
     visitor.go_at(QUICKLY)
     visitor.play()

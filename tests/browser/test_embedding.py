@@ -16,7 +16,8 @@ from server.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.looks import VIOLATIONS, sideways
-from tests.support.browser.visitor import until
+from tests.support.browser.pacing import new_context
+from tests.support.browser.visitor import hurry, until
 from tests.support.serving import Server
 
 
@@ -146,7 +147,7 @@ def test_a_lesson_is_done_in_a_page_of_another_site(
 
     It reports a step that has moved by the name that the page asked for."""
     size = {"width": 1280 if wide != "100%" else 376, "height": 800}
-    context = chromium.new_context(viewport=size)  # type: ignore[arg-type]
+    context = new_context(chromium, viewport=size)
     course = context.new_page()
     faults: list[str] = []
     course.on("console", lambda line: faults.append(line.text) if line.type in ("error", "warning") else None)
@@ -169,6 +170,7 @@ def test_a_lesson_is_done_in_a_page_of_another_site(
     if check.is_visible():
         check.press("Enter")
     step.locator(".experiment button").press("Enter")
+    hurry(inside)
     until(course, lambda: heard(course, "completed"))
     (told,) = heard(course, "completed")
     assert f"{told['lesson']}/{told['step']}" == source
@@ -198,7 +200,7 @@ def test_a_frame_of_what_is_not_there_says_so(
     chromium: Browser, server: Server, course_of: Callable[[str], str]
 ) -> None:
     """Embedding a missing lesson or step shows an error with links that open in a new tab."""
-    context = chromium.new_context()
+    context = new_context(chromium)
     course = context.new_page()
     for source, says in (
         ("gone", "There's no lesson or scenario called gone here."),
@@ -256,6 +258,7 @@ def test_a_lesson_is_read_in_another_language(page: Page, axe: str) -> None:
     assert page.evaluate(VIOLATIONS) == []
 
     step.locator(".run-it").press("Enter")
+    hurry(page)
     expect(page.locator("#go-on")).to_be_visible(timeout=LONG_MS)
     expect_said(page.locator("#go-on"), "Next →")
     page.locator("#go-on").press("Enter")
@@ -263,6 +266,7 @@ def test_a_lesson_is_read_in_another_language(page: Page, axe: str) -> None:
     assert "language=de" in page.url
     step.locator("[data-option=stored] input").check()
     step.locator(".experiment button").press("Enter")
+    hurry(page)
     outcome = step.locator("[data-question] .outcome")
     answer_in(outcome, GERMAN, "stored")
     page.reload()
@@ -299,4 +303,5 @@ def test_a_right_answer_is_told_in_the_language_of_the_lesson(page: Page) -> Non
     expect_said(step.locator(".ask").first, GERMAN.questions()[0].ask)
     step.locator("[data-option=refused] input").check()
     step.locator(".experiment button").press("Enter")
+    hurry(page)
     answer_in(step.locator("[data-question] .outcome"), GERMAN, "refused")

@@ -9,22 +9,9 @@ from playwright.sync_api import Locator, expect
 
 from tests.support import tiers
 from tests.support.browser.looks import VIOLATIONS
-from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor
+from tests.support.browser.visitor import WHOLE, Visitor
 
-LOSS = "The write that was acknowledged and then vanished"
-STALE = "A follower answers with an old value"
-RETRY = "A retry that isn't recognised brings back an old value"
-UNFENCED = "Without fencing, two leaders overwrite each other"
-
-
-def watch(visitor: Visitor, title: str) -> None:
-    """Play a scenario to its end, then pause."""
-    visitor.scenario(title)
-    visitor.go_at(QUICKLY)
-    visitor.play()
-    expect(visitor.page.locator("#script-lines li.done").first).to_be_attached()
-    expect(visitor.page.locator("#script-lines li:not(.done)")).to_have_count(0)
-    visitor.hold()
+LOSS, STALE, RETRY, UNFENCED = "async-loss", "stale-read", "retry-twice", "fencing-off"
 
 
 def chip(visitor: Visitor) -> Locator:
@@ -45,7 +32,7 @@ def cell(visitor: Visitor, node: str, label: str) -> Locator:
 
 def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
     """Selecting a broken guarantee highlights the lost entry; Escape clears it and restores the focus."""
-    watch(visitor, LOSS)
+    visitor.begin_at_end_of(LOSS)
     expect(chip(visitor)).to_contain_text("✗ 1 write lost")
     chip(visitor).click()
     drawer = promise(visitor, "durable")
@@ -65,7 +52,7 @@ def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
 def test_why_is_offered_where_a_loss_is_met(visitor: Visitor) -> None:
     """The evidence, the ledger and the caption each have a button that explains a lost write."""
     page = visitor.page
-    watch(visitor, LOSS)
+    visitor.begin_at_end_of(LOSS)
     drawer = page.get_by_role("region", name="Why?")
     for tab in ("Promises", "Ledger"):
         opener = visitor.dock(tab).get_by_role("button", name="Why? What became of x=3")
@@ -90,7 +77,7 @@ def test_why_is_offered_where_a_loss_is_met(visitor: Visitor) -> None:
 
 def test_a_counterexample_can_be_followed(visitor: Visitor) -> None:
     """A linearizability violation lists the four operations that prove it, oldest first."""
-    watch(visitor, RETRY)
+    visitor.begin_at_end_of(RETRY)
     chip(visitor).click()
     expect(visitor.page.locator("[data-promise]")).to_have_count(14)
     expect(promise(visitor, "durable").get_by_role("button")).to_have_count(0)  # It holds.
@@ -103,7 +90,7 @@ def test_a_counterexample_can_be_followed(visitor: Visitor) -> None:
 
 def test_the_ledger_says_where_every_write_went(visitor: Visitor) -> None:
     """The ledger lists every write and its fate, newest first, and highlights the selected one."""
-    watch(visitor, LOSS)
+    visitor.begin_at_end_of(LOSS)
     visitor.page.keyboard.press("l")
     rows = visitor.page.get_by_role("table", name="Ledger of writes").locator("tbody tr")
     expect(rows).to_have_count(3)
@@ -119,7 +106,7 @@ def test_the_ledger_says_where_every_write_went(visitor: Visitor) -> None:
 
 def test_a_row_of_the_ledger_keeps_the_focus_while_it_changes(visitor: Visitor) -> None:
     """A button in the ledger stays focused when its write gets further."""
-    page = visitor.open().page
+    page = visitor.page
     visitor.begin_quietly()
     visitor.write("x", "7")
     visitor.dock("Ledger")
@@ -134,7 +121,7 @@ def test_a_row_of_the_ledger_keeps_the_focus_while_it_changes(visitor: Visitor) 
 
 def test_the_ledger_of_the_past_knows_no_future(visitor: Visitor) -> None:
     """The ledger shows writes as of the selected moment, and can be filtered with the keyboard."""
-    watch(visitor, LOSS)
+    visitor.begin_at_end_of(LOSS)
     page = visitor.page
     page.keyboard.press("l")
     rows = page.get_by_role("table", name="Ledger of writes").locator("tbody tr")
@@ -154,7 +141,7 @@ def test_the_ledger_of_the_past_knows_no_future(visitor: Visitor) -> None:
 
 def test_a_read_says_where_its_answer_came_from(visitor: Visitor) -> None:
     """Focusing a client shows which node served its last read, and which version it returned."""
-    watch(visitor, STALE)
+    visitor.begin_at_end_of(STALE)
     visitor.client("2").get_by_role("button").focus()
     expect(visitor.page.get_by_role("tooltip")).to_contain_text("Served by C")
     expect(visitor.client("2").get_by_role("button")).to_have_accessible_description(
@@ -166,7 +153,7 @@ def test_a_read_says_where_its_answer_came_from(visitor: Visitor) -> None:
 
 def test_a_modified_run_is_labelled(visitor: Visitor) -> None:
     """A run with a safety switch off has a label that links to the switch, until it's on again."""
-    watch(visitor, UNFENCED)
+    visitor.begin_at_end_of(UNFENCED)
     visitor.open()
     label = visitor.page.get_by_role("link", name="Modified: fencing off")
     label.click()
@@ -189,11 +176,11 @@ def test_rules_for_reads_and_the_speed_of_clocks(quiet: Visitor) -> None:
 
 
 @pytest.mark.parametrize("scheme", tiers.cases(["light", "dark"], by_day=["dark"]))
-@pytest.mark.parametrize("title", [LOSS, UNFENCED])
-def test_everybody_can_read_it(visitor: Visitor, axe: str, title: str, scheme: str) -> None:
+@pytest.mark.parametrize("scene", [LOSS, UNFENCED])
+def test_everybody_can_read_it(visitor: Visitor, axe: str, scene: str, scheme: str) -> None:
     """The accessibility checker finds no problems in the evidence, the ledger or the safety switches."""
     visitor.page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]
-    watch(visitor, title)
+    visitor.begin_at_end_of(scene)
     visitor.settings().get_by_text("Safety switches").click()
     expect(visitor.page.get_by_role("switch", name="Fencing")).to_be_attached()
     visitor.page.evaluate(axe)

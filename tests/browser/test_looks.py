@@ -55,10 +55,7 @@ def test_the_checker_finds_nothing(make_context: MakeContext, axe: str, width: i
     context = make_context(viewport=size, color_scheme=theme, reduced_motion=motion)
     visitor = Visitor(context.new_page()).open()
     page = visitor.page
-    visitor.go_at(QUICKLY)
-    visitor.scenario("The write that was acknowledged and then vanished")
-    expect(page.locator("#script-lines li:not(.done)")).to_have_count(0)
-    visitor.hold()
+    visitor.begin_at_end_of("async-loss")
     page.evaluate(axe)
     for name, show in SURFACES.items():
         show(visitor)

@@ -204,7 +204,7 @@ def test_on_a_phone_story_and_picture_share_the_screen(make_context: MakeContext
 def test_a_write_says_whom_it_waits_for(quiet: Visitor) -> None:
     """A waiting write names the dead node it needs, in the client's box, its tooltip and the event list."""
     quiet.radio("Replication", "Sync").check()
-    quiet.say("set operation-timeout 600s", "kill C", "write k 1")
+    quiet.command("set operation-timeout 600s", "kill C", "write k 1")
     quiet.go_at("1")
     quiet.play()
     expect(quiet.client("1")).to_contain_text("k=1 … waits for C (dead)")
@@ -220,7 +220,7 @@ def test_a_mistaken_client_is_shown_as_one(quiet: Visitor) -> None:
     quiet.write("k", "1")
     expect(quiet.client("1")).to_contain_text("k=1 OK")
     quiet.hold()
-    quiet.say("kill A")
+    quiet.command("kill A")
     expect(
         quiet.page.get_by_role("button", name="Link client 1 and A, still believes A leads")
     ).to_be_attached()
@@ -236,7 +236,7 @@ def test_a_mistaken_client_is_shown_as_one(quiet: Visitor) -> None:
 
 def test_the_words_under_a_node_can_be_chosen(quiet: Visitor) -> None:
     """Clicking the label beside a dead node opens the node's menu."""
-    quiet.say("kill B")
+    quiet.command("kill B")
     quiet.node("B").get_by_text("dead").click()
     expect(quiet.page.get_by_role("menu")).to_contain_text("Restart")
 
@@ -257,7 +257,7 @@ def test_background_load_is_somebody_elses(quiet: Visitor) -> None:
 
 def test_every_followers_lag_is_told(quiet: Visitor) -> None:
     """The inspector shows the lag of every follower, including a dead one."""
-    quiet.say("kill C", "write k 1")
+    quiet.command("kill C", "write k 1")
     facts = quiet.settings().locator("#inspector-facts")
     expect(facts).to_contain_text("lag of B")
     expect(facts).to_contain_text("lag of C (dead)")

@@ -10,6 +10,7 @@ from urllib.parse import urlsplit
 from playwright.sync_api import Browser, expect
 
 from tests.browser.conftest import Watcher
+from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import QUICKLY, Visitor, until
 from tests.support.serving import Server
 
@@ -19,15 +20,18 @@ IS_AT_REST = """performance.getEntriesByType('resource')
 
 
 def test_a_part_that_cannot_be_fetched_is_missed_in_words(chromium: Browser, server: Server) -> None:
-    """If a panel can't be loaded, an alert says so and the rest of the page still works."""
+    """If a panel can't be loaded, an alert says so for a while, and the rest of the page still works."""
     watcher = Watcher(server.url)
-    context = chromium.new_context(base_url=server.url)
+    context = new_context(chromium, base_url=server.url)
     context.on("page", watcher.watch)
     context.route(re.compile(r"/built/help[.]js"), lambda route: route.abort())
     visitor = Visitor(context.new_page()).open()
     visitor.begin_quietly()
     visitor.page.keyboard.press("?")
     expect(visitor.alert()).to_contain_text(["Couldn’t load this panel"])
+    visitor.page.evaluate("toastTimers.forEach((expire) => expire())")
+    expect(visitor.alert()).to_have_count(0)
+    visitor.go_at(QUICKLY)
     visitor.write("k", "1")
     visitor.play()
     expect(visitor.cell("A", "k=1")).to_have_count(1)
@@ -42,8 +46,9 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
     port = urlsplit(first.url).port
     assert port is not None
     watcher = Watcher(first.url)
-    context = chromium.new_context(base_url=first.url)
+    context = new_context(chromium, base_url=first.url)
     context.on("page", watcher.watch)
+    context.add_init_script("window.preloads = true")
     try:
         visitor = Visitor(context.new_page()).open()
         visitor.begin_quietly()

@@ -11,9 +11,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 
-from tests.browser.conftest import FEWER_FRAMES, MakeContext
+from tests.browser.conftest import MakeContext
+from tests.support import tiers
+from tests.support.browser.pacing import new_context
 from tests.support.browser.sharing import dialog, downloaded
-from tests.support.browser.visitor import QUICKLY, SLOWLY, Visitor, keep_messages, until
+from tests.support.browser.visitor import QUICKLY, SLOWLY, Visitor, hurry, keep_messages, until
 from tests.support.serving import Server
 
 LINK = "v=1&seed=4711&set=fencing:off&do=500:write+x+1;2500:kill+A&end=4000"
@@ -29,13 +31,14 @@ def choose_file(shown: Locator, name: str, body: bytes) -> None:
 # --- links ---------------------------------------------------------------------------------------
 
 
-def test_a_link_is_opened_and_not_begun_again(visitor: Visitor) -> None:
+def test_a_link_is_opened_and_not_begun_again(page: Page) -> None:
     """Opening a link plays its commands and names any disabled rule; reloading keeps the run."""
-    visitor.open(f"/play?{LINK}")
+    visitor = Visitor(page).open(f"/play?{LINK}")
     expect(visitor.page.locator("#seed")).to_have_text("seed 4711")
     expect(visitor.page.locator("#modified")).to_contain_text("Modified: fencing off")
     expect(visitor.page.locator("#script-lines li").first).to_contain_text("write x 1")
     expect(visitor.page).to_have_url(re.compile(r"/play$"))
+    visitor.go_at("5")
     expect(visitor.node("A")).to_have_class(re.compile("dead"))
     visitor.hold()
     visitor.page.reload()
@@ -45,9 +48,10 @@ def test_a_link_is_opened_and_not_begun_again(visitor: Visitor) -> None:
 
 
 @pytest.mark.parametrize("route", ["play", "embed"])
-def test_a_link_that_ends_differently_says_so(visitor: Visitor, route: str) -> None:
+def test_a_link_that_ends_differently_says_so(page: Page, route: str) -> None:
     """The run still plays, below a notice."""
-    visitor.page.goto(f"/{route}?{LINK}&digest=000000&look=3000")
+    visitor = Visitor(page)
+    page.goto(f"/{route}?{LINK}&digest=000000&look=3000")
     expect(visitor.node("A")).to_have_class(re.compile("dead"))
     expect(visitor.page.locator("#banner")).to_contain_text("ends differently from the one that was shared")
 
@@ -113,15 +117,16 @@ def test_a_moment_is_shown_to_somebody_else(quiet: Visitor, make_context: MakeCo
 
 
 def test_the_link_is_copied_by_keyboard(make_context: MakeContext) -> None:
-    """The link can be copied with the keyboard alone, and it opens the same run."""
+    """The link can be copied with the keyboard alone, and it opens the same run, but only on this computer."""
     context = make_context(permissions=["clipboard-read", "clipboard-write"])
     visitor = Visitor(context.new_page()).open()
     visitor.begin_quietly()
-    visitor.say("write x 1", "set majority off")
+    visitor.command("write x 1", "set majority off")
     visitor.button("Share").focus()
     visitor.page.keyboard.press("Enter")
     shown = visitor.page.get_by_role("dialog", name="Share this run")
     expect(shown).to_contain_text("2 commands")
+    expect(shown.get_by_text("This link only works on this computer.")).to_contain_text("--host 0.0.0.0")
     expect(shown).to_contain_text("the run is modified: majority off")
     field = shown.get_by_label("Link to this run")
     expect(field).to_be_visible()
@@ -141,7 +146,7 @@ def test_the_link_is_copied_by_keyboard(make_context: MakeContext) -> None:
     expect(other.page.locator("#modified")).to_contain_text("majority")
 
 
-@pytest.mark.parametrize("theme", ["light", "dark"])
+@pytest.mark.parametrize("theme", tiers.cases(["light", "dark"], by_day=["dark"]))
 def test_the_dialog_fits_a_phone(make_context: MakeContext, axe: str, theme: str) -> None:
     """The Share dialog fits a phone screen and passes the accessibility checks."""
     context = make_context(viewport={"width": 390, "height": 844}, color_scheme=theme, bypass_csp=True)
@@ -164,15 +169,14 @@ def test_the_dialog_fits_a_phone(make_context: MakeContext, axe: str, theme: str
     assert [each["id"] for each in found["violations"]] == []
 
 
-def test_a_run_that_fits_into_no_link_says_so(quiet: Visitor) -> None:
+def test_a_run_that_fits_into_no_link_says_so(page: Page) -> None:
     """If a run is too long for a link, the dialog hides the link fields and suggests a scenario file."""
-    quiet.page.route("**/*", lambda route: route.continue_())
     long = ";".join(f"{number * 10}:write+some-key+a-rather-long-value-{number}" for number in range(80))
-    quiet.open(f"/play?v=1&do={long}&end=1000")
+    quiet = Visitor(page).open(f"/play?v=1&do={long}&end=1000")
     expect(quiet.page.locator("#script-lines li.done")).to_have_count(81)
     quiet.hold()
     for number in range(3):
-        quiet.say(*[f"write another-key a-rather-long-value-{number}{digit}" for digit in range(9)])
+        quiet.command(*[f"write another-key a-rather-long-value-{number}{digit}" for digit in range(9)])
     quiet.press("Share")
     shown = quiet.page.get_by_role("dialog")
     expect(shown).to_contain_text("Use a scenario file instead: it holds everything.")
@@ -205,7 +209,7 @@ def test_the_dialog_keeps_the_keys_after_a_download(quiet: Visitor, tmp_path: Pa
 
 def test_files_are_saved_under_their_names(quiet: Visitor, tmp_path: Path) -> None:
     """Each exported file has the expected name and contents."""
-    quiet.say("write x 1")
+    quiet.command("write x 1")
     dialog(quiet)
     holds: dict[str, tuple[str, Callable[[str], Any]]] = {
         "Scenario (YAML)": ("scenario.yaml", lambda text: "do: write x 1" in text),
@@ -219,13 +223,15 @@ def test_files_are_saved_under_their_names(quiet: Visitor, tmp_path: Path) -> No
         assert is_right(path.read_text("utf-8")), label
 
 
-@pytest.mark.parametrize(("theme", "paper"), [("light", "#fbfaf7"), ("dark", "#12161c")])
+@pytest.mark.parametrize(
+    ("theme", "paper"), [("dark", "#12161c"), pytest.param("light", "#fbfaf7", marks=pytest.mark.night)]
+)
 def test_a_picture_stands_alone(make_context: MakeContext, tmp_path: Path, theme: str, paper: str) -> None:
     """An exported SVG looks the same without the page's styles; the PNG has twice its width and height."""
     context = make_context(color_scheme=theme, viewport={"width": 1280, "height": 800})
     visitor = Visitor(context.new_page()).open()
     visitor.begin_quietly()
-    visitor.say("kill A", "write x 1", "set fencing off")
+    visitor.command("kill A", "write x 1", "set fencing off")
     dialog(visitor)
     svg = downloaded(visitor, "Picture (SVG)", tmp_path).read_text("utf-8")
     png = downloaded(visitor, "Picture (PNG)", tmp_path).read_bytes()
@@ -259,7 +265,7 @@ def test_a_picture_stands_alone(make_context: MakeContext, tmp_path: Path, theme
 @pytest.fixture
 def offline(chromium: Browser) -> Any:
     """Yield an offline browser context; fail on any error, warning or network request."""
-    context = chromium.new_context(offline=True, viewport={"width": 1280, "height": 800})
+    context = new_context(chromium, offline=True, viewport={"width": 1280, "height": 800})
     context.set_default_timeout(20_000)
     faults: list[str] = []
 
@@ -278,9 +284,10 @@ def offline(chromium: Browser) -> Any:
     assert faults == []
 
 
-def test_a_recording_plays_from_a_disk(visitor: Visitor, offline: BrowserContext, tmp_path: Path) -> None:
+def test_a_recording_plays_from_a_disk(page: Page, offline: BrowserContext, tmp_path: Path) -> None:
     """A downloaded recording plays offline, and its slider, buttons, tabs and keyboard shortcuts work."""
-    visitor.open(f"/play?{LINK}")
+    visitor = Visitor(page).open(f"/play?{LINK}")
+    visitor.go_at("5")
     expect(visitor.node("A")).to_have_class(re.compile("dead"))
     visitor.hold()
     dialog(visitor)
@@ -320,9 +327,10 @@ def test_a_recording_plays_from_a_disk(visitor: Visitor, offline: BrowserContext
     expect(replay.alert()).to_contain_text("This is a recording: you can watch it, but you can’t change it.")
 
 
-def test_a_recording_has_all_shards(visitor: Visitor, offline: BrowserContext, tmp_path: Path) -> None:
+def test_a_recording_has_all_shards(page: Page, offline: BrowserContext, tmp_path: Path) -> None:
     """The overview and each shard's diagram work offline, too."""
-    visitor.page.goto("/play?v=1&set=nodes:4,shards:2,replication-factor:3&do=0:write+y+1&end=900&look=900")
+    visitor = Visitor(page)
+    page.goto("/play?v=1&set=nodes:4,shards:2,replication-factor:3&do=0:write+y+1&end=900&look=900")
     expect(visitor.page.locator(".overview .pill.ok")).to_be_visible()
     dialog(visitor)
     path = downloaded(visitor, "Replay (HTML)", tmp_path)
@@ -368,18 +376,13 @@ def test_a_scenario_file_is_opened_or_refused(visitor: Visitor) -> None:
     expect(shown).to_have_count(0)
     expect(visitor.page.locator("#seed")).to_have_text("seed 4242")
     expect(visitor.page.locator("#script-title")).to_have_text("Mine")
+    visitor.go_at(QUICKLY)
     expect(visitor.node("A")).to_have_class(re.compile("dead"))
     visitor.go_at(SLOWLY)  # A dies again after three seconds.
     visitor.settings()
     visitor.press("Run again")
     expect(visitor.node("A")).not_to_have_class(re.compile("dead"))
     expect(visitor.page.locator("#script-title")).to_have_text("Mine")
-
-
-def test_a_link_that_only_works_here_says_so(visitor: Visitor) -> None:
-    """If a link only works on this computer, the dialog explains how to make it work for others."""
-    shown = dialog(visitor)
-    expect(shown.get_by_text("This link only works on this computer.")).to_contain_text("--host 0.0.0.0")
 
 
 # --- embedded frames -----------------------------------------------------------------------------
@@ -389,8 +392,7 @@ def test_a_frame_plays_in_a_page_of_another_site(
     chromium: Browser, server: Server, course_of: Callable[[str], str]
 ) -> None:
     """Embedded runs play on another site without cookies and leave the visitor's own run alone."""
-    context = chromium.new_context(viewport={"width": 900, "height": 760})
-    context.add_init_script(FEWER_FRAMES)
+    context = new_context(chromium, viewport={"width": 900, "height": 760})
     faults: list[str] = []
     link = LINK.replace("&", "&amp;")
     frames = f'<iframe src="{server.url}embed?{link}" width="760" height="620"></iframe>' * 2
@@ -445,6 +447,7 @@ def test_a_demo_in_a_deck_on_disk_waits_for_its_slide(
     expect(demo.locator("#play")).to_have_attribute("aria-label", "Play")
     page.evaluate("document.getElementById('demo').hidden = false")
     expect(demo.locator("#play")).to_have_attribute("aria-label", "Pause playback")
+    hurry(demo)
     expect(demo.locator("#diagram .node.dead")).to_have_count(1)
 
 
@@ -452,14 +455,14 @@ def test_a_clicker_still_turns_the_slides(
     chromium: Browser, server: Server, course_of: Callable[[str], str]
 ) -> None:
     """After a click in an embedded run, Page Up and Page Down are passed on to the slide deck."""
-    deck = chromium.new_page()
+    deck = new_context(chromium).new_page()
     deck.goto(course_of(f'<iframe src="{server.url}embed/async-loss" width="760" height="620"></iframe>'))
     deck.evaluate("keys = []; addEventListener('message', ({ data }) => keys.push(data.key))")
     deck.frame_locator("iframe").locator("#narration").click()
     deck.keyboard.press("PageDown")
     deck.keyboard.press("PageUp")
     until(deck, lambda: deck.evaluate("keys") == ["PageDown", "PageUp"])
-    deck.close()
+    deck.context.close()
 
 
 def test_a_frame_can_wait_for_its_reader(page: Page) -> None:
@@ -467,6 +470,7 @@ def test_a_frame_can_wait_for_its_reader(page: Page) -> None:
     page.goto("/embed/async-loss?start=paused")
     expect(page.locator("#narration-text")).not_to_contain_text("Connecting")
     expect(page.locator("#time")).to_have_text("0.00 s")
+    hurry(page)
     page.get_by_role("button", name="Play", exact=True).click()
     expect(page.locator("#diagram .node.dead")).to_have_count(1)
     page.goto("/embed/async-loss?look=1500")
@@ -478,8 +482,7 @@ def test_only_the_frame_can_be_framed(
     chromium: Browser, server: Server, course_of: Callable[[str], str]
 ) -> None:
     """The browser refuses to show the playground in another site's frame."""
-    context = chromium.new_context()
-    context.add_init_script(FEWER_FRAMES)
+    context = new_context(chromium)
     page = context.new_page()
     refused: list[str] = []
     page.on("console", lambda line: refused.append(line.text) if "frame-ancestors" in line.text else None)
@@ -495,4 +498,6 @@ def test_a_bad_link_in_a_frame_is_explained(page: Page) -> None:
     expect(page.locator("#diagram .node")).to_have_count(3)
     page.goto("/embed/async-loss?theme=dark")
     expect(page.locator("html")).to_have_attribute("data-theme", "dark")
+    expect(page.locator("#seed")).to_have_text("seed 11")
+    hurry(page)
     expect(page.locator("#diagram .node.dead")).to_have_count(1)

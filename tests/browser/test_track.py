@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.looks import VIOLATIONS, sideways
-from tests.support.browser.visitor import Visitor
+from tests.support.browser.visitor import QUICKLY, Visitor
 
 
 def track(visitor: Visitor, write: str = "x=7") -> Locator:
@@ -19,7 +19,7 @@ def track(visitor: Visitor, write: str = "x=7") -> Locator:
 
 def test_the_arrow_keys_lead_through_a_write(visitor: Visitor, axe: str) -> None:
     """Each stop has its sentence and its picture, and a policy's mark leads to the OK in a run with that policy."""
-    page = visitor.open().page
+    page = visitor.page
     visitor.begin_quietly()
     visitor.write("x", "7")
     visitor.play()
@@ -57,7 +57,7 @@ def test_the_arrow_keys_lead_through_a_write(visitor: Visitor, axe: str) -> None
 
 def test_why_and_the_logs_lead_to_the_track(visitor: Visitor) -> None:
     """*Why?* and the Logs tab offer the track of the write that they're about."""
-    page = visitor.open().page
+    page = visitor.page
     visitor.begin_quietly()
     visitor.write("x", "7")
     visitor.tool("Step")
@@ -70,15 +70,16 @@ def test_why_and_the_logs_lead_to_the_track(visitor: Visitor) -> None:
     track(visitor)
 
 
-def test_a_lesson_offers_the_track_once_its_step_is_done(visitor: Visitor) -> None:
+def test_a_lesson_offers_the_track_once_its_step_is_done(page: Page) -> None:
     """The lesson makes the write in a cluster of its own, where each policy's OK waits for another node."""
-    page = visitor.open("/lessons/what-ok-promises?step=four").page
+    visitor = Visitor(page).open("/lessons/what-ok-promises?step=four")
     offer = visitor.button("One write, step by step")
     step = page.locator(".step[data-step=four]")
     for name in ("One follower", "A majority"):
         expect(offer).to_have_count(0)
         setting = step.get_by_role("button", name=name)
         setting.click()
+        visitor.go_at(QUICKLY)
         expect(setting).to_contain_text("lost", timeout=120_000)
     offer.click()
     dialog = track(visitor, "order=1")

@@ -5,11 +5,16 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable
+from functools import cache
 from time import monotonic
 from typing import Any
 
 import pytest
-from playwright.sync_api import Locator, Page, WebSocket, expect
+from playwright.sync_api import FrameLocator, Locator, Page, WebSocket, expect
+
+from server.rooms.catalogue import ours
+from server.run.run import Run
+from tests.support.tiers import is_busy
 
 PATIENCE_MS = 30_000
 """The timeout for each wait; generous, because the machine may be busy."""
@@ -31,15 +36,16 @@ EACH_LOOK = pytest.mark.parametrize(
 )
 """Each window width and theme. Two of the four are enough by day."""
 
-WITHOUT_SCENARIO = """() => {
-  const send = WebSocket.prototype.send;
-  WebSocket.prototype.send = function (text) {
-    const bare = text.replace?.(/(?<="restart",{)"scenario":"[^"]*",/, '') ?? text;
-    if (bare !== text) WebSocket.prototype.send = send;
-    send.call(this, bare);
-  };
-}"""
-"""JavaScript that makes the page's next restart ask for an empty cluster, which no button does."""
+REQUEST = """([name, payload]) => new Promise((done) => {
+  const id = (window.requestId = (window.requestId ?? 1e6) + 1);  // The page counts its own from 0.
+  socket.addEventListener('message', ({ data }) => {
+    if (data.startsWith(`43${id}[`)) done(JSON.parse(data.slice(data.indexOf('[')))[0]);
+  });
+  socket.send(`42${id}${JSON.stringify([name, payload])}`);
+})"""
+"""JavaScript that sends a request over the page's connection and returns the answer."""
+AFTER_END_US = 2_000_000
+"""How far a scene is played past its last line, so that messages on their way have arrived."""
 
 expect.set_options(timeout=PATIENCE_MS)
 
@@ -108,6 +114,16 @@ class Visitor:
             field.press("Enter")
             expect(self.page.get_by_role("dialog")).to_have_count(0)
 
+    def request(self, name: str, **payload: object) -> None:
+        """Send a request that must be accepted. This sets a test up faster than the page's controls do."""
+        answer = self.page.evaluate(REQUEST, [name, payload])
+        assert answer["ok"], answer
+
+    def command(self, *lines: str) -> None:
+        """Give commands to the live run without the palette."""
+        for line in lines:
+            self.request("command", text=line)
+
     def palette(self) -> Locator:
         """Open the command palette and return its input field."""
         self.page.keyboard.press("Control+k")
@@ -120,16 +136,20 @@ class Visitor:
 
     def begin_quietly(self) -> None:
         """Start a new run with empty logs and two clients, paused at the beginning."""
-        self.hold()
-        seed, speed = self.seed(), self.page.locator("#speed").input_value()
-        self.go_at(SLOWLY)  # A new run plays until it's paused.
-        self.settings()
-        self.page.evaluate(WITHOUT_SCENARIO)
-        self.press("New seed")
-        self.press("More settings")
-        expect(self.page.locator("#seed")).to_have_text(f"seed {seed + 1}")
-        self.hold()
-        self.go_at(speed)
+        seed = self.seed() + 1
+        self.request("restart", seed=seed, look_us=0)
+        expect(self.page.locator("#seed")).to_have_text(f"seed {seed}")
+        self.see()
+
+    def begin_at_end_of(self, scene: str) -> None:
+        """Open a scene by its name, paused at its end, and wait until its past has loaded."""
+        end_us = end_of(scene)
+        self.request("restart", scenario=scene, look_us=end_us)
+        timeline = self.page.locator("#scrub")
+        expect(timeline).to_have_attribute("max", str(end_us))
+        if not is_busy(ours().scenarios[scene]):
+            expect(timeline).to_have_attribute("min", "0")
+        self.see()
 
     def scenarios(self) -> None:
         """Open the menu of scenarios, from wherever the card is."""
@@ -156,16 +176,18 @@ class Visitor:
 
     def play(self) -> None:
         """Start playback if it's paused."""
-        if self.page.locator("#play").get_attribute("aria-label") == "Play":
-            self.press("Play")
-        expect(self.button("Pause playback")).to_be_attached()
+        self._toggle_playback("Play", "Pause playback")
 
     def hold(self) -> None:
         """Pause playback if it's running."""
-        if self.page.locator("#play").get_attribute("aria-label") != "Play":
-            self.press("Pause playback")
-        expect(self.button("Play")).to_be_attached()
+        self._toggle_playback("Pause playback", "Play")
         self.settle()
+
+    def _toggle_playback(self, label: str, opposite: str) -> None:
+        button = self.page.locator("#play")
+        # In one call, because a run can also stop by itself.
+        button.evaluate("(button, label) => button.ariaLabel === label && button.click()", label)
+        expect(button).to_have_attribute("aria-label", opposite)
 
     def settle(self) -> None:
         """Wait until the server has answered every request, and the result is painted."""
@@ -307,7 +329,15 @@ class Visitor:
         return state
 
 
-def hurry(page: Page, speed: str = QUICKLY) -> None:
+@cache
+def end_of(scene: str) -> int:
+    """Return a time soon after a scene's last line, in microseconds."""
+    run = Run(scenario=ours().scenarios[scene])
+    run.play_script()
+    return (run.now_us + AFTER_END_US) // 1000 * 1000
+
+
+def hurry(page: Page | FrameLocator, speed: str = QUICKLY) -> None:
     """Speed up playback, also on a page that hides the control."""
     page.locator("#speed").select_option(speed, force=True)
 
