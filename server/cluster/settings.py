@@ -261,7 +261,7 @@ class Settings:
 
 _DEFAULTS = Settings()
 
-CLIENT_CHOOSES = "Here the client chooses what a write waits for: set acks or wait-for."
+CLIENT_CHOOSES = "Here the client chooses what a write waits for: set wait-for."
 NOT_IN_FETCH = FAMILIES["fetch"].unused_settings
 """Settings that every run records, but that the protocol `fetch` has no use for."""
 

@@ -14,12 +14,16 @@ from server.narration.replication import Teller
 from server.narration.waiting import awaited
 from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, spoken
 
+# A preset's `[phrases]` give these errors their numbers.
 _STOPS = {
-    "duplicate key": "{node} can't insert {key}: it already has that row. It stops applying with error 1062.",
-    "missing row": "{node} can't change {key}: it doesn't have that row. It stops applying with error 1032.",
-    "out of order": "{node} has used this GTID number for its own write. It stops applying with error 1950.",
-    "purged": "The leader has purged writes that {node} needs. {node} stops receiving with error 1236.",
-}
+    "duplicate key":
+        "{node} can't insert {key}: it already has that row. It stops applying with a duplicate-key error.",
+    "missing row":
+        "{node} can't change {key}: it doesn't have that row. It stops applying with a missing-row error.",
+    "out of order":
+        "{node} has used this GTID number for its own write. It stops applying with an out-of-order error.",
+    "purged": "The leader has purged writes that {node} needs. {node} stops receiving with a position error.",
+}  # fmt: skip
 _TRUNCATIONS = {
     "errant": "{node} keeps {writes}, which its new leader doesn't have. Neither of them reports an error.",
     "unapplied": "{node} discards {writes}, which it had received but not applied.",
@@ -36,7 +40,7 @@ def trouble(event: Event) -> str:
             key = event.entry.key if event.entry else None
             return _STOPS[event.reason].format(node=event.node, key=mention(key or ""))
         case events.StandbyDiverged(node=node):
-            return f"{event.primary} doesn't have {node}'s last write, so {node} stops with error 1236."
+            return f"{event.primary} doesn't have {node}'s last write, so {node} stops with a position error."
         case events.RelayLogAwaited(node=node):
             return f"{node} has to apply {counted(event.count, 'more write')} before it can take over."
         case events.LogTruncated():

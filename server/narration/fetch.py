@@ -11,12 +11,13 @@ from server.narration.waiting import out_of_reach
 from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, spoken, with_more
 
 ERRORS = {
-    "too few": "NOT_ENOUGH_REPLICAS",
-    "too few after append": "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
-    "not leader": "NOT_LEADER_OR_FOLLOWER",
-    "deposed": "NOT_LEADER_OR_FOLLOWER",
+    "too few": "too-few-replicas-error",
+    "too few after append": "too-few-after-append-error",
+    "not leader": "not-the-leader-error",
+    "deposed": "not-the-leader-error",
 }
-"""The name of the error for each outcome of a reply."""
+"""The error for each outcome of a reply. A preset's `[phrases]` give them their real names. Each is one word,
+because the number of words sets how long a caption stays."""
 
 # --- the controller ------------------------------------------------------------------------------
 
@@ -26,9 +27,8 @@ def decision(before: AssignmentChanged | None, event: AssignmentChanged) -> Tell
     if before is None:
         return None
     if event.reason == "unseen":
-        return info(
-            f"Kafka now reports leader {event.leader or 'none'} and ISR {','.join(event.in_sync) or 'none'}."
-        )
+        leader, in_sync = event.leader or "none", ",".join(event.in_sync) or "none"
+        return info(f"The real cluster now reports leader {leader} and ISR {in_sync}.")
     telling = _election(before, event) if event.leader != before.leader else _members(before, event)
     precise = (
         f"Leader: {event.leader or 'none'}, leader epoch: {event.term}, "
@@ -110,7 +110,8 @@ def _learned(memory: Memory, event: events.InSyncLearned) -> Telling | None:
     before = memory.in_sync.get((event.node, event.shard))
     if not event.is_frozen or (before is not None and before.is_frozen):
         return None
-    return bad(f"Too few replicas are in sync: {event.node} refuses acks=all, and its high watermark stops.")
+    refuses = f"{event.node} refuses fully acknowledged writes"
+    return bad(f"Too few replicas are in sync: {refuses}, and its high watermark stops.")
 
 
 def _appended(memory: Memory, event: events.EntryAppended) -> Telling | None:

@@ -22,8 +22,10 @@ _WAITED_FOR = {
     "semi-sync": "Under semi-sync, it waits for a set number of followers, whichever confirm first.",
     "quorum": "Under quorum, it waits for a majority.",
     "sync": "Under sync, it waits for every follower.",
-    "own async": "With acks=1, it doesn't wait for any follower.",
-    "own sync": "With acks=all, it waits for the replicas that are in sync, however few they are.",
+    "own async": "With leader-acknowledged writes, it doesn't wait for any follower.",
+    "own sync": (
+        "With fully acknowledged writes, it waits for the replicas that are in sync, however few they are."
+    ),
 }
 
 

@@ -9,6 +9,7 @@ from collections.abc import Generator
 from typing import Annotated, Any, NamedTuple, NotRequired, TypedDict
 
 from server.cluster.commands import CommandRefused
+from server.language.words import close_word
 from server.lessons.requests import LessonRequest
 from server.rooms import requests
 from server.rooms.catalogue import complete
@@ -49,13 +50,15 @@ class Answer(TypedDict):
 
 def refused(problem: CommandRefused) -> Answer:
     """Return the answer to a refused request. For a mistake in a command, it also names the invalid word."""
+    word, fits = getattr(problem, "word", None), getattr(problem, "fits", None) or ()
+    meant = close_word(word or "", fits)
     return {
         "ok": False,
         "error": {
             "says": str(problem),
-            "word": getattr(problem, "word", None),
+            "word": word,
             "at": getattr(problem, "at", None),
-            "fits": list(getattr(problem, "fits", None) or ()),
+            "fits": sorted(fits, key=lambda each: each != meant),  # The likeliest comes first.
         },
     }
 

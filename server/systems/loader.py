@@ -76,6 +76,11 @@ def system_named(name: object) -> System:
     return system
 
 
+def worded_by_system(text: str) -> dict[str, str]:
+    """Return a text in the words of each system that says it differently."""
+    return {name: said for name, each in SYSTEMS.items() if (said := each.wording.say(text)) != text}
+
+
 def system_of(values: Values) -> System:
     """Return the system that a run's first values name under `system`. Raises `CommandRefused`."""
     return system_named(values.get("system", TEXTBOOK.name))

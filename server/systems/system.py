@@ -87,10 +87,15 @@ class System:
     """The system's words for `write x 1 as …`, each with the cluster's word."""
     conflicts: Sequence[Conflict] = ()
     refusals: Mapping[str, str] = field(default_factory=dict)
-    """The system's messages for an `unknown` name, an `invalid` value and one out of `range`."""
+    """The system's messages for an `unknown` name, an `invalid` value and one out of `range`, and for
+    changing a general setting that it lacks, by that setting's name."""
     files: Mapping[str, ConfigurationFile] = field(default_factory=dict)
     words: Mapping[str, str] = field(default_factory=dict)
     """Replacements for textbook words in sentences and labels. Plurals are listed, too."""
+    phrases: Mapping[str, str] = field(default_factory=dict)
+    """Its names for errors and options, by the neutral phrase that its family's sentences use."""
+    labels: Mapping[str, str] = field(default_factory=dict)
+    """Its names for actions, views and columns, by the key that the page's dialect looks up."""
     has_terms: bool = True
     """False if it doesn't number its leaders. Sentences then leave the term out."""
     has_offsets: bool = False
@@ -109,7 +114,7 @@ class System:
     @cached_property
     def wording(self) -> Wording:
         """Rewrites sentences in its words."""
-        return Wording(self.words, self.has_terms, self.has_offsets)
+        return Wording({**self.words, **self.phrases}, self.has_terms, self.has_offsets)
 
     @property
     def naming(self) -> dict[str, Any]:
@@ -119,6 +124,7 @@ class System:
         return {
             "title": self.title,
             "words": dict(self.words),
+            "labels": dict(self.labels),
             "has_terms": self.has_terms,
             "impossible": list(self.impossible),
         }
@@ -166,6 +172,8 @@ class System:
                 f"{self.title} has no way to change {name}. Try that in the textbook cluster."
             )
         if name in SETTINGS:
+            if name in self.refusals and value != self.defaults.value(name):
+                raise CommandRefused(self.refusals[name])
             return {name: value}
         text = str(value).lower() if isinstance(value, bool) else str(value).strip()
         if _as_number(text) in map(_as_number, self.assumed.get(name, ())):
@@ -239,6 +247,8 @@ class System:
             "assumed",
             "aliases",
             "conflicts",
+            "phrases",
+            "labels",
             "refusals",
             "files",
             "settings",

@@ -417,6 +417,8 @@ class RunFacts(TypedDict):
     """Under a preset: the system's name, as people write it."""
     words: NotRequired[dict[str, str]]
     """Under a preset: the system's words, by the textbook word that each replaces."""
+    labels: NotRequired[dict[str, str]]
+    """Under a preset: its names for actions, views and columns, by the key that its dialect looks up."""
     has_terms: NotRequired[bool]
     """Under a preset: false if the system doesn't number its leaders."""
     impossible: NotRequired[list[str]]

@@ -27,6 +27,7 @@ from server.rooms.room import StillLoading
 from server.rooms.storage import Storage
 from server.run.start import CALM, Start
 from server.run.track import TrackFrame
+from server.systems.loader import worded_by_system
 from server.web import experiments, lessons, pages, progress, real, reviews, sharing, static_files, systems
 from server.web.middleware import Gate
 from server.web.scheduler import RETRY_SECONDS, Busy, Turns, written
@@ -113,7 +114,9 @@ def _add_data(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, visitors: Vi
     def card_lessons() -> list[Lesson]:
         return [each for each in catalogue.library.lessons.values() if each.id in promises.LESSONS.values()]
 
-    app.jinja_env.globals.update(recipes=recipes.RECIPES, card_lessons=card_lessons)
+    app.jinja_env.globals.update(
+        recipes=recipes.RECIPES, by_system=worded_by_system, card_lessons=card_lessons
+    )
     app.add_url_rule("/cure.json", "cure", lambda: _replayed(visitors, find_cure))
     app.add_url_rule("/scenarios.json", "scenarios", lambda: pages.data(catalogue.list_scenarios()))
     app.add_url_rule("/systems.json", "presets", lambda: pages.data(catalogue.list_systems()))

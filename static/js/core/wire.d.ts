@@ -360,6 +360,8 @@ interface RunFacts {
   title?: string;
   /** Under a preset: the system's words, by the textbook word that each replaces. */
   words?: Record<string, string>;
+  /** Under a preset: its names for actions, views and columns, by the key that its dialect looks up. */
+  labels?: Record<string, string>;
   /** Under a preset: false if the system doesn't number its leaders. */
   has_terms?: boolean;
   /** Under a preset: the commands that the system doesn't have. */
