@@ -6,10 +6,9 @@ import test from "node:test";
 import { fit, fitLabel } from "../../static/js/diagram/svg.js";
 import { aroundData, assignment, counted, ownWords, quoted } from "../../static/js/core/phrases.js";
 import { applyPatch, operationWords } from "../../static/js/core/store.js";
-import { wording } from "../../static/js/systems/skin/wording.js";
 
-/** How the server spells some awkward texts, and the words of every preset. */
-const { spellings, presets } = JSON.parse(readFileSync(process.env.PHRASES, "utf8"));
+/** How the server spells some awkward texts. */
+const spellings = JSON.parse(readFileSync(process.env.PHRASES, "utf8"));
 
 test("the page spells keys and values as the server does", () => {
   for (const [text, inCommand, write, cas] of spellings) {
@@ -17,14 +16,6 @@ test("the page spells keys and values as the server does", () => {
     assert.equal(operationWords({ kind: "write", key: text, value: text }), write);
     assert.equal(operationWords({ kind: "cas", key: text, value: text, expected: text }), cas);
   }
-});
-
-test("no rewording changes a key or value", () => {
-  const rewordings = presets.map((each) => wording(each, true));
-  for (const say of rewordings)
-    for (const [, , ...labels] of spellings)
-      for (const label of labels)
-        assert.equal(say(`${label} is on client 1’s leader`), `${label} ${say("is on client 1’s leader")}`);
 });
 
 test("a sentence is searched and split around its keys and values", () => {

@@ -15,9 +15,12 @@ from server.cluster.commands import CommandRefused
 from server.cluster.phrases import assignment, entry_label
 from server.cluster.quoting import quoted
 from server.rooms.catalogue import ours
+from server.run.run import Run
+from server.run.scenario import read_scenario
 from server.run.start import Start
-from server.systems import SYSTEMS
+from server.systems import SYSTEMS, TEXTBOOK
 from tests.support.awkward_texts import KEYS, VALUES
+from tests.support.bare_presets import PRODUCT_WORDS, bare_presets, play_randomly
 from tests.support.random_lines import random_line
 from tests.support.serving import ROOT
 
@@ -48,26 +51,45 @@ def random_story(scenario: str, seed: int) -> dict[str, Any]:
     }  # fmt: skip
 
 
-def phrases() -> dict[str, Any]:
-    """Return how the server spells some awkward keys and values, and each preset's words."""
-    spellings = [
+def phrases() -> list[list[str]]:
+    """Return how the server spells some awkward keys and values."""
+    return [
         [text, quoted(text), assignment(text, text), entry_label("cas", text, text, text)]
         for text in (*KEYS, *VALUES)
     ]
-    return {"spellings": spellings, "presets": [dict(each.words) for each in SYSTEMS.values()]}
+
+
+def presets(folder: Path) -> dict[str, Any]:
+    """Return the states of a random run of every preset, and of a bare one of each family."""
+    with bare_presets(folder) as bare:
+        runs = {name: play_randomly(name)[1] for name in SYSTEMS if name != TEXTBOOK.name}
+    return {"runs": runs, "bare": bare, "product_words": PRODUCT_WORDS.pattern}
+
+
+def recording() -> dict[str, Any]:
+    """Return the steps and the ledger of a run that writes x=1 twice, and loses the second write."""
+    script = "[write x 1, wait 3s, cut A followers, write x 1, wait 2s, kill A, wait 15s]"
+    run = Run(scenario=read_scenario(f"{{script: {script}}}", "test.yaml"))
+    run.play_script()
+    return {"steps": run.take_steps(), "ledger": run.ledger()}
 
 
 def test_the_pages_modules(tmp_path: Path) -> None:
     """Every test in `tests/page` passes; if not, the output is printed."""
-    stories = tmp_path / "stories.json"
-    stories.write_text(json.dumps([random_story(*start) for start in STARTS]), encoding="utf-8")
-    (tmp_path / "phrases.json").write_text(json.dumps(phrases()), encoding="utf-8")
+    inputs = {
+        "STORIES": [random_story(*start) for start in STARTS],
+        "PHRASES": phrases(),
+        "PRESETS": presets(tmp_path),
+        "RECORDING": recording(),
+    }
+    for name, value in inputs.items():
+        (tmp_path / name).write_text(json.dumps(value), encoding="utf-8")
     files = sorted(str(path) for path in (ROOT / "tests/page").glob("*.test.js"))
     done = node(
         ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON", "--test", *files],
         return_completed_process=True,
         capture_output=True,
         text=True,
-        env={**os.environ, "STORIES": str(stories), "PHRASES": str(tmp_path / "phrases.json")},
+        env=os.environ | {name: str(tmp_path / name) for name in inputs},
     )
     assert done.returncode == 0, done.stdout + done.stderr

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Plurals, capitals, and a person's keys and values, spelled as `server/cluster/phrases.py` spells them. Code
- * that rewords or searches a text goes through `outsideData`, so it can't change what a person typed.
+ * that edits or searches a command goes through `outsideData`, so it can't change what a person typed.
  */
 
 /** Return the form of a noun that fits a count. @param {number} count @param {string} noun */
@@ -16,6 +16,9 @@ export const counted = (count, noun) => `${grouped(count)} ${plural(count, noun)
 
 /** @param {string} text that doesn't start with a key or value */
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Return a noun with `a` or `an`. @param {string} noun */
+export const withArticle = (noun) => `${/^[aeiou]/i.test(noun) ? "an" : "a"} ${noun}`;
 
 const BARE = /^(?!(by|to|from|none|null|nil)$|\p{M}|.*:$)[\p{L}\p{M}\p{N}_.:-]+$/iu;
 

@@ -3,7 +3,7 @@
  * Replaces `connection.js` in a recording that plays without a server. It answers from the recorded data
  * where it can and refuses everything that would need a live run.
  */
-import { aroundData } from "./phrases.js";
+import { operationWords } from "./store.js";
 
 /**
  * @typedef {object} Recording
@@ -17,6 +17,8 @@ import { aroundData } from "./phrases.js";
  * @property {Record<string, Finding[]>} evidence
  */
 
+/** @typedef {[kind: string, path: (string | number)[], value?: any]} Change a patch, whatever it holds */
+
 const NOT_LIVE = {
   ok: false,
   error: { says: "This is a recording: you can watch it, but you can’t change it." },
@@ -29,10 +31,54 @@ export const request = () => Promise.resolve(new Response("", { status: 404 }));
 /** @param {string} path */
 export const address = (path) => `#${path}`;
 
-/** Return whether a sentence names a write: `x=1`, but not `x=10`. @param {string} text @param {string} label */
-const isAbout = (text, label) =>
-  aroundData(text).includes(label) ||
-  (label.startsWith("delete ") && text.includes(label.replace("delete ", "delete of ")));
+/** Events that change nothing themselves. The next step sends their answer, which names the write. */
+const ANSWERS = new Set(["write.acknowledged", "request.refused"]);
+
+/** Return whether a change to a replica adds, discards, flushes, commits or applies a write. @param {Change} patch @param {number} atUs @param {LifeLine} line */
+function changesCopy([, [, node, , shard, field], value], atUs, line) {
+  if (shard !== line.shard) return false;
+  if ([value].flat().some((entry) => entry?.operation === line.operation)) return true;
+  return line.entries.some(({ index, committed_us, copies: { [node]: copy } }) => {
+    const reachedUs = {
+      flushed_index: copy?.flushed_us,
+      applied_index: copy?.applied_us,
+      commit_index: committed_us,
+    };
+    return reachedUs[/** @type {keyof typeof reachedUs} */ (field)] === atUs && value >= index;
+  });
+}
+
+/** Return the narrated steps that change a write, its copies or its messages, and the death of the leader that confirmed it. @param {Step[]} steps @param {LifeLine} line */
+export function stepsAbout(steps, line) {
+  /** The messages that carry the write. @type {Set<string>} */
+  const carriers = new Set();
+  // A message between nodes has only its first entry's label, which a later write may have, too.
+  let isNewest = true;
+  /** @param {Change} patch @param {number} atUs */
+  const changes = (patch, atUs) => {
+    const [kind, [holder, id, field], value] = patch;
+    if (holder === "nodes") return changesCopy(patch, atUs, line);
+    if (holder === "operations" && field === undefined && kind !== "-" && value.id > line.operation)
+      isNewest &&= operationWords(value) !== line.label;
+    if (holder === "operations") return kind !== "-" && String(id) === String(line.operation);
+    if (holder !== "messages" || kind === "-") return false;
+    if (field === undefined) {
+      const isCopy = value.operation === null && isNewest && (value.first ?? value.label) === line.label;
+      if (isCopy || value.operation === line.operation) carriers.add(String(id));
+    }
+    return carriers.has(String(id));
+  };
+  const since = steps.filter(({ at_us }) => at_us >= line.called_us);
+  // Every patch is looked at, so that `carriers` is complete.
+  const isAbout = since.map(
+    ({ patches, at_us }) => patches.filter((patch) => changes(patch, at_us)).length > 0,
+  );
+  return since.filter(
+    (step, place) =>
+      step.text !== null &&
+      (isAbout[ANSWERS.has(step.name) ? place + 1 : place] || isDeathOf(step, line.confirmed_by)),
+  );
+}
 
 /** @param {Step} step @param {string | null} node */
 const isDeathOf = ({ name, patches }, node) =>
@@ -95,16 +141,8 @@ export function connect(listener) {
     const reasons = [];
     const first = steps[0]?.sequence ?? 0;
     const line = recording.ledger.find((each) => each.operation === operation);
-    if (line !== undefined) {
-      // Sentences about the write since its call, and the death of the leader that confirmed it.
-      const told = steps.filter(
-        (step) =>
-          step.at_us >= line.called_us &&
-          step.text !== null &&
-          (isAbout(step.text, line.label) || isDeathOf(step, line.confirmed_by)),
-      );
-      return told.map((step) => reason(step, isLossOf(step, line.operation)));
-    }
+    if (line !== undefined)
+      return stepsAbout(steps, line).map((step) => reason(step, isLossOf(step, line.operation)));
     for (let step = steps[(sequence ?? -1) - first]; step; step = steps[(step.cause ?? -1) - first]) {
       reasons.unshift(reason(step, step.sequence === sequence));
     }

@@ -5,7 +5,7 @@
  * `Store` applies the server's patches to immutable documents: a patch copies the few objects on its path
  * and shares the rest, so widgets can compare by identity and a keyframe of the past costs next to nothing.
  */
-import { assignment, isolated, quoted, spelled } from "./phrases.js";
+import { assignment, capital, isolated, plural, quoted, spelled } from "./phrases.js";
 
 /** The scenario of a calm cluster: one client, x=1 on every node, and no load. It works with any settings. */
 export const CALM = "calm-start";
@@ -401,18 +401,44 @@ export const paceOf = (state) => state?.pace ?? state?.moment ?? null;
 /** @type {((state: ClusterState) => Skin) | undefined} */
 let findSkin;
 
-/** Let `skinOf` find skins, now that they have loaded. @param {typeof findSkin} find */
+/** Let `dialectOf` and `skinOf` find skins, now that they have loaded. @param {typeof findSkin} find */
 export const offerSkins = (find) => void (findSkin = find);
+
+/** All that the first load knows of dialects: enough for the textbook with its default settings. */
+const FIRST_DIALECT = { name: "votes", needsMajority: true };
+
+/** Return whether a run can't be drawn until `systems/skin/skin.js` has loaded. @param {ClusterState} state */
+export const needsSkins = ({ run }) => Boolean(run.words) || run.dialect !== FIRST_DIALECT.name;
+
+/** Return how a run's family is drawn, under a preset or in the textbook. @param {ClusterState} state @returns {Capabilities} */
+export const dialectOf = (state) => findSkin?.(state) ?? FIRST_DIALECT;
 
 /** Return the skin of a run that imitates a real system. @param {ClusterState | null} [state] */
 export const skinOf = (state = pageState) => (state?.run?.words ? findSkin?.(state) : undefined);
 
-/** Return a label in the words of a run's system. @param {string} text @param {ClusterState | null} [state] */
-export const worded = (text, state) => skinOf(state)?.say(text) ?? text;
+const TEXTBOOK_WORDS = Object.fromEntries(
+  ["leader", "follower", "node", "shard", "log", "entry", "term"]
+    .flatMap((noun) => [noun, plural(2, noun)])
+    .map((word) => [word, word]),
+);
 
-/** Return `term 2` in a system's words, after `before`; nothing if it has no terms. @param {number} term @param {string} [before] @param {ClusterState} [state] */
-export const termWords = (term, before = "", state) =>
-  skinOf(state)?.lacksTerms ? "" : before + worded(`term ${term}`, state);
+/** Return a run's vocabulary: its system's word for each of the textbook's. @param {ClusterState | null} [state] @returns {Record<string, string>} */
+export const wordsOf = (state = pageState) => ({ ...TEXTBOOK_WORDS, ...state?.run?.words });
+
+/** Return a count with a system's word for a noun: `2 brokers`. @param {number} count @param {string} noun @param {ClusterState} [state] */
+export const countedAs = (count, noun, state) =>
+  `${count.toLocaleString("en")} ${wordsOf(state)[plural(count, noun)]}`;
+
+/** Return `term 2` in a system's words, after `before`; nothing if it has no terms. @param {number} term @param {string} [before] @param {ClusterState | null} [state] */
+export const termWords = (term, before = "", state = pageState) =>
+  state?.run?.has_terms === false ? "" : `${before}${wordsOf(state).term} ${term}`;
+
+/** Return a place in a log: `index 3`, or `offset 2` if logs count from 0. @param {number} index @param {string} [noun] */
+export const positionWords = (index, noun = "index") =>
+  skinOf()?.fetches && index > 0 ? `offset ${index - 1}` : `${noun} ${index}`;
+
+/** Return where a flushed entry is. */
+export const flushedWords = () => skinOf()?.flushed ?? "on disk";
 
 /** Format a time: `4.82 s`. @param {number} us @param {number} [digits] */
 export function seconds(us, digits = pageState?.pace ? 4 : 2) {
@@ -505,16 +531,17 @@ export function roleLabels(state, hasNumbers = true) {
   /** @type {Record<string, string>} */
   const labels = {};
   const [leader] = state.leaders;
+  const words = wordsOf(state);
+  const [leads, follows] = [capital(words.leader), capital(words.follower)];
   for (const node in state.nodes) {
     const { role, voter, leaving, follower_number } = replicaOf(state, node);
-    if (state.nodes[node].state === "dead") labels[node] = role === "leader" ? "dead, was Leader" : "dead";
-    else if (role === "leader") labels[node] = node === leader ? "Leader" : "Old leader";
+    if (state.nodes[node].state === "dead") labels[node] = role === "leader" ? `dead, was ${leads}` : "dead";
+    else if (role === "leader") labels[node] = node === leader ? leads : `Old ${words.leader}`;
     else if (role === "candidate") labels[node] = "Candidate";
     else if (!voter) labels[node] = leaving ? "Leaving" : "Joining";
     else
       labels[node] =
-        !hasNumbers || follower_number === null || skinOf(state) ? "Follower" : `Follower ${follower_number}`;
-    labels[node] = worded(labels[node], state);
+        !hasNumbers || follower_number === null || skinOf(state) ? follows : `${follows} ${follower_number}`;
   }
   return labels;
 }

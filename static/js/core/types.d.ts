@@ -241,6 +241,8 @@ interface Scenario {
 /** An action for a menu or a button. */
 interface Action {
   label: string;
+  /** What it does to a node, for code that picks or describes actions: `promote`, `rewind-and-restart`. */
+  kind?: string;
   /** The commands it sends. */
   commands?: string[];
   /** A submenu, instead of commands. */

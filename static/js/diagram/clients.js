@@ -1,7 +1,7 @@
 // @ts-check
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
 import { numberFormat, spelled } from "../core/phrases.js";
-import { awaited, isFlow, operationWords, seconds, worded } from "../core/store.js";
+import { awaited, isFlow, operationWords, seconds, wordsOf } from "../core/store.js";
 import { isWalled, makeLink, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
@@ -208,7 +208,7 @@ function belief(state, id) {
 /** Describe briefly why an OK is still pending: `C (dead)`, `B or C`, `2 of B, C, D`. Empty if nothing holds it up. @param {ClusterState} state @param {Operation} operation */
 function awaitedWords(state, operation) {
   const { more, names } = awaited(state, operation);
-  if (more > names.length) return worded(`${more} more followers than there are`, state);
+  if (more > names.length) return `${more} more ${wordsOf(state).followers} than there are`;
   if (more === 1 && names.length === 2) return names.join(" or ");
   return `${more < names.length ? `${more} of ` : ""}${names.join(", ")}`;
 }
@@ -243,7 +243,7 @@ function lastWords(operation, state) {
     const missing = awaitedWords(state, operation);
     const trouble =
       state.nodes[operation.target]?.state === "dead"
-        ? [`${what} … ${wording.isPlain ? "no answer yet" : `${operation.target} is dead`}`] // In a story, the client can't know why.
+        ? [`${what} … ${wording.isPlain ? "no answer yet" : `${operation.target} is dead`}`] // In a plain lesson, the client can't know why.
         : missing
           ? [`${what} … waits for ${missing}`, `${what} … not on ${missing}`]
           : [];

@@ -4,7 +4,7 @@
  * upper one holds everything that moves with time (messages, election rings), so that a frame repaints only
  * that. The diagram knows nothing about the socket, the panels or the rules of replication.
  */
-import { lastIndex, replicaOf, skinOf } from "../core/store.js";
+import { lastIndex, needsSkins, replicaOf, skinOf } from "../core/store.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
 import { layOut } from "./layout.js";
@@ -241,7 +241,7 @@ export class Diagram {
    * @param {MomentState | null} [hop] the part of a key moment to tell about
    */
   draw(state, selected, timeUs, hop = null) {
-    if (this.#extras === null && (state.run.words || state.others.length > 0)) return void this.#loadSkins();
+    if (this.#extras === null && needsSkins(state)) return void this.#loadSkins();
     const isStill = (stillness.matches && hop === null) || state.settings.delivery === "by-hand";
     this.#isStale ||= isStill !== this.#isStill;
     this.#isStill = isStill;

@@ -5,7 +5,15 @@
  * box.
  */
 import { counted } from "../core/phrases.js";
-import { duration, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../core/store.js";
+import {
+  dialectOf,
+  duration,
+  hasMixedElections,
+  lastIndex,
+  majority,
+  replicaOf,
+  skinOf,
+} from "../core/store.js";
 import { hubAt, hubWidth, isClient, landingY, laneY, measuresOf, pathOf, portOf, sideOf } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { wording } from "./wording.js";
@@ -17,7 +25,7 @@ import { wording } from "./wording.js";
 /** @typedef {Record<"root" | "stretch" | "trace" | "ends" | "box" | "sign", SVGElement> & { link: LinkFigure }} DropFigure */
 /** @typedef {Record<"root" | "line" | "beyond", SVGElement> & { cuts: Keyed<{ root: SVGElement }> }} LaneFigure */
 /** @typedef {Record<"root" | "box" | "sum" | "small", SVGElement>} HubFigure */
-/** @typedef {{ isCut: boolean, tag: string }} Trouble */
+/** @typedef {{ isCut: boolean, namesEnds?: boolean, tag: string }} Trouble */
 
 const SLASHES = "M-7,6L-1,-6M1,6L7,-6";
 const DOT = "M0,0H0.01";
@@ -178,13 +186,17 @@ export function troubleBetween(state, a, b, room = DIRECTION_WIDTH) {
   const back = state.links[`${b}>${a}`];
   if (there?.cut || back?.cut) {
     const isBoth = there?.cut && back?.cut;
-    return { isCut: true, tag: isBoth ? "cut" : there?.cut ? `cut ${a} → ${b}` : `cut ${b} → ${a}` };
+    return {
+      isCut: true,
+      namesEnds: !isBoth,
+      tag: isBoth ? "cut" : there?.cut ? `cut ${a} → ${b}` : `cut ${b} → ${a}`,
+    };
   }
   const [onUs, backUs] = [there?.latency_us ?? -1, back?.latency_us ?? -1];
   const latency = duration(Math.max(onUs, backUs));
   const [from, to] = onUs > backUs ? [a, b] : [b, a];
-  const oneWay =
-    wording.isPlain && !isClient(from) ? `${latency} from ${from}` : `${from} → ${to} ${latency}`;
+  const isBrief = wording.isPlain && !isClient(from);
+  const oneWay = isBrief ? `${latency} from ${from}` : `${from} → ${to} ${latency}`;
   const slow =
     onUs === backUs
       ? `${latency}${room >= EACH_WAY_WIDTH ? " each way" : ""}`
@@ -193,7 +205,8 @@ export function troubleBetween(state, a, b, room = DIRECTION_WIDTH) {
         : oneWay;
   const loss = Math.max(there?.loss_percent ?? 0, back?.loss_percent ?? 0);
   const words = [Math.max(onUs, backUs) >= 0 ? slow : "", loss > 0 ? `${loss}% loss` : ""];
-  return { isCut: false, tag: words.filter(Boolean).join(", ") };
+  const namesEnds = onUs !== backUs && room >= DIRECTION_WIDTH && !isBrief;
+  return { isCut: false, namesEnds, tag: words.filter(Boolean).join(", ") };
 }
 
 /** Return whether a partition separates two ends. One that's on no side reaches them all. @param {ClusterState} state @param {string} a @param {string} b */
@@ -203,9 +216,10 @@ export function isWalled({ groups }, a, b) {
 }
 
 /** Return whether a cut stops what a speaker says. Followers that fetch need both directions. @param {ClusterState} state @param {string} speaker @param {string} node */
-const isBlocked = ({ links, settings }, speaker, node) =>
+const isBlocked = (state, speaker, node) =>
   Boolean(
-    links[`${speaker}>${node}`]?.cut || (settings.protocol === "fetch" && links[`${node}>${speaker}`]?.cut),
+    state.links[`${speaker}>${node}`]?.cut ||
+    (dialectOf(state).fetches && state.links[`${node}>${speaker}`]?.cut),
   );
 
 /**
@@ -300,7 +314,7 @@ function drawDrop(wire, drop, layout, state) {
   const isSilenced =
     role === "silent" || (!isOwn && skinOf(state)?.isConnected(state, speaker.node, node) === false);
   // Arrows point the way requests go: followers that fetch ask their leader.
-  const isFetched = state.settings.protocol === "fetch";
+  const isFetched = dialectOf(state).fetches === true;
   // If only the answers are lost, the label says so, and the arrow stays.
   const isStopped = isBlocked(state, speaker.node, node);
   const isBeyond = sharedCutX(state, layout, speaker.node, node) !== null;
@@ -432,7 +446,7 @@ export class ByRoads {
       (figure, [a, b]) => {
         const lean = layout.radius * 0.6;
         const room = layout.column - 2 * lean;
-        const { isCut, tag } = troubleBetween(state, a, b, room);
+        const { isCut, namesEnds, tag } = troubleBetween(state, a, b, room);
         const [from, to] = [layout.nodes[a].x, layout.nodes[b].x];
         const sag = layout.hasLabelsInside ? 11 : 5; // It passes above labels that stand below the circles.
         const [top, y] = [layout.y + layout.radius * 0.86, layout.y + layout.radius + sag];
@@ -444,7 +458,7 @@ export class ByRoads {
         ];
         const d = pathOf(corners.map(([x, y]) => ({ x, y })));
         // The label stands between two neighbours, so a longer link has to name its ends.
-        const words = to - from > 1.5 * layout.column && !tag.includes("→") ? `${a}–${b} ${tag}` : tag;
+        const words = to - from > 1.5 * layout.column && !namesEnds ? `${a}–${b} ${tag}` : tag;
         set(figure.root, {
           class: `link quiet${isCut ? " broken" : ""}`,
           "data-id": `${a}-${b}`,
@@ -596,11 +610,12 @@ function copyOf(state, replica, speaker, node, entry) {
 /** Return whether a node holds an entry at the level that counts towards an OK. @param {ClusterState} state @param {string} node @param {Entry} entry */
 function holds(state, node, { index, term }) {
   const replica = replicaOf(state, node);
+  const level = (replica.role !== "leader" && dialectOf(state).followerLevelSetting) || "level";
   const end = {
     received: lastIndex(replica),
     flushed: replica.flushed_index,
     applied: replica.applied_index,
-  }[String(state.settings[state.settings.streaming && replica.role !== "leader" ? "commit-level" : "level"])];
+  }[String(state.settings[level])];
   return (
     index <= (end ?? replica.flushed_index) &&
     replica.log[index - (replica.log[0]?.index ?? 1)]?.term === term

@@ -7,7 +7,7 @@
  * client was told OK. A red, dashed and labelled cell is an acknowledged write that was lost.
  */
 import { assignments } from "../core/phrases.js";
-import { apart, lastIndex, replicaOf, skinOf, worded } from "../core/store.js";
+import { apart, lastIndex, replicaOf, skinOf, wordsOf } from "../core/store.js";
 import { CELL_HEIGHT, CELL_PITCH, LOG_LINE_HEIGHT, LOG_TERMS_HEIGHT, POSITION_PITCH } from "./layout.js";
 import {
   clamp,
@@ -206,8 +206,8 @@ function drawLog(figure, node, state, layout, common) {
   });
   const slack = Math.max(0, layout.column - 8 - width) / 2; // Text lines may be wider than the cells.
   const name = `${node}’s ${skinOf(state)?.logName(state, node) ?? "log"}`;
-  const late = wording.isBare ? "" : apartWords(state, node, wording.isPlain);
-  const { title, lag } = headOf(name, node, late, layout.column - 8);
+  const lags = wording.isBare ? [] : lagsOf(state, node, wording.isPlain);
+  const { title, lag } = headOf(name, node, lags, layout.column - 8);
   const lagWidth = lag === "" ? 0 : textWidth(lag, `600 11px ${SANS}`) + 8;
   const long = `${name}, ${lastIndex(replica)} entries`;
   write(
@@ -276,19 +276,29 @@ function unapplied(state, node) {
  * none.
  * @param {ClusterState} state @param {string} node
  */
-export function apartWords(state, node, isPlain = false) {
+export const apartWords = (state, node, isPlain = false) => lagWords(lagsOf(state, node, isPlain));
+
+/** @typedef {{ count: number, what: string }} Lag */
+
+/** @param {Lag[]} lags */
+const lagWords = (lags) => lags.map(({ count, what }) => `${count} ${what}`).join(", ");
+
+/** @param {ClusterState} state @param {string} node @param {boolean} isPlain @returns {Lag[]} */
+function lagsOf(state, node, isPlain) {
   const { missing, extra } = apart(state, node);
   const waiting = unapplied(state, node);
   const isOnItsWay = isPlain && waiting > 0 && missing <= 2; // They're only just being sent.
-  const late = missing === 0 || isOnItsWay ? "" : `${missing} ${waiting > 0 ? "not received" : "behind"}`;
-  return [late, waiting > 0 ? `${waiting} not applied` : "", extra > 0 ? `${extra} extra` : ""]
-    .filter(Boolean)
-    .join(", ");
+  return [
+    { count: isOnItsWay ? 0 : missing, what: waiting > 0 ? "not received" : "behind" },
+    { count: waiting, what: "not applied" },
+    { count: extra, what: "extra" },
+  ].filter(({ count }) => count > 0);
 }
 
-/** Return a log's title and its lag, as much of both as fits on one line. @param {string} name @param {string} node @param {string} late @param {number} room */
-function headOf(name, node, late, room) {
-  const parts = late.split(", ").sort((a, b) => parseInt(b) - parseInt(a));
+/** Return a log's title and its lag, as much of both as fits on one line. @param {string} name @param {string} node @param {Lag[]} lags @param {number} room */
+function headOf(name, node, lags, room) {
+  const late = lagWords(lags);
+  const parts = lags.toSorted((a, b) => b.count - a.count).map((lag) => lagWords([lag]));
   const heads = [[name, late], [node, late], ...parts.map((part) => [node, part]), [name, ""]];
   const [title, lag] = heads.find((words) => textWidth(words.join(""), `600 11px ${SANS}`) + 8 <= room) ?? [
     node,
@@ -299,7 +309,7 @@ function headOf(name, node, late, room) {
 
 /** Write the term above the first cell of each run of entries from one term. The lower row's terms follow the last cell. @param {LogFigure} figure @param {Entry[]} log @param {LogWindow} view @param {ClusterState} state */
 function drawTerms(figure, log, view, state) {
-  const entries = skinOf(state)?.lacksTerms ? [] : log.filter((entry) => entry.index >= view.first);
+  const entries = state.run.has_terms === false ? [] : log.filter((entry) => entry.index >= view.first);
   const runs = entries.filter(
     (entry, position) =>
       position === 0 ||
@@ -310,7 +320,7 @@ function drawTerms(figure, log, view, state) {
   const later = [...new Set(runs.slice(inFirstRow.length).map(({ term }) => term))].filter(
     (term) => term !== inFirstRow.at(-1)?.term,
   );
-  const name = worded("term", state).replace(/.* /, "");
+  const name = wordsOf(state).term;
   figure.terms.update(
     inFirstRow,
     (entry) => String(entry.index),
@@ -342,7 +352,7 @@ export const isReadable = ({ applied_index, store }, { index, key }) =>
   index <= applied_index || store[key ?? ""]?.index === index;
 
 /** Return whether committed entries get a tick. A real system without votes has other marks. @param {ClusterState} state */
-export const hasTicks = (state) => !skinOf(state) || state.settings.protocol === "votes";
+export const hasTicks = (state) => !skinOf(state) || skinOf(state)?.showsCommits === true;
 
 /** @param {number} term */
 export const termColour = (term) => ((term - 1) % TERM_COLOURS) + 1;

@@ -37,6 +37,7 @@ import { messageWords, wording } from "./wording.js";
  * @property {string} look its classes
  * @property {boolean} isUnawaited
  * @property {string} name for screen readers
+ * @property {number} order the number in that name, or 0
  * @property {string} way messages with the same text on the same way can travel as one
  * @property {Point} at
  * @property {number} width
@@ -318,6 +319,7 @@ function makeToken(layer) {
     look: "",
     isUnawaited: false,
     name: "",
+    order: 0,
     way: "",
     at: { x: 0, y: 0 },
     width: 0,
@@ -360,6 +362,7 @@ function drawToken(token, message, route, layout, order) {
     "data-operation": message.operation ?? "",
   });
   token.name = nameOf(message, order);
+  token.order = order;
   set(token.text, { "font-size": size, y: (size * 0.36).toFixed(1) });
   show(token.cross, isDropped);
 }
@@ -374,12 +377,13 @@ function heading(path) {
 }
 
 /** Return a message's accessible name. It contains the visible words, and starts with them if nothing moves. @param {MessageState} message @param {number} order */
-function nameOf(message, order) {
+function nameOf(message, order, shown = "") {
   const { kind, label, source, target, dropped_us } = message;
   const ends = [source, target].map((end) => (isClient(end) ? `client ${end}` : end)).join(" to ");
   const words = messageWords(message) || label;
   const more = words === label ? "" : `, ${label}`;
-  const carried = order > 0 ? `${order} ${words}, ${kind}${more}` : `${kind} ${words}${more}`;
+  const text = shown || words;
+  const carried = order > 0 ? `${order} ${text}, ${kind}${more}` : `${kind} ${text}${more}`;
   return `${kind === "heartbeat" ? kind : carried}, ${ends}${dropped_us === null ? "" : ", dropped"}`;
 }
 
@@ -510,7 +514,10 @@ function place(token) {
   set(root, {
     transform: isHidden ? "scale(0)" : `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`,
     opacity: strength >= 1 ? "1" : Math.max(0, strength).toFixed(2),
-    "aria-label": !isDot && words !== token.words ? token.name.replace(token.words, () => words) : token.name,
+    "aria-label":
+      token.message && !isDot && words !== token.words
+        ? nameOf(token.message, token.order, words)
+        : token.name,
   });
   if (isHidden && token.drawn !== null) return;
   set(inner, { transform: size === 1 ? "" : `scale(${size.toFixed(2)})` });

@@ -1,6 +1,6 @@
 // @ts-check
 /** The sides of a split network: a named box behind the nodes of each. */
-import { majority } from "../core/store.js";
+import { dialectOf, majority } from "../core/store.js";
 import { SIDE_NAME_HEIGHT } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
 import { clientName, sideLabel, wording } from "./wording.js";
@@ -57,13 +57,13 @@ function regionsOf(state, layout) {
       const isAlive = voters.filter((member) => state.nodes[member].state === "up").length >= needed;
       const clients = (groups[group] ?? []).filter((member) => member in state.clients);
       const words = [
-        ...(state.settings.protocol === "votes"
+        ...(dialectOf(state).needsMajority
           ? [voters.length < needed ? "no majority" : isAlive ? "majority" : "majority, too few up"]
           : []),
         ...state.others.filter((actor) => groups[group]?.includes(actor)),
         ...clients.map((client) => clientName(state, client)),
       ];
-      // A story names a side after its client. A number is only needed if the side's nodes aren't neighbours.
+      // A plain lesson names a side after its client. A number is only needed if the side's nodes aren't neighbours.
       const number = `side ${sides.indexOf(group) + 1}`;
       const isScattered =
         row.lastIndexOf(group) - row.indexOf(group) >= row.filter((each) => each === group).length;

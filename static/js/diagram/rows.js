@@ -194,7 +194,7 @@ export class Rows {
     const nodes = Object.keys(state.nodes);
     const columns = columnsOf(state, layout.columns, spot);
     const xs = edgesOf(layout, columns);
-    const areMixed = hasTerms(columns) && !skinOf(state)?.lacksTerms;
+    const areMixed = hasTerms(columns) && state.run.has_terms !== false;
     this.#drawn = { state, layout, columns, xs };
     const isBlank = nodes.every((node) => lastIndex(replicaOf(state, node)) === 0);
     set(this.root, { class: isBlank ? "rows unwritten" : "rows", transform: `translate(0,${layout.logY})` });

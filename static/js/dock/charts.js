@@ -5,7 +5,8 @@
  * value can be read with the pointer or the arrow keys.
  */
 import { isShortcut, make, setText } from "../core/dom.js";
-import { isFlow, seconds, worded } from "../core/store.js";
+import { withArticle } from "../core/phrases.js";
+import { isFlow, seconds, wordsOf } from "../core/store.js";
 import { KINDS } from "../core/traffic.js";
 import { blank, coloursNow, SANS } from "./canvas.js";
 import { SHARE_WINDOW_US } from "./series-model.js";
@@ -99,7 +100,31 @@ function lagChart(title, unit, of, none, name = "lag") {
   };
 }
 
-/** @type {Chart[]} */
+/** @param {Record<string, string>} words @returns {Chart[]} */
+const lagCharts = ({ follower, entry, entries }) => [
+  lagChart(
+    "Replication lag",
+    `${entries} not received`,
+    (series) => series.lags,
+    `no ${follower} was behind`,
+  ),
+  lagChart(
+    "Apply lag",
+    `${entries} not applied`,
+    (series) => series.waiting,
+    `no ${entry} was waiting to be applied`,
+  ),
+  lagChart(
+    `Each ${follower}’s lag`,
+    "writes",
+    (series) =>
+      new Map([...series.behind].filter(([, samples]) => samples.some(({ value }) => value !== null))),
+    `no ${follower} was behind`,
+    "behind",
+  ),
+];
+
+/** The other charts. The lag charts stand after the first. @type {Chart[]} */
 const CHARTS = [
   {
     title: "Write latency",
@@ -134,21 +159,6 @@ const CHARTS = [
         : `${answered.length} answered, median ${rounded(answered[answered.length >> 1])} ms, longest ${rounded(answered[answered.length - 1])} ms`;
     },
   },
-  lagChart("Replication lag", "entries not received", (series) => series.lags, "no follower was behind"),
-  lagChart(
-    "Apply lag",
-    "entries not applied",
-    (series) => series.waiting,
-    "no entry was waiting to be applied",
-  ),
-  lagChart(
-    "Each follower’s lag",
-    "writes",
-    (series) =>
-      new Map([...series.behind].filter(([, samples]) => samples.some(({ value }) => value !== null))),
-    "no follower was behind",
-    "behind",
-  ),
   {
     title: "Throughput",
     unit: "answers / s",
@@ -187,13 +197,13 @@ const CHARTS = [
     },
     at(series, us) {
       const share = series.shareAt(us);
-      return `${share === null ? "no recent requests" : `${Math.round(share * 100)} % answered`}${series.isLeaderless(us) ? ", no leader" : ""}`;
+      return `${share === null ? "no recent requests" : `${Math.round(share * 100)} % answered`}${series.isLeaderless(us) ? `, no ${wordsOf().leader}` : ""}`;
     },
     sum(series, us) {
       const without = leaderlessUs(series, us);
       const ended = series.endingsWithin(-1, us);
       const answered = ended.filter((ending) => ending.isAnswered).length;
-      return `${ended.length === 0 ? "no requests finished" : `${Math.round((answered / ended.length) * 100)} % answered`}, ${seconds(without, 1)} without a leader`;
+      return `${ended.length === 0 ? "no requests finished" : `${Math.round((answered / ended.length) * 100)} % answered`}, ${seconds(without, 1)} without ${withArticle(wordsOf().leader)}`;
     },
   },
 ];
@@ -218,7 +228,11 @@ export class ChartsTab {
       "div",
       { className: "dock-tab charts" },
       make("div", { className: "dock-tools" }, ...buttons),
-      make("div", { className: "chart-grid" }, ...CHARTS.map((chart) => this.#make(chart))),
+      make(
+        "div",
+        { className: "chart-grid" },
+        ...CHARTS.toSpliced(1, 0, ...lagCharts(wordsOf())).map((chart) => this.#make(chart)),
+      ),
       make("p", { className: "hint" }, "At this rate, throughput and latency are in the Load tab."),
     );
   }
@@ -241,8 +255,8 @@ export class ChartsTab {
     const head = make(
       "figcaption",
       {},
-      make("b", {}, worded(chart.title)),
-      make("small", {}, `(${worded(chart.unit)})`),
+      make("b", {}, chart.title),
+      make("small", {}, `(${chart.unit})`),
       legend,
       value,
     );
@@ -367,12 +381,12 @@ export class ChartsTab {
     if (this.#readUs !== null) upright(context, x(readUs), plot, colours["ink-3"], 1, [3, 3]);
     context.restore();
     const words = chart.at(feed.series, readUs);
-    setText(value, worded(this.#readUs === null ? words : `${seconds(readUs)}: ${words}`));
+    setText(value, this.#readUs === null ? words : `${seconds(readUs)}: ${words}`);
     field.setAttribute("aria-valuemax", (page.store.nowUs / 1e6).toFixed(2));
     field.setAttribute("aria-valuenow", (readUs / 1e6).toFixed(2));
     field.setAttribute("aria-valuetext", `${seconds(readUs)}: ${words}`);
-    setText(sum, `${chart.title} up to ${seconds(shownUs)}: ${worded(chart.sum(feed.series, shownUs))}.`);
-    const without = `${worded("no leader")}: ${seconds(leaderlessUs(feed.series, shownUs), 1)}`;
+    setText(sum, `${chart.title} up to ${seconds(shownUs)}: ${chart.sum(feed.series, shownUs)}.`);
+    const without = `no ${wordsOf().leader}: ${seconds(leaderlessUs(feed.series, shownUs), 1)}`;
     const named =
       reading.curves.map((curve) => curve.name + curve.colour).join() +
       (reading.bands === undefined ? "" : without);

@@ -11,7 +11,7 @@ import { firstAfter, seconds } from "../core/store.js";
 import { select } from "./operations.js";
 import { Rows } from "./rows.js";
 import { operationAt } from "./spacetime-model.js";
-import { untold } from "./untold.js";
+import { describeStep } from "./descriptions.js";
 
 const REFRESH_MS = 120;
 const KINDS = [
@@ -141,7 +141,7 @@ export class EventsTab {
         (words === "" ||
           step.text?.toLowerCase().includes(words) ||
           step.name.includes(words) ||
-          (step.text === null && untold(step, this.feed.space).toLowerCase().includes(words)))
+          (step.text === null && describeStep(step, this.feed.space).toLowerCase().includes(words)))
       )
         this.#list.push(step);
     }
@@ -152,7 +152,7 @@ export class EventsTab {
     if (kind === "told") return step.text !== null;
     if (kind === "all") return true;
     // Events with no narration and no description appear only under *Everything*.
-    if (step.text === null && untold(step, this.feed.space) === "") return false;
+    if (step.text === null && describeStep(step, this.feed.space) === "") return false;
     const first = step.name.split(".")[0];
     if (first !== "operation" && first !== "request") return KIND_OF[first] === kind;
     const operation = operationOf(step);
@@ -182,7 +182,7 @@ export class EventsTab {
   /** @param {HTMLElement} row @param {HTMLElement[]} cells @param {Step} step */
   #write(row, cells, step) {
     const { page } = this;
-    row.dataset.tone = step.tone ?? (step.text === null ? "untold" : "info");
+    row.dataset.tone = step.tone ?? (step.text === null ? "technical" : "info");
     row.classList.add("event");
     const operation = operationOf(step);
     // Only on the text: the explanation card must not cover the buttons.
@@ -197,7 +197,10 @@ export class EventsTab {
     const text = make("span", { className: "event-text" });
     if (step.text !== null) text.append(...marked(step.text));
     else
-      text.append(`${untold(step, this.feed.space)} `, make("code", { className: "event-name" }, step.name));
+      text.append(
+        `${describeStep(step, this.feed.space)} `,
+        make("code", { className: "event-name" }, step.name),
+      );
     cells[1].append(text);
     // On a row marked LOST, explain the loss rather than the event.
     const explain = () =>
@@ -226,7 +229,7 @@ export class EventsTab {
   #tell(step) {
     const operation = operationOf(step);
     const course = operation === null ? undefined : this.feed.space.course(operation);
-    const words = step.text ?? (untold(step, this.feed.space) || step.name);
+    const words = step.text ?? (describeStep(step, this.feed.space) || step.name);
     setText(
       this.says,
       course === undefined ? words : `${words} ${provenance(operationAt(course, this.#shownUs)).join(" ")}`,

@@ -6,15 +6,9 @@
 import { make, makeButton, setText } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
 import { counted } from "../core/phrases.js";
-import { seconds, termWords, worded } from "../core/store.js";
+import { flushedWords, positionWords, seconds, termWords, wordsOf } from "../core/store.js";
 import { trackWrite, whyWrite } from "../panels/why.js";
 import { whenChanged } from "./report.js";
-
-const STAGES = /** @type {const} */ ([
-  ["received_us", "received"],
-  ["flushed_us", "on disk"],
-  ["applied_us", "applied"],
-]);
 
 export class LedgerTab {
   /** @type {LifeLine[]} */
@@ -123,7 +117,7 @@ export class LedgerTab {
       "Write",
       "Fate",
       "Called",
-      worded("In the leader’s log"),
+      `In the ${wordsOf().leader}’s ${wordsOf().log}`,
       ...nodes.map((node) => `On ${node}`),
       "Committed",
       "OK sent",
@@ -165,7 +159,7 @@ export class LedgerTab {
       cell(
         ...line.entries.map(
           ({ index, term, created_by, created_us }) =>
-            `${worded(`index ${index}`)}${termWords(term, ", ")}, by ${created_by} at ${seconds(created_us)}`,
+            `${positionWords(index)}${termWords(term, ", ")}, by ${created_by} at ${seconds(created_us)}`,
         ),
       ),
       ...nodes.map((node) =>
@@ -285,8 +279,13 @@ function copiesCell(line, node) {
     "td",
     {},
     ...copies.map((copy) => {
-      const words = STAGES.flatMap(([stage, word]) =>
-        copy[stage] === null ? [] : `${worded(word)} ${seconds(copy[stage])}`,
+      const stages = {
+        received: copy.received_us,
+        [flushedWords()]: copy.flushed_us,
+        applied: copy.applied_us,
+      };
+      const words = Object.entries(stages).flatMap(([stage, us]) =>
+        us === null ? [] : `${stage} ${seconds(us)}`,
       );
       if (copy.gone_us !== null)
         words.push(`gone ${seconds(copy.gone_us)}${copy.gone_because ? ` (${copy.gone_because})` : ""}`);

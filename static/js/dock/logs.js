@@ -4,9 +4,19 @@
  * created.
  */
 import { isShortcut, make, setText } from "../core/dom.js";
-import { apartWords } from "../diagram/logs.js";
+import { apartWords, hasTicks } from "../diagram/logs.js";
 import { trackWrite } from "../panels/why.js";
-import { lastIndex, replicaOf, roleLabels, seconds, skinOf, termWords, worded } from "../core/store.js";
+import {
+  flushedWords,
+  lastIndex,
+  positionWords,
+  replicaOf,
+  roleLabels,
+  seconds,
+  skinOf,
+  termWords,
+  wordsOf,
+} from "../core/store.js";
 
 /** A column's width in CSS pixels. The style sheet uses the same value. */
 const PITCH = 68;
@@ -133,7 +143,7 @@ export class LogsTab {
       setText(row.name, node);
       const late = apartWords(state, node);
       const known = leader === null ? undefined : replicaOf(state, leader).progress[node];
-      const about = `${labels[node]}${state.nodes[node].state === "paused" ? ", paused" : ""}${termWords(replica.term, ", ")}${late === "" ? "" : `, ${late}`}${known === undefined || (skinOf(state) && state.settings.protocol !== "votes") || isNarrow.matches ? "" : ` · match ${known.match}, next ${known.next}`}`;
+      const about = `${labels[node]}${state.nodes[node].state === "paused" ? ", paused" : ""}${termWords(replica.term, ", ")}${late === "" ? "" : `, ${late}`}${known === undefined || !hasTicks(state) || isNarrow.matches ? "" : ` · match ${known.match}, next ${known.next}`}`;
       setText(row.about, about);
       row.element.dataset.state = state.nodes[node].state === "dead" ? "dead" : replica.role;
       const cells = cellsOf(state, node, leader, from, to);
@@ -217,12 +227,12 @@ export class LogsTab {
     const className = `log-cell ${cell.class}${lit !== undefined && lit === cell.entry.operation ? " lit" : ""}`;
     if (element.className !== className) element.className = className;
     element.style.setProperty("--at", String(cell.index - this.#first));
-    const words = worded(cell.words);
+    const { words } = cell;
     if (element.title === words) return;
     element.title = words;
     element.setAttribute("aria-colindex", String(cell.index - this.#first + 2));
     setText(element.children[0], cell.entry.label);
-    setText(element.children[1], termWords(cell.entry.term).replace(/.*\b(\w)\w+ /, "$1"));
+    setText(element.children[1], termWords(cell.entry.term) && wordsOf().term[0] + cell.entry.term);
     setText(element.children[2], ` ${words}`);
   }
 
@@ -330,11 +340,11 @@ function cellsOf(state, node, leader, from, to) {
     const isCommitted = index <= replica.commit_index;
     const isApplied = index <= replica.applied_index;
     const facts = [
-      `${node}, index ${index}: ${entry.label}${termWords(entry.term, ", ")}`,
-      isFlushed ? "on disk" : "in memory",
+      `${node}, ${positionWords(index)}: ${entry.label}${termWords(entry.term, ", ")}`,
+      isFlushed ? flushedWords() : "in memory",
       isCommitted ? "committed" : "",
       isApplied ? "applied" : "",
-      isDivergent ? `not in the log of ${leader}` : "",
+      isDivergent ? `not in the ${wordsOf(state).log} of ${leader}` : "",
       isLost ? "acknowledged and lost" : "",
     ];
     cells.push({
@@ -354,7 +364,7 @@ function cellsOf(state, node, leader, from, to) {
       index: entry.index,
       entry,
       isDiscarded: true,
-      words: `${node}, index ${entry.index}: ${entry.label}${termWords(entry.term, ", ")}, discarded (${entry.reason})${isLost ? ", acknowledged and lost" : ""}`,
+      words: `${node}, ${positionWords(entry.index)}: ${entry.label}${termWords(entry.term, ", ")}, discarded (${entry.reason})${isLost ? ", acknowledged and lost" : ""}`,
       class: `gone${isLost ? " lost" : ""}`,
     });
   }
@@ -363,16 +373,17 @@ function cellsOf(state, node, leader, from, to) {
 
 /** Return the legend for the marks on a cell. */
 function legend() {
+  const { leader, log } = wordsOf();
   const mark = (/** @type {string} */ className, /** @type {string} */ words) =>
-    make("li", {}, make("span", { className: `log-cell sample ${className}` }), worded(words));
+    make("li", {}, make("span", { className: `log-cell sample ${className}` }), words);
   return make(
     "ul",
     { className: "log-legend", "aria-label": "Marks on a log entry" },
     mark("", "in memory"),
-    mark("flushed", "on disk"),
+    mark("flushed", flushedWords()),
     mark("flushed committed", "committed"),
     mark("flushed applied", "applied"),
-    mark("flushed divergent", "not in the leader’s log"),
+    mark("flushed divergent", `not in the ${leader}’s ${log}`),
     mark("gone", "discarded"),
     mark("flushed lost", "told OK, lost"),
   );

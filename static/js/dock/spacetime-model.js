@@ -263,7 +263,7 @@ export class SpaceTime {
     const { id, kind, source, target, label, term, success } = message;
     let { operation } = message;
     if (operation === null && (kind === "append" || kind === "records"))
-      operation = this.#byLabel.get(label.replace(/ \+\d+$/, "")) ?? null;
+      operation = this.#byLabel.get(message.first ?? label) ?? null;
     if (operation === null && (kind === "reply" || kind === "fetch")) operation = asked?.operation ?? null;
     /** @type {Flight} */
     const flight = {

@@ -4,7 +4,7 @@
  * future and the selection get their different looks.
  */
 import { spelled } from "../core/phrases.js";
-import { operationWords, seconds, skinOf, termWords, worded } from "../core/store.js";
+import { operationWords, seconds, skinOf, termWords, wordsOf } from "../core/store.js";
 import { blank, MONO, Room, SANS, Strokes, termInk } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { ticks } from "./view.js";
@@ -642,7 +642,7 @@ const SHORT_ROLES = { follower: "foll.", candidate: "cand." };
 /** @param {Segment} segment @param {boolean} [isNarrow] */
 function conditionWords({ role, condition, isOld, term }, isNarrow) {
   if (condition === "dead") return "dead";
-  const name = worded(isOld ? "old leader" : role);
+  const name = isOld ? `old ${wordsOf().leader}` : (wordsOf()[role] ?? role);
   const shown = (isNarrow && SHORT_ROLES[name]) || name;
   return `${condition === "paused" ? "‖ " : ""}${shown}${skinOf() ? "" : `, t${term}`}`;
 }

@@ -5,7 +5,7 @@
  */
 import { isShortcut, make, makeButton, setText } from "../core/dom.js";
 import { provenance } from "../panels/provenance.js";
-import { hopAt, operationWords, seconds, termWords, worded } from "../core/store.js";
+import { hopAt, operationWords, seconds, termWords, wordsOf } from "../core/store.js";
 import { coloursNow } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { AXIS_BOTTOM, AXIS_TOP, barOf, lineOf, paint, plotWidth, xOf, yOf } from "./spacetime-paint.js";
@@ -403,8 +403,8 @@ function distanceTo(scene, item, x, y) {
   return Math.hypot(line.x1 + along * dx - x, line.y1 + along * dy - y);
 }
 
-/** @type {Record<import("./spacetime-model.js").SignKind, string>} descriptions of marks without narration */
-const HAPPENED = {
+/** Describe marks without narration. @param {Record<string, string>} words @returns {Record<import("./spacetime-model.js").SignKind, string>} */
+const happened = (words) => ({
   kill: "is dead",
   restart: "is up again",
   pause: "is paused",
@@ -413,16 +413,16 @@ const HAPPENED = {
   leave: "leaves",
   election: "starts an election,",
   leader: "leads,",
-  deposed: "is no longer the leader",
-  truncate: "discards log entries:",
+  deposed: `is no longer the ${words.leader}`,
+  truncate: `discards ${words["log entries"] ?? `${words.log} ${words.entries}`}:`,
   commit: "commits",
   command: "",
-};
+});
 
 /** @param {import("./spacetime-model.js").Sign} sign */
 function signWords({ kind, lane, label, says }) {
   if (kind === "command") return `command “${label}”. ${says}`.trim();
-  return says || `${lane} ${worded(HAPPENED[kind])} ${label}`.trim();
+  return says || `${lane} ${happened(wordsOf())[kind]} ${label}`.trim();
 }
 
 /** @type {Record<string, string>} reasons why a message didn't arrive */

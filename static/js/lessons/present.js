@@ -100,8 +100,6 @@ function endSlide() {
   );
   const says = [...(kept?.cloneNode(true).childNodes ?? [])];
   const shown = inTongue(make("p", { className: "wall-end-words" }, ...says), kept?.lang ?? "");
-  const [first] = shown.childNodes;
-  first?.replaceWith((first.textContent ?? "").replace(/^After this you can /, "You can now "));
   const title = make("p", { className: "wall-end-title" }, `${byId("lesson-title").textContent} · the end`);
   const name = "End of the lesson";
   return make("section", { className: "wall-end", hidden: true, "aria-label": name }, title, shown);

@@ -1,7 +1,6 @@
 // @ts-check
 /** The card beside the diagram: what to try, the step that's next, and then what happened. */
 import { byId, setText } from "../core/dom.js";
-import { worded } from "../core/store.js";
 
 const CLOSED = "card-closed";
 
@@ -16,7 +15,6 @@ export class Card {
   #newest = null;
   #dismissed = "";
   #system = "";
-  #words = "";
   #aim = { run: 0, options: "" };
   /** @type {Element | null} */
   #pointed = null;
@@ -78,7 +76,7 @@ export class Card {
     const hasResult = recipe === null && !["", this.#dismissed].includes(keyOf(whole.result));
     const hasLoad = recipe === null && Boolean(whole.traffic?.demand);
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
-    const isStory = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
+    const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
     this.#show("result", hasResult, async () => {
       const { Result } = await import("./result.js");
       return new Result(this.page, (id) => this.#start(id));
@@ -86,7 +84,7 @@ export class Card {
     this.#show("load", hasLoad, async () => new (await import("./overload.js")).LoadCard(this.page));
     this.#show(
       "script",
-      isStory,
+      isTelling,
       async () => new (await import("./scenarios.js")).Progress(this.page),
       script !== null,
     );
@@ -118,13 +116,12 @@ export class Card {
 
   /** @param {string} system */
   #drawItems(system) {
-    const words = system + worded("leader"); // A system's words load later than its run.
-    if (words === this.#words) return;
-    [this.#system, this.#words] = [system, words];
+    if (system === this.#system) return;
+    this.#system = system;
     for (const item of this.#items) {
       for (const line of /** @type {HTMLCollectionOf<HTMLElement>} */ (item.children)) {
         if (line.className === "switches") line.hidden = systemsOf(item).includes(system);
-        else setText(line, worded((line.dataset.words ??= line.textContent ?? "")));
+        else setText(line, wordedFor(line, system));
       }
     }
   }
@@ -179,3 +176,7 @@ function remembered(answer) {
     return null; // The browser doesn't let this page store anything.
   }
 }
+
+/** Return a line of the card as the server has worded it for a system. @param {HTMLElement} line @param {string} system */
+const wordedFor = ({ dataset, textContent }, system) =>
+  JSON.parse(dataset.bySystem ?? "{}")[system] ?? (dataset.textbook ??= textContent ?? "");

@@ -7,16 +7,19 @@ export const field = (id) => /** @type {HTMLInputElement} */ (byId(id));
 /** @param {string} id */
 export const list = (id) => /** @type {HTMLSelectElement} */ (document.getElementById(id));
 
-/** The ways to choose the node for a read, besides naming one. @type {Record<string, string>} */
-export const READ_ROUTES = {
-  leader: "the leader",
-  any: "any node",
-  "round-robin": "each node in turn",
-  "least-busy": "the least busy node",
+/** Return the ways to choose the node for a read, besides naming one. @param {Record<string, string>} words @returns {Record<string, string>} */
+export const readRoutes = ({ leader, node }) => ({
+  leader: `the ${leader}`,
+  any: `any ${node}`,
+  "round-robin": `each ${node} in turn`,
+  "least-busy": `the least busy ${node}`,
   "best-of-two": "the better of two",
-  nearest: "the nearest node",
-  sticky: "always the same node",
-};
+  nearest: `the nearest ${node}`,
+  sticky: `always the same ${node}`,
+});
+
+/** The same in the textbook's words. */
+export const READ_ROUTES = readRoutes({ leader: "leader", node: "node" });
 
 /** @param {string} id a field, or a group of them @param {(value: string) => void} action */
 export function onChange(id, action) {

@@ -1,7 +1,8 @@
 // @ts-check
 /** The choice of background load: off, gentle, busy or too much. */
 import { byId, setText } from "../core/dom.js";
-import { worded } from "../core/store.js";
+import { capital, withArticle } from "../core/phrases.js";
+import { wordsOf } from "../core/store.js";
 import { KINDS, MANY_KEYS, OVERLOAD } from "../core/traffic.js";
 
 /** The key of light traffic in one shard, so that the visitor's own keys stay untouched. */
@@ -38,7 +39,9 @@ export function showLoadLevel(state) {
   const level = rate === 0 ? "off" : rate <= 2 ? "gentle" : rate <= BUSY_CAPACITY ? "busy" : "overload";
   for (const radio of byId("load").querySelectorAll("input")) radio.checked = radio.value === level;
   const { capacity } = state.settings;
-  const limit = capacity ? worded(` A node can handle ${capacity} requests a second.`) : "";
+  const limit = capacity
+    ? ` ${capital(withArticle(wordsOf().node))} can handle ${capacity} requests a second.`
+    : "";
   setText(byId("load-hint"), loadHint(state) + limit);
 }
 

@@ -4,8 +4,8 @@
  * The run pauses while a message's menu is open, because the message would arrive in the meantime.
  */
 import { loadStyles, LOCKED, make } from "../core/dom.js";
-import { counted } from "../core/phrases.js";
-import { duration, roleLabels, seconds, skinOf, slowed, termWords, worded } from "../core/store.js";
+import { capital, counted } from "../core/phrases.js";
+import { duration, roleLabels, seconds, skinOf, slowed, termWords, wordsOf } from "../core/store.js";
 import { clientsShown, numberedLabel } from "../diagram/wording.js";
 import { isolationCommands, spoken } from "./node-actions.js";
 
@@ -19,7 +19,7 @@ export function openTargetMenu(page, target, at, element) {
     case "node":
       return void openMenu(
         page,
-        `${worded("Node")} ${target.id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[target.id]}`}`,
+        `${capital(wordsOf().node)} ${target.id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[target.id]}`}`,
         [...page.nodeActions(target.id), ...why(page, ["nodes", target.id], true)],
         at,
         element,

@@ -1,29 +1,30 @@
 // @ts-check
 /** The actions for a node of the textbook cluster. */
-import { duration, slowed } from "../core/store.js";
+import { duration, slowed, wordsOf } from "../core/store.js";
 import { isWalled } from "../diagram/lanes.js";
 
-/** Return an action that sends one command. @param {string} label @param {string} command @param {string} [about] @returns {Action} */
-const sends = (label, command, about) => ({ label, commands: [command], about });
+/** Return an action that sends one command. @param {string} kind @param {string} label @param {string} command @param {string} [about] @returns {Action} */
+const sends = (kind, label, command, about) => ({ kind, label, commands: [command], about });
 
 /** @param {import("../core/store.js").Store} store @param {string} node @returns {Action[]} */
 export function nodeActions(store, node) {
   const { whole: state, shard } = store;
   if (state === null || !state.nodes[node]) return [];
-  const remove = sends("Remove", `remove ${node}`, "leaves the cluster for good");
+  const words = wordsOf(state);
+  const remove = sends("remove", "Remove", `remove ${node}`, "leaves the cluster for good");
   const condition = state.nodes[node].state;
   if (condition === "dead")
-    return [sends("Restart", `restart ${node}`, "comes back with what’s on its disk"), remove];
+    return [sends("restart", "Restart", `restart ${node}`, "comes back with what’s on its disk"), remove];
   const others = Object.keys(state.nodes).filter((other) => other !== node);
   const leader = state.leaders[shard];
   const actions = [
     {
-      ...sends("Kill", `kill ${node}`, "loses what’s only in memory"),
+      ...sends("kill", "Kill", `kill ${node}`, "loses what’s only in memory"),
       tone: /** @type {const} */ ("danger"),
     },
     condition === "paused"
-      ? sends("Resume", `resume ${node}`)
-      : sends("Pause", `pause ${node}`, "freezes without noticing"),
+      ? sends("resume", "Resume", `resume ${node}`)
+      : sends("pause", "Pause", `pause ${node}`, "freezes without noticing"),
     separation(state, node),
     { label: "Slow", more: slowActions(node, others, state) },
   ];
@@ -31,20 +32,23 @@ export function nodeActions(store, node) {
   if (node !== leader)
     actions.push(
       sends(
+        "promote",
         "Promote",
         `promote ${node}${shard ? ` for ${shard}` : ""}`,
-        "makes it leader, however stale its log is",
+        `makes it ${words.leader}, however stale its ${words.log} is`,
       ),
     );
   if (leader !== null && node !== leader) {
     actions.push(
       sends(
+        "switchover",
         "Switch over",
         shard ? `move shard ${shard} to ${node}` : `switchover ${node}`,
         "planned handover: it catches up first",
       ),
     );
-    if (state.nodes[node].replicas[shard]?.role === "leader") actions.push(sends("Rejoin", `rejoin ${node}`));
+    if (state.nodes[node].replicas[shard]?.role === "leader")
+      actions.push(sends("rejoin", "Rejoin", `rejoin ${node}`));
   }
   return [...actions, remove];
 }
@@ -100,7 +104,7 @@ function separation(state, node) {
     return {
       label: "Isolate",
       commands: isolationCommands(state, [node]),
-      about: "cuts it off from the other nodes",
+      about: `cuts it off from the other ${wordsOf(state).nodes}`,
     };
   if (others.length > 0)
     return { label: "Reconnect", commands: partitionCommands(state, [...others, [...home, ...own]]) };
@@ -133,8 +137,8 @@ function slowActions(node, others, state) {
       commands: links(slowed(latencyUs)),
       about: `${duration(slowed(latencyUs))} to every other node`,
     },
-    sends("Slow disk", `set flush 1s on ${node}`, "a flush takes 1 s"),
-    sends("Slow to apply", `set apply 1s on ${node}`, "takes 1 s to apply each entry"),
+    sends("slow", "Slow disk", `set flush 1s on ${node}`, "a flush takes 1 s"),
+    sends("slow", "Slow to apply", `set apply 1s on ${node}`, "takes 1 s to apply each entry"),
     { label: "Normal speed", commands: [...links(latencyUs), ...usual] },
   ];
 }

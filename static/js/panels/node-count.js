@@ -1,7 +1,8 @@
 // @ts-check
 /** The number of nodes. A cluster changes by one node at a time, so quick presses wait their turn. */
 import { byId, setText } from "../core/dom.js";
-import { CALM, skinOf, worded } from "../core/store.js";
+import { capital } from "../core/phrases.js";
+import { CALM, skinOf, wordsOf } from "../core/store.js";
 import { offer } from "./fields.js";
 
 const NODES_MIN = 2;
@@ -28,7 +29,7 @@ export class NodeCount {
     this.#due += change;
     const waitsFor = changing(state);
     if (waitsFor && this.#due !== 0)
-      page.say(worded(`Nodes come and go one at a time. The next one waits for ${waitsFor}.`));
+      page.say(`${capital(wordsOf().nodes)} come and go one at a time. The next one waits for ${waitsFor}.`);
     this.draw();
   }
 
@@ -64,11 +65,16 @@ export class NodeCount {
     const full =
       namesLeft > this.#due ? "" : `The names A to ${LAST_NODE} are all used. Start over to free them.`;
     offer(page, byId("add-node"), add, full);
-    offer(page, byId("remove-node"), remove, count > NODES_MIN ? "" : worded("A cluster needs two nodes."));
+    offer(
+      page,
+      byId("remove-node"),
+      remove,
+      count > NODES_MIN ? "" : `A cluster needs two ${wordsOf().nodes}.`,
+    );
     // A new cluster would end a lesson.
     const isOffered = (page.offers(add) || page.offers(remove)) && !(isFixed(state) && page.store.lesson);
     byId("node-stepper").hidden = !isOffered;
-    setText(byId("nodes-title"), worded("Nodes"));
+    setText(byId("nodes-title"), capital(wordsOf().nodes));
     setText(byId("node-count"), String(count));
     if (this.#due !== 0 && !changing(state)) void this.#send(this.#due > 0 ? add : remove);
   }

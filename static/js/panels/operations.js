@@ -2,9 +2,9 @@
 /** *Write* and *Read*, and the options behind their arrows: key, value, client and node. */
 import { byId, placeBeside, setText } from "../core/dom.js";
 import { quoted, spelled } from "../core/phrases.js";
-import { worded } from "../core/store.js";
+import { wordsOf } from "../core/store.js";
 import { numberedLabel } from "../diagram/wording.js";
-import { field, fill, list, offer, READ_ROUTES } from "./fields.js";
+import { field, fill, list, offer, readRoutes } from "./fields.js";
 
 /** A value that *Write* can count on from. */
 const NUMBER = /^\d{1,8}$/;
@@ -110,7 +110,7 @@ export class Operations {
       buttonOf("write"),
       `Write ${key}=${value}${expected && ` if ${expected}`}${to && ` to ${to}`}${by}`,
     );
-    setText(buttonOf("read"), `Read ${key}${from && ` from ${worded(READ_ROUTES[from] ?? from)}`}${by}`);
+    setText(buttonOf("read"), `Read ${key}${from && ` from ${readRoutes(wordsOf())[from] ?? from}`}${by}`);
     const shown = byId("operations").dataset.shows ?? "write";
     setText(byId("send-operation"), shown === "read" ? "Read" : "Write");
     setText(byId("delete"), `Delete ${key}`);
@@ -133,14 +133,12 @@ function fillRoutes(state) {
   const names = Object.keys(nodes).map((node) => [node, node]);
   const usual = String(settings.reads);
   const others = ["leader", "any"].filter((route) => route !== usual);
+  const words = wordsOf(state);
+  const routes = readRoutes(words);
   const options = {
     clients: Object.keys(clients).map((client) => [client, numberedLabel(state, client)]),
-    "write-to": [["", worded("the leader it knows")], ...names],
-    reads: [
-      ["", worded(READ_ROUTES[usual] ?? usual)],
-      ...others.map((route) => [route, worded(READ_ROUTES[route])]),
-      ...names,
-    ],
+    "write-to": [["", `the ${words.leader} it knows`], ...names],
+    reads: [["", routes[usual] ?? usual], ...others.map((route) => [route, routes[route]]), ...names],
   };
   for (const [id, all] of Object.entries(options)) {
     const chosen = list(id).value;

@@ -138,12 +138,10 @@ class Palette {
     } else this.#showFault(this.input.value, answer.error ?? { says: "The server refused this." });
   }
 
-  /** Return the alternatives that are valid in this run, likeliest first. Missing nodes are left out. @param {string} text @param {string} says @param {string[]} fits */
-  #best(text, says, fits) {
+  /** Return the alternatives that are valid in this run, likeliest first. Missing nodes are left out. @param {string} text @param {string[]} fits */
+  #best(text, fits) {
     const nodes = this.page.store.state?.nodes ?? {};
-    const meant = /Did you mean (\S+)\?/.exec(says)?.[1];
-    const there = fits.filter((word) => !/^[A-I]$/.test(word) || nodes[word] || /^\s*add\b/i.test(text));
-    return meant && there.includes(meant) ? [meant, ...there.filter((word) => word !== meant)] : there;
+    return fits.filter((word) => !/^[A-I]$/.test(word) || nodes[word] || /^\s*add\b/i.test(text));
   }
 
   /** @param {string} text @param {Refusal} refusal */
@@ -158,7 +156,7 @@ class Palette {
         ? [text]
         : [text.slice(0, start), make("u", {}, text.slice(start, end) || " "), text.slice(end)];
     this.fault.replaceChildren(make("code", {}, ...line), make("p", {}, says));
-    const fitting = this.#best(text, says, fits ?? []).slice(0, 12);
+    const fitting = this.#best(text, fits ?? []).slice(0, 12);
     if (fitting.length === 0) return;
     const buttons = fitting.map((candidate) =>
       makeButton(candidate, () => {

@@ -6,7 +6,7 @@
  */
 import { make } from "../core/dom.js";
 import { spelled } from "../core/phrases.js";
-import { awaited, duration, operationWords, seconds, skinOf, worded } from "../core/store.js";
+import { awaited, duration, operationWords, positionWords, seconds, skinOf, wordsOf } from "../core/store.js";
 import { meaningsOf } from "../diagram/marks.js";
 import { numberedLabel } from "../diagram/wording.js";
 
@@ -53,7 +53,9 @@ export function provenance(operation, state) {
   const found =
     result === null ? `nothing stored for ${spelled(key)}` : `${spelled(key)} = ${spelled(result)}`;
   const which =
-    version > 0 ? worded(`, version ${version} (the entry at index ${version})`) : ", before any write of it";
+    version > 0
+      ? `, version ${version} (the ${wordsOf().entry} at ${positionWords(version)})`
+      : ", before any write of it";
   return [
     asked,
     `Served by ${node ?? "a node"}${at}: ${found}${which}.`,

@@ -1,8 +1,8 @@
 // @ts-check
 /** The selected node, or else the leader: its facts and its actions. */
 import { block, byId, LOCKED, make, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
-import { assignments, plural } from "../core/phrases.js";
-import { apart, duration, lastIndex, replicaOf, roleLabels, skinOf, worded } from "../core/store.js";
+import { assignments, capital, plural } from "../core/phrases.js";
+import { apart, duration, lastIndex, replicaOf, roleLabels, skinOf, wordsOf } from "../core/store.js";
 
 /** @param {Page} page @param {ClusterState} state @param {string | null} node */
 export function showNode(page, state, node) {
@@ -10,7 +10,7 @@ export function showNode(page, state, node) {
   if (node === null) return;
   setText(
     byId("inspector-title"),
-    `${worded("Node")} ${node} · ${roleLabels(state)[node]}${state.nodes[node].state === "paused" ? " · paused" : ""}`,
+    `${capital(wordsOf().node)} ${node} · ${roleLabels(state)[node]}${state.nodes[node].state === "paused" ? " · paused" : ""}`,
   );
   const facts = nodeFacts(state, node);
   const host = byId("inspector-facts");
@@ -78,8 +78,8 @@ function nodeFacts(state, node) {
     }
   } else
     facts.push([
-      worded("behind the leader"),
-      leader === null ? worded("no leader") : entries(apart(state, node)),
+      `behind the ${wordsOf().leader}`,
+      leader === null ? `no ${wordsOf().leader}` : entries(apart(state, node)),
     ]);
   for (const name of ["flush", "apply"])
     if (own[name] !== undefined) facts.push([`${name} takes`, duration(Number(own[name]))]);
@@ -88,4 +88,4 @@ function nodeFacts(state, node) {
 
 /** @param {{ missing: number, extra: number }} difference */
 const entries = ({ missing, extra }) =>
-  `${missing} ${worded(plural(missing, "entry"))}${extra > 0 ? `, ${extra} extra` : ""}`;
+  `${missing} ${wordsOf()[plural(missing, "entry")]}${extra > 0 ? `, ${extra} extra` : ""}`;

@@ -81,19 +81,19 @@ function drawNetwork(state) {
 function replicationHint(state) {
   const { settings } = state;
   const done =
-    { received: "has received the write", applied: "has applied the write" }[String(settings.level)] ??
-    "has the write on disk";
+    { received: "received the write", applied: "applied the write" }[String(settings.level)] ??
+    "the write on disk";
   const followers = Number(settings["semi-sync-followers"]);
   const nodes = String(settings["semi-sync-nodes"]);
   const of = nodes === "all" ? "" : ` of ${nodes.replaceAll(",", ", ")}`;
   const { needed, voters } = majority(state);
   switch (settings.replication) {
     case "semi-sync":
-      return `The leader answers OK once ${followers === 1 ? "one follower" : `${followers} followers`}${of} ${followers === 1 ? done : done.replace("has", "have")}.`;
+      return `The leader answers OK once ${followers === 1 ? "one follower" : `${followers} followers`}${of} ${followers === 1 ? "has" : "have"} ${done}.`;
     case "quorum":
-      return `The leader answers OK once a majority, ${needed} of ${voters}, ${done}.`;
+      return `The leader answers OK once a majority, ${needed} of ${voters}, has ${done}.`;
     case "sync":
-      return `The leader answers OK once every follower ${done}: one dead follower blocks all writes.`;
+      return `The leader answers OK once every follower has ${done}: one dead follower blocks all writes.`;
     default:
       return "The leader answers OK before any follower has the write.";
   }

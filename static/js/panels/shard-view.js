@@ -1,7 +1,8 @@
 // @ts-check
 /** Switches between the overview of all shards and the usual diagram of one. Loaded for the first run with shards. */
 import { byId, loadStyles, make, makeButton, setText } from "../core/dom.js";
-import { worded } from "../core/store.js";
+import { capital } from "../core/phrases.js";
+import { wordsOf } from "../core/store.js";
 import { Overview } from "../diagram/shards/overview.js";
 import { rolesOf } from "../diagram/shards/words.js";
 
@@ -47,10 +48,12 @@ export class Shards {
     this.bar.hidden = showsAll || whole.shards.length < 2;
     setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);
     if (this.bar.hidden) return;
-    setText(this.back, worded("← All shards"));
+    setText(this.back, `← All ${wordsOf().shards}`);
     if (hadFocus) this.back.focus({ preventScroll: true });
     if (this.choice.length !== whole.shards.length)
-      this.choice.replaceChildren(...whole.shards.map((_, each) => new Option(worded(`Shard ${each}`))));
+      this.choice.replaceChildren(
+        ...whole.shards.map((_, each) => new Option(`${capital(wordsOf().shard)} ${each}`)),
+      );
     if (this.choice.selectedIndex !== shard) this.choice.selectedIndex = shard;
     setText(this.roles, rolesOf(whole, shard));
   }

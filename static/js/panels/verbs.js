@@ -1,16 +1,16 @@
 // @ts-check
 /** The verbs that break a cluster, and those that repair it. */
 import { byId, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
-import { lastIndex, ofShard, replicaOf, skinOf, worded } from "../core/store.js";
+import { lastIndex, ofShard, replicaOf, skinOf, wordsOf } from "../core/store.js";
 import { offer } from "./fields.js";
 
-/** The node actions that become verbs when a node needs them, with their `data-verb`. */
+/** The kinds of node actions that become verbs when a node needs them, with their `data-verb`. */
 const REPAIRS = {
-  Restart: "restart",
-  Resume: "resume",
-  "Rewind and restart": "rewind",
-  Rewind: "rewind",
-  Rejoin: "rejoin",
+  restart: "restart",
+  resume: "resume",
+  "rewind-and-restart": "rewind",
+  rewind: "rewind",
+  rejoin: "rejoin",
 };
 
 /** @typedef {Action & { verb: string }} Repair */
@@ -26,7 +26,7 @@ export class Verbs {
     this.#kill.addEventListener("click", () => {
       const kills = leadersOf(page).map((node) => ({ label: `Kill ${node}`, commands: [`kill ${node}`] }));
       this.#act(
-        kills.length > 1 ? { label: worded("Kill which leader?"), more: kills } : kills[0],
+        kills.length > 1 ? { label: `Kill which ${wordsOf().leader}?`, more: kills } : kills[0],
         this.#kill,
       );
     });
@@ -47,12 +47,12 @@ export class Verbs {
   draw(state) {
     const { page } = this;
     const [leader] = leadersOf(page);
-    setText(this.#kill, worded("Kill leader"));
+    setText(this.#kill, `Kill ${wordsOf().leader}`);
     offer(
       page,
       this.#kill,
       `kill ${leader ?? "leader"}`,
-      leader ? "" : worded("There’s no leader right now."),
+      leader ? "" : `There’s no ${wordsOf().leader} right now.`,
     );
     const heals = isCut(state);
     const split = byId("split");
@@ -139,13 +139,13 @@ function repairs(page, state) {
   );
   const needed = Object.entries(REPAIRS).flatMap(([kind, verb]) => {
     // A textbook leader that was replaced finds out by itself.
-    if (kind === "Rejoin" && !state.run.words) return [];
-    const each = actions
-      .filter(({ action }) => action.label === kind)
-      .map(({ node, action }) => ({ ...action, verb, label: `${kind} ${node}` }));
+    if (kind === "rejoin" && !state.run.words) return [];
+    const found = actions.filter(({ action }) => action.kind === kind);
+    const each = found.map(({ node, action }) => ({ ...action, verb, label: `${action.label} ${node}` }));
     if (each.length < 2) return each;
-    const all = { label: `${kind} all`, commands: each.flatMap(({ commands = [] }) => commands) };
-    return [{ verb, label: `${kind}…`, more: [...each, all] }];
+    const { label } = found[0].action;
+    const all = { label: `${label} all`, commands: each.flatMap(({ commands = [] }) => commands) };
+    return [{ verb, label: `${label}…`, more: [...each, all] }];
   });
   // In a healthy cluster, a write waits too briefly for a button.
   const isBroken = needed.length > 0 || isCut(state);

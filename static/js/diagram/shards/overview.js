@@ -22,8 +22,8 @@ import {
 } from "../svg.js";
 import { clientsShown } from "../wording.js";
 import { drawLevel } from "../work.js";
-import { assignment, counted, isolated } from "../../core/phrases.js";
-import { operationWords, worded } from "../../core/store.js";
+import { assignment, capital, counted, isolated } from "../../core/phrases.js";
+import { countedAs, operationWords, wordsOf } from "../../core/store.js";
 import { perSecond } from "../../core/traffic.js";
 import { Wires } from "./wires.js";
 import { headline, holdersOf, leadCount, rolesOf } from "./words.js";
@@ -208,18 +208,15 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   write(figure.condition, fit(condition, column, `600 10px ${SANS}`));
   set(figure.condition, { y: radius + 18 });
   const holds = node.replicas.slice(0, state.shards.length).some(Boolean);
-  const role = leads > 0 ? `leads ${counted(leads, "shard")}` : holds ? "follower" : "spare";
+  const role =
+    leads > 0 ? `leads ${countedAs(leads, "shard", state)}` : holds ? wordsOf(state).follower : "spare";
   const refusal = isWorking && hasRoom ? state.traffic?.refusals[name] : undefined;
   write(
     figure.leads,
-    refusal
-      ? `refuses ${perSecond(refusal.rate)}`
-      : column < WORDS_FROM || node.state === "dead"
-        ? ""
-        : worded(role, state),
+    refusal ? `refuses ${perSecond(refusal.rate)}` : column < WORDS_FROM || node.state === "dead" ? "" : role,
   );
   set(figure.leads, { y: radius + (condition === "" ? 18 : 35) });
-  const label = worded([`Node ${name}`, condition, role].filter(Boolean).join(", "), state);
+  const label = [`${capital(wordsOf(state).node)} ${name}`, condition, role].filter(Boolean).join(", ");
   set(figure.grip, { r: radius, "data-id": name, "aria-label": label });
 }
 
@@ -277,12 +274,13 @@ function drawRow(figure, shard, state, { x, top, row, width, dot, isNarrow, hasT
   });
   const area = { x: 5, y: 1 - row / 2, width: width - 10, height: row - 2 };
   set(figure.band, area);
+  const title = `${capital(wordsOf(state).shard)} ${shard}`;
   set(figure.grip, {
     ...area,
     "data-id": shard,
-    "aria-label": `${worded(`Shard ${shard}`, state)}: ${rolesOf(state, shard)}${is_hot ? ", hot" : ""}`,
+    "aria-label": `${title}: ${rolesOf(state, shard)}${is_hot ? ", hot" : ""}`,
   });
-  write(figure.name, worded(`Shard ${shard}`, state));
+  write(figure.name, title);
   set(figure.name, { y: hasTwoLines ? -3 : first_key === null || isNarrow ? 4.5 : -1 });
   write(
     figure.range,

@@ -1,7 +1,7 @@
 // @ts-check
 /** The shards in words, for the overview, its table and screen readers. */
-import { counted, plural, spelled } from "../../core/phrases.js";
-import { worded } from "../../core/store.js";
+import { counted, plural, spelled, withArticle } from "../../core/phrases.js";
+import { wordsOf } from "../../core/store.js";
 
 const listed = new Intl.ListFormat("en-GB");
 
@@ -36,5 +36,5 @@ export function headline({ shards, resharding }) {
     return `The key ${spelled(hottest.top_key ?? "")} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
   if (resharding !== null && resharding.keys > 0)
     return `${resharding.moved.toLocaleString("en")} of ${counted(resharding.keys, "key")} moved (${percent(resharding.moved / resharding.keys)}).`;
-  return worded("Select a shard to look inside.");
+  return `Select ${withArticle(wordsOf().shard)} to look inside.`;
 }

@@ -163,7 +163,9 @@ const rows = [
 
 /** @param {boolean} hasTheory */
 function fillTable(hasTheory) {
-  const caption = metric.unit ? `${metric.title} (${metric.unit.replace("/s", "per second")})` : metric.title;
+  const caption = metric.unit
+    ? `${metric.title} (${metric.unit === "/s" ? "per second" : metric.unit})`
+    : metric.title;
   setText(byId("figures").firstElementChild, caption);
   for (const row of rows) row.cells[3].hidden = !hasTheory;
   report.points.forEach((point, index) => {

@@ -11,6 +11,7 @@ const SIMULATED = /^(add|remove|cas|loss|drop|delay|duplicate|deliver|set (flush
 export class Panel {
   /** The request that the servers are working on, in words. */
   #doing = "";
+  #isStarting = false;
   /** @type {RealState | undefined} */
   #shown;
   #run = -1;
@@ -68,9 +69,11 @@ export class Panel {
   }
 
   async #start() {
-    if (this.#doing.startsWith("starting")) return;
+    if (this.#isStarting) return;
     const [{ value, text }] = /** @type {HTMLSelectElement} */ (byId("real-system")).selectedOptions;
+    this.#isStarting = true;
     const { error, scenario } = await this.#ask("start", value, `starting ${text}…`);
+    this.#isStarting = false;
     setText(byId("real-problem"), error?.says ?? "");
     if (scenario) await this.page.restart({ scenario });
   }

@@ -1,39 +1,49 @@
 // @ts-check
 /** The actions that a real system has, under its own names. */
-import { apart, operationWords, replicaOf, worded } from "../../core/store.js";
-import { dialectOf } from "./dialects.js";
+import { apart, operationWords, replicaOf, skinOf } from "../../core/store.js";
+
+/** Return what an action does, in the preset's words or else in its dialect's. @param {ClusterState} state @param {string} kind */
+const aboutOf = (state, kind) => state.run.labels?.[kind] ?? skinOf(state)?.actions(state)[kind];
 
 /** @param {ClusterState} state @param {string} node @param {Action[]} usual @returns {Action[]} */
 export function nodeActions(state, node, usual) {
-  const { actions, isAwaited, fetches } = dialectOf(state);
+  const { isAwaited, fetches } = /** @type {Skin} */ (skinOf(state));
   const [leader] = state.leaders;
-  const isPossible = (/** @type {Action} */ { label }) => {
-    if (label === "Remove") return !fetches && (node !== leader || state.settings.failover !== "manual");
-    if (label === "Rejoin") return false; // See `repairs`.
-    if (label === "Promote" && state.leader_key?.holder) return false;
-    if (label === "Promote") return fetches ? leader === null : replicaOf(state, node).role !== "leader";
-    if (label !== "Switch over") return true;
+  const isPossible = (/** @type {Action} */ { kind = "" }) => {
+    if (state.run.impossible?.includes(kind)) return false;
+    if (kind === "remove") return !fetches && (node !== leader || state.settings.failover !== "manual");
+    if (kind === "promote" && state.leader_key?.holder) return false;
+    if (kind === "promote") return fetches ? leader === null : replicaOf(state, node).role !== "leader";
+    if (kind !== "switchover") return true;
     return fetches ? isAwaited(state, node) : replicaOf(state, node).leader === leader;
   };
-  return [...repairs(state, node), ...usual.filter(isPossible)]
-    .filter(({ label }) => !state.run.impossible?.includes(label.toLowerCase()))
-    .map((action) => ({ ...action, about: actions[action.label] ?? worded(action.about ?? "", state) }));
+  return [...repairs(state, node), ...usual.filter(({ kind }) => kind !== "rejoin")]
+    .filter(isPossible)
+    .map((action) => ({ ...action, about: aboutOf(state, action.kind ?? "") ?? action.about }));
 }
 
 /** Return what a person must do before a node can follow the new leader. @param {ClusterState} state @param {string} node @returns {Action[]} */
 function repairs(state, node) {
   const [leader] = state.leaders;
-  const isManual = state.settings.protocol === "primary" && state.others.length === 0;
+  const skin = skinOf(state);
+  const isManual = skin?.isRepairedByHand && state.others.length === 0;
   if (!isManual || leader === null || leader === node) return [];
   const condition = state.nodes[node].state;
-  if (condition === "dead" && state.settings.streaming && replicaOf(state, node).role === "leader")
-    return [{ label: "Rewind and restart", commands: [`rewind ${node}`, `restart ${node}`] }];
+  const canRewind = skin.rewindsOffline && !state.run.impossible?.includes("rewind");
+  if (condition === "dead" && canRewind && replicaOf(state, node).role === "leader")
+    return [
+      {
+        kind: "rewind-and-restart",
+        label: "Rewind and restart",
+        commands: [`rewind ${node}`, `restart ${node}`],
+      },
+    ];
   if (condition !== "up") return [];
   return [
-    apart(state, node).extra > 0 ? { label: "Rewind", commands: [`rewind ${node}`] } : [],
+    apart(state, node).extra > 0 ? { kind: "rewind", label: "Rewind", commands: [`rewind ${node}`] } : [],
     replicaOf(state, node).leader === leader && !replicaOf(state, node).stopped
       ? []
-      : { label: "Rejoin", commands: [`rejoin ${node}`] },
+      : { kind: "rejoin", label: "Rejoin", commands: [`rejoin ${node}`] },
   ].flat();
 }
 
@@ -52,7 +62,7 @@ export function actorActions(state, actor) {
 
 /** Return the action that cancels the oldest waiting write, of one client or of any. @param {ClusterState} state @param {string} [only] @returns {Action[]} */
 export function cancelActions(state, only) {
-  const about = dialectOf(state).actions.Cancel;
+  const about = aboutOf(state, "cancel");
   const waiting = Object.values(state.operations).find(
     ({ outcome, background, waits_for, client }) =>
       outcome === "pending" && !background && waits_for !== null && client === (only ?? client),

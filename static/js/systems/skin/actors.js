@@ -3,8 +3,9 @@
 import { makeLink, troubleBetween } from "../../diagram/lanes.js";
 import { laneY, pathOf } from "../../diagram/layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, write } from "../../diagram/svg.js";
-import { capital } from "../../core/phrases.js";
-import { seconds, worded } from "../../core/store.js";
+import { capital, withArticle } from "../../core/phrases.js";
+import { seconds, wordsOf } from "../../core/store.js";
+import { label } from "../dialects/neutral.js";
 
 /** @typedef {import("../../diagram/layout.js").Layout} Layout */
 /** @typedef {{ says: string, isNeeded: boolean, marked?: string[] }} Report */
@@ -89,6 +90,9 @@ function drawLink(figure, node, actor, state, layout) {
   set(figure.tag, { x: x + 12, y: y + 4 });
 }
 
+/** @param {ClusterState} state @param {string} actor */
+export const actorName = (state, actor) => label(state, actor, actor === "you" ? "Operator" : capital(actor));
+
 /** Return what an actor knows. @param {ClusterState} state @param {string} actor @returns {Report} */
 function reportOf(state, actor) {
   if (actor === "controller") {
@@ -103,7 +107,10 @@ function reportOf(state, actor) {
     };
   }
   const isNeeded = state.leaders[0] === null;
-  return { says: worded(isNeeded ? "promote a follower" : "handle the failover", state), isNeeded };
+  return {
+    says: isNeeded ? `promote ${withArticle(wordsOf(state).follower)}` : "handle the failover",
+    isNeeded,
+  };
 }
 
 /** @param {Element} layer */
@@ -129,7 +136,7 @@ function makeActor(layer) {
 function drawActor(figure, actor, state, layout) {
   const { x, y, width, height } = layout.others[actor];
   const { says, isNeeded, marked } = reportOf(state, actor);
-  const name = actor === "store" ? "Patroni’s store" : actor === "you" ? "Operator" : capital(actor);
+  const name = actorName(state, actor);
   const nodes = Object.keys(state.nodes);
   const chips = marked && nodes.length <= CHIPS_MAX ? nodes : [];
   const whole = marked ? `${says}: ${marked.join(" ") || "none"}` : says;

@@ -43,9 +43,9 @@ export class SystemPanel {
     for (const group of this.#groups) group.remove();
     byId("main-parameters").replaceChildren();
     this.#preset = preset;
-    delete document.body.dataset.family;
+    document.body.toggleAttribute("data-preset", preset !== undefined);
+    document.body.dataset.lacks = skinOf(state)?.lacks?.join(" ") ?? "";
     if (preset === undefined) return;
-    document.body.dataset.family = String(state.settings.protocol);
     this.#parameters = new Parameters(this.page, preset);
     this.#groups = [this.#parameters.element, this.#view, makeSources(preset)];
     byId("cluster-hints").before(this.#parameters.element, this.#view);

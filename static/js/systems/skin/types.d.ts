@@ -21,16 +21,32 @@ interface StatusView {
   note?: string;
 }
 
-/** The parts of a skin that differ between systems. */
-interface Dialect {
+/** What the diagram needs to know about a family, even in the textbook. */
+interface Capabilities {
+  /** True if a side of a split network needs a majority to go on. */
+  needsMajority?: boolean;
+  /** True if followers ask for entries. Under a preset, logs then count from 0 and have a high watermark. */
+  fetches?: boolean;
+  /** The setting that says when a follower counts as having an entry, if it isn't `level`. */
+  followerLevelSetting?: string;
+}
+
+/** How the page draws and labels a family. All but its capabilities apply only under a preset. */
+interface Dialect extends Capabilities {
   /** The most positions that a node has. */
   positionCount: number;
-  /** True if followers ask for entries, and logs are numbered from 0 and have a high watermark. */
-  fetches?: boolean;
-  /** Replacements for phrases of the page that would be wrong for this system. */
-  phrases?: Record<string, string>;
-  /** The system's own names for actions, by their label. */
-  actions: Record<string, string | undefined>;
+  /** True if committed entries get a tick, and the logs show the leader's `match` and `next`. */
+  showsCommits?: boolean;
+  /** True if a person has to rewind a node and point it at a new leader. */
+  isRepairedByHand?: boolean;
+  /** True if a dead leader can be rewound before it restarts. */
+  rewindsOffline?: boolean;
+  /** Where a flushed entry is, if it isn't on disk. */
+  flushed?: string;
+  /** What the page hides: compare-and-set, or a count of confirmations that polling real servers can't see. */
+  lacks?: ("cas" | "polled-confirmations")[];
+  /** Return what actions do here, by their kind. A write can only be cancelled if there's a `cancel`. */
+  actions(state: ClusterState): Record<string, string | undefined>;
   logName(state: ClusterState, node: string): string;
   /** Return the words below a running node's role. */
   status(state: ClusterState, node: string): string;
@@ -42,10 +58,6 @@ interface Dialect {
 }
 
 interface Skin extends Dialect {
-  /** True if the system doesn't number its leaderships. */
-  lacksTerms: boolean;
-  /** Return a text in the system's words. */
-  say(text: string): string;
   /** Return a node's actions, given those of the textbook cluster. */
   nodeActions(state: ClusterState, node: string, usual: Action[]): Action[];
   cancelActions(state: ClusterState, client?: string): Action[];

@@ -1,13 +1,16 @@
 // @ts-check
 /** Descriptions of events without narration, derived from the fields they changed. */
-import { counted } from "../core/phrases.js";
-import { seconds, worded } from "../core/store.js";
+import { withArticle } from "../core/phrases.js";
+import { countedAs, positionWords, seconds, wordsOf } from "../core/store.js";
 
 /** @typedef {import("./spacetime-model.js").SpaceTime} SpaceTime */
 
+/** @param {number} index */
+const entryAt = (index) => positionWords(index, wordsOf().entry);
+
 /** For each event: the field of a replica that changed, and a sentence about its new value. @type {Record<string, [string, (node: string, value: any) => string]>} */
 const OF_REPLICA = {
-  "term.advanced": ["term", (node, term) => `${node} is now in term ${term}.`],
+  "term.advanced": ["term", (node, term) => `${node} is now in ${wordsOf().term} ${term}.`],
   "timer.set": [
     "election_at_us",
     (node, us) =>
@@ -16,10 +19,12 @@ const OF_REPLICA = {
   "leader.recognised": [
     "leader",
     (node, leader) =>
-      leader === null ? `${node} doesn’t know of a leader.` : `${node} believes ${leader} is the leader.`,
+      leader === null
+        ? `${node} doesn’t know of ${withArticle(wordsOf().leader)}.`
+        : `${node} believes ${leader} is the ${wordsOf().leader}.`,
   ],
   "leader.started": ["role", (node) => `${node} leads.`],
-  "leader.stepped_down": ["role", (node) => `${node} is a follower again.`],
+  "leader.stepped_down": ["role", (node) => `${node} is ${withArticle(wordsOf().follower)} again.`],
   "election.started": ["role", (node) => `${node} becomes a candidate.`],
   "vote.counted": ["votes", (node, votes) => `${node} has the votes of ${votes.join(" and ")}.`],
   "handover.started": [
@@ -29,32 +34,32 @@ const OF_REPLICA = {
   "handover.ended": ["handing_over_to", (node) => `${node} cancels the handover.`],
   "entry.appended": [
     "log",
-    (node, entry) => `${node} appends ${entry.label} to its log at index ${entry.index}.`,
+    (node, entry) =>
+      `${node} appends ${entry.label} to its ${wordsOf().log} at ${positionWords(entry.index)}.`,
   ],
-  "entry.received": ["log", (node, entry) => `${node} receives ${entry.label} at index ${entry.index}.`],
-  "entry.applied": ["applied_index", (node, index) => `${node} applies entry ${index}.`],
-  "log.flushed": ["flushed_index", (node, index) => `${node} has flushed its log up to entry ${index}.`],
+  "entry.received": [
+    "log",
+    (node, entry) => `${node} receives ${entry.label} at ${positionWords(entry.index)}.`,
+  ],
+  "entry.applied": ["applied_index", (node, index) => `${node} applies ${entryAt(index)}.`],
+  "log.flushed": [
+    "flushed_index",
+    (node, index) => `${node} has flushed its ${wordsOf().log} up to ${entryAt(index)}.`,
+  ],
   "log.truncated": [
     "log",
-    (node, count) => `${node} truncates its log to the first ${counted(count, "entry")}.`,
+    (node, count) => `${node} truncates its ${wordsOf().log} to the first ${countedAs(count, "entry")}.`,
   ],
-  "commit.advanced": ["commit_index", (node, index) => `${node} learns that entry ${index} is committed.`],
+  "commit.advanced": ["commit_index", (node, index) => `${node} learns that ${entryAt(index)} is committed.`],
   "snapshot.installed": [
     "applied_index",
-    (node, index) => `${node} takes over a snapshot up to entry ${index}.`,
+    (node, index) => `${node} takes over a snapshot up to ${entryAt(index)}.`,
   ],
-  "store.rebuilt": ["applied_index", (node, index) => `${node} rebuilt its store up to entry ${index}.`],
+  "store.rebuilt": ["applied_index", (node, index) => `${node} rebuilt its store up to ${entryAt(index)}.`],
 };
 
 /** Describe the changes made by an event without narration. Empty if none of them is visible. @param {Step} step @param {SpaceTime} space @returns {string} */
-export function untold(step, space) {
-  const text = described(step, space);
-  // Commands and the labels of messages are shown as they are: any of their words may be a key or value.
-  return /^(command|message)\./.test(step.name) ? text : worded(text);
-}
-
-/** @param {Step} step @param {SpaceTime} space @returns {string} */
-function described({ name, patches }, space) {
+export function describeStep({ name, patches }, space) {
   const first = (/** @type {string} */ holder) =>
     patches.find(([, path]) => path[0] === holder && path.length > 1);
   if (name in OF_REPLICA) {
@@ -89,7 +94,7 @@ function described({ name, patches }, space) {
       const patch = patches.find(([, path]) => path[0] === "clients" && path[2] === "knows");
       if (patch === undefined) return "";
       return patch[2] === null
-        ? `Client ${patch[1][1]} no longer knows of a leader.`
+        ? `Client ${patch[1][1]} no longer knows of ${withArticle(wordsOf().leader)}.`
         : `Client ${patch[1][1]} now believes that ${patch[2]} leads.`;
     }
     case "node":

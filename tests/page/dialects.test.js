@@ -1,0 +1,96 @@
+/** The labels of each family and preset. `tests/page/test_modules.py` runs this. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import test from "node:test";
+
+import { withArticle } from "../../static/js/core/phrases.js";
+import * as store from "../../static/js/core/store.js";
+import { nodeActions } from "../../static/js/panels/node-actions.js";
+import * as dialects from "../../static/js/systems/dialects/index.js";
+import { actorName } from "../../static/js/systems/skin/actors.js";
+import { findSkin } from "../../static/js/systems/skin/skins.js";
+
+/** The states of a run of each preset, the names of the bare presets, and a pattern for products' words. */
+const { runs, bare, product_words } = JSON.parse(readFileSync(process.env.PRESETS, "utf8"));
+const PRODUCT_WORDS = new RegExp(product_words);
+const shipped = Object.keys(runs).filter((name) => !bare.includes(name));
+
+store.offerSkins(findSkin);
+
+/** Return all that a skin says about some states, as one text. */
+function everythingShown(states) {
+  const shown = states.map((state) => {
+    const skin = store.skinOf(state);
+    const waiting = { outcome: "pending", waits_for: {}, kind: "read", key: "x" };
+    return [
+      skin.view(state),
+      skin.cancelActions({ ...state, operations: { 1: waiting } }),
+      store.roleLabels(state),
+      state.others.map((actor) => actorName(state, actor)),
+      Object.keys(state.nodes).map((node) => [
+        [skin.logName, skin.status, skin.positions].map((say) => say(state, node)),
+        skin.nodeActions(state, node, nodeActions({ whole: state, shard: 0 }, node)),
+      ]),
+    ];
+  });
+  return JSON.stringify(shown);
+}
+
+const changed = (states, run) => states.map((state) => ({ ...state, run: { ...state.run, ...run } }));
+
+test("every family has a dialect, and every dialect a family", () => {
+  const named = new Set(bare.map((name) => runs[name][0].run.dialect));
+  assert.deepEqual([...named].sort(), Object.keys(dialects));
+});
+
+test("a bare preset shows no other product’s words", () => {
+  for (const name of bare)
+    assert.equal(everythingShown(runs[name]).match(PRODUCT_WORDS)?.[0], undefined, name);
+  for (const name of shipped) assert.match(everythingShown(runs[name]), PRODUCT_WORDS, name);
+});
+
+test("an unknown dialect gets neutral labels, whatever the family", () => {
+  for (const name of bare)
+    for (const dialect of ["gossip", "constructor"]) {
+      const shown = everythingShown(changed(runs[name], { dialect }));
+      assert.match(shown, /Cluster status.*commit index/);
+      assert.doesNotMatch(shown, /undefined|Rejoin|Cancel/);
+    }
+});
+
+test("each label of a preset is shown, so a misspelled key can’t hide", () => {
+  for (const name of shipped) {
+    const { labels, dialect } = runs[name][0].run;
+    const family = bare.map((each) => runs[each]).filter(([state]) => state.run.dialect === dialect);
+    const marked = Object.fromEntries(Object.keys(labels).map((key) => [key, `<${key}>`]));
+    const shown = everythingShown(changed([runs[name], ...family].flat(), { labels: marked }));
+    const unused = Object.values(marked).filter((mark) => !shown.includes(mark));
+    assert.deepEqual(unused, [], name);
+  }
+});
+
+test("the textbook has its family’s capabilities, but no skin", () => {
+  const textbook = (dialect) => ({ run: { dialect } });
+  assert.deepEqual(["votes", "primary"].map(textbook).map(store.needsSkins), [false, true]);
+  assert.equal(store.skinOf(textbook("fetch")), undefined);
+  assert.equal(store.dialectOf(textbook("fetch")).fetches, true);
+  assert.equal(store.dialectOf(textbook("primary")).needsMajority, undefined);
+});
+
+test("labels are built from a preset’s words", () => {
+  const [[kafka], [mysql], [postgresql]] = [runs.kafka, runs.mysql, runs.postgresql];
+  assert.deepEqual(store.roleLabels(postgresql), { A: "Primary", B: "Standby", C: "Standby" });
+  assert.deepEqual(
+    [kafka, mysql, postgresql, { run: {} }].map((state) => store.termWords(2, ", ", state)),
+    [", epoch 2", "", ", timeline 2", ", term 2"],
+  );
+  assert.deepEqual(
+    [
+      store.countedAs(1, "entry", kafka),
+      store.countedAs(2, "node", kafka),
+      store.countedAs(2, "entry", postgresql),
+    ],
+    ["1 record", "2 brokers", "2 entries"],
+  );
+  assert.deepEqual(["entry", "record"].map(withArticle), ["an entry", "a record"]);
+});
