@@ -53,10 +53,10 @@ FIRST_SCENARIO = CALM
 """The run that new visitors see."""
 
 
-def open_rooms(storage: Storage, catalogue: Catalogue) -> Rooms:
-    """Return a server's rooms, driven by the real clock."""
+def open_rooms(storage: Storage, catalogue: Catalogue, clock: Callable[[], float] = time.time) -> Rooms:
+    """Return a server's rooms, driven by the real clock unless another is given."""
     first_start = Start(scenario=FIRST_SCENARIO)
-    return Rooms(catalogue, storage, time.time, first_start=first_start, timer=time.perf_counter)
+    return Rooms(catalogue, storage, clock, first_start=first_start, timer=time.perf_counter)
 
 
 def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threading") -> flask.Flask:

@@ -39,9 +39,7 @@ def clock() -> FakeClock:
 
 @pytest.fixture
 def rooms(clock: FakeClock) -> Rooms:
-    made = open_rooms(Store(None), ours())
-    made._clock = clock
-    return made
+    return open_rooms(Store(None), ours(), clock)
 
 
 @pytest.fixture

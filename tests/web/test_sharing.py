@@ -43,9 +43,7 @@ HOSTILE = '</script><script>alert(1)</script>"><img src=x onerror=alert(2)>'
 @pytest.fixture
 def rooms() -> Rooms:
     """Return rooms that run real simulations on a clock the test controls."""
-    made = open_rooms(Store(None), ours())
-    made._clock = FakeClock()
-    return made
+    return open_rooms(Store(None), ours(), FakeClock())
 
 
 @pytest.fixture
@@ -193,8 +191,7 @@ def test_a_moment_that_is_looked_at_survives_the_server(tmp_path: Path) -> None:
     """A room paused at a linked moment is restored there, even if the server stopped without saving."""
     clock = FakeClock()
     for _ in range(2):
-        harness = open_rooms(Store(tmp_path), ours())
-        harness._clock = clock
+        harness = open_rooms(Store(tmp_path), ours(), clock)
         harness.open("key", "tab")
         if clock.now == FakeClock().now:
             harness.begin("tab", *exchange.open_link(f"{LINK}&look=2s"))
@@ -278,9 +275,7 @@ def test_a_run_from_a_link_survives_the_server(tmp_path: Path) -> None:
     clock = FakeClock()
 
     def reopened() -> Rooms:
-        made = open_rooms(Store(tmp_path), ours())
-        made._clock = clock
-        return made
+        return open_rooms(Store(tmp_path), ours(), clock)
 
     first = reopened()
     first.open("key", "tab")
