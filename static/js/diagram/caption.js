@@ -6,7 +6,7 @@
 import { aroundData } from "../core/phrases.js";
 import { linkOf, tagAt } from "./clients.js";
 import { clientPath, hubAt, isClient, laneY, measuresOf, portOf, sideOf } from "./layout.js";
-import { speakersOf } from "./lanes.js";
+import { speakersOf, tagBoxes } from "./lanes.js";
 import { clamp, fitLabel, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { sentenceOf } from "./wording.js";
 
@@ -151,7 +151,7 @@ function ceilings(state, layout) {
   });
 }
 
-/** Return what a caption must not cover: the clients, and the lines to their nodes. @param {ClusterState} state @param {Layout} layout @param {boolean} withIdle whether to count lines without a message @returns {Box[]} */
+/** Return what a caption must not cover: the clients, the lines to their nodes, and the links' labels. @param {ClusterState} state @param {Layout} layout @param {boolean} withIdle whether to count lines without a message @returns {Box[]} */
 function obstacles(state, layout, withIdle) {
   const boxes = Object.values({ ...layout.clients, ...layout.others }).map(({ x, y, width, height }) => ({
     left: x - width / 2 - GAP,
@@ -159,6 +159,7 @@ function obstacles(state, layout, withIdle) {
     top: y - height / 2,
     bottom: y + height / 2,
   }));
+  boxes.push(...tagBoxes(state, layout));
   /** @type {Map<string, number>} the space beside each way from a client to a node */
   const ways = new Map();
   for (const client in layout.clients) {
@@ -180,14 +181,13 @@ function obstacles(state, layout, withIdle) {
     const path = clientPath(layout, client, node);
     path.slice(1).forEach((to, position) => {
       const from = path[position];
-      const isLevel = from.y === to.y;
-      const aside = isLevel ? 0 : room;
+      const aside = from.y === to.y ? 0 : room;
       // At the edge of the picture, a message moves inwards so that it isn't cut off.
       boxes.push({
         left: Math.min(from.x, to.x, layout.width - aside) - aside,
         right: Math.max(from.x, to.x, aside) + aside,
-        top: Math.min(from.y, to.y) - (isLevel ? ROOM_ABOVE : 0),
-        bottom: Math.max(from.y, to.y) + (isLevel ? ROOM_ABOVE : 0),
+        top: Math.min(from.y, to.y) - (position > 0 ? ROOM_ABOVE : 0),
+        bottom: Math.max(from.y, to.y) + ROOM_ABOVE,
       });
     });
   }

@@ -166,7 +166,7 @@ export function drawClient(figure, id, state, layout) {
   const { x, y, width, height } = layout.clients[id];
   const { last, load } = state.clients[id];
   const operation = last === null ? undefined : state.operations[last];
-  const words = trafficWords(state, id, operation) ?? lastWords(operation, state);
+  const words = trafficWords(state, id, operation) ?? lastWords(operation, state, last !== null);
   const font = `500 11px ${SANS}`;
   const text =
     words.texts.find((candidate) => textWidth(candidate, font) <= width - 10) ??
@@ -235,9 +235,11 @@ function trafficWords(state, id, operation) {
   };
 }
 
-/** Describe the last operation, longest version first; the first that fits is shown. @param {Operation | undefined} operation @param {ClusterState} state @returns {{ texts: string[], class: string }} */
-function lastWords(operation, state) {
-  if (operation === undefined) return { texts: ["no requests yet", "idle"], class: "idle" };
+/** Describe the last operation, longest version first; the first that fits is shown. @param {Operation | undefined} operation @param {ClusterState} state @param {boolean} hasAsked @returns {{ texts: string[], class: string }} */
+function lastWords(operation, state, hasAsked) {
+  // Under load, the state soon lets go of an old operation.
+  if (operation === undefined)
+    return { texts: hasAsked ? ["idle"] : ["no requests yet", "idle"], class: "idle" };
   const what = operationWords(operation);
   if (operation.outcome === "pending") {
     const missing = awaitedWords(state, operation);

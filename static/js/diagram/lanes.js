@@ -36,6 +36,7 @@ const SIGNS = { open: "", given: DOT, counted: TICK, refused: CROSS, gone: "M-4,
 /** The space a latency needs to name its direction, and to say that it's the same in both. */
 const DIRECTION_WIDTH = 80;
 const EACH_WAY_WIDTH = 120;
+const TAG_FONT = `600 11px ${SANS}`;
 /** The least size of a target for a finger, in CSS pixels. The style sheet makes each `.hit` this wide. */
 const TARGET_PX = 24;
 
@@ -356,7 +357,7 @@ function drawDrop(wire, drop, layout, state) {
   show(sign, mark !== null && SIGNS[mark] !== "");
   set(sign, { d: SIGNS[mark ?? "open"], transform: `translate(${x},${y}) scale(${layout.box / 22})` });
   const { room, ...at } = tagPlace(layout, speaker, node);
-  write(figure.tag, lane > 1 ? "" : fit(trouble.tag, room, `600 11px ${SANS}`)); // An outer lane has no space for it.
+  write(figure.tag, lane > 1 ? "" : fit(trouble.tag, room, TAG_FONT)); // An outer lane has no space for it.
   set(figure.tag, at);
 }
 
@@ -373,6 +374,17 @@ export function tagPlace(layout, { node: speaker, lane }, node) {
     return { x: x - (Math.sign(x - nodes[speaker].x) * column) / 2, y, room: column - box - 4 };
   const least = side < 0 ? 27 : 0; // Above the cross of a lost message.
   return { x, y: y + side * Math.max(least, ride + (hub > 0 ? 20 : 11)), room: column - 8 };
+}
+
+/** Return the boxes of the labels on the first lane. @param {ClusterState} state @param {Layout} layout */
+export function tagBoxes(state, layout) {
+  const speaker = speakersOf(state).find(({ lane }) => lane === 0);
+  if (speaker === undefined) return [];
+  return dropsOf(state, layout, { ...speaker, role: "", tally: null }).flatMap(({ node, trouble }) => {
+    const { x, y, room } = tagPlace(layout, speaker, node);
+    const half = Math.min(room, textWidth(trouble.tag, TAG_FONT)) / 2 + 3;
+    return trouble.tag === "" ? [] : { left: x - half, right: x + half, top: y - 9, bottom: y + 3 };
+  });
 }
 
 /** @param {Element} layer @returns {HubFigure} */
@@ -471,7 +483,7 @@ export class ByRoads {
           show(part, isCut);
           set(part, { transform: `translate(${x},${y})` });
         }
-        const fits = textWidth(words, `600 11px ${SANS}`) <= room;
+        const fits = textWidth(words, TAG_FONT) <= room;
         write(figure.tag, fits && !taken.has(b) ? words : "");
         taken.add(b);
         set(figure.tag, { x, y: y - 11 });

@@ -44,6 +44,8 @@ const ROW_SQUEEZED = 20;
 const ROW_MAX = 70;
 /** A column this wide has room for words below its machine. */
 const WORDS_FROM = 88;
+/** In narrower columns, one `100%` would run into the next. */
+const PERCENT_FROM = 36;
 /** From this height, a row has room for a request above its replicas. */
 const PILL_ABOVE_FROM = 56;
 const PILL_FONT = `600 12px ${MONO}`;
@@ -186,7 +188,8 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   const isStrained = isWorking && node.strained;
   const side = (state.groups?.findIndex((group) => group.includes(name)) ?? -1) + 1;
   const hasRoom = column >= WORDS_FROM;
-  const work = hasRoom ? `${isStrained ? "▲ " : ""}${busy}% busy` : `${busy}%`;
+  const share = busy >= 100 && column < PERCENT_FROM ? `${busy}` : `${busy}%`;
+  const work = hasRoom ? `${isStrained ? "▲ " : ""}${share} busy` : share;
   const condition = node.state !== "up" ? node.state : side > 0 ? `side ${side}` : isWorking ? work : "";
   const leads = leadCount(state, name);
   set(figure.root, {
