@@ -78,6 +78,8 @@ class ChoiceParameter(Parameter):
     choices: Mapping[str, Values]
     aliases: Mapping[str, str] = field(default_factory=dict)
     """Other spellings of the choices: `-1` for `all`."""
+    meanings: Mapping[str, str] = field(default_factory=dict)
+    """A word for each choice that doesn't explain itself. Menus show it."""
 
     def to_settings(self, text: str) -> dict[str, Value]:
         """Return the settings of a choice, in any spelling."""

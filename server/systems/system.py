@@ -261,6 +261,7 @@ class System:
                 },
                 "initial": each.initial or each.default,
                 "unit": getattr(each, "unit", ""),
+                "meanings": getattr(each, "meanings", {}),
                 "needs": self.files[each.file].switch,
                 "examples": each.examples,
                 "per_node": all(SETTINGS[name].per_node for name in each.settings),

@@ -108,7 +108,7 @@ function reportOf(state, actor) {
   }
   const isNeeded = state.leaders[0] === null;
   return {
-    says: isNeeded ? `promote ${withArticle(wordsOf(state).follower)}` : "handle the failover",
+    says: isNeeded ? `promote ${withArticle(wordsOf(state).follower)}` : "handles failover",
     isNeeded,
   };
 }

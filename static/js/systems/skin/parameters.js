@@ -37,12 +37,14 @@ export class Parameters {
 
   /** @param {PresetParameter} parameter */
   #makeField(parameter) {
-    const { name, kind, unit, says, source, examples, is_fixed } = parameter;
+    const { name, kind, unit, says, source, examples, is_fixed, meanings } = parameter;
+    const titled = (/** @type {string} */ value) =>
+      shown(value) + (meanings[value] ? ` (${meanings[value]})` : "");
     const id = `parameter-${name}`;
     const input =
       kind === "amount"
         ? make("input", { id, spellcheck: false, autocomplete: "off", maxLength: 20 })
-        : make("select", { id }, ...examples.map((value) => new Option(shown(value), value)));
+        : make("select", { id }, ...examples.map((value) => new Option(titled(value), value)));
     input.setAttribute("aria-describedby", `${id}-says`);
     input.addEventListener("change", () => void this.#set(parameter, input.value.trim()));
     const usual = `default ${shown(parameter.default)}${unit && /\d$/.test(parameter.default) ? `\u00a0${unit}` : ""}`;

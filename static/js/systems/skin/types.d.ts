@@ -77,6 +77,8 @@ interface PresetParameter {
   says: string;
   source: string;
   examples: string[];
+  /** A word for each value that doesn't explain itself. */
+  meanings: Record<string, string>;
   /** The parameter that switches on the tool that this one belongs to; empty if it's the system's own. */
   needs: string;
   per_node: boolean;
