@@ -16,8 +16,8 @@ const pen = {
 };
 globalThis.document ??= { createElement: () => ({ getContext: () => pen }) };
 
-/** A hop of a key moment. */
-const hop = (from_us, until_us, rate, then = null) => ({
+/** A cue of a key moment. */
+const cue = (from_us, until_us, rate, then = null) => ({
   sequence: 0,
   text: `from ${from_us}`,
   tone: "info",
@@ -58,7 +58,7 @@ function pageWith(steps, now_us, playing = false) {
 }
 
 test("the clock follows a run through its key moments without a jump, and never runs ahead of one", () => {
-  const hops = [
+  const cues = [
     [0, 500_000, 1],
     [500_000, 800_000, 0.15],
     [800_000, 850_000, 0.03],
@@ -67,10 +67,10 @@ test("the clock follows a run through its key moments without a jump, and never 
   const clock = new Clock();
   let [nowUs, shownUs] = [0, 0];
   for (let atMs = 0; nowUs < 1_900_000; atMs++) {
-    const [, endsUs, rate] = hops.find(([, untilUs]) => nowUs < untilUs);
+    const [, endsUs, rate] = cues.find(([, untilUs]) => nowUs < untilUs);
     if (atMs % 50 === 0) {
       nowUs = Math.min(nowUs + 50_000 * rate, endsUs); // As the server does, in every tick.
-      const [, paceEndsUs, next] = hops.find(([, untilUs]) => nowUs < untilUs) ?? hops[3];
+      const [, paceEndsUs, next] = cues.find(([, untilUs]) => nowUs < untilUs) ?? cues[3];
       clock.follow({ nowUs, isPlaying: true, rate: next, paceEndsUs }, atMs + (atMs % 3) * 9);
     }
     if (atMs % 16 !== 0) continue;
@@ -79,14 +79,14 @@ test("the clock follows a run through its key moments without a jump, and never 
     assert.ok(us - shownUs <= 16_000 * 1.5, `no jump at ${shownUs}`);
     if (shownUs > 520_000 && us < 800_000)
       assert.ok(us - shownUs <= 16_000 * 0.15 * 1.5, "and none in slow time");
-    assert.ok(us <= endsUs, "a hop ends when the server says so");
+    assert.ok(us <= endsUs, "a cue ends when the server says so");
     shownUs = us;
   }
   assert.ok(nowUs - shownUs < 100_000);
 });
 
 test("the recorded past passes at the pace of its key moments", () => {
-  const steps = [step(0, 100_000, hop(100_000, 400_000, 0.1, hop(400_000, 450_000, 0.05))), step(1, 900_000)];
+  const steps = [step(0, 100_000, cue(100_000, 400_000, 0.1, cue(400_000, 450_000, 0.05))), step(1, 900_000)];
   const { store, playback } = pageWith(steps, 2_000_000);
   const after = (us, ms) => {
     playback.seek(us);
@@ -104,13 +104,13 @@ test("the recorded past passes at the pace of its key moments", () => {
   isAbout(after(200_000, 90), 90_000);
 });
 
-test("a chain of hops starts after the last gap; a wait is a gap", () => {
+test("a chain of cues starts after the last gap; a wait is a gap", () => {
   const steps = [
-    step(0, 0, hop(0, 300_000, 0.1)),
-    step(1, 1_000_000, hop(1_000_000, 1_300_000, 0.1, hop(1_300_000, 4_000_000, 1.4))),
-    step(2, 4_000_000, hop(4_000_000, 4_300_000, 0.1)),
-    step(3, 4_200_000, hop(4_200_000, 4_500_000, 0.2)),
-    step(4, 4_800_000, hop(4_800_000, 5_000_000, 0.2)),
+    step(0, 0, cue(0, 300_000, 0.1)),
+    step(1, 1_000_000, cue(1_000_000, 1_300_000, 0.1, cue(1_300_000, 4_000_000, 1.4))),
+    step(2, 4_000_000, cue(4_000_000, 4_300_000, 0.1)),
+    step(3, 4_200_000, cue(4_200_000, 4_500_000, 0.2)),
+    step(4, 4_800_000, cue(4_800_000, 5_000_000, 0.2)),
   ];
   assert.equal(chainAt(steps, -1), null);
   assert.deepEqual(chainAt(steps, 900_000), { fromUs: 0, untilUs: 300_000 });
@@ -121,7 +121,7 @@ test("a chain of hops starts after the last gap; a wait is a gap", () => {
 for (const isPlaying of [true, false])
   test(`a replay returns to the present, ${isPlaying ? "which goes on" : "which stays paused"}`, async () => {
     const { store, playback, asked } = pageWith(
-      [step(0, 100_000, hop(100_000, 200_000, 0.5))],
+      [step(0, 100_000, cue(100_000, 200_000, 0.5))],
       500_000,
       isPlaying,
     );
@@ -159,7 +159,7 @@ test("a caption stands inside the picture, and covers no client and no hub", () 
       };
       const layout = layOut({ width, height }, cast);
       for (const text of SENTENCES) {
-        const bubble = place(state, layout, { ...hop(0, 1, 1), text, place: [cast.nodes.at(-1)] });
+        const bubble = place(state, layout, { ...cue(0, 1, 1), text, place: [cast.nodes.at(-1)] });
         // Elsewhere the narrator tells it: with three candidates at once, or with two or a long sentence on a phone.
         const hasPlace = layout.isNarrow ? text === SENTENCES[0] && cast.lanes < 2 : cast.lanes <= 2;
         if (bubble === null) assert.ok(!hasPlace, `${width}: no place for ${text}`);
@@ -190,7 +190,7 @@ test("lines are about equally long", () => {
   assert.deepEqual(wrap("one two three four", 2, "600 12px").lines, ["one two", "three four"]);
 });
 
-test("in real time, the clock returns to a hop that began between two frames", () => {
+test("in real time, the clock returns to a cue that began between two frames", () => {
   const clock = new Clock();
   const run = { isPlaying: true, isRealTime: true };
   clock.follow({ ...run, nowUs: 0, rate: 1, paceEndsUs: Infinity }, 0);

@@ -3,7 +3,7 @@
  * Time on the page. `Clock` turns frames, which arrive in bursts, into steady time. `Playback` plays, pauses
  * and seeks, in the live run and in its recorded past.
  */
-import { firstAfter, hopAt, paceOf } from "./store.js";
+import { firstAfter, cueAt, paceOf } from "./store.js";
 
 /** @typedef {import("./store.js").Store} Store */
 
@@ -71,7 +71,7 @@ export class Clock {
 
 /** A stretch this long without narration counts as idle. */
 const IDLE_US = 1_500_000;
-/** Hops that are closer together than this belong to one chain. */
+/** Cues that are closer together than this belong to one chain. */
 const CHAIN_GAP_US = 400_000;
 
 /** Return the key moment that a step begins, if any. @param {Step} step @returns {PaceState | undefined} */
@@ -81,7 +81,7 @@ const begunBy = ({ patches }) =>
   );
 
 /**
- * Return the latest chain of hops without a gap that had begun by a time. Hops in which time doesn't slow
+ * Return the latest chain of cues without a gap that had begun by a time. Cues in which time doesn't slow
  * down are waits, so they count as gaps.
  * @param {Step[]} steps @param {number} us @returns {{ fromUs: number, untilUs: number } | null}
  */
@@ -89,10 +89,10 @@ export function chainAt(steps, us) {
   /** @type {{ fromUs: number, untilUs: number } | null} */
   let chain = null;
   for (let position = firstAfter(steps, us) - 1; position >= 0; position--) {
-    let hop = begunBy(steps[position]) ?? null;
-    const fromUs = hop?.from_us ?? 0;
+    let cue = begunBy(steps[position]) ?? null;
+    const fromUs = cue?.from_us ?? 0;
     let untilUs = 0;
-    for (; hop !== null && hop.rate <= 1; hop = hop.then) untilUs = hop.until_us;
+    for (; cue !== null && cue.rate <= 1; cue = cue.then) untilUs = cue.until_us;
     if (untilUs <= fromUs) continue;
     if (chain === null) chain = { fromUs, untilUs };
     else if (chain.fromUs - untilUs > CHAIN_GAP_US) break;
@@ -142,7 +142,7 @@ export class Playback {
   }
 
   /**
-   * Play the latest key moment again from its first hop, and return to what was shown before.
+   * Play the latest key moment again from its first cue, and return to what was shown before.
    * @returns {Promise<boolean>} whether there is one
    */
   async replayMoment() {
@@ -175,9 +175,9 @@ export class Playback {
     let position = store.positionAt(us);
     let moment = paceOf(store.stateAt(us));
     for (;;) {
-      const hop = hopAt(moment, us);
-      const pace = 1000 * store.rateIn(hop);
-      const borderUs = Math.min(hop?.until_us ?? Infinity, steps[position]?.at_us ?? Infinity);
+      const cue = cueAt(moment, us);
+      const pace = 1000 * store.rateIn(cue);
+      const borderUs = Math.min(cue?.until_us ?? Infinity, steps[position]?.at_us ?? Infinity);
       if (us + ms * pace < borderUs) return us + ms * pace;
       ms -= (borderUs - us) / pace;
       us = borderUs;

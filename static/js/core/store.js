@@ -321,7 +321,7 @@ export class Store {
   /** The time at which the run's pace may change next, as far as is known. */
   get paceEndsUs() {
     if (!this.follows) return Infinity;
-    return this.#hurriedUntilUs ?? hopAt(paceOf(this.newest), this.nowUs)?.until_us ?? Infinity;
+    return this.#hurriedUntilUs ?? cueAt(paceOf(this.newest), this.nowUs)?.until_us ?? Infinity;
   }
 
   /** True if the caption shown has been explained before, or is being skipped. The past is never hurried. */
@@ -329,10 +329,10 @@ export class Store {
     return this.viewUs === null && this.#hurriedUntilUs !== undefined;
   }
 
-  /** Return how many virtual seconds pass in a second during a hop, or between key moments for null. @param {PaceState | null} hop */
-  rateIn(hop) {
+  /** Return how many virtual seconds pass in a second during a cue, or between key moments for null. @param {PaceState | null} cue */
+  rateIn(cue) {
     if (this.isHurried) return this.rate;
-    const rate = this.follows && hop !== null ? hop.rate : 1;
+    const rate = this.follows && cue !== null ? cue.rate : 1;
     // As on the server, slow motion is slowed no further than reading needs.
     return rate < 1 && this.speed < 1 && !this.isRealTime ? Math.min(this.speed, rate) : this.speed * rate;
   }
@@ -386,16 +386,16 @@ export function firstAfter(items, timeUs) {
 // --- reading a document: what several widgets say in the same words -----------------------------
 
 /**
- * Return the hop that covers a time, out of one and those that follow it.
- * @template {{ until_us: number, then: Hop | null }} Hop
- * @param {Hop | null | undefined} hop @param {number} us @returns {Hop | null}
+ * Return the cue that covers a time, out of one and those that follow it.
+ * @template {{ until_us: number, then: Cue | null }} Cue
+ * @param {Cue | null | undefined} cue @param {number} us @returns {Cue | null}
  */
-export function hopAt(hop, us) {
-  while (hop && us >= hop.until_us) hop = hop.then;
-  return hop ?? null;
+export function cueAt(cue, us) {
+  while (cue && us >= cue.until_us) cue = cue.then;
+  return cue ?? null;
 }
 
-/** Return the hops that set the speed of playback. @param {ClusterState | null} state @returns {PaceState | null} */
+/** Return the cues that set the speed of playback. @param {ClusterState | null} state @returns {PaceState | null} */
 export const paceOf = (state) => state?.pace ?? state?.moment ?? null;
 
 /** @type {((state: ClusterState) => Skin) | undefined} */

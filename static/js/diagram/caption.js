@@ -36,7 +36,7 @@ const withShortData = (text) =>
     .join("");
 
 export class Caption {
-  /** The hop that it tells about, if there's room for it. @type {MomentState | null} */
+  /** The cue that it tells about, if there's room for it. @type {MomentState | null} */
   told = null;
 
   /** @param {Element} layer */
@@ -47,15 +47,15 @@ export class Caption {
     this.lines = Array.from({ length: LINES_MAX }, () => shape("text", {}, this.root));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {MomentState | null} hop */
-  draw(state, layout, hop) {
-    hop &&= { ...hop, text: withShortData(sentenceOf(hop)) };
-    const bubble = hop === null ? null : place(state, layout, hop);
-    this.told = bubble === null ? null : hop;
+  /** @param {ClusterState} state @param {Layout} layout @param {MomentState | null} cue */
+  draw(state, layout, cue) {
+    cue &&= { ...cue, text: withShortData(sentenceOf(cue)) };
+    const bubble = cue === null ? null : place(state, layout, cue);
+    this.told = bubble === null ? null : cue;
     show(this.root, bubble !== null);
-    if (hop === null || bubble === null) return;
+    if (cue === null || bubble === null) return;
     const { left, right, top, bottom, lines, size, tail } = bubble;
-    set(this.root, { class: `bubble ${hop.tone}` });
+    set(this.root, { class: `bubble ${cue.tone}` });
     set(this.box, { d: outline(bubble) });
     set(this.tail, { d: tail });
     const pitch = (bottom - top - 2 * PADDING.y) / lines.length;
@@ -70,7 +70,7 @@ export class Caption {
 
 /**
  * Find the place for a caption: as near as possible to what it tells about, on as few lines as possible.
- * @param {ClusterState} state @param {Layout} layout @param {MomentState} hop @returns {Bubble | null}
+ * @param {ClusterState} state @param {Layout} layout @param {MomentState} cue @returns {Bubble | null}
  */
 export function place(state, layout, { text, place: about }) {
   const at = targetOf(state, layout, about);

@@ -44,7 +44,7 @@ export class Diagram {
   /** @type {Preview | null} */
   #preview = null;
   /** The caption shown. @type {MomentState | null} */
-  hop = null;
+  cue = null;
   /** True while another frame is sure to follow, so that moving parts can be drawn in cheaper ways. */
   isPlaying = false;
   #areRingsResting = false;
@@ -167,7 +167,7 @@ export class Diagram {
     return this.#size.width > 0 && this.#size.height > 0;
   }
 
-  /** The hop that the picture has a caption for. */
+  /** The cue that the picture has a caption for. */
   get told() {
     return this.#hasRoom && !this.#overview ? (this.#caption?.told ?? null) : null;
   }
@@ -238,11 +238,11 @@ export class Diagram {
 
   /**
    * @param {ClusterState} state @param {string | null} selected @param {number} timeUs
-   * @param {MomentState | null} [hop] the part of a key moment to tell about
+   * @param {MomentState | null} [cue] the part of a key moment to tell about
    */
-  draw(state, selected, timeUs, hop = null) {
+  draw(state, selected, timeUs, cue = null) {
     if (this.#extras === null && needsSkins(state)) return void this.#loadSkins();
-    const isStill = (stillness.matches && hop === null) || state.settings.delivery === "by-hand";
+    const isStill = (stillness.matches && cue === null) || state.settings.delivery === "by-hand";
     this.#isStale ||= isStill !== this.#isStill;
     this.#isStill = isStill;
     const isOther = state !== this.#state || this.#isStale;
@@ -251,7 +251,7 @@ export class Diagram {
     if (this.#hasRoom && (isOther || selected !== this.#selected) && !canWait)
       this.#drawState(state, selected);
     else if (this.#areLogsDue && this.#state && this.#layout) this.#drawLogs(this.#state, this.#layout);
-    if (isOther || hop !== this.hop) this.#tell(state, hop);
+    if (isOther || cue !== this.cue) this.#tell(state, cue);
     this.messages.move(timeUs, this.isPlaying);
     if (!this.#isStill) this.#flows?.move(timeUs);
     this.#turnRings(timeUs);
@@ -324,17 +324,17 @@ export class Diagram {
     });
   }
 
-  /** @param {ClusterState} state @param {MomentState | null} hop */
-  #tell(state, hop) {
-    this.hop = hop;
-    if (this.#layout !== null) this.#caption?.draw(state, this.#layout, hop);
-    if (hop === null || this.#caption !== null) return;
+  /** @param {ClusterState} state @param {MomentState | null} cue */
+  #tell(state, cue) {
+    this.cue = cue;
+    if (this.#layout !== null) this.#caption?.draw(state, this.#layout, cue);
+    if (cue === null || this.#caption !== null) return;
     void import("./caption.js").then(
       ({ Caption }) => {
         this.#caption ??= new Caption(this.above);
         this.#refresh();
       },
-      () => {}, // Without the server, the narrator still tells the story.
+      () => {}, // Without the server, the narrator still says what happens.
     );
   }
 

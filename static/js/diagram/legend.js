@@ -75,8 +75,8 @@ class Legend {
   }
 
   #introduce() {
-    const { host, hop } = this.page.diagram;
-    if (hop !== null || this.#subject || document.querySelector(":popover-open, .provenance:not([hidden])"))
+    const { host, cue } = this.page.diagram;
+    if (cue !== null || this.#subject || document.querySelector(":popover-open, .provenance:not([hidden])"))
       return this.#wait(QUIET_MS);
     for (const [selector, words] of MARKS) {
       if (this.known.has(selector) || selector.startsWith(".message")) continue; // A tip can't follow a message.
@@ -150,7 +150,7 @@ class Legend {
     if (this.#subject === null) return;
     const { element, selector } = this.#subject;
     const isThere = element.matches(selector) && isDrawn(element);
-    if (!isThere || this.page.diagram.hop !== null) this.#hide();
+    if (!isThere || this.page.diagram.cue !== null) this.#hide();
     else if (this.page.diagram.layout === this.#layout) this.#place(element);
     else this.#chooseSide(element);
   }
@@ -184,7 +184,7 @@ function offerHint({ diagram, store }, done) {
     const [speaker, rival] = state && !showsAll ? speakersOf(state) : [];
     // It stands above the lane, where captions, traffic and the labels of broken links have priority.
     const isFree =
-      speaker?.lane === 0 && !rival && !diagram.hop && Object.keys(state?.links ?? {}).length === 0;
+      speaker?.lane === 0 && !rival && !diagram.cue && Object.keys(state?.links ?? {}).length === 0;
     const isLoaded = Object.values(state?.clients ?? {}).some(({ load }) => load.write || load.read);
     hint.hidden = !isFree || isLoaded || !layout?.above.hub || !(speaker.node in layout.nodes);
     if (hint.hidden || !layout) return;

@@ -8,7 +8,7 @@ const YOU = "you";
 const EMPTY_ENTRY = "–";
 
 export const wording = {
-  /** True if labels leave out what a story doesn't explain, such as timestamps and the numbers of followers. */
+  /** True if labels leave out what a plain lesson doesn't explain, such as timestamps and the numbers of followers. */
   isPlain: false,
   /** True if the logs also leave out their lag, and the labels of empty entries. */
   isBare: false,

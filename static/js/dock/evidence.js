@@ -105,13 +105,13 @@ class Evidence {
     this.promise = promise;
     this.run = page.store.run;
     this.list = make("div", { className: "findings", role: "group", "aria-label": "Findings" });
-    this.story = make("div", { className: "counterexample" });
-    this.element = make("div", { className: "evidence" }, this.list, this.story);
+    this.counterexample = make("div", { className: "counterexample" });
+    this.element = make("div", { className: "evidence" }, this.list, this.counterexample);
   }
 
   async ask() {
     const answer = await this.page.connection.evidence(this.promise);
-    if (!answer.ok) return setText(this.story, answer.error?.says ?? "Couldn’t load the evidence.");
+    if (!answer.ok) return setText(this.counterexample, answer.error?.says ?? "Couldn’t load the evidence.");
     this.#findings = answer.findings ?? [];
     if (this.element.isConnected) this.#draw();
   }
@@ -124,7 +124,7 @@ class Evidence {
     if (signature === this.#drawn) return;
     this.#drawn = signature;
     this.#drawFindings(findings);
-    this.#drawStory(operations);
+    this.#drawCounterexample(operations);
   }
 
   /** @param {Finding[]} findings */
@@ -159,8 +159,8 @@ class Evidence {
   }
 
   /** @param {number[]} ids */
-  #drawStory(ids) {
-    if (ids.length === 0) return this.story.replaceChildren();
+  #drawCounterexample(ids) {
+    if (ids.length === 0) return this.counterexample.replaceChildren();
     const operations = ids
       .flatMap((id) => this.#operation(id) ?? [])
       .sort((a, b) => a.called_us - b.called_us);
@@ -176,9 +176,9 @@ class Evidence {
       ),
     );
     const missing = ids.length - operations.length;
-    this.story.replaceChildren(make("ol", { "aria-label": "Operations, oldest first" }, ...rows));
+    this.counterexample.replaceChildren(make("ol", { "aria-label": "Operations, oldest first" }, ...rows));
     if (missing > 0)
-      this.story.append(
+      this.counterexample.append(
         make(
           "p",
           { className: "hint" },

@@ -5,7 +5,7 @@
  */
 import { isShortcut, make, makeButton, setText } from "../core/dom.js";
 import { provenance } from "../panels/provenance.js";
-import { hopAt, operationWords, seconds, termWords, wordsOf } from "../core/store.js";
+import { cueAt, operationWords, seconds, termWords, wordsOf } from "../core/store.js";
 import { coloursNow } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { AXIS_BOTTOM, AXIS_TOP, barOf, lineOf, paint, plotWidth, xOf, yOf } from "./spacetime-paint.js";
@@ -136,7 +136,7 @@ export class SpaceTimeTab {
     const { width, height: room } = this.#size;
     if (width === 0 || room === 0) return;
     this.closeUp.hidden = !page.store.isRealTime;
-    if (page.store.follows) view.adapt(hopAt(page.store.state?.pace, timeUs)?.rate ?? 1);
+    if (page.store.follows) view.adapt(cueAt(page.store.state?.pace, timeUs)?.rate ?? 1);
     view.follow(timeUs, page.store.viewUs === null, page.store.earliestUs, page.store.nowUs);
     if (this.#version !== feed.version) {
       this.#version = feed.version;

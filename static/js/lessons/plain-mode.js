@@ -1,8 +1,8 @@
 // @ts-check
-/** Makes the diagram tell a plain lesson's story: clients get their names, and captions become subtitles. */
+/** Simplifies the diagram for a plain lesson: clients get their names, and captions become subtitles. */
 import { sentenceOf, wording } from "../diagram/wording.js";
 import { byId, make, setText } from "../core/dom.js";
-import { hopAt } from "../core/store.js";
+import { cueAt } from "../core/store.js";
 import { unbroken } from "./marks.js";
 
 /**
@@ -34,8 +34,8 @@ export function followFilms(page) {
     delayLosses(page, isPlaying);
     if (!isPlaying) return setText(subtitle, "");
     const { store, diagram } = page;
-    const hop = store.showsAll ? hopAt(store.whole?.moment, store.shownUs) : diagram.hop;
-    if (hop !== null) setText(subtitle, unbroken(sentenceOf(hop)));
+    const cue = store.showsAll ? cueAt(store.whole?.moment, store.shownUs) : diagram.cue;
+    if (cue !== null) setText(subtitle, unbroken(sentenceOf(cue)));
     frame = requestAnimationFrame(follow);
   };
   new MutationObserver(follow).observe(document.body, { attributeFilter: ["data-film"] });

@@ -5,7 +5,7 @@
  */
 import { byId } from "../core/dom.js";
 import { clamp, shape } from "../diagram/svg.js";
-import { hopAt } from "../core/store.js";
+import { cueAt } from "../core/store.js";
 
 /** How long the end of a replay stays on screen, at least and at most. */
 const END_MS = { least: 1200, most: 3600 };
@@ -90,8 +90,8 @@ export class Proof {
 
   /** Return how long to hold the last picture. Its caption is the point of the replay. @param {number} timeUs */
   #unreadMs(timeUs) {
-    const hop = hopAt(this.page.store.state?.moment, timeUs);
-    return clamp(END_MS.least, hop ? (hop.until_us - timeUs) / 1000 / hop.rate : 0, END_MS.most);
+    const cue = cueAt(this.page.store.state?.moment, timeUs);
+    return clamp(END_MS.least, cue ? (cue.until_us - timeUs) / 1000 / cue.rate : 0, END_MS.most);
   }
 
   #draw() {

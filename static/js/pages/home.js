@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The story on the home page: a write gets its OK and is lost all the same. Then its node returns, and the
- * visitor learns how to prevent the loss. The story follows the run, not a script: whatever the visitor does,
+ * The tour on the home page: a write gets its OK and is lost all the same. Then its node returns, and the
+ * visitor learns how to prevent the loss. The tour follows the run, not a script: whatever the visitor does,
  * `turnOf` says what is true now, and how to go on from there.
  */
 import { address } from "../core/connection.js";
@@ -29,6 +29,7 @@ const COUNTS = ["no", "one", "two", "three", "four", "five", "six", "seven", "ei
 /**
  * @typedef {object} Turn
  * @property {string} [says] what has happened: the answer to the last question, or what to watch
+ * @property {string} [answer] the start of `says` that is set in bold, if not all of it
  * @property {string} [asks] the next question
  * @property {Press} [next] none while there is only something to watch
  * @property {Press} [instead]
@@ -39,14 +40,14 @@ const COUNTS = ["no", "one", "two", "three", "four", "five", "six", "seven", "ei
  * @property {boolean} [isLast]
  */
 
-/** Return what the story says about a state of the run. @param {ClusterState} state @returns {Turn} */
+/** Return what the tour says about a state of the run. @param {ClusterState} state @returns {Turn} */
 export function turnOf(state) {
   const [leader] = state.leaders;
   const write = latest(state, "write");
   const down = Object.keys(state.nodes).filter((node) => state.nodes[node].state !== "up");
   if (leader === null) return withoutLeader(state, down);
   const isNewLeader = replicaOf(state, leader).term !== write?.term;
-  // The story can go on without the old leader, but not without any other.
+  // The tour can go on without the old leader, but not without any other.
   const missing = down.find((node) => !isNewLeader || node !== authorOf(write));
   if (missing !== undefined)
     return {
@@ -65,9 +66,12 @@ export function turnOf(state) {
   if (!holds(state, leader, write)) return lost(state, leader, write);
   if (down.length === 0) return copied(state, leader, write);
   return hasAnswered(state, leader, write)
-    ? { says: `Yes. ${leader} had its copy in time.`, ...tooLate(write) }
+    ? { ...answered("Yes.", `${leader} had its copy in time.`), ...tooLate(write) }
     : question(state, leader, write);
 }
+
+/** @param {string} answer @param {string} reason @returns {Turn} */
+const answered = (answer, reason) => ({ answer, says: `${answer} ${reason}` });
 
 /** Return the turn while nobody leads. @param {ClusterState} state @param {string[]} down @returns {Turn} */
 function withoutLeader(state, down) {
@@ -102,11 +106,11 @@ function copied(state, leader, write) {
       };
     if (isAsync(state) && isTold)
       return {
-        says: `Now it’s safe. All ${COUNTS[copies]} have ${what}, so any one of them can die.`,
+        ...answered("Now it’s safe.", `All ${COUNTS[copies]} have ${what}, so any one of them can die.`),
         ...tooLate(write),
       };
     const fate = isTold ? "You got your OK only after a copy had arrived." : "But you got no OK in time.";
-    return { says: `${what} is safe. ${fate}`, isLast: true };
+    return { ...answered(`${what} is safe.`, fate), isLast: true };
   }
   if (isTold && copies === 1)
     return {
@@ -136,9 +140,12 @@ function unpromised(state, leader, write) {
       next: { label: "Try again", at_us: write.called_us - 1, commands: [command(what)] },
     };
   return {
-    says: isThere
-      ? `${what} made it, although you never got an OK for it.`
-      : `This time, you got no OK. ${what} still didn’t reach ${leader}, but you know that you have to retry.`,
+    ...(isThere
+      ? { says: `${what} made it, although you never got an OK for it.` }
+      : answered(
+          "This time, you got no OK.",
+          `${what} still didn’t reach ${leader}, but you know that you have to retry.`,
+        )),
     found: ["How do you make an OK safe?", "Let it wait for a copy."],
     isLast: true,
   };
@@ -152,7 +159,7 @@ function lost(state, leader, write) {
   const old = authorOf(write) ?? "";
   if (holder === undefined)
     return {
-      says: `No. ${leader} is the leader now, so ${old} drops ${what} to match it.`,
+      ...answered("No.", `${leader} is the leader now, so ${old} drops ${what} to match it.`),
       asks: "So how do you make an OK safe?",
       next: {
         label: "Replay, but wait for a copy",
@@ -166,7 +173,7 @@ function lost(state, leader, write) {
   if (state.nodes[holder].state === "up")
     return { says: `${holder} still has ${what}, but ${leader} leads now.` };
   return {
-    says: `No. You were told OK, and ${what} is lost.`,
+    ...answered("No.", `You were told OK, and ${what} is lost.`),
     asks: `${holder} still has it on its disk. Will it come back with ${holder}?`,
     next: bringBack(state, holder),
     found: [`Does ${leader} know ${what}?`, `No, only ${holder} had it.`],
@@ -360,7 +367,7 @@ export class Panel {
   }
 
   /** @param {Turn} turn @param {boolean} canGoOn */
-  #show({ says = "", asks = "", next, instead, isFirst, isLast }, canGoOn) {
+  #show({ says = "", answer = says, asks = "", next, instead, isFirst, isLast }, canGoOn) {
     const isWatched = next === undefined && !isLast;
     const box = byId("turn");
     box.toggleAttribute("data-watched", isWatched);
@@ -368,7 +375,7 @@ export class Panel {
     box.toggleAttribute("data-last", isLast === true);
     document.body.toggleAttribute("data-begun", !isFirst);
     setText(byId("asked"), isWatched ? this.#asked : "");
-    const first = isWatched ? 0 : says.search(/(?<=[.?]) |$/);
+    const first = isWatched ? 0 : answer.length;
     byId("says").replaceChildren(
       ...(first > 0 ? [make("b", {}, ...marked(says.slice(0, first)))] : []),
       ...marked(says.slice(first)),

@@ -16,14 +16,14 @@ import { nodeActions } from "../panels/node-actions.js";
 import { keysAreOn, keysOf, pressKey } from "./keys.js";
 import { Painter } from "./painter.js";
 import { Clock, Playback } from "../core/playback.js";
-import { hopAt, ofShard, paceOf, skinOf, Store } from "../core/store.js";
+import { cueAt, ofShard, paceOf, skinOf, Store } from "../core/store.js";
 
 const TOAST_MS = 7000;
 /** How often the clock is updated during playback: each change costs a layout. */
 const WORDS_EVERY_MS = 90;
 /** A caption that would be gone sooner than this isn't shown. */
 const CAPTION_MS_MIN = 700;
-/** How far into a hop its still is taken. */
+/** How far into a cue its still is taken. */
 const STILL_PART = 0.55;
 /** How long to wait before loading the timeline: it has nothing to show any sooner. */
 const TIMELINE_AFTER_MS = 1000;
@@ -291,19 +291,19 @@ function withoutLosses(state) {
   return { ...state, operations: Object.fromEntries(operations) };
 }
 
-/** Return whether a hop passes too fast to read its caption. @param {MomentState} hop */
-function isBrief(hop) {
-  const lastsMs = (hop.until_us - hop.from_us) / 1000 / store.rateIn(hop);
+/** Return whether a cue passes too fast to read its caption. @param {MomentState} cue */
+function isBrief(cue) {
+  const lastsMs = (cue.until_us - cue.from_us) / 1000 / store.rateIn(cue);
   return page.isPlaying && (store.isHurried || lastsMs < CAPTION_MS_MIN);
 }
 
-/** Return whether a hop happens in the shard that's shown. @param {MomentState} hop @param {ClusterState} state */
+/** Return whether a cue happens in the shard that's shown. @param {MomentState} cue @param {ClusterState} state */
 const isHere = ({ shard, place }, state) =>
   shard === null ? place[0] in state.nodes : shard === store.shard;
 
-/** Return the one picture that stands for a whole hop, for visitors who have turned animations off. @param {ClusterState} state @param {MomentState} hop */
-function stillOf(state, hop) {
-  const timeUs = hop.from_us + STILL_PART * (hop.until_us - hop.from_us);
+/** Return the one picture that stands for a whole cue, for visitors who have turned animations off. @param {ClusterState} state @param {MomentState} cue */
+function stillOf(state, cue) {
+  const timeUs = cue.from_us + STILL_PART * (cue.until_us - cue.from_us);
   const later = store.stateAt(timeUs);
   // Another key moment may begin before that.
   return { state: later?.moment === state.moment ? ofShard(later, store.shard) : state, timeUs };
@@ -314,8 +314,8 @@ function paint(atMs) {
   if (store.newest === null) return;
   const timeUs = playback.read(atMs);
   const state = /** @type {ClusterState} */ (store.state);
-  const hop = hopAt(state.moment, timeUs);
-  const caption = hop === null || isBrief(hop) || (page.keepsLosses && hop.tone === "bad") ? null : hop;
+  const cue = cueAt(state.moment, timeUs);
+  const caption = cue === null || isBrief(cue) || (page.keepsLosses && cue.tone === "bad") ? null : cue;
   const told = caption !== null && isHere(caption, state) ? caption : null;
   narrator.tell(state, caption);
   diagram.isPlaying = page.isPlaying;
@@ -330,7 +330,7 @@ function paint(atMs) {
     );
   if (!page.isPlaying || atMs - wordsAtMs >= WORDS_EVERY_MS) {
     wordsAtMs = atMs;
-    const rate = store.rateIn(hopAt(paceOf(state), timeUs));
+    const rate = store.rateIn(cueAt(paceOf(state), timeUs));
     transport.tick(timeUs, rate);
   }
   if (paintDue) {

@@ -10,7 +10,7 @@ import { sentenceOf } from "../diagram/wording.js";
 
 /** A screen reader can't keep up with a script, so summaries are announced at most this often. */
 const SPOKEN_EVERY_MS = 1500;
-/** How long a caption stays during playback if no other follows at once. Hops have short gaps between them. */
+/** How long a caption stays during playback if no other follows at once. Cues have short gaps between them. */
 const GAP_MS_MAX = 350;
 /** A text of up to this many characters always fits its box. */
 const SHORT_CHARACTERS = 60;
@@ -28,14 +28,14 @@ const WATCHING = "#narration, .bar, #dock, #card, header, dialog, [aria-haspopup
 
 /**
  * Return what the narrator says at a moment.
- * @param {ClusterState} state @param {MomentState | null} hop the caption that's being told
+ * @param {ClusterState} state @param {MomentState | null} cue the caption that's being told
  * @param {boolean} tellsLoad false in a lesson, where that would give away the answer @returns {Line}
  */
-export function lineOf({ summary, traffic }, hop, tellsLoad) {
+export function lineOf({ summary, traffic }, cue, tellsLoad) {
   const demand = tellsLoad ? traffic?.demand : null;
-  if (hop === null && demand && summary?.is_aside !== false)
+  if (cue === null && demand && summary?.is_aside !== false)
     return { text: demand.says, tone: demand.cause ? "bad" : "good", load: demand.cause ?? "none" };
-  const told = hop ?? summary;
+  const told = cue ?? summary;
   return told ? { ...told, text: sentenceOf(told) } : { text: "Nothing has happened yet.", tone: "info" };
 }
 
@@ -45,7 +45,7 @@ export class Narrator {
   #isSlow = false;
   /** @type {Promise<void> | undefined} */
   #remedy;
-  /** Other pages tell a story, so there's nothing to skip or to mend. */
+  /** Other pages follow a script, so there's nothing to skip or to mend. */
   #isPlayground = document.body.dataset.page === "play";
   #captionAtMs = -Infinity;
   #spokenAtMs = -SPOKEN_EVERY_MS;
@@ -71,15 +71,15 @@ export class Narrator {
     if (target.closest("button, #diagram")) this.page.playback("hurry");
   }
 
-  /** Show the sentence of the moment that's painted. @param {ClusterState} state @param {MomentState | null} hop */
-  tell(state, hop) {
+  /** Show the sentence of the moment that's painted. @param {ClusterState} state @param {MomentState | null} cue */
+  tell(state, cue) {
     const { store, preparations } = this.page;
-    if (hop === null && state.summary?.is_aside && preparations.includes(state.command ?? "")) return;
-    if (hop !== null) this.#captionAtMs = performance.now();
+    if (cue === null && state.summary?.is_aside && preparations.includes(state.command ?? "")) return;
+    if (cue !== null) this.#captionAtMs = performance.now();
     else if (this.page.isPlaying && performance.now() - this.#captionAtMs < GAP_MS_MAX) return;
     const isLive = store.viewUs === null && store.isPlaying;
-    this.#offerSkip(hop !== null && isLive && this.#isPlayground && store.rate < store.speed);
-    const [before, line] = [this.#line, lineOf(state, hop, store.lesson === null)];
+    this.#offerSkip(cue !== null && isLive && this.#isPlayground && store.rate < store.speed);
+    const [before, line] = [this.#line, lineOf(state, cue, store.lesson === null)];
     this.#line = line;
     const isOpening = store.start.scenario === CALM && line.operation === 1; // Nobody has acted yet.
     byId("narration-tools").hidden = isOpening || line.sequence === undefined;
@@ -89,7 +89,7 @@ export class Narrator {
     byId("narration").dataset.tone = line.tone;
     byId("narration-text").replaceChildren(...marked(line.text));
     fit(byId("narration"), line.text);
-    if (line.load === undefined || line.load !== before.load) this.#speak(hop !== null);
+    if (line.load === undefined || line.load !== before.load) this.#speak(cue !== null);
   }
 
   /** Add the button that helps with heavy load. The card has it too, while that's open. */

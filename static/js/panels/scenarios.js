@@ -5,8 +5,8 @@ import { byId, loadStyles, make, setText } from "../core/dom.js";
 
 await loadStyles(new URL("../../css/script.css", import.meta.url));
 
-/** Return whether a scenario is a story. A story checks its outcome several times; a plain cluster checks at most that it's ready. @param {Scenario} scenario */
-const isStory = ({ expects }) => expects > 1;
+/** Return whether a scenario demonstrates something, and so checks its outcome several times. A plain cluster checks at most that it's ready. @param {Scenario} scenario */
+const isDemo = ({ expects }) => expects > 1;
 
 /** Offer all scenarios. With `items`, offer those buttons of the card first. @param {Page} page @param {HTMLElement[]} items @param {HTMLElement} button */
 export async function chooseScenario(page, items, button) {
@@ -43,9 +43,9 @@ async function listScenarios(page) {
     {
       label: "Just a cluster",
       about: "nothing happens by itself",
-      more: plain.filter((each) => !isStory(each)).map(start),
+      more: plain.filter((each) => !isDemo(each)).map(start),
     },
-    ...plain.filter(isStory).map(start),
+    ...plain.filter(isDemo).map(start),
   ];
   const preset = presets.find(({ name }) => name === system);
   if (preset === undefined) return textbook;

@@ -90,7 +90,7 @@ async function fetchSwitches(page) {
       ...settings.filter((row) => row.kind === "switch").map((row) => makeSwitch(page, row)),
     );
     draw(page);
-    // On other pages, starting a scenario would end a lesson or story.
+    // On other pages, starting a scenario would end a lesson or the tour.
     if (document.body.dataset.page === "play") void offerDisasters(page, host);
   } catch {
     host.replaceChildren(

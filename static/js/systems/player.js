@@ -20,7 +20,7 @@ export function showLabel(element, label) {
   if (element.dataset.mood !== mood) element.dataset.mood = mood;
 }
 
-export class Projector {
+export class Player {
   positionMs = 0;
   /** The next animation frame, or 0 while paused. */
   #request = 0;

@@ -2,7 +2,7 @@
 /** The page of a story: the same failure on several systems, in step. */
 import { makeCopyButton } from "../core/clipboard.js";
 import { byId, make, makeButton, offerTheme, setText } from "../core/dom.js";
-import { films, frameAt, Projector, showLabel } from "./player.js";
+import { films, frameAt, Player, showLabel } from "./player.js";
 import { Sketch } from "./sketch.js";
 import { brief, StoryTimeline } from "./timeline.js";
 
@@ -43,17 +43,17 @@ class Take {
 }
 
 const [film] = films;
-const projector = new Projector(film, draw);
-const timeline = new StoryTimeline(projector);
+const player = new Player(film, draw);
+const timeline = new StoryTimeline(player);
 const takes = film.panels.map((panel, number) => new Take(panel, number));
 const moments = film.moments.map(({ name, at_us, rest_ms }) => {
-  const button = makeButton(` ${name}`, () => projector.seek(rest_ms), { className: "" });
+  const button = makeButton(` ${name}`, () => player.seek(rest_ms), { className: "" });
   button.prepend(make("small", {}, brief(at_us)));
   return byId("moments").appendChild(button);
 });
 
 function draw() {
-  const { timeUs, moment } = projector;
+  const { timeUs, moment } = player;
   const news = takes.map((take) => take.draw(timeUs)).join("");
   if (news !== "") setText(byId("spoken"), news);
   timeline.draw(timeUs);
@@ -66,4 +66,4 @@ function draw() {
 offerTheme();
 const chosen = /** @type {HTMLElement} */ (document.querySelector(".systems-choices [aria-current]"));
 chosen.parentElement?.scrollTo(chosen.offsetLeft - 40, 0);
-projector.begin();
+player.begin();

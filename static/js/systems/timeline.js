@@ -12,13 +12,13 @@ const LATE = 0.78;
 export const brief = (timeUs) => `${Number((timeUs / 1e6).toFixed(1))} s`;
 
 export class StoryTimeline {
-  /** @param {import("./player.js").Projector} projector */
-  constructor(projector) {
-    const { panels, moments } = projector.film;
-    const endUs = (this.endUs = projector.end.at_us);
+  /** @param {import("./player.js").Player} player */
+  constructor(player) {
+    const { panels, moments } = player.film;
+    const endUs = (this.endUs = player.end.at_us);
     this.slider = /** @type {HTMLInputElement} */ (byId("time"));
     Object.assign(this.slider, { max: endUs, step: endUs / 200 });
-    this.slider.addEventListener("input", () => projector.seekTime(this.slider.valueAsNumber));
+    this.slider.addEventListener("input", () => player.seekTime(this.slider.valueAsNumber));
     const turns = moments.filter(({ is_turn }) => is_turn);
     const tickUs = TICKS_US.find((each) => endUs / each <= TICKS_MAX) ?? endUs;
     for (let atUs = 0; atUs < endUs; atUs += tickUs) {

@@ -1,17 +1,17 @@
 // @ts-check
 /** The vocabulary map. Each column is the run of one system, and each row is a moment of that run. */
 import { byId, offerTheme, setText } from "../core/dom.js";
-import { films, Projector } from "./player.js";
+import { films, Player } from "./player.js";
 import { Sketch } from "./sketch.js";
 
 const table = /** @type {HTMLTableElement} */ (document.querySelector(".names table"));
 const buttons = [...table.rows[0].querySelectorAll("button")];
 const rows = [...table.tBodies[0].rows];
-const projector = new Projector(films[0], draw);
+const player = new Player(films[0], draw);
 const sketch = new Sketch(byId("sketch"), draw);
 
 function draw() {
-  const { film, moment, timeUs } = projector;
+  const { film, moment, timeUs } = player;
   const [panel] = film.panels;
   sketch.draw(panel, timeUs);
   const column = films.indexOf(film);
@@ -31,15 +31,15 @@ function draw() {
 
 /** @param {number} column @param {number} moment */
 function choose(column, moment) {
-  projector.film = films[column];
-  projector.seek(projector.film.moments[moment].rest_ms);
+  player.film = films[column];
+  player.seek(player.film.moments[moment].rest_ms);
 }
 
-buttons.forEach((button, column) => button.addEventListener("click", () => choose(column, projector.moment)));
+buttons.forEach((button, column) => button.addEventListener("click", () => choose(column, player.moment)));
 rows.forEach((row, moment) => {
   row
     .querySelectorAll("td")
     .forEach((cell, column) => cell.addEventListener("click", () => choose(column, moment)));
 });
 offerTheme();
-projector.begin();
+player.begin();

@@ -7,7 +7,7 @@ import { connect, request } from "../../core/connection.js";
 import { block, byId, isShortcut, make, setText } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { Clock, Playback } from "../../core/playback.js";
-import { CALM, hopAt, ofShard, paceOf, seconds, Store } from "../../core/store.js";
+import { CALM, cueAt, ofShard, paceOf, seconds, Store } from "../../core/store.js";
 import { Diagram } from "../../diagram/diagram.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import "../../lessons/theme.js";
@@ -127,7 +127,7 @@ async function send(...commands) {
 
 /** Return the initial settings of each run. */
 const laneSettings = () => store.start.lanes ?? [];
-/** The story is written for the textbook's settings and time scale. @param {Record<string, SettingValue>[]} settings */
+/** The scenario is written for the textbook's settings and time scale. @param {Record<string, SettingValue>[]} settings */
 const isTextbook = (settings) => settings.every(({ system }) => system === undefined);
 
 /** Restart all runs with some things changed. @param {{ lanes?: Record<string, SettingValue>[], seed?: number, scenario?: string }} changes */
@@ -246,7 +246,7 @@ function paint(atMs) {
   const comparison = /** @type {Comparison} */ (shown());
   for (const [name, lane] of lanes)
     if (comparison.lanes[name]) lane.diagram.draw(ofShard(comparison.lanes[name], 0), null, timeUs);
-  transport.tick(timeUs, store.rateIn(playback.isPlaying ? hopAt(paceOf(store.state), timeUs) : null));
+  transport.tick(timeUs, store.rateIn(playback.isPlaying ? cueAt(paceOf(store.state), timeUs) : null));
   if (playback.isPlaying) redraw();
 }
 
