@@ -80,8 +80,11 @@ class Primary(Leader):
 
     def _count_standbys(self) -> None:
         replica = self.replica
-        # A rebalancing can't wait for a first write to an empty shard.
-        has_data = replica.log.flushed_index > 0 or bool(self.machine.simulation.rebalancer.moves)
+        # A rebalancing can't wait for a first write to an empty shard, and a shard without keys gets none.
+        cannot_wait = (
+            self.machine.simulation.rebalancer.moves or replica.shard >= self.machine.settings.shards
+        )
+        has_data = replica.log.flushed_index > 0 or bool(cannot_wait)
         level = [
             name
             for name in self.progress

@@ -67,11 +67,13 @@ class Candidate(Role):
         self._retry = None
         self.machine.blame(self._retry_cause)
         settings = self.machine.settings
-        if settings.failover == "automatic" and not settings.pre_vote:
+        # A node that's leaving only tries again if it's asked for its vote again.
+        tries_again = settings.failover == "automatic" and not self.replica.leaves_one_voter
+        if tries_again and not settings.pre_vote:
             self.replica.start_election()
             return
         self.replica.follow(None, "lost election")
-        if settings.failover == "automatic":
+        if tries_again:
             self.replica.role.on_election_lost()
 
     # --- helpers ----------------------------------------------------------------------------------

@@ -168,11 +168,21 @@ class RaftLeader(Leader):
             self._maybe_hand_over()
 
     def on_flushed(self) -> None:
-        """Go on with a change of members if no follower is left whose answer would. Runs with staggered
-        placement never have, and their links must stay the same."""
+        """Go on with a change of members if no follower is left whose answer would."""
         super().on_flushed()
-        if self.is_changing and not self.progress and self.machine.settings.placement == "even":
+        if self.is_changing and not self.progress:
             self._change_members()
+
+    def _on_heartbeat_timer(self) -> None:
+        """Go on with a change of members that only waits for a silent node without a vote."""
+        super()._on_heartbeat_timer()
+        is_alone = self.replica.role is self and not self.replica.voting_peers
+        if is_alone and self.is_changing and self.progress and self._hears_nobody():
+            self._change_members()
+
+    def _hears_nobody(self) -> bool:
+        heard_us = max(self.started_us, *(each.heard_us for each in self.progress.values()))
+        return self.machine.elapsed_us(heard_us) >= self.machine.settings.election_timeout_max_us
 
     def on_members_wanted(self) -> None:
         """Begin a change of the members, or remember it until the last one is certain."""

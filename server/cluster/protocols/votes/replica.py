@@ -112,6 +112,7 @@ class RaftReplica(Replica):
             and (not self.machine.settings.vote_check or self._is_complete(message))
         )
         self.send(source, RequestVoteReply(message.term if would else self.term, would, is_trial=True))
+        self._campaign_if_needed(message)
 
     def _ignores(self, message: NodeMessage) -> bool:
         """Return whether to ignore a candidate, or a leader that an operator has promoted, because another
@@ -145,6 +146,19 @@ class RaftReplica(Replica):
         else:
             self.record(VoteRefused, message.term, source, reason)
         self.send(source, RequestVoteReply(self.term, reason is None))
+        self._campaign_if_needed(message)
+
+    @property
+    def leaves_one_voter(self) -> bool:
+        """True if this log has removed the replica itself from a pair, and that may not be committed."""
+        return not self.is_voter and self.majority == 1 and self.commit_index < self.members_index
+
+    def _campaign_if_needed(self, request: RequestVote) -> None:
+        """Start an election without a vote of its own, if the other node of a pair can never win: it lacks
+        the entry that removed this one, so it needs a vote that it can't get (Raft thesis §4.2.2)."""
+        is_stuck = self.leaves_one_voter and request.term >= self.term and not self._is_complete(request)
+        if is_stuck and self.role.name == "follower" and self.machine.settings.vote_check:
+            self.start_election()
 
     def _why_not_vote_for(self, candidate: NodeId, message: RequestVote) -> str | None:
         if message.term < self.term:
