@@ -104,10 +104,26 @@ class BinlogReplica(PrimaryReplica):
             while self.applied_index < self.log.flushed_index:
                 self._apply_next()
             self.led_term = 0
-        elif not self.led_term and not settings.keep_unapplied:
+        elif not self.led_term and not settings.keep_unapplied and not self._is_taking_over():
             self._drop_unapplied("unapplied")
         super().resume()
         self._connect()
+
+    def _is_taking_over(self) -> bool:
+        """Return whether the source has stepped down for this replica. A real one would fetch its relay log
+        again before it's promoted. Here, only a source sends entries, so the replica keeps them."""
+        source = self.peer(self.upstream)
+        return source is not None and source.upstream == self.machine.name
+
+    def peer(self, name: NodeId | None) -> BinlogReplica | None:
+        """Return another server, as an operator sees it; None if it has left."""
+        replicas = (each for each in self.placement.replicas() if isinstance(each, BinlogReplica))
+        return next((each for each in replicas if each.machine.name == name), None)
+
+    @property
+    def has_stopped(self) -> bool:
+        """True if an error has stopped the applier."""
+        return isinstance(self.role, RelayFollower) and not self.role.is_applying
 
     def _connect(self) -> None:
         if self.upstream is not None:

@@ -99,7 +99,13 @@ class BinlogSource(Primary):
         return super().readable_index()
 
     def _maybe_hand_over(self) -> None:
-        if self.answered_index == self.replica.log.last_index:  # Turning read-only waits for running commits.
+        """Wait for running commits, as turning read-only does. The operator also asks the successor itself:
+        since it confirmed the log, it may have discarded its relay log or stopped applying it."""
+        last_index = self.replica.log.last_index
+        if self.successor is None or self.answered_index != last_index:
+            return
+        successor = self.replica.peer(self.successor)
+        if successor is not None and successor.log.last_index >= last_index and not successor.has_stopped:
             super()._maybe_hand_over()
 
     def stop(self) -> None:
