@@ -251,7 +251,7 @@ class Recovery:
         self._wait_while(self._moving_replicas)
         for name, shard in self._moving_replicas():
             says = f"All faults are over, but {name} is still joining or leaving shard {shard}."
-            self._break("moves_end", says, f"{name} in nodes")
+            self._break("moves_end", says, f"lag({name}, {shard}) > 0", f"{name} in nodes")
 
     def _moving_replicas(self) -> list[tuple[str, int]]:
         simulation = self.simulation
@@ -263,13 +263,16 @@ class Recovery:
         ]
 
     def _check_keys(self) -> None:
-        """Check that no key was left behind, and read each one, so that its history ends with its value."""
+        """Check that no key was left behind. Then end each key's history with a `cas` of its value: if a move
+        has lost a write, no order of the writes explains that."""
         router = self.simulation.router
-        for placement in self.simulation.placements:
+        for placement in self.simulation.placements[: self.settings.shards]:
             leader, shard = placement.leader(), placement.shard
             for key in leader.store if leader is not None else ():
                 if router.shard_of(key) != shard:
                     says = f"Shard {shard} still has {key}, which belongs to shard {router.shard_of(key)}."
                     self._break("keys_in_place", says, f"store(leader({shard}), {shard}).{key} != none")
         for key in dict.fromkeys(life.key for life in self.trial.judges.ledger.lives.values()):
-            self.trial.last_reads.append(self._ask(commands.Read(key, source="leader")))
+            if leader := self.simulation.placements[router.shard_of(key)].leader():
+                stored = leader.store.get(key)
+                self._ask(commands.CompareAndSet(key, stored[0] if stored else None, "last"))

@@ -104,13 +104,14 @@ def main(
     policy: str = "all",
     off: Sequence[str] = (),
     out: str = ".",
-    to: TextIO = sys.stdout,
+    to: TextIO | None = None,
     *,
     system: str = "textbook",
     family: str | None = None,
     shards: str = "1",
 ) -> int:
     """Explore, report, and return the exit status. Older callers pass the system in place of a protocol."""
+    to = to or sys.stdout
     protocol = "votes" if protocol == "textbook" else protocol
     try:
         if system != "textbook":
@@ -143,8 +144,6 @@ def read_plan(seeds: str, first: str, protocol: str, policy: str, off: Sequence[
     for name in off:
         if name not in SAFETY_SWITCHES:
             raise CommandRefused(f"--off must be one of {', '.join(SAFETY_SWITCHES)}, not {name!r}.")
-        if name not in PROFILES[protocol].switches:
-            raise CommandRefused(f"--off: the protocol {protocol} has no switch {name}.")
     folder = Path(out)
     if not folder.is_dir():
         raise CommandRefused(f"--out: the folder {out} doesn't exist.")
@@ -156,14 +155,14 @@ def _for_families(plan: Arguments, family: str | None, shards: int) -> list[Argu
     """Return the arguments for each family to explore. `all` leaves out those that the flags don't fit."""
     if shards > LIMITS.shards_max:
         raise CommandRefused(f"--shards must be at most {LIMITS.shards_max}, not {shards}.")
-    if family is None and shards == 1:
-        return [replace(plan, policies=_policies(plan, plan.protocol))]
     if family not in (None, "all", *FAMILIES):
         raise CommandRefused(f"--family must be one of {', '.join(FAMILIES)} or all, not {family!r}.")
     names = list(FAMILIES) if family == "all" else [family or plan.protocol]
     misfits = {name: _misfit(plan, name, shards) for name in names}
     if all(misfits.values()):
         raise CommandRefused(misfits[names[0]])
+    if family is None and shards == 1:
+        return [replace(plan, policies=_policies(plan, plan.protocol))]
     fitting = (name for name in names if not misfits[name])
     return [replace(plan, family=name, shards=shards, policies=_policies(plan, name)) for name in fitting]
 

@@ -39,8 +39,6 @@ class Trial:
         self.entries: list[Move] = []
         self.breaches: dict[str, Breach] = {}
         """The first breach of each promise, whether or not the promise applies to this run."""
-        self.last_reads: list[int] = []
-        """The reads that ask a settled cluster what became of the writes."""
         self._seen = 0
         self._watch()
 
@@ -121,10 +119,7 @@ class Trial:
         self.break_with(Breach("linearizable", self.now_us, broken.says, named))
         if "writes_linearizable" not in wanted:
             return
-        lives = self.judges.ledger.lives.values()
-        history = [
-            as_history(life) for life in lives if life.is_mutation or life.operation in self.last_reads
-        ]
+        history = [as_history(life) for life in self.judges.ledger.lives.values() if life.is_mutation]
         for verdict in check_history(history, EXPLORED_MAX):
             if verdict.held is False:
                 named = tuple(operation.identity for operation in verdict.counterexample)

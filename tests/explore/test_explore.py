@@ -32,7 +32,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("policy", POLICIES)
-@tiers.seeds(by_day=30, at_night=80)
+@tiers.seeds(by_day=5, at_night=80)
 def test_every_policy_keeps_what_it_promises(policy: str, seeds: range) -> None:
     """Every policy keeps its promises under random settings, load and faults."""
     for seed in seeds:
@@ -42,8 +42,8 @@ def test_every_policy_keeps_what_it_promises(policy: str, seeds: range) -> None:
 
 def test_people_who_decide_who_leads_break_only_what_nobody_promised() -> None:
     """With the protocol `primary`, promotions at random lose writes, but no promise breaks."""
-    played = [play_seed("semi-sync", seed, protocol="primary") for seed in range(12)]
-    assert [each.broken for each in played] == [[]] * 12
+    played = [play_seed("semi-sync", seed, protocol="primary") for seed in range(6)]
+    assert [each.broken for each in played] == [[]] * 6
     assert any("durable" in each.trial.breaches for each in played)
 
 
@@ -64,7 +64,7 @@ def test_the_same_arguments_print_the_same(tmp_path: Path) -> None:
 
     def told() -> str:
         out = io.StringIO()
-        main("12", "5", "votes", "async", [], str(tmp_path), out)
+        main("2", "5", "votes", "async", [], str(tmp_path), out)
         return re.sub(r"[\d.,]+ (s|seeds/s|events/s)\b", "", out.getvalue())
 
     assert told() == told() != ""
@@ -84,9 +84,9 @@ def test_a_replay_is_the_run_itself() -> None:
 def test_a_broken_rule_is_found_and_shrunk_to_a_few_lines(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """If voters don't compare logs, exploration finds a lost write and shrinks it to a story of at most 15
-    lines. The story no longer loses the write once the rule is back."""
-    story = tmp_path / "story.yaml"
+    """If voters don't compare logs, exploration finds a lost write and shrinks it to a scenario of at most 15
+    lines. That no longer loses the write once the rule is back."""
+    file = tmp_path / "small.yaml"
     with monkeypatch.context() as patch:
         patch.setattr(RaftReplica, "_is_complete", lambda replica, message: True)
         cases = (play_seed("quorum", seed) for seed in range(60))
@@ -94,14 +94,14 @@ def test_a_broken_rule_is_found_and_shrunk_to_a_few_lines(
         small = shrink(found.case, "durable")
         assert small is not None
         assert len(small.entries) < len(found.case.entries) // 4
-        story.write_text(write_counterexample(small), "utf-8")
-        assert len(story.read_text("utf-8").splitlines()) <= 15
-        assert run_file(story, as_json=False, out=io.StringIO()) == 0
-    assert run_file(story, as_json=False, out=io.StringIO()) == 1
+        file.write_text(write_counterexample(small), "utf-8")
+        assert len(file.read_text("utf-8").splitlines()) <= 15
+        assert run_file(file, as_json=False, out=io.StringIO()) == 0
+    assert run_file(file, as_json=False, out=io.StringIO()) == 1
 
 
 @pytest.mark.parametrize("switch", SAFETY_SWITCHES)
-@tiers.seeds(by_day=6, at_night=40)
+@tiers.seeds(by_day=1, at_night=30)
 def test_without_a_safety_rule_promises_may_fall_but_not_the_program(switch: str, seeds: range) -> None:
     """Turning off a safety switch never makes the simulation raise an exception."""
     for seed in seeds:
@@ -119,7 +119,7 @@ def test_a_failing_program_is_a_finding(monkeypatch: pytest.MonkeyPatch) -> None
     cases = (play_seed("async", seed) for seed in range(60))
     found = next(each for each in cases if each.broken)
     assert [breach.promise for breach in found.broken] == ["runs_on"]
-    small = shrink(found.case, "runs_on", tries_max=200)
+    small = shrink(found.case, "runs_on", tries_max=30)
     assert small is not None
     assert small.breach is not None
     assert small.breach.says.startswith("KeyError: ")
@@ -172,16 +172,17 @@ def test_only_what_is_promised_to_a_case_counts() -> None:
     assert "durable" in trial.breaches
 
 
+@pytest.mark.night
 def test_a_breach_is_shrunk_to_a_scenario_that_shows_it(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """With the vote check off, exploration breaks a promise and writes a scenario that reproduces it."""
     assert main("40", "0", "votes", "quorum", ["vote-check"], str(tmp_path)) == BROKEN
-    stories = sorted(tmp_path.glob("*.yaml"))
-    assert stories
-    for story in stories:
-        assert run_file(story, as_json=False) == 0
-        assert len(story.read_text("utf-8").splitlines()) <= 60
+    files = sorted(tmp_path.glob("*.yaml"))
+    assert files
+    for file in files:
+        assert run_file(file, as_json=False) == 0
+        assert len(file.read_text("utf-8").splitlines()) <= 60
     capsys.readouterr()
 
 

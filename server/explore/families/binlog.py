@@ -157,7 +157,7 @@ class BinlogRecovery(Recovery):
 
     def _lose_source(self) -> None:
         source, _ = self.simulation.leadership.newest[0]
-        self.trial.execute(commands.Cut(source, "others", True))  # Its messages in flight are lost too.
+        self.trial.execute(commands.Partition(((source,),)))  # Its messages in flight are lost too.
         self.trial.execute(commands.Kill(source))
         self._end_faults(name for name in self.simulation.nodes if name != source)
         self._let_old_messages_arrive()
