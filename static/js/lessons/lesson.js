@@ -18,6 +18,7 @@ import { offerSkip } from "./skip.js";
 const BLOCK_SCRIPTS = { rubric: () => import("./rubric.js"), track: () => import("./track.js") };
 
 const button = (/** @type {string} */ id) => /** @type {HTMLButtonElement} */ (document.getElementById(id));
+const isConnected = () => document.body.dataset.connection === "open";
 /** Embedded lessons must not navigate away. */
 const isFramed = document.body.dataset.framed !== undefined;
 /** The note below an experiment, by its state. @type {Record<string, string>} */
@@ -231,7 +232,7 @@ export class Panel {
     if (store.newest === null) return;
     this.#proof?.change();
     const lesson = store.lesson?.id === this.id ? store.lesson : null;
-    if (!this.#isAsked) this.#arrive(lesson);
+    if (!this.#isAsked && isConnected()) this.#arrive(lesson);
     if (lesson === null) return this.#drawAbsence();
     if (lesson === this.#drawn || lesson.step === this.#leftStep) return;
     if (isOutdated(lesson, this.root)) return;
@@ -254,7 +255,10 @@ export class Panel {
     if (step !== undefined && step !== lesson?.step) this.#leftStep = lesson?.step;
     void this.act({ action: "open", lesson: this.id, step, language: this.language }).then((isOpen) => {
       this.#leftStep = undefined;
-      if (!isOpen) this.#sayAbsent();
+      if (isOpen) return;
+      // The request may have been lost with the connection, so it's sent again once that's back.
+      if (isConnected()) this.#sayAbsent();
+      else this.#isAsked = false;
     });
   }
 
