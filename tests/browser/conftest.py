@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, Playwright, Reque
 
 from tests.__main__ import CHROMIUM, installed_browser
 from tests.support.browser.hosting import other_site
-from tests.support.browser.pacing import new_context
+from tests.support.browser.pacing import SEEN, new_context
 from tests.support.browser.visitor import PATIENCE_MS, QUICKLY, Visitor
 from tests.support.serving import ROOT, Server
 
@@ -154,4 +154,4 @@ def course_of() -> Iterator[Callable[[str], str]]:
 @pytest.fixture(scope="session")
 def axe() -> str:
     """Return the accessibility checker's script: `page.evaluate(axe)`, then `page.evaluate("axe.run()")`."""
-    return (ROOT / ".build/node_modules/axe-core/axe.min.js").read_text("utf-8")
+    return SEEN + (ROOT / ".build/node_modules/axe-core/axe.min.js").read_text("utf-8")

@@ -13,7 +13,7 @@ from tests.browser.conftest import MakeContext
 from tests.support.browser.course import shipped
 from tests.support.browser.learner import LONG_MS, Learner
 from tests.support.browser.looks import VIOLATIONS, sideways
-from tests.support.browser.visitor import EACH_LOOK, Visitor
+from tests.support.browser.visitor import Visitor, each_look
 
 PAGES = ["/challenges", "/challenges/two-leaders", "/challenges/quorum-keeps"]
 
@@ -185,7 +185,7 @@ def test_they_are_found_from_the_lessons_and_the_header(learner: Learner) -> Non
     assert sideways(page) <= 0
 
 
-@EACH_LOOK
+@each_look(by_day=[(1440, "light")])
 def test_the_checker_finds_nothing(make_context: MakeContext, axe: str, width: int, theme: str) -> None:
     """The challenge pages pass the accessibility check and don't scroll sideways."""
     page = make_context(viewport={"width": width, "height": 900}, color_scheme=theme).new_page()

@@ -102,8 +102,8 @@ def test_manual_failover_waits_for_a_person(quiet: Visitor) -> None:
     ("group", "name", "setting", "value"),
     [
         ("Replication", "Semi-sync", "replication", "semi-sync"),
-        ("Replication", "Quorum", "replication", "quorum"),
-        ("Replication", "Sync", "replication", "sync"),
+        pytest.param("Replication", "Quorum", "replication", "quorum", marks=pytest.mark.night),
+        pytest.param("Replication", "Sync", "replication", "sync", marks=pytest.mark.night),
         ("Failover", "Manual", "failover", "manual"),
     ],
 )
@@ -272,7 +272,7 @@ def test_k_spares_an_old_leader(quiet: Visitor) -> None:
 
 def test_step_by_step(quiet: Visitor) -> None:
     """*Step* advances the run and leaves it paused."""
-    quiet.write("k", "1")
+    quiet.command("write k 1")
     count = quiet.page.locator("#count")
     before = count.text_content() or ""
     quiet.tool("Step")
@@ -301,7 +301,7 @@ DIFFERENCES = """async () => {
 
 def test_what_a_log_lacks_is_told_by_index_and_term(page: Page) -> None:
     """Logs are compared by index and term to count their extra and missing entries."""
-    page.goto("/play")
+    page.goto("/static/js/core/store.js")
     assert page.evaluate(DIFFERENCES) == [
         [2, 3],
         [1, 0],

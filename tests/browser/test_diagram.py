@@ -10,38 +10,8 @@ from playwright.sync_api import Page, expect
 
 from server import paths
 from tests.browser.conftest import MakeContext
-from tests.support.browser.learner import LESSONS, Learner
+from tests.support.browser.looks import OVERLAPS
 from tests.support.browser.visitor import QUICKLY, Visitor, hurry, until
-
-OVERLAPS = """async (moments) => {
-  const scrub = document.querySelector('#scrub');
-  const found = new Set();
-  const box = (text) => {
-    const { left, right, top, bottom } = text.getBoundingClientRect();
-    const edge = text.matches('text') ? (bottom - top) * 0.2 : 1;  // A line's box is taller than its letters.
-    return { left: left + 1, right: right - 1, top: top + edge, bottom: bottom - edge };
-  };
-  const words = (text) => (text.closest('.bubble') ?? text).textContent;
-  for (let moment = 1; moment <= moments; moment++) {
-    scrub.value = String(Number(scrub.max) * moment / moments);
-    scrub.dispatchEvent(new Event('input', { bubbles: true }));
-    // Drawing costs more than the rest. Now and then, let the page load parts and follow changes of size.
-    if (moment % 15 === 1) await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
-    paintNow();
-    for (const animation of document.getAnimations()) animation.finish();
-    const texts = [...document.querySelectorAll('#diagram text:not(.bubble text), #diagram .bubble .box')].filter(
-      (text) => (text.textContent !== '' || text.matches('.box')) && text.checkVisibility({ opacityProperty: true })
-        && text.getBoundingClientRect().width > 0 && !text.closest('.dropped')).map((text) => [text, box(text)]);
-    for (const [position, [one, a]] of texts.entries()) for (const [other, b] of texts.slice(position + 1)) {
-      const kinds = [one, other].map((text) => text.parentElement.closest('.message, .hub')?.classList[0]);
-      if (kinds.includes('message') && kinds.includes('hub')) continue;  // Messages come out from behind a hub.
-      if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
-        found.add(`${scrub.value}: ${words(one)} / ${words(other)}`);
-    }
-  }
-  return [...found];
-}"""
-"""JavaScript that goes through a run and lists the pairs of texts that cover each other."""
 
 SCENES = sorted((paths.folder("lessons") / "scenes").glob("[0-9]*.yaml"))[1:]
 """All stories; the first scene is the one that the playground opens with."""
@@ -66,26 +36,6 @@ def test_no_text_covers_another(make_context: MakeContext, scene: Path, size: tu
     assert visitor.page.evaluate(OVERLAPS, 120) == []
 
 
-@pytest.mark.night
-@pytest.mark.parametrize("size", [(1440, 900), (1920, 1080), (390, 844)], ids=lambda size: f"{size[0]}")
-@pytest.mark.parametrize("lesson", LESSONS)
-def test_no_text_covers_another_in_a_lesson(
-    make_context: MakeContext, lesson: str, size: tuple[int, int]
-) -> None:
-    """The same goes for the last run of each step that plays something."""
-    page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()
-    learner, found = Learner(page).open(f"/lessons/{lesson}"), {}
-    for number in range(page.locator(".steps a").count()):
-        if number:
-            learner.go_on()
-        learner.work()
-        learner.finish(number)
-        if learner.step.locator(".experiment, .task, .tries").count():
-            found[number] = page.evaluate(OVERLAPS, 30)
-    assert found
-    assert {number: pairs for number, pairs in found.items() if pairs} == {}
-
-
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)], ids=lambda size: f"{size[0]}")
 def test_logs_as_rows(make_context: MakeContext, size: tuple[int, int]) -> None:
     """A lesson step shows the logs as rows: entry 2 differs between them, and no text covers another."""
@@ -93,7 +43,7 @@ def test_logs_as_rows(make_context: MakeContext, size: tuple[int, int]) -> None:
     page.goto("/lessons/partitions?step=split")
     page.locator(".step:not([hidden]) .option label").first.click()
     page.get_by_role("button", name="Send both orders").click()
-    hurry(page, "5")
+    hurry(page, "10")
     column = page.locator("#diagram .column", has=page.locator(".index", has_text=re.compile("^2$")))
     expect(column).to_have_attribute(
         "aria-label", re.compile("B order=2 of term 1; C an empty entry of term 2")
@@ -132,8 +82,7 @@ def test_a_text_can_point_at_an_entry(page: Page, style: str) -> None:
     """The place that the diagram names for an entry is where that entry is drawn, with a ring around it."""
     visitor = Visitor(page).open()
     visitor.begin_quietly()
-    visitor.write("order", "a-rather-long-value")
-    visitor.write("x", "2")
+    visitor.command("write order a-rather-long-value", "write x 2")
     visitor.go_at(QUICKLY)
     visitor.play()
     expect(page.locator("#diagram .cell.flushed", has_text="x=2")).to_have_count(3)

@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import MakeContext
+from tests.support import tiers
 from tests.support.browser.looks import NOT_THERE, sideways
 
 READ = ["/lessons", "/interview", "/challenges", "/experiments", "/glossary", "/teach", "/lessons/lag/print"]
@@ -23,7 +24,7 @@ TOP = """() => {
 }"""
 
 
-@pytest.mark.parametrize("width", [390, 360])
+@pytest.mark.parametrize("width", tiers.cases([390, 360], by_day=[360]))
 def test_the_header_fits_a_phone(make_context: MakeContext, width: int) -> None:
     """On a phone, the header is one row, the menu's links are large enough to tap, and nothing scrolls sideways."""
     size = {"width": width, "height": 800}

@@ -7,13 +7,14 @@ import re
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, WebSocketRoute, expect
 
 from tests.browser.conftest import MakeContext
+from tests.support import tiers
 from tests.support.browser.course import shipped
 from tests.support.browser.learner import LESSONS, LONG_MS, Learner
-from tests.support.browser.looks import VIOLATIONS, sideways
-from tests.support.browser.visitor import EACH_LOOK, until
+from tests.support.browser.looks import OVERLAPS, VIOLATIONS, sideways
+from tests.support.browser.visitor import each_look, hurry, until
 
 PAGES = [
     "/lessons",
@@ -39,17 +40,29 @@ def phone(make_context: MakeContext) -> Learner:
     return Learner(page)
 
 
-@pytest.mark.parametrize(
-    "lesson", [LESSONS[0], *(pytest.param(each, marks=pytest.mark.night) for each in LESSONS[1:])]
-)
+def overlaps(page: Page) -> list[str]:
+    """Return the texts that cover each other in the current run, on a phone, a projector and a laptop."""
+    found = []
+    for width, height in ((390, 844), (1920, 1080), (1440, 900)):
+        page.set_viewport_size({"width": width, "height": height})
+        found += [f"{width} px, {pair}" for pair in page.evaluate(OVERLAPS, 30)]
+    return found
+
+
+@pytest.mark.parametrize("lesson", tiers.cases(LESSONS, by_day=LESSONS[:1]))
 def test_every_lesson_can_be_completed_by_keyboard(learner: Learner, lesson: str) -> None:
-    """A learner can complete a lesson by keyboard alone, and the lesson list then marks it as done."""
+    """A learner can complete a lesson by keyboard alone, and the lesson list then marks it as done.
+
+    In the last run of each step, no text on the diagram covers another."""
     learner.open(f"/lessons/{lesson}")
     steps = learner.page.locator(".steps a").count()
+    covered = {}
     for number in range(steps):
         assert learner.number() == number
         learner.work()
         learner.finish(number)
+        if learner.step.locator(".experiment, .task, .tries").count():
+            covered[number] = overlaps(learner.page)
         if number + 1 < steps:
             learner.go_on()
     expect(learner.page.locator("#finish")).to_be_visible()
@@ -57,6 +70,8 @@ def test_every_lesson_can_be_completed_by_keyboard(learner: Learner, lesson: str
     learner.page.goto("/lessons")
     entry = learner.page.locator(f'[data-entry="{lesson}"]')
     expect(entry).to_have_attribute("data-state", "done")
+    assert covered
+    assert {number: pairs for number, pairs in covered.items() if pairs} == {}
 
 
 def test_an_interview_answer_can_be_played_sentence_by_sentence(learner: Learner) -> None:
@@ -64,8 +79,7 @@ def test_an_interview_answer_can_be_played_sentence_by_sentence(learner: Learner
     learner.open("/interview/explain-leader-follower?step=answer")
     items = learner.step.locator("[data-item]")
     for item in items.all():
-        learner.hurry()
-        learner.press(item.get_by_role("button"))
+        learner.start(item.get_by_role("button"))
         expect(item.locator(".measured")).to_have_text(re.compile(r"^✓ .*\w"), timeout=LONG_MS)
     until(learner.page, lambda: learner.is_done(learner.number()))
     learner.open("/interview/explain-leader-follower?step=more")
@@ -132,15 +146,6 @@ def test_an_experiment_waits_for_the_prediction(learner: Learner) -> None:
     expect(learner.step.locator("h2")).to_have_text("Pull the plug")
 
 
-def test_what_explains_comes_after_the_answers(learner: Learner) -> None:
-    """The explanation stays hidden until the learner has answered the question about the run."""
-    place_bet(learner)
-    expect(learner.step.locator(".explain")).to_be_hidden()
-    learner.answer(learner.step.locator("[data-question].observe"))
-    expect(learner.step.locator(".explain")).to_be_visible()
-    expect(learner.step.locator(".waiting")).to_be_hidden()
-
-
 def test_hints_come_one_at_a_time_and_a_wrong_way_is_named(learner: Learner) -> None:
     """Hints appear one at a time, and a common mistake triggers its own hint."""
     learner.open("/lessons/sample")
@@ -187,7 +192,7 @@ def test_an_experiment_after_a_task_waits_for_it(learner: Learner) -> None:
     button = experiment.get_by_role("button").first
     expect(experiment).to_contain_text("Try it yourself first")
     expect(button).not_to_have_class(re.compile("primary"))
-    learner.press(learner.page.locator("#show-me"))
+    learner.start(learner.page.locator("#show-me"))
     expect(button).to_have_class(re.compile("primary"), timeout=LONG_MS)
 
 
@@ -203,14 +208,40 @@ def test_every_step_begins_with_the_first_value(learner: Learner) -> None:
     expect(write).to_have_text("Write x=1")
 
 
-def test_a_reload_comes_back_to_the_same_step(learner: Learner) -> None:
-    """Reloading the page returns to the same step and keeps the learner's answers."""
+def test_what_explains_comes_after_the_answers_and_a_reload_keeps_them(learner: Learner) -> None:
+    """The explanation waits for the answer about the run. A reload returns to the same step and answers."""
     place_bet(learner)
+    expect(learner.step.locator(".explain")).to_be_hidden()
+    learner.answer(learner.step.locator("[data-question].observe"))
+    expect(learner.step.locator(".explain")).to_be_visible()
+    expect(learner.step.locator(".waiting")).to_be_hidden()
     learner.page.reload()
     expect(learner.page.locator(".steps a").nth(2)).to_have_attribute("aria-current", "step")
     expect(learner.step.locator("h2")).to_have_text("Pull the plug")
     learner.press(learner.page.locator("#go-back"))
     expect(learner.step.locator("[data-question]")).to_have_attribute("data-result", "wrong")
+
+
+def test_a_step_opens_although_the_connection_drops_on_the_way(learner: Learner) -> None:
+    """The page asks for its step again once it has reconnected."""
+    dropped: list[str] = []
+
+    def connect(socket: WebSocketRoute) -> None:
+        server = socket.connect_to_server()
+
+        def send(text: str | bytes) -> None:
+            if '["lesson"' in str(text) and not dropped:
+                dropped.append(str(text))
+                socket.close()
+            else:
+                server.send(text)
+
+        socket.on_message(send)
+
+    learner.page.route_web_socket(re.compile("socket.io"), connect)
+    learner.open("/lessons/sample?step=timeout")
+    expect(learner.step).to_have_attribute("data-step", "timeout")
+    assert dropped
 
 
 def test_exploring_is_free_and_leads_back(learner: Learner) -> None:
@@ -354,7 +385,7 @@ def test_a_drill_asks_and_keeps_the_score(learner: Learner) -> None:
     expect(page.get_by_role("button", name="Another question")).to_be_focused()
 
 
-@EACH_LOOK
+@each_look(by_day=[(360, "dark")])
 def test_the_checker_finds_nothing_on_the_new_pages(
     make_context: MakeContext, axe: str, width: int, theme: str
 ) -> None:
@@ -380,7 +411,7 @@ def test_the_measured_answer_reads_well(make_context: MakeContext, axe: str) -> 
     place_bet(learner)
     learner.press(learner.page.locator("#go-back"))
     learner.press(learner.page.get_by_role("button", name="Why not the others?"))
-    learner.press(learner.step.locator(".outcome").get_by_role("button", name="Show me why"))
+    learner.start(learner.step.locator(".outcome").get_by_role("button", name="Show me why"))
     expect(learner.page.locator("#played")).to_be_hidden(timeout=LONG_MS)
     learner.page.evaluate(axe)
     assert learner.page.evaluate(VIOLATIONS) == []
@@ -441,6 +472,7 @@ def test_a_clicker_leads_through_the_lesson_on_the_wall(make_context: MakeContex
     notes = opening.value
     expect(notes.locator("#notes")).to_contain_text("Two numbers above the logs")
     page.bring_to_front()
+    hurry(page)
     page.keyboard.press("PageDown")
     expect(page.locator(".tally").first).to_have_text("2 of 2 done", timeout=LONG_MS)
     expect(page.locator("#played")).to_be_hidden(timeout=LONG_MS)

@@ -10,8 +10,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
+from tests.support import tiers
 from tests.support.browser.looks import NOT_THERE, VIOLATIONS, sideways
-from tests.support.browser.visitor import EACH_LOOK, QUICKLY, Visitor
+from tests.support.browser.visitor import QUICKLY, Visitor, each_look
 
 DOCK = ["Narration", "Space-time", "Operations", "Logs", "Charts", "Load", "Events"]
 
@@ -47,7 +48,7 @@ def type_nonsense(visitor: Visitor) -> None:
     field.press("Enter")
 
 
-@EACH_LOOK
+@each_look(by_day=[(1440, "light"), (360, "dark")])
 def test_the_checker_finds_nothing(make_context: MakeContext, axe: str, width: int, theme: str) -> None:
     """The accessibility checker finds no problems on any panel, and no page is wider than the window."""
     motion = "reduce" if width < 500 else "no-preference"
@@ -61,7 +62,8 @@ def test_the_checker_finds_nothing(make_context: MakeContext, axe: str, width: i
         show(visitor)
         if name in OPENED:
             expect(page.locator(OPENED[name]).first).to_be_visible()
-        assert page.evaluate(VIOLATIONS) == [], name
+        # The page around the dock has been checked with the evidence open.
+        assert page.evaluate(VIOLATIONS, "#dock" if name in ("ledger", *DOCK) else None) == [], name
         assert sideways(page) <= 0, name
         page.keyboard.press("Escape")
     visitor.open("/")
@@ -70,7 +72,9 @@ def test_the_checker_finds_nothing(make_context: MakeContext, axe: str, width: i
     assert sideways(page) <= 0
 
 
-@pytest.mark.parametrize("size", [(390, 844), (360, 640)], ids=lambda size: f"{size[0]}")
+@pytest.mark.parametrize(
+    "size", tiers.cases([(390, 844), (360, 640)], by_day=[(360, 640)]), ids=lambda size: f"{size[0]}"
+)
 def test_everything_is_within_reach_on_a_phone(make_context: MakeContext, size: tuple[int, int]) -> None:
     """On a phone, every control is fully on screen, uncovered and large enough to tap."""
     context = make_context(
@@ -126,11 +130,13 @@ LOW = """() => {
 }"""
 
 
-@pytest.mark.parametrize("nodes", [3, 5, 9])
+@pytest.mark.parametrize("nodes", tiers.cases([3, 5, 9], by_day=[3, 9]))
 def test_a_partition_is_seen_whole(page: Page, nodes: int) -> None:
     """Both sides of a partition fit into the diagram, whether the dock is open or closed."""
     others = "+".join("BCDEFGHI"[: nodes - 1])
-    visitor = Visitor(page).open(f"/play?v=1&set=nodes:{nodes}&do=500:partition+A!{others}&end=1000")
+    visitor = Visitor(page).open(
+        f"/play?v=1&set=nodes:{nodes}&do=500:partition+A!{others}&end=1000&look=1000"
+    )
     expect(page.locator(".node")).to_have_count(nodes)
     expect(page.locator(".region")).to_have_count(2)
     visitor.hold()
@@ -177,8 +183,8 @@ def test_where_motion_is_unwanted_nothing_moves(make_context: MakeContext) -> No
     visitor = Visitor(make_context(reduced_motion="reduce").new_page()).open()
     page = visitor.page
     visitor.begin_quietly()
-    visitor.say("set client-latency 4s")  # At the slowest speed, that outlasts every wait.
-    visitor.say("write k 1", "write j 2")  # A single write is a key moment, which has its own pictures.
+    visitor.command("set client-latency 4s")  # At the slowest speed, that outlasts every wait.
+    visitor.command("write k 1", "write j 2")  # A single write is a key moment, which has its own pictures.
     message = page.locator(".message.write:visible", has_text="k=1")
     expect(message).to_have_text(re.compile(r"^\d+ k=1 [←↓]$"))
     place = message.get_attribute("transform")

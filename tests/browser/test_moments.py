@@ -131,8 +131,10 @@ def test_time_keeps_its_pace_if_the_visitor_wants(make_context: MakeContext) -> 
     assert captions(visitor) in ([], ["You ask A to write x=2."]), "others would be gone too soon"
 
 
-def test_a_moment_is_replayed_from_its_first_hop(quiet: Visitor) -> None:
-    """R plays the moment again at the same slow pace, and returns to the present, which stays paused."""
+def test_a_moment_is_replayed_and_scrubbed_through(quiet: Visitor) -> None:
+    """R plays the moment again at the same slow pace, and returns to the present, which stays paused.
+
+    Scrubbing pauses the run and shows the caption of that time."""
     page = quiet.page
     write_slowly(quiet)
     quiet.hold()
@@ -148,11 +150,8 @@ def test_a_moment_is_replayed_from_its_first_hop(quiet: Visitor) -> None:
     assert times[began:] == sorted(times[began:])
     page.keyboard.press("?")
     expect(page.get_by_role("dialog")).to_contain_text("Replay this moment")
-
-
-def test_the_past_tells_the_hop_under_the_knob(quiet: Visitor) -> None:
-    """Scrubbing pauses the run and shows the caption of that time."""
-    write_slowly(quiet)
+    page.keyboard.press("Escape")
+    quiet.play()
     operation = quiet.state()["operations"]["2"]
     expect(quiet.page.locator("#scrub")).to_have_attribute("aria-valuetext", re.compile("^now"))
     expect(quiet.page.locator("#scrub")).to_have_attribute("min", "0")

@@ -55,6 +55,7 @@ def test_five_presses_tell_the_story(home: Visitor) -> None:
     expect(home.cell("B", "x=2")).to_have_count(0)
     expect(home.button("Play")).to_be_visible()
     press(home, "Cut A’s power")
+    hurry(page, "5")
     says(home, "B takes over.", "Does B know x=2?")
     expect(lost).to_have_count(0)  # The diagram doesn't answer before the visitor has asked.
     press(home, "Ask B for x")
@@ -280,13 +281,13 @@ def test_a_scenario_says_what_it_is_about_and_how_it_ended(visitor: Visitor) -> 
     expect(page.locator("#script-lines .broken").first).to_contain_text("✗")
 
 
-@pytest.mark.parametrize("width", [1440, 390])
+@pytest.mark.parametrize("width", tiers.cases([1440, 390], by_day=[390]))
 def test_the_table_breaks_no_word(make_context: MakeContext, width: int) -> None:
     """Numbers, names and headings in the table each stay on one line."""
     visitor = Visitor(make_context(viewport={"width": width, "height": 900}).new_page()).open()
     page = visitor.page
     visitor.go_at(QUICKLY)
-    visitor.say("load writes 2/s on y by 2", "load reads 2/s on y by 2")
+    visitor.command("load writes 2/s on y by 2", "load reads 2/s on y by 2")
     expect(visitor.log("C")).to_contain_text(re.compile(r"y=\d\d"))
     visitor.hold()
     page.keyboard.press("t")

@@ -8,7 +8,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.course import as_shown, shipped
-from tests.support.browser.visitor import QUICKLY, Visitor, until
+from tests.support.browser.visitor import QUICKLY, Visitor, keep_messages, until
 
 LONG_MS = 120_000
 NOT_VOTED = re.compile(
@@ -30,14 +30,15 @@ HOLD_UP = """window.holdUp = setInterval(() => {
 """Makes the page paint only about once a second, which is 20 s of the run at this speed."""
 
 
-def on_the_wall(make_context: MakeContext) -> Page:
-    """Open the worked lesson at its prediction in the projector view, at high speed."""
+def on_the_wall(make_context: MakeContext, address: str = "sample?step=bet") -> Page:
+    """Open a step in the projector view, at high speed. By default, it's the worked lesson's prediction."""
     page = make_context(viewport={"width": 1920, "height": 1080}).new_page()
-    page.goto("/lessons/sample?step=bet")
-    expect(page.locator("body[data-connection=open]")).to_be_attached()
-    Visitor(page).go_at(QUICKLY)
-    page.goto("/lessons/sample?step=bet&present")
-    expect(page.locator(".wall-title")).to_contain_text("How many writes with an OK")
+    visitor = Visitor(page)
+    page.goto(f"/lessons/{address}&present")
+    expect(page.locator(".wall-title")).not_to_be_empty()
+    expect(page.locator(".step:not([hidden])")).to_have_attribute("data-step", address.partition("=")[2])
+    visitor.go_at(QUICKLY)
+    visitor.settle()
     return page
 
 
@@ -67,20 +68,6 @@ def test_the_wall_says_how_to_go_on(make_context: MakeContext) -> None:
     expect(ways).to_have_css("opacity", "0")
     page.mouse.move(300, 300)
     expect(ways).to_have_css("opacity", "1")
-
-
-def test_an_unanswered_prediction_is_asked_for(make_context: MakeContext) -> None:
-    """Moving on without a vote selects nothing and asks the presenter to enter one."""
-    page = on_the_wall(make_context)
-    page.keyboard.press("PageDown")
-    expect(page.get_by_role("status").filter(has_text=NOT_VOTED)).to_be_visible()
-    expect(page.locator(".wall-title")).to_contain_text("How many writes with an OK")
-    expect(page.get_by_role("radio", checked=True)).to_have_count(0)
-    page.keyboard.press("3")
-    expect(page.locator('[data-question="bet"] input[value="some"]')).to_be_checked()
-    expect(page.locator(".wall-vote")).to_be_hidden()
-    page.keyboard.press("PageDown")
-    expect(page.locator(".wall-title")).to_have_text("Pull the plug")
 
 
 def test_an_unanswered_prediction_can_be_passed_over(make_context: MakeContext) -> None:
@@ -165,6 +152,7 @@ def test_who_rehearsed_begins_again(make_context: MakeContext) -> None:
     expect(page.locator('[data-question="bet"] input[value="some"]')).to_be_checked()
     expect(again).to_be_visible()
     expect(again).to_have_text("Start over (R)")
+    keep_messages(page)
     page.keyboard.press("r")
     expect(again).to_have_text("Clear all answers?")
     page.keyboard.press("r")
@@ -189,8 +177,7 @@ def test_a_long_caption_is_whole_on_the_wall(make_context: MakeContext) -> None:
 
 def test_no_question_is_skipped_and_a_lecture_ends(make_context: MakeContext) -> None:
     """The projector view asks the last questions too, then ends instead of opening another lesson."""
-    page = on_the_wall(make_context)
-    page.goto("/lessons/sample?present&step=fix")
+    page = on_the_wall(make_context, "sample?step=fix")
     title, end = page.locator(".wall-title"), page.get_by_role("region", name="End of the lesson")
     expect(title).to_have_text("Now lose nothing")
     page.keyboard.press("PageDown")
@@ -213,8 +200,7 @@ def test_no_question_is_skipped_and_a_lecture_ends(make_context: MakeContext) ->
 
 def test_a_wrong_vote_is_followed_by_the_right_answer(make_context: MakeContext) -> None:
     """After a wrong vote, the next key press shows the right answer."""
-    page = on_the_wall(make_context)
-    page.goto("/lessons/afterwards?present&step=recall")
+    page = on_the_wall(make_context, "afterwards?step=recall")
     question = page.locator('[data-question="which"]')
     expect(question).to_be_visible()
     wrong = next(number for number in "12" if not vote(page, number))
@@ -233,13 +219,20 @@ def vote(page: Page, number: str) -> bool:
 
 
 def test_time_stands_still_while_the_hall_talks(make_context: MakeContext) -> None:
-    """The run is paused while the room discusses a question, and plays only during the experiment."""
+    """The run is paused while the room discusses a question, and plays only during the experiment.
+
+    Moving on without a vote selects nothing and asks the presenter to enter one."""
     page = on_the_wall(make_context)
     play = page.locator("#play")
     expect(play).to_have_attribute("aria-label", "Play")
     time = page.locator("#time").text_content()
+    page.keyboard.press("PageDown")
+    expect(page.get_by_role("status").filter(has_text=NOT_VOTED)).to_be_visible()
+    expect(page.locator(".wall-title")).to_contain_text("How many writes with an OK")
+    expect(page.get_by_role("radio", checked=True)).to_have_count(0)
     page.keyboard.press("3")
     expect(page.locator('[data-question="bet"] input[value="some"]')).to_be_checked()
+    expect(page.locator(".wall-vote")).to_be_hidden()
     page.keyboard.press("PageDown")
     expect(page.locator(".wall-title")).to_have_text("Pull the plug")
     expect(play).to_have_attribute("aria-label", "Play")
@@ -271,6 +264,7 @@ def test_the_notes_lead_the_wall_from_the_first_key(make_context: MakeContext) -
     notes.keyboard.press("3")
     expect(wall.locator('[data-question="bet"] input[value="some"]')).to_be_checked()
     expect(wall.get_by_role("button", name="Start over (R)")).to_be_visible()
+    keep_messages(wall)
     notes.keyboard.press("r")
     expect(wall.locator(".wall-ways")).to_contain_text("Clear all answers?")
     notes.keyboard.press("PageDown")

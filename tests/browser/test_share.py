@@ -67,7 +67,7 @@ def test_a_link_that_ends_differently_says_so(page: Page, route: str) -> None:
 )
 def test_a_bad_link_is_explained_and_the_run_goes_on(quiet: Visitor, link: str, words: str) -> None:
     """A bad link shows an error, stays in the address bar and leaves the current run unchanged."""
-    quiet.write("x", "1")
+    quiet.command("write x 1")
     seed = quiet.seed()
     quiet.page.goto(f"/play?{link}")
     expect(quiet.alert()).to_contain_text(words)
@@ -83,7 +83,7 @@ def test_a_bad_link_is_explained_and_the_run_goes_on(quiet: Visitor, link: str, 
 def test_a_moment_is_shown_to_somebody_else(quiet: Visitor, make_context: MakeContext) -> None:
     """A link to a past moment opens paused there, and its reader can step back or return to now."""
     page = quiet.page
-    quiet.write("x", "1")
+    quiet.command("write x 1")
     quiet.play()
     expect(quiet.cell("C", "x=1")).to_be_visible()
     quiet.do("kill")

@@ -133,7 +133,7 @@ ON_A_PHONE = [write, stale_read, failover, bring_it_back, async_and_sync, lose_a
 ON_A_LAPTOP = [*ON_A_PHONE, partition, five_nodes, undo_and_start_over]
 ON_A_LAPTOP += [postgresql_failover, kafka_failover, overload, add_shards]
 REPEATED = [write, failover, overload, add_shards]
-"""Another task or `test_load.py` covers these, so they only run at night."""
+"""Another task or `test_load.py` covers these, so they only run at night. So does most of the phone's list."""
 
 
 @pytest.mark.parametrize(
@@ -142,7 +142,7 @@ REPEATED = [write, failover, overload, add_shards]
         pytest.param(size, task, id=f"{task.__name__}-{size['width']}", marks=[pytest.mark.night] * is_spare)
         for size, tasks in [(LAPTOP, ON_A_LAPTOP), (PHONE, ON_A_PHONE)]
         for task in tasks
-        for is_spare in [task in REPEATED]
+        for is_spare in [task in REPEATED or (size is PHONE and task is not lose_a_write)]
     ],
 )
 def test_a_task_takes_three_clicks_at_most(

@@ -12,10 +12,10 @@ from tests.support.browser.visitor import Visitor, until
 
 def crashed(quiet: Visitor) -> float:
     """Write a value, kill the leader, wait for a new one, pause, and return the time in seconds."""
-    quiet.write("x", "1")
+    quiet.command("write x 1")
     quiet.play()
     expect(quiet.cell("C", "x=1")).to_be_visible()
-    quiet.do("kill")
+    quiet.command("kill A")
     expect(quiet.page.locator(".node.dead")).to_have_count(1)
     expect(new_leader(quiet)).to_have_count(1)
     quiet.hold()
@@ -260,7 +260,7 @@ def test_why_leads_from_a_node_to_the_command(quiet: Visitor) -> None:
 
 def test_a_message_of_the_past_is_dropped_on_a_branch(quiet: Visitor) -> None:
     """Dropping a past message by keyboard starts a new branch."""
-    quiet.write("x", "1")
+    quiet.command("write x 1")
     quiet.play()
     expect(quiet.cell("C", "x=1")).to_be_visible()
     quiet.hold()

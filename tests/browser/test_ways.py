@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import MakeContext
+from tests.support import tiers
 from tests.support.browser.visitor import QUICKLY, Visitor, until
 
 PHONES = [{"width": 390, "height": 844}, {"width": 360, "height": 640}]
@@ -143,7 +144,7 @@ def test_the_palette_completes(quiet: Visitor) -> None:
     expect(field).to_have_value("write k 7")
 
 
-@pytest.mark.parametrize("size", PHONES, ids=lambda size: f"{size['width']}")
+@pytest.mark.parametrize("size", tiers.cases(PHONES, by_day=PHONES[1:]), ids=lambda size: f"{size['width']}")
 def test_on_a_phone_everything_is_within_reach(make_context: MakeContext, size: dict[str, int]) -> None:
     """On a phone, pages don't scroll sideways, and buttons work by touch and are at least 24 px."""
     context = make_context(viewport=size, has_touch=True, is_mobile=True)

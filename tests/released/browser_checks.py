@@ -16,6 +16,7 @@ from tests.released.corpus import read_json
 from tests.released.program import Program
 from tests.released.rooms import take_step
 from tests.support.browser.hosting import other_site
+from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import PATIENCE_MS, until
 
 STORAGE_FILE = "browser/storage.json"
@@ -30,7 +31,7 @@ LISTEN = "window.heard = []; addEventListener('message', ({ data }) => heard.pus
 
 @contextmanager
 def new_page(browser: Browser, url: str, **options: Any) -> Iterator[Page]:
-    with browser.new_context(base_url=url, viewport={"width": 1280, "height": 800}, **options) as context:
+    with new_context(browser, base_url=url, viewport={"width": 1280, "height": 800}, **options) as context:
         context.set_default_timeout(PATIENCE_MS)
         yield context.new_page()
 

@@ -41,6 +41,11 @@ class Learner:
         button.focus()
         self.page.keyboard.press("Enter")
 
+    def start(self, button: Locator) -> None:
+        """Press a button that plays something, and speed that up."""
+        self.press(button)
+        self.hurry()
+
     @property
     def step(self) -> Locator:
         """Return the step that's currently shown."""
@@ -91,19 +96,19 @@ class Learner:
 
     def run(self, block: Locator) -> None:
         """Run an experiment to the end."""
-        self.press(block.get_by_role("button").first)
+        self.start(block.get_by_role("button").first)
         expect(block).to_contain_text("Done. Run it again?", timeout=LONG_MS)
 
     def watch_solution(self, block: Locator) -> None:
         """Play the task's solution and wait until it's done."""
-        self.press(self.page.locator("#show-me"))
+        self.start(self.page.locator("#show-me"))
         expect(block.locator(".tally")).to_have_text(re.compile(r"^(\d+) of \1 done$"), timeout=LONG_MS)
         expect(self.page.locator("#played")).to_be_hidden(timeout=LONG_MS)
 
     def try_settings(self, block: Locator) -> None:
         """Try every setting in the experiment."""
         for item in block.locator("[data-item]").all():
-            self.press(item.get_by_role("button"))
+            self.start(item.get_by_role("button"))
             expect(item.locator(".measured")).to_be_visible(timeout=LONG_MS)
 
     def answer(self, block: Locator) -> None:

@@ -1,14 +1,15 @@
-"""Checks of how a page looks: overflow, and violations of the content security policy."""
+"""Checks of how a page looks: overflow, covered texts and controls, and accessibility."""
 
 from __future__ import annotations
 
 from playwright.sync_api import Page
 
-VIOLATIONS = """async () => {
-  await Promise.allSettled(document.getAnimations().map((animation) => animation.finished));
-  const { violations } = await axe.run({ resultTypes: ['violations'] });
+VIOLATIONS = """async (part) => {
+  for (const animation of document.getAnimations()) animation.finish();
+  const { violations } = await axe.run(part ?? document, { resultTypes: ['violations'] });
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target} ${node.failureSummary}`));
 }"""
+"""JavaScript that lists what the accessibility checker finds in the page, or in the part with a selector."""
 
 
 def sideways(page: Page) -> int:
@@ -32,3 +33,33 @@ NOT_THERE = """() => [...document.querySelectorAll(
     if (left < 0 || left + width > innerWidth + 0.5) faults.push(`${name} is cut off`);
     return faults;
   })"""
+
+OVERLAPS = """async (moments) => {
+  const scrub = document.querySelector('#scrub');
+  const found = new Set();
+  const box = (text) => {
+    const { left, right, top, bottom } = text.getBoundingClientRect();
+    const edge = text.matches('text') ? (bottom - top) * 0.2 : 1;  // A line's box is taller than its letters.
+    return { left: left + 1, right: right - 1, top: top + edge, bottom: bottom - edge };
+  };
+  const words = (text) => (text.closest('.bubble') ?? text).textContent;
+  for (let moment = 1; moment <= moments; moment++) {
+    scrub.value = String(Number(scrub.max) * moment / moments);
+    scrub.dispatchEvent(new Event('input', { bubbles: true }));
+    // Drawing costs more than the rest. Now and then, let the page load parts and follow changes of size.
+    if (moment % 15 === 1) await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+    paintNow();
+    for (const animation of document.getAnimations()) animation.finish();
+    const texts = [...document.querySelectorAll('#diagram text:not(.bubble text), #diagram .bubble .box')].filter(
+      (text) => (text.textContent !== '' || text.matches('.box')) && text.checkVisibility({ opacityProperty: true })
+        && text.getBoundingClientRect().width > 0 && !text.closest('.dropped')).map((text) => [text, box(text)]);
+    for (const [position, [one, a]] of texts.entries()) for (const [other, b] of texts.slice(position + 1)) {
+      const kinds = [one, other].map((text) => text.parentElement.closest('.message, .hub')?.classList[0]);
+      if (kinds.includes('message') && kinds.includes('hub')) continue;  // Messages come out from behind a hub.
+      if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+        found.add(`${scrub.value}: ${words(one)} / ${words(other)}`);
+    }
+  }
+  return [...found];
+}"""
+"""JavaScript that goes through a run and lists the pairs of texts that cover each other."""

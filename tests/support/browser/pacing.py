@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from typing import Any
 
@@ -61,6 +62,15 @@ NO_TIMERS = f"""{{
 
 The page's other parts aren't preloaded either, unless a test has set `preloads`."""
 
+UNSEEN = """{
+  window.faint = new CSSStyleSheet();
+  faint.replaceSync('html { opacity: 0.0001 }');
+  document.adoptedStyleSheets.push(faint);
+}"""
+"""JavaScript that saves a fifth of the work: Chromium lays out a page this faint, but doesn't rasterise it."""
+SEEN = "window.faint?.replaceSync('');"
+"""JavaScript that undoes that, for a check of colours or a screenshot."""
+
 KEEP_SOCKET = """{
   const send = WebSocket.prototype.send;
   WebSocket.prototype.send = function (text) {
@@ -75,4 +85,6 @@ def new_context(browser: Browser, **options: Any) -> BrowserContext:
     """Return a browser context whose pages run these scripts. It takes Playwright's context options."""
     context = browser.new_context(**options)
     context.add_init_script(FEWER_FRAMES + NO_TIMERS + KEEP_SOCKET)
+    if "PWDEBUG" not in os.environ:  # With it, a person is watching.
+        context.add_init_script(UNSEEN)
     return context

@@ -1,11 +1,13 @@
 """The real server with one more address, `/pause-all`.
 
-A room keeps running for minutes after its last tab has closed, and would slow down the tests that follow."""
+A room keeps running for minutes after its last tab has closed, and would slow down the tests that follow.
+This server also doesn't keep looking for edited lessons and scripts."""
 
 from __future__ import annotations
 
 import sys
 import warnings
+from functools import cache
 
 if __name__ == "__main__":
     warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
@@ -16,6 +18,8 @@ if __name__ == "__main__":
 
     from server.__main__ import main
     from server.web import app as web
+    from server.web import lessons
+    from server.web.static_files import StaticFiles
 
     def pause_all() -> str:
         rooms = flask.current_app.extensions["sockets"].rooms
@@ -29,4 +33,6 @@ if __name__ == "__main__":
         start_playing(app)
 
     start_playing, web.start_playing = web.start_playing, start_with_address
+    lessons.watch = lambda library: None
+    StaticFiles.version = cache(StaticFiles.version)
     sys.exit(main())

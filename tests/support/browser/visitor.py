@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from functools import cache
 from time import monotonic
 from typing import Any
@@ -25,16 +25,8 @@ QUICKLY = "20"
 SLOWLY = "0.05"
 """The slowest playback speed, so that a run hardly moves while a busy machine pauses it."""
 STEPS_MAX = 100
-EACH_LOOK = pytest.mark.parametrize(
-    ("width", "theme"),
-    [
-        (1440, "light"),
-        (360, "dark"),
-        pytest.param(1440, "dark", marks=pytest.mark.night),
-        pytest.param(360, "light", marks=pytest.mark.night),
-    ],
-)
-"""Each window width and theme. Two of the four are enough by day."""
+LOOKS = [(1440, "light"), (360, "dark"), (1440, "dark"), (360, "light")]
+"""Each window width and theme."""
 
 REQUEST = """([name, payload]) => new Promise((done) => {
   const id = (window.requestId = (window.requestId ?? 1e6) + 1);  // The page counts its own from 0.
@@ -327,6 +319,12 @@ class Visitor:
         self.wait()
         state: dict[str, Any] = self.wire.keyframes[known]["state"]
         return state
+
+
+def each_look(by_day: Collection[tuple[int, str]]) -> pytest.MarkDecorator:
+    """Give a test the arguments `width` and `theme`. The looks that aren't in `by_day` run only at night."""
+    looks = [pytest.param(*each, marks=() if each in by_day else pytest.mark.night) for each in LOOKS]
+    return pytest.mark.parametrize(("width", "theme"), looks)
 
 
 @cache
