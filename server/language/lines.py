@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import fields
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from server.cluster.commands import CHANGES, Command
 from server.cluster.settings import LIMITS, NODE_LETTERS
 from server.language.cursor import Cursor, Word, without_comment
-from server.language.grammar import ROWS, Directive, Row, SlotFields, Tail
+from server.language.grammar import ROWS, Directive, Expect, Row, SlotFields, Tail, WaitUntil
 from server.language.settings import is_assignment
 from server.language.spellings import respelled
 from server.language.typography import SPACE
@@ -23,7 +24,7 @@ from server.language.words import (
     shown,
     suggestion,
 )
-from server.systems import TEXTBOOK, System
+from server.systems import SYSTEMS, TEXTBOOK, System
 
 _BY_WORD: dict[str, list[Row]] = {}
 for _row in ROWS:
@@ -63,12 +64,20 @@ def parse(text: str, system: System = TEXTBOOK) -> Command | Directive:
 def parse_saved(text: str, system: System = TEXTBOOK) -> Command | Directive:
     """Like `parse`, for a line that was saved: a word with two readings has the one it had back then."""
     try:
-        return parse(text, system)
+        action = _parse_recent(text, system.name)
+        has_memory = isinstance(action, Expect | WaitUntil) and action.expression.watched
+        return parse(text, system) if has_memory else action
     except TwoReadings as problem:
         word, at = problem.word or "", problem.at or 0
         if problem.saved is None or not text.startswith(word, at):
             raise
         return parse_saved(text[:at] + problem.saved + text[at + len(word) :], system)
+
+
+@lru_cache(maxsize=512)
+def _parse_recent(text: str, system_name: str) -> Command | Directive:
+    """Parse a line once: three in four lines of the lessons and scenarios repeat an earlier one."""
+    return parse(text, SYSTEMS[system_name])
 
 
 def print_command(command: Command | Directive) -> str:
