@@ -8,6 +8,7 @@ a browser, and runs pytest. Steps that are already done are skipped.
     python3 -m tests night                 everything, with long random runs and each lesson by keyboard
     python3 -m tests bench [PART …]        benchmarks on this machine, compared with similar software
     python3 -m tests freeze [COMMIT]       keep what a release stores and offers, for later code to be held to
+    python3 -m tests picture               record the README's moving picture from the real app
     python3 -m tests tests/cluster/test_roles.py   any other pytest arguments
 """
 
@@ -53,10 +54,13 @@ IN_BROWSER = [*BROWSER_WORKERS, "--override-ini=testpaths=tests/browser"]
 SUITES = {
     "fast": {"Python": [*IN_PYTHON, "-m", "not slow and not night"]},
     "": {"Python": [*IN_PYTHON, "-m", "not night"], "browser": [*IN_BROWSER, "-m", "browser and not night"]},
-    "night": {"Python": IN_PYTHON, "browser": [*IN_BROWSER, "-m", "browser"]},
+    "night": {
+        "Python": [*IN_PYTHON, "--hypothesis-profile=night"],
+        "browser": [*IN_BROWSER, "-m", "browser"],
+    },
 }
 """The phases of each suite, with their arguments for pytest."""
-PROGRAMS = {"bench": "tests.bench", "freeze": "tests.released.freeze"}
+PROGRAMS = {"bench": "tests.bench", "freeze": "tests.released.freeze", "picture": "tests.picture"}
 """The modules that run instead of pytest."""
 
 

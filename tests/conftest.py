@@ -3,19 +3,26 @@
 from __future__ import annotations
 
 import gc
+from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
+import flask
 import hypothesis
+import jinja2
 import pytest
 
+from server import paths
+from server.lessons.library import Library
 from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.web.store import Store
 from tests.support.rooms import FakeCatalogue, FakeClock, FakeTimer, Harness, MakeHarness
 
 # No deadline: a slow machine mustn't fail a property test. Failures print a blob to reproduce them.
-hypothesis.settings.register_profile("here", deadline=None, print_blob=True)
-hypothesis.settings.load_profile("here")
+hypothesis.settings.register_profile("night", deadline=None, print_blob=True, max_examples=100)
+hypothesis.settings.register_profile("day", hypothesis.settings.get_profile("night"), max_examples=25)
+hypothesis.settings.load_profile("day")
 
 # Runs make millions of small objects, which Python's default thresholds would scan again and again.
 gc.set_threshold(200_000, 5, 5)
@@ -30,6 +37,28 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_collection_finish() -> None:
     """Hide the modules, lessons and tests from the garbage collector: they stay until the end."""
     gc.freeze()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def read_shipped_files_once(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Let all libraries share the lessons that we ship, and all apps their compiled templates.
+
+    No test changes those files, and reading them takes far longer than most tests do."""
+    read_once, shipped = Library._once, paths.folder("lessons")
+    shared: dict[Path, Any] = {}
+
+    def read_shared(library: Library, path: Path, read: Any) -> Any:
+        if not path.is_relative_to(shipped):
+            return read_once(library, path, read)
+        if path not in shared:
+            shared[path] = read_once(library, path, read)
+        return shared[path]
+
+    templates = jinja2.FileSystemBytecodeCache(str(tmp_path_factory.mktemp("templates")))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Library, "_once", read_shared)
+        patch.setattr(flask.Flask, "jinja_options", {"bytecode_cache": templates})
+        yield
 
 
 @pytest.fixture

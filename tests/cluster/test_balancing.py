@@ -99,15 +99,21 @@ ONE_QUEUE: dict[str, Any] = {"nodes": 2, "capacity": 100, "arrivals": "poisson",
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("rate", "expected_us", "tolerance"),
-    [(50, 20_000, 0.06), pytest.param(80, 50_000, 0.19, marks=pytest.mark.night)],
+    ("reads", "rate", "expected_us", "tolerance"),
+    [
+        (5_000, 50, 20_000, 0.12),
+        pytest.param(20_000, 50, 20_000, 0.06, marks=pytest.mark.night),
+        pytest.param(20_000, 80, 50_000, 0.19, marks=pytest.mark.night),
+    ],
 )
-def test_latency_rises_with_load_as_theory_says(rate: int, expected_us: int, tolerance: float) -> None:
-    """With 20,000 reads, the mean time is 1 / (capacity - rate). The number of reads at the node is their
-    rate times that time (Little's law)."""
+def test_latency_rises_with_load_as_theory_says(
+    reads: int, rate: int, expected_us: int, tolerance: float
+) -> None:
+    """The mean time is 1 / (capacity - rate), and the error halves with four times the reads. The number
+    of reads at the node is their rate times that time (Little's law)."""
     run = played(f"load reads {rate}/s", service="exponential", **ONE_QUEUE)
     at_node, counts = compile_expression("node(A).queue + node(A).busy"), []
-    for at_us in range(0, 20_000 * 1_000_000 // rate, 47_000):
+    for at_us in range(0, reads * 1_000_000 // rate, 47_000):
         run.advance(at_us)
         run.take_steps()
         counts.append(at_node.evaluate(run.facts()))
@@ -146,7 +152,9 @@ def _busy(nodes: int) -> float:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("nodes", "expected"), [(4, 1.0), (5, 0.87), (6, 0.78)])
+@pytest.mark.parametrize(
+    ("nodes", "expected"), [(4, 1.0), pytest.param(5, 0.87, marks=pytest.mark.night), (6, 0.78)]
+)
 def test_replicas_share_the_reads_but_all_do_the_writes(nodes: int, expected: float) -> None:
     """Each node is busy with all writes and its share of the reads: (50 + 400 / nodes) / 150."""
     assert _busy(nodes) == pytest.approx(expected, abs=0.04)
@@ -162,13 +170,19 @@ def test_more_followers_do_not_help_writes() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("route", "expected", "tolerance"),
-    [pytest.param("any", 10, 0.35, marks=pytest.mark.night), ("best-of-two", 3, 0.25)],
+    ("route", "seconds", "expected", "tolerance"),
+    [
+        ("best-of-two", 5, 3, 0.25),
+        pytest.param("best-of-two", 20, 3, 0.25, marks=pytest.mark.night),
+        pytest.param("any", 20, 10, 0.35, marks=pytest.mark.night),
+    ],
 )
-def test_two_choices_are_far_better_than_one(route: str, expected: float, tolerance: float) -> None:
+def test_two_choices_are_far_better_than_one(
+    route: str, seconds: int, expected: float, tolerance: float
+) -> None:
     """On nine nodes at 90 % load, a read takes 10 service times at random, and about 3 with two choices."""
     run = played(
-        "load reads 810/s", "wait 20s",
+        "load reads 810/s", f"wait {seconds}s",
         nodes=9, capacity=100, service="exponential", arrivals="poisson", reads=route,
         operation_timeout=600_000_000, failover="manual",
     )  # fmt: skip

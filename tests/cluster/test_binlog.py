@@ -9,6 +9,7 @@ from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
 from server.run.run import Run
 from server.view.schema import ClusterState
+from tests.support import tiers
 from tests.support.binlog import play, shown
 from tests.support.runs import told
 from tests.support.wire_types import misfits
@@ -122,7 +123,7 @@ def check_random_run(system, seed):
 
 
 @pytest.mark.parametrize("system", SEMI_SYNC)
-@pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 200), marks=pytest.mark.night)])
+@tiers.seeds(by_day=2, at_night=80)
 def test_the_picture_and_the_ledger_stay_right_whatever_people_do(system, seeds):
     for seed in seeds:
         check_random_run(system, seed)

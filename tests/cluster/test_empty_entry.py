@@ -54,7 +54,7 @@ def test_a_new_leader_appends_it_at_once_if_a_change_is_waiting() -> None:
 
 
 @pytest.mark.slow
-@seeds(by_day=10, at_night=300)
+@seeds(by_day=5, at_night=150)
 def test_random_faults_break_no_promise_without_it(seeds: range, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
         case,

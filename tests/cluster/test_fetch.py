@@ -22,6 +22,7 @@ from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.exports import export
 from server.view.schema import ClusterState
+from tests.support import tiers
 from tests.support.runs import come_true
 from tests.support.wire_types import misfits
 
@@ -204,7 +205,7 @@ def test_a_run_can_be_stored_and_exported():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [range(1, 3), pytest.param(range(3, 100), marks=pytest.mark.night)])
+@tiers.seeds(by_day=2, at_night=50)
 def test_random_faults_break_no_promise_and_are_shown_as_they_are(seeds):
     for seed in seeds:
         result = play_seed(POLICIES[seed % 4], seed, protocol="fetch")

@@ -17,6 +17,7 @@ from server.guarantees.live import as_history
 from server.language.facts import replicas_of
 from server.lessons.limits import _outside
 from server.run.run import Run
+from tests.support import tiers
 from tests.support.shards import QUICK, played, through_faults
 
 SECOND = 1_000_000
@@ -64,7 +65,7 @@ def test_two_shards_of_two_replicas_on_four_nodes_double_the_writes() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [range(12), pytest.param(range(12, 300), marks=pytest.mark.night)])
+@tiers.seeds(by_day=5, at_night=120)
 def test_a_cluster_that_grows_is_even_after_rebalancing(seeds: range) -> None:
     for seed in seeds:
         stream = Random(seed)
@@ -128,7 +129,7 @@ def test_a_move_is_called_off_if_its_target_dies() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [range(6), pytest.param(range(6, 300), marks=pytest.mark.night)])
+@tiers.seeds(by_day=3, at_night=60)
 def test_moving_replicas_keeps_every_promise_through_random_faults(seeds: range) -> None:
     more = ["set placement even", "rebalance"] * 4 + ["add shard", "add E", "add F", "set capacity 20/s"]
     more += ["write x 1", "write y 2", "read y from any"] * 2

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from server.cluster import CommandRefused, Settings, Simulation, commands
 from server.cluster.events import CommitAdvanced, LeaderStarted
 from server.view.state import StateProjection
-from tests.support import random_runs
+from tests.support import random_runs, tiers
 
 pytestmark = pytest.mark.slow
 
@@ -43,11 +43,6 @@ def until(run: Simulation, at_us: int) -> Iterator[Simulation]:
     run.run_until(at_us)
 
 
-def finish(steps: Iterator[Simulation]) -> None:
-    for _ in steps:
-        pass
-
-
 def check_marks(run: Simulation) -> None:
     """Check that applied entries are flushed, and that committed ones are in the log."""
     for replica in run.replicas():
@@ -70,6 +65,23 @@ def check_log_matching(run: Simulation) -> None:
                 assert one[: same[-1] + 1] == other[: same[-1] + 1]
 
 
+def check_one_leader_per_term(run: Simulation) -> None:
+    """Check that no term has had two leaders, even if an operator promoted one (Raft §5.2)."""
+    leaders: dict[int, str] = {}
+    for event in run.trace:
+        if isinstance(event, LeaderStarted):
+            assert leaders.setdefault(event.term, event.node) == event.node
+
+
+def check_stores(run: Simulation) -> None:
+    """Check that rebuilding a replica's store from its applied entries gives the same store."""
+    for replica in run.replicas():
+        store, refused = dict(replica.store), dict(replica.refused_cas)
+        replica.rebuild_store(replica.applied_index)
+        assert (replica.store, replica.refused_cas) == (store, refused)
+
+
+@tiers.examples(at_night=240)
 @given(random_runs.settings(), SEEDS, random_runs.scripts(random_runs.ANYTHING))
 def test_marks_terms_and_logs_hold_whatever_people_do(settings: Settings, seed: int, script: Script) -> None:
     """Log indexes stay in order, terms never decrease and logs match, under any settings and faults."""
@@ -81,17 +93,8 @@ def test_marks_terms_and_logs_hold_whatever_people_do(settings: Settings, seed: 
             assert node.replicas[0].term >= terms.get(name, 0)
             terms[name] = node.replicas[0].term
     check_log_matching(run)
-
-
-@given(random_runs.settings(), SEEDS, random_runs.scripts(random_runs.ANYTHING))
-def test_a_term_never_has_two_leaders(settings: Settings, seed: int, script: Script) -> None:
-    """A term never has more than one leader, even if an operator promotes one (Raft §5.2)."""
-    run = Simulation(settings, seed)
-    finish(play(run, script))
-    leaders: dict[int, str] = {}
-    for event in run.trace:
-        if isinstance(event, LeaderStarted):
-            assert leaders.setdefault(event.term, event.node) == event.node
+    check_one_leader_per_term(run)
+    check_stores(run)
 
 
 @given(
@@ -123,19 +126,6 @@ def test_committed_entries_are_never_lost_under_quorum(settings: Settings, seed:
             assert replica.applied_index <= len(committed), "only committed entries are shown"
             applied = range(1, replica.applied_index + 1)
             assert all(replica.log.term_at(index) == committed[index] for index in applied)
-
-
-@given(random_runs.settings(), SEEDS, random_runs.scripts(random_runs.ANYTHING))
-def test_equal_logs_applied_equally_far_give_equal_stores(
-    settings: Settings, seed: int, script: Script
-) -> None:
-    """Rebuilding a replica's store from its applied log entries gives the same store."""
-    run = Simulation(settings, seed)
-    finish(play(run, script))
-    for replica in run.replicas():
-        store, refused = dict(replica.store), dict(replica.refused_cas)
-        replica.rebuild_store(replica.applied_index)
-        assert (replica.store, replica.refused_cas) == (store, refused)
 
 
 @given(

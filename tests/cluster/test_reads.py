@@ -9,6 +9,7 @@ import pytest
 from server.cluster.events import LeaderStepped, SessionBroken
 from server.cluster.replica import Replica
 from server.run.run import Run
+from tests.support import tiers
 from tests.support.mutations import mutation_test, returns
 from tests.support.runs import play
 
@@ -75,7 +76,7 @@ def test_lease_is_never_stale_with_good_clocks(seed: int) -> None:
     ]
 
 
-@pytest.mark.parametrize("seed", range(20))
+@tiers.each_seed(range(20), by_day=6)
 def test_a_crash_forgets_no_lease(seed: int) -> None:
     """Lease reads stay linearizable when a follower crashes and forgets the leader's last heartbeat. It
     mustn't help elect B while A still has a lease."""

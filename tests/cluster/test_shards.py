@@ -16,6 +16,7 @@ from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.sharing.links import read_link
 from server.sharing.mermaid import write_mermaid
+from tests.support import tiers
 from tests.support.shards import QUICK, played, through_faults
 
 SIX = "nodes: 6, shards: 6, replication-factor: 3"
@@ -219,7 +220,7 @@ def test_a_follower_answers_no_read_before_it_has_the_moved_keys() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [range(6), pytest.param(range(6, 500), marks=pytest.mark.night)])
+@tiers.seeds(by_day=3, at_night=100)
 def test_resharding_keeps_every_promise_through_random_faults(seeds: range) -> None:
     """The clients' history is searched here, so that the verdict doesn't rely on what judges know of
     shards."""

@@ -17,6 +17,7 @@ from server.cluster.replica import Replica
 from server.cluster.settings import LIMITS
 from server.explore import POLICIES, case, play_seed
 from server.run.run import Run
+from tests.support import tiers
 from tests.support.driving import append, entries, entry, replica_with
 from tests.support.mutations import mutation_test
 from tests.support.staged_cluster import Staged
@@ -154,11 +155,14 @@ def test_a_retry_is_recognised_behind_the_snapshot(expected: str, outcome: str, 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("policy", POLICIES)
-def test_no_fault_makes_a_snapshot_break_a_promise(policy: str, monkeypatch: pytest.MonkeyPatch) -> None:
+@tiers.seeds(by_day=3, at_night=12)
+def test_no_fault_makes_a_snapshot_break_a_promise(
+    seeds: range, policy: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """Random faults break no promise even if logs keep almost nothing."""
     monkeypatch.setattr(case, "draw_capacity", lambda random: {"keep-log": 3})
     snapshots = 0
-    for seed in range(8):
+    for seed in seeds:
         played = play_seed(policy, seed)
         assert played.broken == []
         snapshots += sum(isinstance(each, SnapshotInstalled) for each in played.trial.simulation.trace)

@@ -11,6 +11,7 @@ from server.cluster.settings import SAFETY_SWITCHES, SETTINGS
 from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.run.scenario import Scenario, load_scenario
+from tests.support import tiers
 from tests.support.serving import ROOT
 
 SCENES = ROOT / "lessons" / "scenes"
@@ -62,10 +63,13 @@ def test_off_breaks_the_promise_for_some_seed(switch: str) -> None:
     assert not all(outcome(*story(switch, False, seed)) for seed in SEEDS)
 
 
+@pytest.mark.parametrize(
+    "seeds", tiers.cases([SEEDS[:4], SEEDS[4:]], by_day=[SEEDS[:4]]), ids=["few", "many"]
+)
 @pytest.mark.parametrize("switch", [switch for switch in DISASTERS if switch != "pre-vote"])
-def test_on_keeps_the_promise_for_every_seed(switch: str) -> None:
+def test_on_keeps_the_promise_for_every_seed(switch: str, seeds: range) -> None:
     """With a switch on, the script that would break its promise keeps it for every test seed."""
-    assert all(outcome(*story(switch, True, seed)) for seed in SEEDS)
+    assert all(outcome(*story(switch, True, seed)) for seed in seeds)
 
 
 def test_with_pre_vote_a_returning_node_deposes_nobody() -> None:

@@ -8,13 +8,13 @@ import sys
 from itertools import count
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from server.cluster import CommandRefused, Settings, Simulation, commands, events
 from server.guarantees import Judges, Verdict
 from server.guarantees.linearizability import HistoryOperation, check_history
-from tests.support import random_runs
+from tests.support import random_runs, tiers
 from tests.support.staged_events import Stage
 
 SUMMARY_KEYS = [
@@ -281,7 +281,7 @@ def plainly_lost(trace: list[events.Event]) -> set[int]:
     return (acknowledged & mutations) - held
 
 
-@settings(max_examples=120, deadline=None)
+@tiers.examples(at_night=120)
 @given(random_runs.settings(), st.integers(0, 9999), random_runs.scripts(random_runs.ANYTHING))
 def test_judgements_of_real_runs_agree_with_slow_ones(
     chosen: Settings, seed: int, script: list[tuple[int, commands.Command]]
@@ -300,7 +300,7 @@ def test_judgements_of_real_runs_agree_with_slow_ones(
     assert live is (False not in held)
 
 
-@settings(max_examples=60, deadline=None)
+@tiers.examples(at_night=60)
 @given(random_runs.settings(), st.integers(0, 9999), random_runs.scripts(random_runs.ANYTHING), st.data())
 def test_no_order_of_events_makes_a_judge_raise(
     chosen: Settings, seed: int, script: list[tuple[int, commands.Command]], data: st.DataObject

@@ -6,7 +6,7 @@ from itertools import permutations, product
 from unittest.mock import patch
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from server.guarantees.linearizability import (
@@ -17,6 +17,7 @@ from server.guarantees.linearizability import (
     explain,
     search_history,
 )
+from tests.support import tiers
 
 INFINITY = 10**9
 
@@ -404,7 +405,7 @@ def histories(
 
 
 @pytest.mark.slow
-@settings(max_examples=400, deadline=None)
+@tiers.examples(at_night=400)
 @given(histories(is_distinct=True), st.none() | st.just("9"))
 def test_distinct_values_are_judged_as_by_trying_every_order(
     operations: list[HistoryOperation], initial: str | None
@@ -414,21 +415,21 @@ def test_distinct_values_are_judged_as_by_trying_every_order(
 
 
 @pytest.mark.slow
-@settings(max_examples=400, deadline=None)
+@tiers.examples(at_night=400)
 @given(histories())
 def test_intervals_never_contradict_trying_every_order(operations: list[HistoryOperation]) -> None:
     """On any other history, comparing intervals finds the truth or nothing."""
     assert _by_intervals(operations, None) in (None, is_linearizable(operations))
 
 
-@settings(max_examples=400, deadline=None)
+@tiers.examples(at_night=400)
 @given(histories())
 def test_verdict_agrees_with_trying_every_order(operations: list[HistoryOperation]) -> None:
     """The checker gives the same verdict as the brute-force one on any small history."""
     assert search_history(operations, None, 10**6).held is is_linearizable(operations)
 
 
-@settings(max_examples=200, deadline=None)
+@tiers.examples(at_night=200)
 @given(histories())
 @example(history("b cas 1>1 0 5\na cas 1>2 1 4\nc write 1 2 3"))
 @example(history("a write 1 0 5\nb read 1 1 8\nc write 1 2 4\ne cas 1>2 3 6\nd read 1 7 9"))
@@ -439,7 +440,7 @@ def test_narrow_searches_first_change_nothing(operations: list[HistoryOperation]
 
 
 @pytest.mark.slow
-@settings(max_examples=250, deadline=None)
+@tiers.examples(at_night=250)
 @given(histories(operations_max=7, values=2), st.none() | st.just("0"))
 def test_counterexample_is_part_of_the_history_and_minimal_enough(
     operations: list[HistoryOperation], initial: str | None
@@ -458,7 +459,7 @@ def test_counterexample_is_part_of_the_history_and_minimal_enough(
     assert explain("x", shown, initial) == verdict.says
 
 
-@settings(max_examples=150, deadline=None)
+@tiers.examples(at_night=150)
 @given(histories(operations_max=6, values=2))
 @example(history("a write 1 0 1\nb read 1 2 3"))
 def test_verdict_does_not_depend_on_the_order_of_the_list(operations: list[HistoryOperation]) -> None:

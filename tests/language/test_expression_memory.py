@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from server.cluster.commands import CommandRefused
 from server.language import LanguageError, compile_condition, compile_expression
 from server.language.facts import Facts
 from server.language.vocabulary import CALLS, FACTS, FIELDS
+from tests.support import tiers
 from tests.support.small_cluster import SECOND, operation, small_cluster
 
 
@@ -170,7 +171,7 @@ def check_text(text: str, facts: Facts) -> None:
     assert compile_expression(expression.text).text == expression.text
 
 
-@settings(max_examples=500)
+@tiers.examples(at_night=500)
 @example(["any", "n", "in", "nodes", ":", "n", ".", "up"])
 @example(["leader", "in", "(", "A", ",", "none", ")"])
 @given(st.lists(st.sampled_from(PIECES), max_size=14))

@@ -29,6 +29,7 @@ from server.language import (
 from server.language.grammar import ROWS
 from server.language.slots import spoken_rate
 from server.language.words import TEXT_CHARACTERS_MAX
+from tests.support import tiers
 
 SECOND = 1_000_000
 
@@ -376,7 +377,7 @@ def test_properties_cover_every_command() -> None:
     assert made == {row.make for row in ROWS}
 
 
-@settings(max_examples=400)
+@tiers.examples(at_night=400)
 @given(COMMANDS)
 def test_printing_and_reading_are_opposites(command: Any) -> None:
     """Parsing a printed command returns the same command, which prints as the same text."""
@@ -393,7 +394,7 @@ WORDS = sorted(
 WORD_SALAD = st.lists(st.sampled_from(WORDS), max_size=12).map(" ".join)
 
 
-@settings(max_examples=400)
+@tiers.examples(at_night=400)
 @example("write \x00 \ud800")
 @example("expect " + "(" * 490)
 @example("expect " + "not " * 120 + "lost")

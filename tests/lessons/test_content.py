@@ -58,12 +58,13 @@ def test_the_course_holds_together() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("node", ["B", "C"])
-def test_a_stale_read_without_a_crash_takes_no_luck(node: str) -> None:
+@pytest.mark.parametrize("seeds", tiers.cases(["first", "others"], by_day=["first"]))
+def test_a_stale_read_without_a_crash_takes_no_luck(node: str, seeds: str) -> None:
     """Reading from a follower up to 4 s after the OK always solves the no-crash challenge."""
     lesson = LIBRARY.find("no-crash")
     step = lesson.steps[0]
     missed = []
-    for seed in lesson.seeds:
+    for seed in lesson.seeds[:1] if seeds == "first" else lesson.seeds[1:]:
         for begins_us in range(0, 1_100_000, 100_000):
             for waits_us in (0, 1_000_000, 4_000_000):
                 play = LessonPlay(Start(seed=seed, lesson=lesson.id, step=step.id), lesson, step, LIBRARY)

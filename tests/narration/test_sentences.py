@@ -29,7 +29,7 @@ from server.narration import describe
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.systems import SYSTEMS
-from tests.support import runs
+from tests.support import runs, tiers
 from tests.support.awkward_texts import KEYS, VALUES
 
 PLAIN = ("kq1", "kq2", "vq1", "vq2", "vq3")
@@ -94,7 +94,7 @@ def unquoted(sentence: str) -> str:
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
-@pytest.mark.parametrize("seed", range(3))
+@tiers.each_seed(range(3), by_day=1)
 def test_keys_and_values_are_told_as_they_were_typed(system: str, seed: int) -> None:
     """A run says the same about any keys and values, however much they look like its own words."""
     draw = Random(f"{system}/{seed}")
@@ -200,10 +200,11 @@ def test_the_sweep_notices_a_flaw(sentence: str) -> None:
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_every_sentence_is_put_together_properly(system: str) -> None:
+@tiers.seeds(by_day=3, at_night=9)
+def test_every_sentence_is_put_together_properly(seeds: range, system: str) -> None:
     """No sentence of a random run has a wrong plural, article or capital."""
-    said = {each for seed in range(3, 9) for each in everything_said(played(system, seed, PLAIN))}
-    assert len(said) > 200
+    said = {each for seed in seeds for each in everything_said(played(system, seed, PLAIN))}
+    assert len(said) > 33 * len(seeds)
     assert [flaw for each in sorted(said) for flaw in flaws_of(each)] == []
 
 

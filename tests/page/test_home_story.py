@@ -20,6 +20,7 @@ from server.run.branches import TimedCommand
 from server.run.replay import play_again
 from server.run.start import Start
 from server.web.visitors import OWN_ROOMS
+from tests.support import tiers
 from tests.support.random_lines import random_line
 from tests.support.serving import ROOT
 
@@ -151,7 +152,7 @@ def words(turn: Turn) -> str:
     return " ".join(turn[part] for part in ("says", "asks") if part in turn)
 
 
-@pytest.mark.parametrize("seed", range(1, 13))
+@tiers.each_seed(range(1, 13), by_day=4)
 def test_five_presses_lose_a_write_and_keep_the_next(reader: Reader, seed: int) -> None:
     """With every seed, the page's own commands lose a write with an OK, and then break no promise."""
     visit = Visit(reader, seed)
@@ -228,7 +229,7 @@ NODE_LINES = ["kill", "restart", "pause", "resume", "promote"]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(8))
+@tiers.each_seed(range(8), by_day=4)
 def test_the_presses_lead_to_the_end_from_anywhere(reader: Reader, seed: int) -> None:
     """Whatever a visitor has done to the nodes, the page's buttons lead through the story to its end."""
     chance = Random(seed)

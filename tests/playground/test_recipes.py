@@ -12,6 +12,7 @@ from server.rooms.registry import Rooms
 from server.run.scenario import finish
 from server.systems import SYSTEMS
 from server.view.schema import ClusterState
+from tests.support import tiers
 from tests.support.playground import Player
 from tests.support.wire_types import misfits
 
@@ -24,10 +25,14 @@ MEASURED = {
 """The promise of each recipe, in terms that don't depend on the card."""
 
 
-@pytest.mark.parametrize("pause_seconds", [0.5, 7, 70])
-@pytest.mark.parametrize("name", VARIANTS)
-def test_a_recipe_works_at_the_first_try(name: str, pause_seconds: float) -> None:
+PACES = [(name, pause_seconds) for name in VARIANTS for pause_seconds in (0.5, 7, 70)]
+BY_DAY = [(name, seconds) for name, seconds in PACES if seconds < 70 or name.endswith("textbook")]
+
+
+@pytest.mark.parametrize("pace", tiers.cases(PACES, by_day=BY_DAY), ids=lambda pace: f"{pace[0]}-{pace[1]}")
+def test_a_recipe_works_at_the_first_try(pace: tuple[str, float]) -> None:
     """However long a person takes over each press, the recipe ends in the result that it promises."""
+    name, pause_seconds = pace
     variant, player = VARIANTS[name], Player(name)
     for step in variant.steps:
         player.wait_until(lambda: player.state["recipe"]["press"] is not None)

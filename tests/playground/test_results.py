@@ -19,6 +19,7 @@ from server.run.scenario import finish
 from server.run.start import Start
 from server.sharing import exchange
 from server.systems import SYSTEMS
+from tests.support import tiers
 from tests.support.playground import Player
 
 WRITE = ["write x 2", "until last_write.ok"]
@@ -299,8 +300,9 @@ MOVES = (
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_any_commands_give_whole_sentences_and_no_loss_goes_unreported(system: str) -> None:
-    for seed in range(3):
+@tiers.seeds(by_day=1, at_night=4)
+def test_any_commands_give_whole_sentences_and_no_loss_goes_unreported(seeds: range, system: str) -> None:
+    for seed in seeds:
         chance, run = random.Random(seed), Player(system=system).run
         for number in range(30):
             with suppress(CommandRefused):

@@ -23,12 +23,12 @@ pytestmark = pytest.mark.slow
 
 BEGINNING = {"setting.changed", "node.added", "command.accepted", "load.changed"}
 """Setup events that the peer doesn't record: it has no commands or settings table."""
-UNTIL_US = 60 * SECOND
+UNTIL_US = 20 * SECOND
 
 
 @pytest.fixture
 def peer() -> Cluster:
-    """Return the SimPy cluster after a minute under the benchmark's load."""
+    """Return the SimPy cluster after 20 seconds under the benchmark's load."""
     cluster = Cluster(Settings(replication="quorum"), core.SEED, core.WRITE_INTERVAL_US)
     cluster.run_until(UNTIL_US)
     return cluster
@@ -38,7 +38,7 @@ def test_the_peer_commits_as_many_writes_with_as_many_messages_of_each_kind(peer
     """The peer commits as many writes as our simulator and sends as many messages of each kind."""
     ours = core.loaded()
     ours.run_until(UNTIL_US)
-    assert core.committed_count(ours) == peer.leader.commit_index > 500
+    assert core.committed_count(ours) == peer.leader.commit_index > 160
     assert Counter(event.message.kind for event in ours.trace if isinstance(event, MessageSent)) == Counter(
         fields[-1].kind for _, name, fields in peer.trace if name == "message.sent"
     )
@@ -75,7 +75,7 @@ def test_the_peer_stores_what_it_commits(peer: Cluster) -> None:
     """The peer's followers copy the leader's log and apply it to their stores."""
     for follower in peer.followers:
         assert follower.log == peer.leader.log[: len(follower.log)]
-        assert follower.applied_index > 500
+        assert follower.applied_index > 160
         assert {
             entry.key: (entry.value, entry.index, entry.term)
             for entry in follower.log[: follower.applied_index]

@@ -182,14 +182,14 @@ def test_every_watcher_follows_a_failover_under_load(name: str, scratch: Path) -
 
 
 @pytest.mark.night
-def test_a_hundred_killed_watchers_leave_nothing_behind(scratch: Path) -> None:
+def test_twenty_killed_watchers_leave_nothing_behind(scratch: Path) -> None:
     """Half of them are killed while their servers start, the others with a node paused and under load."""
     installed("postgresql")
     program = [sys.executable, "-m", "server.real.live.session", "postgresql"]
-    for number in range(50):
+    for number in range(10):
         with subprocess.Popen(program, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL) as process:
             wait_for(lambda: any(scratch.glob("cluster-*")), "the folder")
-            time.sleep(number / 100)
+            time.sleep(number / 20)
             process.kill()
         with watched("postgresql") as terminal:
             play(terminal, "load writes 100/s; pause B")

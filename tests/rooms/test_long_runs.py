@@ -27,6 +27,7 @@ from server.run.comparison import Lanes
 from server.run.run import Run
 from server.run.start import Start
 from server.web.store import Store
+from tests.support import tiers
 from tests.support.real_rooms import branch, enter, fold, play, real_harness
 from tests.support.rooms import FakeTimer, Harness
 
@@ -277,24 +278,26 @@ def test_a_moment_that_was_let_go_is_refused(monkeypatch: pytest.MonkeyPatch) ->
 
 
 @pytest.mark.slow
-def test_a_lesson_can_be_copied_at_any_time() -> None:
+@pytest.mark.parametrize(
+    "name", tiers.cases(ours().library.lessons, by_day=list(ours().library.lessons)[::4])
+)
+def test_a_lesson_can_be_copied_at_any_time(name: str) -> None:
     """Every lesson's run can be copied, also while an experiment or a solution is playing."""
-    for name in ours().library.shelf("lesson"):
-        lesson = ours().library.find(name, None)
-        for step in lesson.steps[:2]:
-            run = ours().start_run(Start(lesson=name, step=step.id))
-            assert isinstance(run, LessonPlay)
-            for experiment in step.experiments[:1]:
-                if experiment.setup is None:
-                    run.begin(Act("run", experiment.id, experiment.script))
-            run.advance(run.now_us + 500_000)
-            copied = RunCopy(run).restore()
-            assert isinstance(copied, LessonPlay)
-            assert copied.session.lesson is run.session.lesson
-            for each in (run, copied):
-                each.advance(each.now_us + 3_000_000)
-            assert copied.lesson == run.lesson
-            assert copied.state == run.state
+    lesson = ours().library.find(name, None)
+    for step in lesson.steps[:2]:
+        run = ours().start_run(Start(lesson=name, step=step.id))
+        assert isinstance(run, LessonPlay)
+        for experiment in step.experiments[:1]:
+            if experiment.setup is None:
+                run.begin(Act("run", experiment.id, experiment.script))
+        run.advance(run.now_us + 500_000)
+        copied = RunCopy(run).restore()
+        assert isinstance(copied, LessonPlay)
+        assert copied.session.lesson is run.session.lesson
+        for each in (run, copied):
+            each.advance(each.now_us + 3_000_000)
+        assert copied.lesson == run.lesson
+        assert copied.state == run.state
 
 
 @pytest.mark.slow

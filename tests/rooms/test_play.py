@@ -33,13 +33,13 @@ def play_in_pieces(play: Run, until_us: int, seed: int) -> None:
     play.advance(until_us)  # A single step may leave events at the last instant.
 
 
-@pytest.mark.parametrize("name", tiers.scenes())
+@pytest.mark.parametrize("name", tiers.scenes(share=0))
 def test_a_scenario_goes_the_same_way_however_time_is_cut(name: str) -> None:
     """A scenario produces the same trace in one go as in uneven ticks and single steps."""
     whole = PlaygroundRun(ours().scenarios[name])
     whole.play_script()
     whole.advance(max(END_US, whole.now_us))
-    for seed in (1, 2):
+    for seed in (1,) if tiers.is_busy(whole.scenario) else (1, 2):
         play = ours().start_run(Start(scenario=name))
         play_in_pieces(play, whole.now_us, seed)
         assert play.notice is None
@@ -127,7 +127,7 @@ def test_a_start_that_does_not_fit_is_refused_in_words(start: Start) -> None:
         ours().start_run(start)
 
 
-@pytest.mark.parametrize("scenario", [None, *tiers.scenes()])
+@pytest.mark.parametrize("scenario", [None, *tiers.scenes(share=1)])
 def test_a_real_room_comes_back_exactly(tmp_path: Path, scenario: str | None) -> None:
     """A restored room replays its scenario and the visitor's commands to the same trace and state."""
     store = Store(tmp_path)

@@ -17,6 +17,7 @@ from server.run.comparison import Lanes
 from server.run.start import Start
 from server.web.protocol import read_request
 from server.web.store import Store
+from tests.support import tiers
 from tests.support.comparison import THREE, lanes
 from tests.support.real_rooms import fold
 from tests.support.rooms import FakeClock, Harness
@@ -35,9 +36,10 @@ def lose_one(run: Lanes) -> None:
 
 
 @pytest.mark.slow
-def test_only_async_loses_orders_when_the_leader_loses_power() -> None:
+@tiers.seeds(by_day=4, at_night=31)
+def test_only_async_loses_orders_when_the_leader_loses_power(seeds: range) -> None:
     """In the power failure scenario, only async replication loses acknowledged writes, whatever the seed."""
-    for seed in range(1, 31):
+    for seed in seeds:
         run = ours().start_run(Start(seed, scenario="power-failure", lanes=THREE))
         run.advance(30_000_000)
         counts = [(each["acknowledged"], each["lost"]) for each in run.state["figures"].values()]

@@ -6,7 +6,7 @@ should affect them, run `python3 -m tests tests/run/test_scenes.py --rewrite` an
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -25,7 +25,6 @@ from tests.support.serving import ROOT
 HERE = Path(__file__).resolve().parent
 TRACES = HERE / "traces"
 SCENES = sorted((ROOT / "lessons" / "scenes").glob("*.yaml"))
-OTHER_SEEDS = range(101, 111)
 
 ONLY_ON_SOME_SEEDS = {
     "01-happy-path": {
@@ -63,13 +62,21 @@ def test_scene_has_a_title_and_says_what_it_is_about(path: Path) -> None:
     assert scenario.about.rstrip().endswith(".")
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("path", tiers.cases(SCENES, by_day={*SCENES} - {*BUSY}), ids=named)
-def test_scene_comes_true_on_other_seeds(path: Path) -> None:
+def other_seeds() -> Iterator[object]:
+    """Yield each scene with one other seed by day and nine at night. Busy scenes get two, at night."""
+    for path in SCENES:
+        if path not in BUSY:
+            yield pytest.param(path, [101], marks=pytest.mark.slow, id=f"{path.stem}-one")
+        more = range(101, 103) if path in BUSY else range(102, 111)
+        yield pytest.param(path, more, marks=pytest.mark.night, id=f"{path.stem}-more")
+
+
+@pytest.mark.parametrize(("path", "seeds"), list(other_seeds()))
+def test_scene_comes_true_on_other_seeds(path: Path, seeds: Iterable[int]) -> None:
     """Expectations hold on other seeds too, except for those in `ONLY_ON_SOME_SEEDS`."""
     scenario = load_scenario(path)
     allowed = ONLY_ON_SOME_SEEDS.get(path.stem, set())
-    failed = {seed: broken(played_out(replace(scenario, seed=seed))) for seed in OTHER_SEEDS}
+    failed = {seed: broken(played_out(replace(scenario, seed=seed))) for seed in seeds}
     assert {seed: texts for seed, texts in failed.items() if not set(texts) <= allowed} == {}
 
 

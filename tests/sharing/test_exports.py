@@ -8,7 +8,6 @@ from itertools import combinations
 
 import pytest
 from hypothesis import given
-from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 
 from server.cluster import Settings, events
@@ -19,7 +18,7 @@ from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing import exports, mermaid, shiviz
-from tests.support import random_runs
+from tests.support import random_runs, tiers
 from tests.support.exports import stamps, written
 
 
@@ -158,7 +157,7 @@ def happened_before(run: Run) -> list[set[int]]:
     st.integers(0, 9),
     st.sampled_from([3_000_000, 8_000_000]),
 )
-@hypothesis_settings(max_examples=25)
+@tiers.examples(at_night=25)
 def test_clocks_tell_what_happened_before_what(
     cluster: Settings, script: list[tuple[int, object]], seed: int, limit_us: int
 ) -> None:

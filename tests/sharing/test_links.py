@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 from hypothesis import example, given
-from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 
 from server.cluster.commands import CommandRefused
@@ -242,7 +241,7 @@ def test_a_link_that_would_be_too_long_is_refused() -> None:
 
 @given(shared_runs(), st.text(max_size=60), st.text(max_size=60))
 @example(SharedRun(), "ends of lines to some: \x85\u2028\u2029", "\x85")
-@hypothesis_settings(max_examples=50)
+@tiers.examples(at_night=50)
 def test_a_scenario_file_is_read_back_exactly(shared: SharedRun, title: str, about: str) -> None:
     """A scenario file is read back as the same scenario, with odd titles and times to the microsecond."""
     scenario = sharing.scenario_of(shared, title, about)
@@ -257,7 +256,7 @@ def test_a_scenario_file_is_read_back_exactly(shared: SharedRun, title: str, abo
     st.integers(0, 9),
     st.integers(0, 5_000_000),
 )
-@hypothesis_settings(max_examples=40)
+@tiers.examples(at_night=40)
 def test_a_shared_run_goes_the_same_way(cluster: Settings, script: list, seed: int, rest_us: int) -> None:  # type: ignore[type-arg]
     """A run replayed from its link or its scenario file has exactly the same trace."""
     values = {name: cluster.value(name) for name in SETTINGS if cluster.value(name) != Settings().value(name)}
@@ -282,7 +281,7 @@ def test_a_shared_run_goes_the_same_way(cluster: Settings, script: list, seed: i
     assert linked.simulation.trace_sha256() == run.simulation.trace_sha256()
 
 
-@pytest.mark.parametrize("name", tiers.scenes())
+@pytest.mark.parametrize("name", tiers.scenes(share=2))
 def test_a_scenario_that_waits_is_shared_as_what_it_did(name: str) -> None:
     """A shared scenario that contains waits replays with the same trace."""
     run = Run(scenario=ours().scenarios[name])

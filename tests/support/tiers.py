@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
+import hypothesis
 import pytest
 
 from server.cluster.commands import StartLoad
@@ -27,20 +28,30 @@ def seeds(*, by_day: int, at_night: int) -> pytest.MarkDecorator:
     return pytest.mark.parametrize("seeds", cases(parts, by_day=parts[:1]), ids=["few", "many"])
 
 
+def each_seed(every: range, *, by_day: int) -> pytest.MarkDecorator:
+    """Give a test the argument `seed`, with a case for each: the first few by day, and the rest at night."""
+    return pytest.mark.parametrize("seed", cases(every, by_day=every[:by_day]))
+
+
+def examples(*, at_night: int) -> hypothesis.settings:
+    """Let a property test try this many examples under the profile `night`, and a quarter of them by day."""
+    is_night = hypothesis.settings.get_current_profile_name() == "night"
+    return hypothesis.settings(max_examples=at_night if is_night else at_night // 4)
+
+
 def is_busy(scenario: Scenario) -> bool:
     """Return whether a scene has so much traffic that playing it takes a while."""
     loads = [line.action for line in scenario.script if isinstance(line.action, StartLoad)]
     return any(load.interval_us < BUSY_BELOW_US for load in loads)
 
 
-def scenes() -> list[object]:
+def scenes(*, share: int) -> list[object]:
     """Return the scenes' names, for a test of something other than the scenes themselves.
 
-    Three run after every save. The busy ones wait for the night."""
-    marks = {
-        name: [pytest.mark.night if is_busy(each) else pytest.mark.slow]
-        for name, each in ours().scenarios.items()
-        if each.tape is None
-    }
+    Three run after every save. Each test gets its `share` of the others by day (0, 1 or 2: every third one),
+    and the rest at night, together with the busy ones."""
+    scripted = {name: each for name, each in ours().scenarios.items() if each.tape is None}
+    by_day = [name for name, each in scripted.items() if not is_busy(each)][share::3]
+    marks = {name: [pytest.mark.slow if name in by_day else pytest.mark.night] for name in scripted}
     marks |= {"living-cluster": [], "async-loss": [], "partition-heal": []}
     return [pytest.param(name, marks=marks[name]) for name in sorted(marks)]

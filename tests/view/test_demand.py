@@ -9,7 +9,10 @@ import pytest
 from server.run.run import Run
 from server.systems import SYSTEMS
 from server.view.demand import SETTLING_US
+from tests.support import tiers
 from tests.support.shards import QUICK, played
+
+pytestmark = pytest.mark.slow
 
 SECOND = 1_000_000
 SMALL = f"capacity: 40/s, queue: 10, {QUICK}"
@@ -36,8 +39,7 @@ def taken(run: Run, offer: dict[str, Any]) -> Run:
     return run
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("system", ["textbook", "kafka"])
+@pytest.mark.parametrize("system", tiers.cases(["textbook", "kafka"], by_day=["textbook"]))
 def test_shards_relieve_an_overload_until_one_key_is_hot(system: str) -> None:
     run = played(f"system: {system}, {OVERLOAD}", "load writes 120/s by 2")
     seen = [measured(run)]
@@ -121,7 +123,7 @@ def test_one_cause_after_another_explains_a_link_with_six_shards() -> None:
 
 
 @pytest.mark.parametrize("arrivals", ["even", "poisson"])
-@pytest.mark.parametrize("rate", [5, 50])
+@pytest.mark.parametrize("rate", tiers.cases([5, 50], by_day=[5]))
 def test_chance_is_not_taken_for_a_shortfall(arrivals: str, rate: int) -> None:
     run = played(f"arrivals: {arrivals}, outstanding: none, apply: 0ms", f"load reads {rate}/s", "wait 4s")
     assert {measured(run)["says"] for _ in range(60)} == {f"All {rate} reads a second get through."}

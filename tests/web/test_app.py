@@ -18,6 +18,7 @@ from server.web import app as web
 from server.web.sockets import CarefulPacket, Sockets
 from server.web.static_files import YEAR_SECONDS
 from server.web.visitors import UNKNOWN_ROOM
+from tests.support import tiers
 from tests.support.rooms import Harness
 
 VALID = {"text": "write x 1"}
@@ -389,11 +390,12 @@ def test_refusals_name_the_field(browser: FlaskClient, connect: Connect) -> None
 
 
 @pytest.mark.slow
-def test_ten_thousand_clicks(browser: FlaskClient, connect: Connect, harness: Harness) -> None:
+@pytest.mark.parametrize("clicks", tiers.cases([1_000, 10_000], by_day=[1_000]))
+def test_thousands_of_clicks(clicks: int, browser: FlaskClient, connect: Connect, harness: Harness) -> None:
     """Commands over the rate limit are refused, and accepted again a second later."""
     browser.get("/")
     socket = connect(browser)
-    answers = [ask(socket, "command", VALID)["ok"] for _ in range(10_000)]
+    answers = [ask(socket, "command", VALID)["ok"] for _ in range(clicks)]
     assert answers.count(True) == 100
     harness.clock.now += 1
     assert ask(socket, "command", VALID) == {"ok": True}

@@ -8,17 +8,16 @@ import pytest
 from flask.testing import FlaskClient
 
 from server.lessons.library import Library
-from server.rooms.catalogue import Catalogue
+from server.rooms.catalogue import Catalogue, ours
 from server.web.app import create_app
 from tests.support.rooms import Harness
-from tests.support.serving import ROOT
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
 def library() -> Library:
-    return Library([ROOT / "lessons"])
+    return ours().library
 
 
 @pytest.fixture

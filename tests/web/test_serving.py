@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, suppress
 from pathlib import Path
-from shutil import copy, copytree, ignore_patterns
+from shutil import copy, copytree
 
 import pytest
 import requests
@@ -29,6 +29,21 @@ def server() -> Iterator[Server]:
     """Start one server, shared by the tests in this file that don't stop it."""
     with Server() as server:
         yield server
+
+
+@pytest.fixture(scope="module")
+def bare(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a checkout without lessons, whose server starts in a third of the time."""
+    return bare_checkout(tmp_path_factory.mktemp("bare"))
+
+
+def bare_checkout(folder: Path) -> Path:
+    for name in ("server", "templates", "static"):
+        copytree(ROOT / name, folder / name)
+    copy(ROOT / "pyproject.toml", folder)
+    (folder / "lessons/scenes").mkdir(parents=True)
+    copy(ROOT / "lessons/scenes/00-living-cluster.yaml", folder / "lessons/scenes")
+    return folder
 
 
 def is_well(server: Server) -> bool:
@@ -193,9 +208,9 @@ def test_a_client_that_does_not_read_slows_nobody(server: Server) -> None:
     assert is_well(server)
 
 
-def test_more_connections_than_open_files_end_nothing() -> None:
+def test_more_connections_than_open_files_end_nothing(bare: Path) -> None:
     """When connections run out, idle ones are closed: new requests are served and open tabs keep working."""
-    with Server(files=100) as server, ExitStack() as crowd, Tab(server, visit(server)) as tab:
+    with Server(cwd=bare, files=100) as server, ExitStack() as crowd, Tab(server, visit(server)) as tab:
         tab.event("keyframe")
         host, port = server.url.removeprefix("http://").strip("/").split(":")
         for _ in range(150):
@@ -213,9 +228,9 @@ def test_more_connections_than_open_files_end_nothing() -> None:
 
 
 @pytest.mark.parametrize("how", [signal.SIGINT, signal.SIGTERM])
-def test_it_ends_quietly_when_asked(how: signal.Signals) -> None:
+def test_it_ends_quietly_when_asked(bare: Path, how: signal.Signals) -> None:
     """Ctrl-C and SIGTERM stop the server with exit code 0 and no error output, even with a tab open."""
-    server = Server()
+    server = Server(cwd=bare)
     with server, Tab(server, visit(server)) as tab:
         tab.event("keyframe")
         assert server.end(how) == 0
@@ -242,9 +257,9 @@ program.main()
 """
 
 
-def test_it_ends_when_asked_although_it_is_busy() -> None:
+def test_it_ends_when_asked_although_it_is_busy(bare: Path) -> None:
     """SIGTERM stops the server even while a run is stuck in a busy loop."""
-    server = Server(program=("-c", BUSY))
+    server = Server(cwd=bare, program=("-c", BUSY))
     with server:
         assert server.says() == "busy\n"
         assert server.end(signal.SIGTERM) == 0
@@ -252,9 +267,9 @@ def test_it_ends_when_asked_although_it_is_busy() -> None:
 
 
 @pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
-def test_a_room_outlives_the_server(tmp_path: Path, how: signal.Signals) -> None:
+def test_a_room_outlives_the_server(bare: Path, tmp_path: Path, how: signal.Signals) -> None:
     """A room survives a clean shutdown and a crash: the same cookie brings back the same state."""
-    first = Server(tmp_path)
+    first = Server(tmp_path, cwd=bare)
     first.__enter__()
     cookie = visit(first)
     with Tab(first, cookie) as tab:
@@ -268,7 +283,7 @@ def test_a_room_outlives_the_server(tmp_path: Path, how: signal.Signals) -> None
         assert tab.ask("resync", {}) == {"ok": True}
         before = tab.event("keyframe")
         first.end(how)
-    with Server(tmp_path) as second, Tab(second, cookie) as tab:
+    with Server(tmp_path, cwd=bare) as second, Tab(second, cookie) as tab:
         after = tab.event("keyframe")
         assert after["state"] == before["state"]
         assert (after["now_us"], after["sequence"]) == (before["now_us"], before["sequence"])
@@ -282,9 +297,7 @@ def run_command(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 def test_it_restarts_when_its_code_changes(tmp_path: Path) -> None:
     """With `--dev`, a changed template and a changed Python file show up, and a typo doesn't end it."""
-    for folder in ("server", "templates", "static", "lessons"):
-        copytree(ROOT / folder, tmp_path / folder, ignore=ignore_patterns("__pycache__"))
-    copy(ROOT / "pyproject.toml", tmp_path)
+    bare_checkout(tmp_path)
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
     with Server(cwd=tmp_path, port=port, flags=["--dev"]) as server:
