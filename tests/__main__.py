@@ -47,8 +47,9 @@ with sync_playwright() as playwright:
 
 FIND_POSTGRESQL = "from server.real.drivers import open_cluster; open_cluster('postgresql')"
 WORKERS = ["-n", "auto", "--dist=worksteal"]
-BROWSER_WORKERS = ["-n", str(2 * (os.cpu_count() or 1)), "--dist=worksteal"]
-"""Browser tests spend half their time waiting, so each processor can run two."""
+BROWSER_WORKERS = ["-n", str(min(8, 2 * (os.cpu_count() or 1))), "--dist=worksteal"]
+"""Browser tests spend half their time waiting, so each processor can run two. Each worker starts a server
+and a browser, so more than eight gain nothing."""
 IN_PYTHON = [*WORKERS, "--ignore=tests/browser"]
 IN_BROWSER = [*BROWSER_WORKERS, "--override-ini=testpaths=tests/browser"]
 SUITES = {
