@@ -14,6 +14,8 @@ import sys
 from pathlib import Path
 
 NAME = "follow-the-leader"
+MEMORY = ":memory:"
+"""With `--data :memory:`, rooms are lost when the server stops."""
 _STARTED_AS = "FOLLOW_THE_LEADER_STARTED_AS"
 """The environment variable that tells a child process how its parent was started."""
 _PACKAGE = Path(__file__).resolve().parent
@@ -28,6 +30,18 @@ def folder(name: str) -> Path:
         if (root is _PACKAGE or _is_checkout()) and (root / name).is_dir():
             return root / name
     raise FileNotFoundError(f"The folder {name} is missing from this installation.")
+
+
+def data_folder() -> Path:
+    """Return this platform's folder for a user's application data."""
+    home = Path.home()
+    if sys.platform == "win32":
+        base = Path(os.environ.get("LOCALAPPDATA") or home / "AppData" / "Local")
+    elif sys.platform == "darwin":
+        base = home / "Library" / "Application Support"
+    else:
+        base = Path(os.environ.get("XDG_DATA_HOME") or home / ".local" / "share")
+    return base / NAME
 
 
 def missing() -> str | None:

@@ -7,6 +7,8 @@ import io
 import json
 import sys
 
+BAD_USE = 2
+"""Exit code for a wrong flag, an unusable file or an unusable port."""
 LOOKALIKES = {
     "✓": "+", "✗": "x", "×": "x", "→": "->", "←": "<-", "≠": "!=", "≤": "<=", "≥": ">=", "…": "...",
     "–": "-", "—": "-", "·": "-", "‘": "'", "’": "'", "“": '"', "”": '"', "µ": "u", "\xa0": " ",

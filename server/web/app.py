@@ -29,7 +29,7 @@ from server.run.start import CALM, Start
 from server.run.track import TrackFrame
 from server.systems.loader import worded_by_system
 from server.web import experiments, lessons, pages, progress, real, reviews, sharing, static_files, systems
-from server.web.middleware import Gate
+from server.web.middleware import RequestFilter
 from server.web.scheduler import RETRY_SECONDS, Busy, Turns, written
 from server.web.sockets import Sockets, make_socketio
 from server.web.visitors import UNKNOWN_ROOM, Visitors
@@ -90,7 +90,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     app.after_request(pages.add_headers)
     app.register_error_handler(HTTPException, pages.error_page)
     app.register_error_handler(Busy, pages.come_back)
-    app.wsgi_app = Gate(app.wsgi_app, MESSAGE_BYTES_MAX, BYTES_MAX)  # type: ignore[method-assign]
+    app.wsgi_app = RequestFilter(app.wsgi_app, MESSAGE_BYTES_MAX, BYTES_MAX)  # type: ignore[method-assign]
     return app
 
 

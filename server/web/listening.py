@@ -1,20 +1,24 @@
 """The server's listening socket, and the connections that it accepts.
 
 Too many connections, or one that never stops sending, must not crash or freeze the server for everybody else.
-Import this only after `__main__` has monkey-patched the blocking calls, so that `time.sleep(0)` yields to
+Import this only after `serve` has monkey-patched the blocking calls, so that `time.sleep(0)` yields to
 others.
 """
 
 from __future__ import annotations
 
 import errno
+import io
 import logging
+import os
 import socket
 import sys
 import time
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
+
+from server.web.middleware import is_loopback
 
 if sys.platform != "win32":
     import resource
@@ -64,6 +68,32 @@ def make_room() -> int:
             files,
         )
     return connections
+
+
+def listen(host: str, port: int, *, is_private: bool = False) -> socket.socket:
+    """Return a listening socket. Raises `OSError` with a message for the terminal.
+
+    Eventlet's own `listen` isn't used because it would share a port that another server is already using."""
+    try:
+        family, _, _, _, target = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[0]
+        if is_private and not is_loopback(str(target[0])):
+            raise OSError(0, "--real is only for this machine, so leave out --host")
+        listener = Connection(family, socket.SOCK_STREAM)  # Accepted sockets get this class too.
+        # Send each response at once instead of waiting for the browser to acknowledge the previous one.
+        listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if os.name == "posix":  # Lets a restarted server reuse its port immediately.
+            listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        listener.bind(target)
+        listener.listen(128)
+    except OSError as problem:
+        raise OSError(f"Can't use port {port} on {host}: {problem.strerror}.") from problem
+    return listener
+
+
+def address(listener: socket.socket) -> str:
+    """Return the address to open in a browser."""
+    host, port = listener.getsockname()[:2]
+    return f"http://[{host}]:{port}/" if ":" in host else f"http://{host}:{port}/"
 
 
 class Connection(socket.socket):
@@ -143,3 +173,36 @@ class Listener:
             self._complained_at = now
             log.warning("The server is full: %s. Closing idle connections to make room.", reason)
         time.sleep(RETRY_SECONDS if silent is None else MOMENT_SECONDS)
+
+
+class IdleConnectionMixin:
+    """A mixin for the web server's connection handler that tracks connections without a request."""
+
+    silent: dict[socket.socket, None]
+    connection: socket.socket
+    request_version: str
+
+    def handle_one_request(self) -> None:
+        """Wait for a request and answer it. Until its headers arrive, the connection counts as silent."""
+        self.silent[self.connection] = None
+        try:
+            super().handle_one_request()  # type: ignore[misc]
+        finally:
+            self.silent.pop(self.connection, None)
+
+    def get_environ(self) -> dict[str, object]:
+        """Return the WSGI environment. At this point, the headers have arrived."""
+        self.silent.pop(self.connection, None)
+        environ: dict[str, object] = super().get_environ()  # type: ignore[misc]
+        environ["SERVER_PROTOCOL"] = self.request_version  # Eventlet always says HTTP/1.0.
+        return environ
+
+    def log_message(self, *arguments: object) -> None:
+        """Do nothing. The original prints every request."""
+
+
+class Ignored(io.TextIOBase):
+    """A log that discards the web server's messages about clients. Our own errors go through `logging`."""
+
+    def write(self, text: str) -> int:
+        return len(text)

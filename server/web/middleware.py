@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import ipaddress
 import re
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
+
+from werkzeug.wrappers import Response
 
 if TYPE_CHECKING:
     from _typeshed.wsgi import StartResponse, WSGIApplication, WSGIEnvironment
@@ -13,9 +16,11 @@ PREFIX = re.compile(r"(/[\w.~-]+)+")
 """The path under which a proxy serves this application, such as `/replication`."""
 SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
 """Methods that change nothing (RFC 9110 §9.2.1)."""
+LOCAL_HOST = re.compile(r"(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])(?::(\d+))?")
+PROXY_HEADERS = ("HTTP_FORWARDED", "HTTP_VIA", "HTTP_X_FORWARDED_", "HTTP_X_REAL_IP")
 
 
-class Gate:
+class RequestFilter:
     """Refuses requests that are too large, and requests from other sites that would change something."""
 
     def __init__(
@@ -58,6 +63,40 @@ def is_from_here(environ: Mapping[str, Any]) -> bool:
         return environ.get("HTTP_SEC_FETCH_SITE", "none") in ("same-origin", "none")
     hosts = (environ.get("HTTP_HOST"), _forwarded(environ, "HOST"))
     return origin.partition("://")[2] in [host for host in hosts if host]
+
+
+def is_loopback(address: str) -> bool:
+    """Return whether only this machine can use an IP address."""
+    try:
+        return ipaddress.ip_address(address).is_loopback
+    except ValueError:
+        return False
+
+
+def is_local(environ: Mapping[str, Any]) -> bool:
+    """Return whether a request comes straight from this machine.
+
+    A site that points its own name at us (DNS rebinding) shows in `Host`. A proxy shows there too, or in its
+    own headers, or by speaking HTTP/1.0 as nginx does by default."""
+    host = LOCAL_HOST.fullmatch(environ.get("HTTP_HOST", ""))
+    return (
+        is_loopback(environ.get("REMOTE_ADDR", ""))
+        and host is not None
+        and (host[1] or "80") == environ["SERVER_PORT"]
+        and environ["SERVER_PROTOCOL"] != "HTTP/1.0"
+        and not any(name.startswith(PROXY_HEADERS) for name in environ)
+    )
+
+
+def only_local(application: WSGIApplication) -> WSGIApplication:
+    """Return an application that refuses everybody else, also on its sockets."""
+    says = "This server was started with --real, so it only answers a browser on its own machine.\n"
+
+    def guarded(environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
+        answer = application if is_local(environ) else Response(says, 403, mimetype="text/plain")
+        return answer(environ, start_response)
+
+    return guarded
 
 
 def _forwarded(environ: Mapping[str, Any], name: str) -> str:

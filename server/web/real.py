@@ -6,71 +6,27 @@ answers only the person at this machine.
 
 from __future__ import annotations
 
-import ipaddress
-import re
-from collections.abc import Callable, Iterable, Mapping
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
 
 import flask
 
 from server.cluster.commands import CommandRefused
-from server.real.drivers import DRIVERS
-from server.real.live.hosting import Hosting
+from server.real.live.hosting import TITLES, Hosting
 from server.rooms.dispatcher import Answer, refused
-from server.systems import SYSTEMS
 from server.web import pages
+from server.web.middleware import only_local
 from server.web.sockets import Sockets
 from server.web.visitors import RECORDING, UNKNOWN_ROOM, Visitors
 
-if TYPE_CHECKING:
-    from _typeshed.wsgi import StartResponse, WSGIApplication, WSGIEnvironment
-
 TICK_SECONDS = 0.03
 """Shorter than usual: a real event waits for the next tick, and nobody else needs the processor."""
-LOCAL_HOST = re.compile(r"(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])(?::(\d+))?")
-PROXY_HEADERS = ("HTTP_FORWARDED", "HTTP_VIA", "HTTP_X_FORWARDED_", "HTTP_X_REAL_IP")
-
-
-def is_loopback(address: str) -> bool:
-    """Return whether only this machine can use an IP address."""
-    try:
-        return ipaddress.ip_address(address).is_loopback
-    except ValueError:
-        return False
-
-
-def is_local(environ: Mapping[str, Any]) -> bool:
-    """Return whether a request comes straight from this machine.
-
-    A site that points its own name at us (DNS rebinding) shows in `Host`. A proxy shows there too, or in its
-    own headers, or by speaking HTTP/1.0 as nginx does by default."""
-    host = LOCAL_HOST.fullmatch(environ.get("HTTP_HOST", ""))
-    return (
-        is_loopback(environ.get("REMOTE_ADDR", ""))
-        and host is not None
-        and (host[1] or "80") == environ["SERVER_PORT"]
-        and environ["SERVER_PROTOCOL"] != "HTTP/1.0"
-        and not any(name.startswith(PROXY_HEADERS) for name in environ)
-    )
-
-
-def only_local(application: WSGIApplication) -> WSGIApplication:
-    """Return an application that refuses everybody else, also on its sockets."""
-    says = "This server was started with --real, so it only answers a browser on its own machine.\n"
-
-    def guarded(environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
-        answer = application if is_local(environ) else flask.Response(says, 403, mimetype="text/plain")
-        return answer(environ, start_response)
-
-    return guarded
 
 
 def add_page(app: flask.Flask, visitors: Visitors) -> None:
     """Add the page."""
 
     def show() -> flask.Response:
-        titles = {name: SYSTEMS[name].title if name in SYSTEMS else name for name in DRIVERS}
-        return pages.page(visitors, "real.html", systems=titles, recording=RECORDING)
+        return pages.page(visitors, "real.html", systems=TITLES, recording=RECORDING)
 
     app.add_url_rule("/real", "real", show)
 

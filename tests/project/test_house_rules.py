@@ -46,7 +46,7 @@ def layers() -> list[str]:
 
 
 ONLY_IN: dict[str, set[str]] = {
-    "eventlet": {"__main__"},
+    "eventlet": {"web/serve.py"},
     "flask": {"web"},
     "flask_compress": {"web"},
     "flask_socketio": {"web"},
@@ -57,8 +57,8 @@ ONLY_IN: dict[str, set[str]] = {
     "pydantic": {"web"},
     "sqlite3": {"web"},
     "secrets": {"web"},
-    "socket": {"__main__", "web", "real"},
-    "time": {"__main__", "web", "explore", "real"},
+    "socket": {"web", "real"},
+    "time": {"web", "explore", "real"},
     "random": {"cluster", "explore"},
     "threading": {"rooms", "real"},
     "urllib": {"sharing"},
@@ -67,10 +67,10 @@ ONLY_IN: dict[str, set[str]] = {
     "asyncio": {"real"},
     "psutil": {"real"},
     "psycopg": {"real"},
-    "subprocess": {"__main__", "real", "bundle"},
+    "subprocess": {"web/reloader.py", "real", "bundle"},
     "requests": set(),
 }
-"""Restricted modules, such as sockets, clocks and randomness, and the parts that may import them."""
+"""Restricted modules, such as sockets, clocks and randomness, and the parts or files that may import them."""
 
 
 def part(path: Path) -> str:
@@ -156,7 +156,7 @@ def test_special_modules_stay_where_they_belong() -> None:
     for path in server_files():
         for module in imports(path):
             top = module.split(".")[0]
-            if part(path) not in ONLY_IN.get(top, {part(path)}):
+            if top in ONLY_IN and not ONLY_IN[top] & {part(path), path.relative_to(SERVER).as_posix()}:
                 faults.append(f"{path.relative_to(SERVER)} imports {top}")
     assert faults == []
 

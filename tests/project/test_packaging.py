@@ -14,9 +14,10 @@ import pytest
 import requests
 
 import server as package
-from server import __main__ as command_line
 from server import paths
-from server.__main__ import INSTALL, main
+from server.__main__ import main
+from server.web import serve
+from server.web.serve import INSTALL
 from tests.support.serving import ROOT, Server
 from tests.support.tabs import Tab, visit
 
@@ -139,7 +140,7 @@ def test_a_clone_that_is_not_installed_says_how(
 ) -> None:
     """A clone that isn't installed refuses to serve and prints the install command from the README."""
     monkeypatch.setattr(paths, "folder", lambda name: tmp_path / name)
-    monkeypatch.setattr(command_line, "listen", lambda host, port: pytest.fail("it began to serve"))
+    monkeypatch.setattr(serve, "silence_eventlet", lambda: pytest.fail("it began to serve"))
     assert main(["serve", "--port", "0", "--data", ":memory:"]) == 2
     printed = capsys.readouterr()
     assert printed.out == ""

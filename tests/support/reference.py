@@ -8,12 +8,13 @@ import argparse
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from server.__main__ import data_folder, parser
+from server.__main__ import parser
 from server.cluster.phrases import capital
 from server.cluster.settings import SETTINGS, Setting, Settings
 from server.language.grammar import GROUPS, ROWS
 from server.language.settings import print_value
 from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION
+from server.paths import data_folder
 from server.real.fidelity.command import case_files
 from server.systems import SYSTEMS, TEXTBOOK, System
 from tests.support.serving import ROOT

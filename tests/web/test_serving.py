@@ -239,20 +239,21 @@ def test_it_ends_quietly_when_asked(bare: Path, how: signal.Signals) -> None:
 
 BUSY = """
 from server import __main__ as program
+from server.web import serve
 
-address = program.address
+heed_signals = serve.heed_signals
 
 def work():
     print("busy", flush=True)
     while True:
         pass
 
-def address_of_a_busy_server(listener):
+def start_work_and_heed_signals():
     import eventlet
     eventlet.spawn(work)
-    return address(listener)
+    return heed_signals()
 
-program.address = address_of_a_busy_server
+serve.heed_signals = start_work_and_heed_signals
 program.main()
 """
 

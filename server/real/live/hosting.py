@@ -12,11 +12,14 @@ from server.real.drivers import DRIVERS
 from server.real.live.process import STOPPED, LiveCluster
 from server.rooms.catalogue import LIVE
 from server.rooms.registry import Rooms
+from server.systems import SYSTEMS
 
 CLUSTERS_MAX = 2
 UNWATCHED_SECONDS = 60.0
 """How long servers keep running after their page is closed."""
 SWEEP_SECONDS = 5.0
+TITLES = {name: SYSTEMS[name].title if name in SYSTEMS else name for name in DRIVERS}
+"""The systems that can be started, with the names that a page shows for them."""
 
 
 @dataclass(slots=True)

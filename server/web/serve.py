@@ -1,0 +1,113 @@
+"""The subcommand `serve`: starts the web server and stops it cleanly.
+
+It runs on eventlet, which has to replace the standard library's blocking calls before the application is
+imported. That's why most imports are inside the functions. No other module imports eventlet.
+"""
+
+from __future__ import annotations
+
+import logging
+import os
+import socket
+import sys
+import warnings
+from pathlib import Path
+from typing import Any
+
+from server import paths
+from server.files import console
+from server.web.signals import heed_signals
+
+REQUEST_SECONDS = 75.0
+"""How long a connection can be idle before it's closed. Must be longer than a proxy's own timeout."""
+INSTALL = "python3 -m venv .venv && .venv/bin/pip install -q -e . && .venv/bin/python -m server"
+"""The command that installs and starts a clone. The README has the same line."""
+
+
+def serve(
+    host: str, port: int, data: str | None, lessons: Path | None = None, *, allows_real: bool = False
+) -> int:
+    """Run the web server until it's interrupted, then exit the process. Return 2 if it can't start."""
+    missing = paths.missing()
+    if missing is not None:
+        print(
+            f"{missing} is missing. The installation downloads files that the pages need. "
+            f"Install and start with: {INSTALL}",
+            file=sys.stderr,
+        )
+        return console.BAD_USE
+    silence_eventlet()
+    import eventlet
+
+    eventlet.monkey_patch()
+    import eventlet.wsgi
+
+    from server.rooms.storage import StoreUnusable
+    from server.web import listening, real, store
+
+    logging.basicConfig(format="%(levelname)s: %(message)s")
+    try:
+        listener = listening.listen(host, port, is_private=allows_real)
+        storage = store.Store(None if data == paths.MEMORY else Path(data or paths.data_folder()))
+    except (OSError, StoreUnusable) as problem:
+        print(problem, file=sys.stderr)
+        return console.BAD_USE
+    from server.rooms.catalogue import ours
+    from server.web.app import create_app, open_rooms, start_playing
+
+    if lessons is not None and not lessons.is_dir():
+        print(f"There's no folder {lessons}. --lessons takes a folder of lessons.", file=sys.stderr)
+        return console.BAD_USE
+    catalogue = ours(*([lessons] if lessons is not None else []))
+    rooms = open_rooms(storage, catalogue)
+    app = create_app(rooms, catalogue, async_mode="eventlet")
+    if allows_real:
+        eventlet.spawn(real.allow(app).keep_sweeping)
+    start_playing(app)
+    signals, serving = _answer_until_stopped(listener, app)
+    rooms.save()
+    storage.close()
+    if not signals:
+        serving.wait()  # It stopped by itself, so raise its exception.
+    print("\nServer stopped." + ("" if data == paths.MEMORY else " Its rooms are saved."), flush=True)
+    logging.shutdown()
+    # Everything is saved. A normal exit could take a minute to free millions of events one by one.
+    os._exit(0)
+
+
+def _answer_until_stopped(listener: socket.socket, app: object) -> tuple[list[int], Any]:
+    """Answer requests until a signal comes or the server fails. Return the signals and its green thread."""
+    import eventlet.wsgi
+
+    from server.web import listening
+
+    connections = eventlet.GreenPool(listening.make_room())
+    accepting = listening.Listener(listener, lambda: connections.free() > 0)
+    bases = (listening.IdleConnectionMixin, eventlet.wsgi.HttpProtocol)
+    signals = heed_signals()
+    print(
+        f"Follow the Leader is running at {listening.address(listener)} (press Ctrl-C to stop).", flush=True
+    )
+    serving = eventlet.spawn(
+        eventlet.wsgi.server,
+        accepting,
+        app,
+        log=listening.Ignored(),
+        environ={"wsgi.errors": listening.Ignored()},
+        protocol=type("Protocol", bases, {"silent": accepting.silent}),
+        custom_pool=connections,
+        socket_timeout=REQUEST_SECONDS,
+        debug=False,
+    )
+    while not signals and not serving.dead:
+        eventlet.sleep(0.1)
+    return signals, serving
+
+
+def silence_eventlet() -> None:
+    """Hide two notices at start-up that nobody can act on."""
+    warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
+    if sys.version_info >= (3, 13) and logging.lastResort is not None:
+        # A finalizer in `threading` keeps a lock as a default argument, where eventlet can't replace it.
+        # That finalizer never yields, so it's harmless. A second lock would still be reported.
+        logging.lastResort.addFilter(lambda record: not record.getMessage().startswith("1 RLock(s) were not"))
