@@ -9,6 +9,11 @@ from server.lessons.library import Library
 from server.lessons.records import Lesson, Step
 from server.lessons.translation import BASE, name_of, plain_texts
 
+FOLDERS = {"lesson": "lessons", "interview": "interview", "challenge": "challenges"}
+"""The address of each kind."""
+NAMES = {"lesson": "lessons", "interview": "questions", "challenge": "challenges"}
+"""The name that templates and JSON data use for the list of each kind."""
+
 
 def summary(lesson: Lesson) -> dict[str, Any]:
     """Return a lesson's entry in the index."""
@@ -56,6 +61,32 @@ def document(
         "languages": languages(library, [lesson]),
     }
     return {**shown, "english": plain_texts(shown) if lesson.language is not None else []}
+
+
+def lesson_page(library: Library, lesson: Lesson, step: str, language: str | None) -> dict[str, Any]:
+    """Return the values for a lesson's page. It opens at `step` if the lesson has that step."""
+    ids = list(library.shelf(lesson.kind))
+    return {
+        "lesson": document(library, lesson, language=language),
+        "step": step if lesson.step(step) is not None else None,
+        "place": ids.index(lesson.id) + 1,
+        "count": len(ids),
+    }
+
+
+def index_page(library: Library, kind: str, language: str | None) -> dict[str, Any]:
+    """Return the values for the page that lists one kind."""
+    return {
+        **indexes(library, language),
+        "languages": languages(library, library.shelf(kind).values()),
+        "language": language,
+        "broken": broken(library),
+    }
+
+
+def indexes(library: Library, language: str | None) -> dict[str, Any]:
+    """Return the index of every kind, under its name in `NAMES`."""
+    return {name: index(library, kind, language) for kind, name in NAMES.items()}
 
 
 def index(library: Library, kind: str, language: str | None = None) -> list[dict[str, Any]]:

@@ -6,6 +6,7 @@ changed, so that authors see their edits immediately.
 
 from __future__ import annotations
 
+import logging
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -21,6 +22,8 @@ from server.lessons.stories.corrections import Correction, load_corrections
 from server.lessons.stories.story import SystemsStory, load_story
 from server.lessons.translation import BASE, LOCALE, Overlay, lay, load_overlay
 from server.run.scenario import Scenario, load_scenario
+
+log = logging.getLogger(__name__)
 
 KINDS = {"lesson": "*.md", "interview": "interview/*.md", "challenge": "challenges/*.md"}
 """File patterns for each kind, within a lessons folder."""
@@ -301,6 +304,16 @@ class Library:
 
     def _leave_out(self, lesson: Lesson, says: str) -> None:
         self.broken.append(Broken(lesson.file, says, lesson.path or Path(lesson.file)))
+
+
+def watch(library: Library) -> None:
+    """Load changed files. If one can't be read, log it once each time it's saved; the index lists it too."""
+    try:
+        library.refresh()
+    except (CommandRefused, OSError):  # The folder might be moving right now. The next call tries again.
+        return
+    for fault in library.news():
+        log.warning("%s It won't be listed until you fix it: %s", fault.says, fault.path)
 
 
 def scenes_of(lesson: Lesson) -> list[str]:

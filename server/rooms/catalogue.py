@@ -13,7 +13,9 @@ from server.cluster.commands import CommandRefused
 from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
+from server.lessons.records import Lesson
 from server.lessons.requests import LessonRequest, Plan, plan
+from server.playground import promises
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.playground.recipes import VARIANTS
 from server.run.calm import calm_scenario
@@ -40,6 +42,10 @@ class Catalogue:
     def scenarios(self) -> Mapping[str, Scenario]:
         """Every scenario, by its file's name without the leading number."""
         return self.library.scenarios
+
+    def card_lessons(self) -> list[Lesson]:
+        """Return the lessons that the playground's card links to."""
+        return [each for each in self.library.lessons.values() if each.id in promises.LESSONS.values()]
 
     def start_run(self, start: Start) -> AnyRun:
         """Return the run that a start describes. Raises `CommandRefused` if there's no such run."""

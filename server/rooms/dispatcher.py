@@ -12,10 +12,10 @@ from server.cluster.commands import CommandRefused
 from server.language.words import close_word
 from server.lessons.requests import LessonRequest
 from server.rooms import requests
+from server.rooms.broadcast import Delivery
 from server.rooms.catalogue import complete
 from server.rooms.registry import Rooms
 from server.rooms.requests import Request
-from server.rooms.room import Delivery
 from server.sharing import exchange
 from server.systems import TEXTBOOK
 

@@ -14,8 +14,7 @@ from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import LIMITS as RUN_LIMITS
 from server.playground.play import RecipeRun
-from server.rooms.broadcast import Broadcaster, Tab
-from server.rooms.broadcast import Delivery as Delivery
+from server.rooms.broadcast import Broadcaster, Delivery, Tab
 from server.rooms.checkpoints import Checkpoints
 from server.rooms.limits import RoomLimits
 from server.rooms.slices import Slice

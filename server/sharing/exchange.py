@@ -6,6 +6,7 @@ from collections.abc import Generator, Iterator
 from typing import Any
 
 from server.cluster.commands import CommandRefused
+from server.files.text import decode
 from server.run.comparison import AnyRun
 from server.run.run import Run
 from server.run.scenario import Scenario, read_scenario, reading_scenario, write_scenario
@@ -15,6 +16,8 @@ from server.sharing.digest import comes_to
 
 CALLED = "This file"
 """The name of a visitor's file in error messages."""
+FILE_BYTES_MAX = 200 * 1024
+"""The largest scenario file that a visitor can open."""
 OWN_MAX = 32
 """Visitors' scenarios in the cache."""
 _own: dict[str, Scenario] = {}
@@ -39,6 +42,15 @@ def check_link(link: str, events_max: int) -> Generator[None, None, str | None]:
         return None
     is_same = yield from comes_to(links.scenario_of(shared, ""), shared.end_us, shared.digest, events_max)
     return DIFFERS if is_same is False else None
+
+
+def read_upload(body: bytes) -> str:
+    """Return the text of a visitor's scenario file. Raises `CommandRefused` if it's too large or no text."""
+    if len(body) > FILE_BYTES_MAX:
+        raise CommandRefused(
+            f"This file is larger than {FILE_BYTES_MAX // 1024} KB, the limit for a scenario."
+        )
+    return decode(body, CALLED)
 
 
 def open_file(text: str) -> Generator[None, None, Start]:

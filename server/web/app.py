@@ -18,8 +18,8 @@ from werkzeug.exceptions import HTTPException
 from server import paths
 from server.cluster import phrases
 from server.cluster.commands import CommandRefused
-from server.lessons.records import Lesson
-from server.playground import promises, recipes
+from server.lessons.lookup import BrokenFile, NoSuchPage
+from server.playground import recipes
 from server.playground.cures import CureFrame
 from server.rooms.catalogue import Catalogue, describe_language
 from server.rooms.registry import Rooms
@@ -27,16 +27,18 @@ from server.rooms.room import StillLoading
 from server.rooms.storage import Storage
 from server.run.start import CALM, Start
 from server.run.track import TrackFrame
+from server.sharing import exchange
+from server.sharing.pieces import written
 from server.systems.loader import worded_by_system
 from server.web import experiments, lessons, pages, progress, real, reviews, sharing, static_files, systems
 from server.web.middleware import RequestFilter
-from server.web.scheduler import RETRY_SECONDS, Busy, Turns, written
+from server.web.scheduler import RETRY_SECONDS, Busy, Turns
 from server.web.sockets import Sockets, make_socketio
 from server.web.visitors import UNKNOWN_ROOM, Visitors
 
 MESSAGE_BYTES_MAX = 64 * 1024
 BYTES_MAX = {
-    "/scenario": sharing.FILE_BYTES_MAX + 1,
+    "/scenario": exchange.FILE_BYTES_MAX + 1,
     progress.PATH: progress.BODY_BYTES_MAX,
 }
 """Higher size limits for some paths: one byte more than the largest file, so that a larger one can be refused
@@ -89,6 +91,8 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     static_files.add_routes(app)
     app.after_request(pages.add_headers)
     app.register_error_handler(HTTPException, pages.error_page)
+    app.register_error_handler(NoSuchPage, pages.lookup_error_page)
+    app.register_error_handler(BrokenFile, pages.lookup_error_page)
     app.register_error_handler(Busy, pages.come_back)
     app.wsgi_app = RequestFilter(app.wsgi_app, MESSAGE_BYTES_MAX, BYTES_MAX)  # type: ignore[method-assign]
     return app
@@ -111,11 +115,8 @@ def _add_data(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, visitors: Vi
     def find_cure(key: str) -> Generator[None, None, CureFrame | None]:
         return rooms.cure(key, flask.request.args.get("result", -1, int))
 
-    def card_lessons() -> list[Lesson]:
-        return [each for each in catalogue.library.lessons.values() if each.id in promises.LESSONS.values()]
-
     app.jinja_env.globals.update(
-        recipes=recipes.RECIPES, by_system=worded_by_system, card_lessons=card_lessons
+        recipes=recipes.RECIPES, by_system=worded_by_system, card_lessons=catalogue.card_lessons
     )
     app.add_url_rule("/cure.json", "cure", lambda: _replayed(visitors, find_cure))
     app.add_url_rule("/scenarios.json", "scenarios", lambda: pages.data(catalogue.list_scenarios()))

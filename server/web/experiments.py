@@ -1,151 +1,21 @@
 """Routes for experiments: the sweep files in `lessons/experiments/`.
 
-The page asks for one more run at a time, so cancelling just means that it stops asking. A run always gives
-the same result, so each is played only once, however many visitors ask for it.
+The page asks for one more run at a time, so cancelling just means that it stops asking.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Generator
-from dataclasses import dataclass, field
-from pathlib import Path
 from typing import Any
 
 import flask
-from werkzeug.exceptions import NotFound
 
 from server.cluster.commands import CommandRefused
-from server.explore.sweeps import results
-from server.explore.sweeps.metrics import METRICS, MeasuredRun, Sample
-from server.explore.sweeps.sweep import Sweep, read_sweep
-from server.lessons.library import Library, scene_id
-from server.run.scenario import load_text
-from server.sharing.links import shared_run, write_link
+from server.lessons.experiments import Experiments, SharedSweep
+from server.lessons.library import Library
 from server.web import pages
 from server.web.scheduler import Busy
 from server.web.visitors import Visitors
-
-STEPS_PER_PAUSE = 30
-"""How many steps are played before other work can have a turn: about a millisecond."""
-EVENTS_FREED_PER_PAUSE = 1_000
-
-
-@dataclass(slots=True)
-class SharedSweep:
-    """A sweep that the page can plot, and the runs that have been played so far."""
-
-    text: str
-    sweep: Sweep
-    samples: list[Sample] = field(default_factory=list)
-    links: list[str | None] = field(default_factory=list)
-    """The query that opens each point's first run in the playground, or None if it's too long for a link."""
-    given: list[Sample] = field(default_factory=list)
-    """The first point's runs, by seed. They're played ahead, so that the point stays where it's given."""
-
-    def play(self, number: int) -> Generator[None, None, None]:
-        """Play the next run, unless another visitor already has. Raises `CommandRefused`."""
-        if number != len(self.samples):
-            return
-        seed, point = divmod(number, len(self.sweep.points))
-        if point == 0:
-            yield from self.play_given(seed)
-        self.samples.append(self.given[seed] if point == 0 else (yield from self._measure(number)))
-
-    def play_given(self, seed: int) -> Generator[None, None, None]:
-        """Play the first point's next run, unless another visitor already has. Raises `CommandRefused`."""
-        if seed == len(self.given):
-            self.given.append((yield from self._measure(seed * len(self.sweep.points))))
-
-    def _measure(self, number: int) -> Generator[None, None, Sample]:
-        run = MeasuredRun(self.sweep.scenario(number))
-        sample = yield from run.measure(STEPS_PER_PAUSE)
-        if sample.failed:
-            raise CommandRefused(f"With {self.sweep.describe(number)}, this didn't hold: {sample.failed[0]}.")
-        if number == len(self.links) < len(self.sweep.points):
-            try:
-                self.links.append(write_link(shared_run(run)))
-            except CommandRefused:
-                self.links.append(None)
-        # The garbage collector would free all this much later, and all at once.
-        for sequence in range(0, run.event_count, EVENTS_FREED_PER_PAUSE):
-            run.judges.forget_before(sequence)
-            yield
-        return sample
-
-    def report(self, count: int) -> dict[str, Any]:
-        """Return the results of the first runs."""
-        samples = self.samples[:count]
-        points = results.summarize(self.sweep, samples)
-        return {"ok": True, "runs": len(samples), "points": points, "links": self.links[:count]}
-
-    def report_given(self) -> dict[str, Any]:
-        """Return the first point's results over all seeds, or None while some are still to be played."""
-        is_whole = len(self.given) == self.sweep.seeds
-        return {"ok": True, "given": results.spreads(self.sweep, self.given) if is_whole else None}
-
-    def outline(self) -> dict[str, Any]:
-        """Return what the page needs to draw the empty chart."""
-        sweep = self.sweep
-        metrics = {name: METRICS[name] for name in sweep.metrics}
-        return {
-            "title": sweep.title,
-            "axis": sweep.texts["axis"] or sweep.varied[0],
-            "label": sweep.texts["label"] or "{x}",
-            "values": [point.values[sweep.varied[0]] for point in sweep.points],
-            "top": sweep.top,
-            "runs": sweep.run_count,
-            "metrics": [
-                {"name": name, "title": each.title, "unit": each.unit, "says": each.says}
-                for name, each in metrics.items()
-            ],
-        }
-
-
-class Experiments:
-    """The experiments of all lessons folders. A file that has changed starts over."""
-
-    def __init__(self, folders: list[Path]) -> None:
-        self.folders = folders
-        self._known: dict[str, SharedSweep] = {}
-
-    def files(self) -> dict[str, Path]:
-        """Return every experiment's file by its id. If two folders have the same id, the later one wins."""
-        return {
-            scene_id(path): path
-            for each in self.folders
-            for path in sorted(each.glob("experiments/[!._]*.yaml"))
-        }
-
-    def find(self, name: str) -> SharedSweep:
-        """Return an experiment. Raises `NotFound`, or `LeftOut` if its file has an error."""
-        path = self.files().get(name)
-        if path is None:
-            raise NotFound(f"There's no experiment called {name[:60]} here.")
-        try:
-            return self._read(name, path)
-        except CommandRefused as problem:
-            raise pages.LeftOut("This experiment's file has an error.", str(problem)) from None
-
-    def titles(self) -> dict[str, str]:
-        """Return every experiment's title by its id. One whose file has an error goes by the file's name."""
-        titles = {}
-        for name, path in self.files().items():
-            try:
-                titles[name] = self._read(name, path).sweep.title
-            except CommandRefused:
-                titles[name] = path.name
-        return titles
-
-    def _read(self, name: str, path: Path) -> SharedSweep:
-        text = load_text(path)
-        if name not in self._known or self._known[name].text != text:
-            sweep = read_sweep(text, path.name)
-            if len(sweep.varied) > 1 or len(sweep.points) < 2 or not (sweep.top and sweep.texts["ask"]):
-                raise CommandRefused(
-                    f"{path.name}: an experiment needs ask, top, and one varied name with two or more values."
-                )
-            self._known[name] = SharedSweep(text, sweep)
-        return self._known[name]
 
 
 def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
@@ -153,8 +23,7 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
     experiments = Experiments(library.folders)
 
     def asked_runs(experiment: SharedSweep) -> int:
-        most = experiment.sweep.run_count
-        return max(0, min(most, flask.request.args.get("runs", most, int)))
+        return max(0, flask.request.args.get("runs", experiment.sweep.run_count, int))
 
     def page(name: str | None = None) -> flask.Response:
         titles = experiments.titles()
@@ -176,20 +45,17 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
     def report(name: str) -> flask.Response:
         """Return the results of the first `?runs=`, playing at most one more."""
         experiment = experiments.find(name)
-        count, played = asked_runs(experiment), len(experiment.samples)
-        return after(experiment.play(played) if count > played else None, lambda: experiment.report(count))
+        count = asked_runs(experiment)
+        return after(experiment.next_run(count), lambda: experiment.report(count))
 
     def given(name: str) -> flask.Response:
         """Return the point that the learner is given, playing at most one more of its runs."""
         experiment = experiments.find(name)
-        played = len(experiment.given)
-        work = experiment.play_given(played) if played < experiment.sweep.seeds else None
-        return after(work, experiment.report_given)
+        return after(experiment.next_given(), experiment.report_given)
 
     def table(name: str) -> flask.Response:
         experiment = experiments.find(name)
-        text = results.write_csv(experiment.sweep, experiment.samples[: asked_runs(experiment)])
-        return flask.Response(text, mimetype="text/csv")
+        return flask.Response(experiment.table(asked_runs(experiment)), mimetype="text/csv")
 
     app.add_url_rule("/experiments", "experiments", page)
     app.add_url_rule("/experiments/<name>", "experiments", page)

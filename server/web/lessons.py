@@ -5,33 +5,18 @@ These routes only serve what a browser fetches. Everything a learner does goes o
 
 from __future__ import annotations
 
-import logging
 from typing import Any, NoReturn
 
 import flask
-from werkzeug.exceptions import NotFound
 
-from server.cluster.commands import CommandRefused
-from server.lessons import documents, handout
-from server.lessons.library import Broken, Library
-from server.lessons.records import Lesson
-from server.web.pages import LeftOut, data, page
+from server.lessons import documents, handout, lookup
+from server.lessons.documents import FOLDERS, NAMES
+from server.lessons.library import Library
+from server.web.pages import data, page
 from server.web.visitors import Visitors
-
-log = logging.getLogger(__name__)
-
-FOLDERS = {"lesson": "lessons", "interview": "interview", "challenge": "challenges"}
-"""The address of each kind."""
-NAMES = {"lesson": "lessons", "interview": "questions", "challenge": "challenges"}
-"""The name that templates and JSON data use for the list of each kind."""
 
 SPOKEN = {"teach", *FOLDERS.values(), *(f"{kind}_{what}" for kind in FOLDERS for what in ("page", "print"))}
 """Endpoints whose pages can be translated."""
-
-
-def left_out(called: str, fault: Broken) -> LeftOut:
-    """Return the error for a lesson whose file can't be read at the moment."""
-    return LeftOut(f"This {called} can't be shown right now.", fault.says)
 
 
 def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
@@ -64,8 +49,7 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
 
     def teach_page() -> flask.Response:
         library.refresh()
-        lists = {name: documents.index(library, kind, _language(library)) for kind, name in NAMES.items()}
-        return page(visitors, "teach.html", **lists)
+        return page(visitors, "teach.html", **documents.indexes(library, _language(library)))
 
     app.add_url_rule("/teach", "teach", teach_page)
     app.add_url_rule("/glossary", "glossary", glossary_page)
@@ -78,16 +62,6 @@ def _add_kind(app: flask.Flask, library: Library, kind: str, visitors: Visitors)
     named = NAMES[kind]
     handouts = handout.Handouts(library)
 
-    def find(name: str) -> Lesson:
-        library.refresh()
-        lesson = library.shelf(kind).get(name)
-        if lesson is None:
-            fault = library.fault(kind, name)
-            if fault is not None:
-                raise left_out(named.removesuffix("s"), fault)
-            raise NotFound(f"There is no {named.removesuffix('s')} called {name[:60]} here.")
-        return lesson
-
     def index() -> dict[str, Any]:
         library.refresh()
         entries = documents.index(library, kind, _language(library))
@@ -95,30 +69,20 @@ def _add_kind(app: flask.Flask, library: Library, kind: str, visitors: Visitors)
 
     def index_page() -> flask.Response:
         library.refresh()
-        language = _language(library)
-        found: dict[str, Any] = {
-            name: documents.index(library, each, language) for each, name in NAMES.items()
-        }
-        found["languages"] = documents.languages(library, library.shelf(kind).values())
-        return page(visitors, f"{folder}.html", **found, language=language, broken=documents.broken(library))
+        return page(visitors, f"{folder}.html", **documents.index_page(library, kind, _language(library)))
 
     def lesson_page(name: str) -> flask.Response:
-        lesson = find(name)
+        lesson = lookup.find_lesson(library, kind, name)
         template = "interview_question.html" if kind == "interview" else "lesson.html"
         asked = flask.request.args.get("step", "")
-        step = asked if lesson.step(asked) is not None else None
         moved = library.successor(f"{lesson.id}/{asked}")
         if moved is not None:
             endpoint = f"{library.find(moved.lesson).kind}_page"
             _redirect(flask.url_for(endpoint, name=moved.lesson, language=None), moved.step)
-        shelf = list(library.shelf(kind))
-        shown = documents.document(library, lesson, language=_language(library))
-        return page(
-            visitors, template, lesson=shown, step=step, place=shelf.index(lesson.id) + 1, count=len(shelf)
-        )
+        return page(visitors, template, **documents.lesson_page(library, lesson, asked, _language(library)))
 
     def print_page(name: str) -> flask.Response:
-        lesson, language = find(name), _language(library)
+        lesson, language = lookup.find_lesson(library, kind, name), _language(library)
         answers = None
         if "answers" in flask.request.args:
             answers = handout.answers(
@@ -129,7 +93,7 @@ def _add_kind(app: flask.Flask, library: Library, kind: str, visitors: Visitors)
 
     def lesson_data(name: str) -> flask.Response:
         with_notes = flask.request.args.get("audience") == "presenter"
-        lesson = find(name)
+        lesson = lookup.find_lesson(library, kind, name)
         shown = documents.document(library, lesson, with_notes=with_notes, language=_language(library))
         return data(shown)
 
@@ -155,44 +119,9 @@ def _redirect(path: str, step: str | None) -> NoReturn:
 
 
 def framed(library: Library, name: str, step: str | None) -> dict[str, Any] | None:
-    """Return the template values for an embedded lesson, or None if there's no lesson called `name`.
-
-    Raises `NotFound` if the lesson has no such step, and `LeftOut` if its file can't be read."""
-    library.refresh()
-    try:
-        lesson = library.find(name)
-    except CommandRefused:
-        for kind, called in NAMES.items():
-            fault = library.fault(kind, name)
-            if fault is not None:
-                raise left_out(called.removesuffix("s"), fault) from None
-        return None
-    alias = None
-    if step is not None:
-        found = library.locate(lesson, step)
-        if found is None:
-            raise NotFound(f"The lesson {lesson.id} has no step called {step[:60]}.")
-        if lesson.step(step) is None:
-            alias = {"lesson": name, "step": step, "successor": found[1].id}
-        lesson, step = found[0], found[1].id
-    asked = flask.request.args.get("step", "")  # The learner's step when the frame was reloaded.
-    if lesson.step(asked) is None and library.successor(f"{name}/{asked}") is not None:
+    """Return `lookup.embedded` for the current request. If the learner's step has moved, redirect to it."""
+    asked = flask.request.args.get("step", "")
+    values = lookup.embedded(library, name, step, asked, _language(library))
+    if values is not None and values["step"] != asked and library.successor(f"{name}/{asked}") is not None:
         _redirect(flask.url_for("embed", name=name, step=asked), None)
-    shelf = list(library.shelf(lesson.kind))
-    return {
-        "lesson": documents.document(library, lesson, language=_language(library)),
-        "step": asked if lesson.step(asked) is not None else step,
-        "alias": alias,
-        "place": shelf.index(lesson.id) + 1,
-        "count": len(shelf),
-    }
-
-
-def watch(library: Library) -> None:
-    """Load changed files. If one can't be read, log it once each time it's saved; the index lists it too."""
-    try:
-        library.refresh()
-    except (CommandRefused, OSError):  # The folder might be moving right now. The next call tries again.
-        return
-    for fault in library.news():
-        log.warning("%s It won't be listed until you fix it: %s", fault.says, fault.path)
+    return values

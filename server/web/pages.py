@@ -9,6 +9,7 @@ import flask
 from werkzeug.exceptions import BadHost, HTTPException, NotFound, TooManyRequests
 
 from server import paths
+from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.web import static_files
 from server.web.scheduler import RETRY_SECONDS, Busy
 from server.web.visitors import COOKIE, COOKIE_SECONDS, Visitors
@@ -20,7 +21,7 @@ DRILL = "interview"
 
 
 class LeftOut(HTTPException):
-    """A page that can't be shown because its file has an error. `fault` tells its author what to fix."""
+    """The response to a `BrokenFile`."""
 
     code = 503
 
@@ -80,11 +81,21 @@ def error_page(problem: HTTPException) -> flask.Response:
     says = "Page not found." if code == 404 and is_plain else problem.description or problem.name
     if flask.request.path.endswith(".json"):
         return refusal(problem.fault if isinstance(problem, LeftOut) else says, code)
-    theme = flask.request.args.get("theme") if flask.request.endpoint == "embed" else None
-    fixed_theme = theme if theme in THEMES else None
     fault = problem.fault if isinstance(problem, LeftOut) else None
-    html = flask.render_template("missing.html", says=says, fault=fault, fixed_theme=fixed_theme)
+    html = flask.render_template("missing.html", says=says, fault=fault, fixed_theme=fixed_theme())
     return flask.Response(html, code)
+
+
+def lookup_error_page(problem: NoSuchPage | BrokenFile) -> flask.Response:
+    """Return the error page for a lesson, story or experiment that doesn't exist or can't be read."""
+    says = str(problem)
+    return error_page(LeftOut(says, problem.fault) if isinstance(problem, BrokenFile) else NotFound(says))
+
+
+def fixed_theme() -> str | None:
+    """Return the theme that an embedded frame's address asks for, if any."""
+    theme = flask.request.args.get("theme")
+    return theme if theme in THEMES and flask.request.endpoint == "embed" else None
 
 
 def come_back(problem: Busy) -> flask.Response:

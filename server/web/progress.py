@@ -15,7 +15,8 @@ from server.cluster.commands import CommandRefused
 from server.rooms.dispatcher import refused
 from server.rooms.registry import Rooms
 from server.rooms.storage import StoreUnusable
-from server.web.transfer import DOCUMENT_BYTES_MAX, KEPT_DAYS, TransferStore
+from server.rooms.transfer import DOCUMENT_BYTES_MAX, KEPT_DAYS
+from server.web.transfer import TransferStore
 from server.web.visitors import COOKIE, Visitors
 
 log = logging.getLogger(__name__)

@@ -6,8 +6,7 @@ time. Long work runs in slices, for only a few visitors at once.
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import suppress
 from socket import SHUT_RDWR
 from typing import Any, TypeVar
@@ -47,8 +46,6 @@ GOODBYE_SECONDS = 0.5
 TOO_MANY = (
     "This tab sent the server far too many requests, so it was disconnected. Reload the page to continue."
 )
-ITEMS_PER_PIECE = 100
-"""How many items of a list are encoded as JSON at a time."""
 PIECE_CHARACTERS = 64 * 1024
 """How much of a response is compressed and sent at a time."""
 
@@ -150,42 +147,6 @@ class Turns:
             for start in range(0, len(piece), PIECE_CHARACTERS):
                 yield piece[start : start + PIECE_CHARACTERS]
                 began_at = self._pause(began_at)
-
-
-def json_pieces(document: Mapping[str, Any]) -> Iterator[str]:
-    """Encode a document as JSON in pieces, splitting its lists, which may be long."""
-    opening = "{"
-    for name, value in document.items():
-        yield f"{opening}{_json(name)}:"
-        opening = ","
-        if isinstance(value, list) and value:
-            for start in range(0, len(value), ITEMS_PER_PIECE):
-                yield ("," if start else "[") + _json(value[start : start + ITEMS_PER_PIECE])[1:-1]
-            yield "]"
-        else:
-            yield _json(value)
-    yield "{}" if opening == "{" else "}"
-
-
-def _json(value: object) -> str:
-    return json.dumps(value, separators=(",", ":"))
-
-
-def gathered(pieces: Iterable[str]) -> Generator[None, None, list[str]]:
-    """Collect all pieces of a response, pausing after each."""
-    made = []
-    for piece in pieces:
-        made.append(piece)
-        yield
-    return made
-
-
-def written(
-    work: Generator[None, None, Mapping[str, Any] | None],
-) -> Generator[None, None, list[str] | None]:
-    """Do work that returns a document or None, and encode the document as JSON."""
-    document = yield from work
-    return None if document is None else (yield from gathered(json_pieces(document)))
 
 
 def share_sockets(socketio: Any, turns: Turns) -> None:

@@ -13,15 +13,16 @@ from flask_socketio import ConnectionRefusedError, SocketIO
 from socketio.packet import EVENT, Packet
 
 from server.cluster.commands import CommandRefused
-from server.lessons.library import Library
+from server.lessons.library import Library, watch
 from server.rooms.broadcast import Delivery
 from server.rooms.dispatcher import Answer, Dispatcher, Done, refused
+from server.rooms.first_runs import FIRST_STARTS
 from server.rooms.registry import Rooms
 from server.rooms.ticker import TICK_SECONDS, rest_seconds
-from server.web import lessons, protocol
+from server.web import protocol
 from server.web.middleware import is_from_here
 from server.web.scheduler import share_sockets
-from server.web.visitors import COOKIE, FIRST_STARTS, UNKNOWN_ROOM, Visitors
+from server.web.visitors import COOKIE, UNKNOWN_ROOM, Visitors
 
 log = logging.getLogger(__name__)
 
@@ -167,7 +168,7 @@ class Sockets:
             began_at = self.rooms.wall()
             self.tick()
             if count % LOOK_TICKS == 0:
-                lessons.watch(self.library)
+                watch(self.library)
             self.socketio.sleep(rest_seconds(began_at, self.rooms.wall(), self.tick_seconds))
 
     def tick(self) -> None:

@@ -1,103 +1,23 @@
-"""Moves a learner's progress between devices, using a short code that works for a few days.
-
-A browser uploads its progress as a JSON document, and the other device downloads the same document. It's
-stored without a room, a name or an address: anyone who has the code can fetch it until it expires.
-"""
+"""Validates the progress that a browser uploads, and gives transfer codes their randomness."""
 
 from __future__ import annotations
 
-import re
 import secrets
-from typing import Annotated, Literal
 
-from pydantic import Field, StringConstraints, ValidationError
+from pydantic import ValidationError
 
 from server.cluster.commands import CommandRefused
-from server.rooms.rate_limit import Bucket, Pace
-from server.rooms.requests import INTEGER_MAX
+from server.rooms.progress import ProgressDocument
 from server.rooms.storage import Storage
-from server.web.protocol import Checked
+from server.rooms.transfer import TransferCodes, check_size
+from server.web.protocol import Checked, checker
 
-LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"
-"""Leaves out 0, O, 1 and I, which are easy to confuse. With 32 letters, a code has 40 random bits."""
-CODE_LENGTH = 8
-KEPT_DAYS = 7
-KEPT_MAX = 1_000
-"""Documents stored at once. Beyond this, the oldest is deleted."""
-DOCUMENT_BYTES_MAX = 128 * 1024
-ROWS_MAX = 5_000
-DAY_SECONDS = 24 * 3600.0
-VISITORS_MAX = 10_000
-"""Visitors whose request rate is tracked at once."""
-
-_NAME = "[a-z0-9-]{1,60}"
-_STEP = rf"{_NAME}/{_NAME}@[0-9]{{1,6}}"
+ProgressFile = checker(ProgressDocument)
 
 
-def _key(pattern: str) -> StringConstraints:
-    return StringConstraints(pattern=f"^{pattern}$", max_length=250)
-
-
-Count = Annotated[int, Field(ge=0, le=INTEGER_MAX)] | Annotated[float, Field(ge=0, le=INTEGER_MAX)]
-Name = Annotated[str, StringConstraints(max_length=60)]
-Words = Annotated[str, StringConstraints(max_length=500)]
-
-
-class StepRow(Checked):
-    """A learner's record of one lesson step."""
-
-    done: bool
-    tries: Count
-    hints: Count
-    prediction: Annotated[str, StringConstraints(max_length=200)] | None
-    seen: Count
-    at: Count
-
-
-class QuizRow(Checked):
-    """A quiz question that's scheduled for review."""
-
-    stage: Annotated[int, Field(ge=0, le=20)]
-    due: Count | None
-    correct: Name
-    whys: Annotated[dict[Name, Words], Field(max_length=20)]
-
-
-class DrillRow(Checked):
-    """The score of an interview question."""
-
-    score: Count
-    of: Count
-    at: Count
-    times: Count
-
-
-class ChallengeRow(Checked):
-    """The learner's best result in a challenge: the fewest commands."""
-
-    best: Annotated[int, Field(ge=1, le=10_000)]
-    at: Count
-
-
-class ProgressFile(Checked):
-    """The progress document that `static/js/lessons/progress-format.js` describes."""
-
-    version: Literal[1]
-    steps: Annotated[dict[Annotated[str, _key(_STEP)], StepRow], Field(max_length=ROWS_MAX)]
-    quizzes: Annotated[dict[Annotated[str, _key(f"{_STEP}#{_NAME}")], QuizRow], Field(max_length=ROWS_MAX)]
-    drills: Annotated[dict[Annotated[str, _key(_NAME)], DrillRow], Field(max_length=ROWS_MAX)]
-    challenges: Annotated[
-        dict[Annotated[str, _key(rf"{_NAME}@[0-9]{{1,6}}")], ChallengeRow], Field(max_length=ROWS_MAX)
-    ] = Field(default_factory=dict)
-
-
-def read_document(body: bytes) -> ProgressFile:
+def read_document(body: bytes) -> Checked:
     """Return the progress document in a request's body. Raises `CommandRefused` if it isn't valid."""
-    if len(body) > DOCUMENT_BYTES_MAX:
-        raise CommandRefused(
-            f"Your progress is larger than {DOCUMENT_BYTES_MAX // 1024} KB, too large for a transfer code. "
-            "Save it to a file instead."
-        )
+    check_size(body)
     try:
         return ProgressFile.model_validate_json(body)
     except ValidationError as problem:
@@ -113,63 +33,8 @@ def read_document(body: bytes) -> ProgressFile:
         raise CommandRefused(f"This isn't a valid progress file: {where}{first['msg']}.") from None
 
 
-def read_code(text: str) -> str:
-    """Return a typed code in its stored form. Raises `CommandRefused` if it can't be a code."""
-    code = re.sub(r"[\s-]", "", text).upper()
-    if len(code) != CODE_LENGTH or set(code) - set(LETTERS):
-        raise CommandRefused(
-            f"That isn't a valid code. Codes have {CODE_LENGTH} letters and digits, and never 0, O, 1 or I. "
-            "Nothing was changed."
-        )
-    return code
-
-
-class TransferStore:
-    """Documents waiting to be fetched by another device.
-
-    Callers must hold the registry's lock (`Rooms.locked`), which also provides the wall time."""
-
-    VISITOR = Pace(burst=10, per_second=1 / 6)
-    """Leaves room for a few typing mistakes."""
-    EVERYBODY = Pace(burst=200, per_second=5)
-    """The limit for all visitors together. Guessing a code takes years, even with a new cookie each time."""
+class TransferStore(TransferCodes):
+    """Unguessable codes for validated documents."""
 
     def __init__(self, store: Storage) -> None:
-        self._store = store
-        self._visitors: dict[str, Bucket] = {}
-        self._everybody: Bucket | None = None
-
-    def keep(self, visitor: str, body: bytes, wall: float) -> str:
-        """Store the document in a request's body and return its code.
-
-        Raises `CommandRefused` and `StoreUnusable`."""
-        self._spend(visitor, wall)
-        progress = read_document(body)
-        since = wall - KEPT_DAYS * DAY_SECONDS
-        while True:
-            code = "".join(secrets.choice(LETTERS) for _ in range(CODE_LENGTH))
-            if self._store.kept_progress(code, since) is None:
-                break
-        self._store.keep_progress(code, progress.model_dump_json(), wall, since, KEPT_MAX)
-        return code
-
-    def fetch(self, visitor: str, code: str, wall: float) -> str:
-        """Return the document stored under a code, as JSON. Raises `CommandRefused` and `StoreUnusable`."""
-        self._spend(visitor, wall)
-        document = self._store.kept_progress(read_code(code), wall - KEPT_DAYS * DAY_SECONDS)
-        if document is None:
-            raise CommandRefused(
-                "There's no progress under this code. Check it for typing mistakes; codes expire after "
-                f"{KEPT_DAYS} days. Nothing was changed."
-            )
-        return document
-
-    def _spend(self, visitor: str, wall: float) -> None:
-        if len(self._visitors) >= VISITORS_MAX:
-            del self._visitors[next(iter(self._visitors))]
-        # Least recently used first: the eviction above takes the first one.
-        own = self._visitors.pop(visitor, None) or Bucket(self.VISITOR.burst, wall)
-        self._visitors[visitor] = own
-        self._everybody = self._everybody or Bucket(self.EVERYBODY.burst, wall)
-        if not (own.spend(wall, self.VISITOR) and self._everybody.spend(wall, self.EVERYBODY)):
-            raise CommandRefused("That was too fast. Wait a few seconds and try again. Nothing was changed.")
+        super().__init__(store, lambda body: read_document(body).model_dump_json(), secrets.choice)

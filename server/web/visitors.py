@@ -11,8 +11,7 @@ from typing import TypeVar
 
 import flask
 
-from server.run.start import CALM, Start
-from server.run.twin import TWIN
+from server.rooms.first_runs import OWN_ROOMS
 from server.web.scheduler import Turns
 
 Result = TypeVar("Result")
@@ -21,23 +20,6 @@ COOKIE = "room"
 COOKIE_SECONDS = 30 * 24 * 3600
 TOKEN_HEADER = "X-Room"
 """The header in which a page without a cookie sends its room's token. Other sites can't send it."""
-FIRST_COMPARISON = Start(
-    seed=7,
-    scenario=CALM,
-    lanes=[{"replication": "async"}, {"replication": "quorum"}, {"replication": "sync"}],
-)
-RECORDING = "real-postgresql"
-OWN_ROOMS: dict[str, Start | None] = {
-    "compare": FIRST_COMPARISON,
-    "home": Start(scenario="first-write"),
-    "lesson": None,
-    "real": Start(scenario=RECORDING),
-    "twin": Start(scenario=RECORDING + TWIN),
-}
-"""Pages that get their own room, so that they leave the visitor's main run alone, and the run that each
-starts with. `None` is the run that new visitors see."""
-FIRST_STARTS = {**OWN_ROOMS, "embed": Start(scenario="living-cluster")}
-"""The same for all pages. An embed gets its room from its token, and has traffic because nobody drives it."""
 UNKNOWN_ROOM = "The server doesn't know this room. Reload the page to get a new one."
 
 

@@ -12,6 +12,7 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.language import Expect
 from server.lessons.library import Library
+from server.lessons.stories.cache import VOCABULARY
 from server.lessons.stories.film import Film, FilmPanel
 from server.lessons.stories.filming import filming
 from server.rooms.catalogue import ours
@@ -19,7 +20,6 @@ from server.run.run import Run
 from server.run.scenario import finish
 from server.sharing.links import read_link, scenario_of
 from server.systems import SYSTEMS
-from server.web import systems
 from tests.support.serving import ROOT
 from tests.support.web_client import browser_of
 from tests.support.wire_types import misfits
@@ -96,7 +96,7 @@ def test_the_sketch_tells_stored_from_readable() -> None:
     assert "A: replica, with x=1 (readable), y=1 (errant) and x=2 (readable)" in says("old-leader", "mysql")
 
 
-@pytest.mark.parametrize("name", [name for name in LIBRARY.stories if name != systems.VOCABULARY])
+@pytest.mark.parametrize("name", [name for name in LIBRARY.stories if name != VOCABULARY])
 def test_playback_is_short_but_shows_every_message(name: str) -> None:
     film = film_of(name)
     assert misfits(film, Film) == []
@@ -110,7 +110,7 @@ def test_playback_is_short_but_shows_every_message(name: str) -> None:
 
 
 def test_the_tour_visits_every_word_of_every_system() -> None:
-    story = LIBRARY.stories[systems.VOCABULARY]
+    story = LIBRARY.stories[VOCABULARY]
     assert [each.system for each in story.panels] == [each for each in SYSTEMS.values() if each.vocabulary]
     for panel in story.panels:
         moments = finish(filming(replace(story, panels=(panel,)), is_tour=True))["moments"]
@@ -144,7 +144,7 @@ def test_a_story_is_played_once_and_its_faults_are_explained(
     browser = browser_of(Library([tmp_path]))
     assert "<code>acks=all</code> <small>default" in browser.get("/systems").text
     with monkeypatch.context() as patch:
-        patch.delattr(systems, "filming")
+        patch.delattr("server.lessons.stories.cache.filming")
         assert browser.get("/systems/mine").status_code == 200
     assert browser.get("/systems/yours").status_code == 404
     for right, wrong, says in [

@@ -11,12 +11,12 @@ from server import paths
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import Catalogue, ours
 from server.rooms.checkpoints import RunCopy
+from server.rooms.first_runs import RECORDING
 from server.run.run import END_US, Run
 from server.run.scenario import read_recording, read_scenario
 from server.run.start import Start
 from server.run.twin import Twin
 from server.sharing.exports import KINDS, export
-from server.web.visitors import RECORDING
 from tests.support import small_lesson
 
 TEXT = (paths.folder("lessons") / "recordings" / f"{RECORDING}.jsonl").read_text("utf-8")

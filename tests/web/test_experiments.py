@@ -12,8 +12,8 @@ from flask.testing import FlaskClient
 from server.explore.sweeps import results
 from server.explore.sweeps.command import play_one
 from server.explore.sweeps.sweep import load_sweep
+from server.lessons import experiments
 from server.lessons.library import Library
-from server.web import experiments
 from server.web import scheduler as turns
 from tests.support.serving import ROOT
 from tests.support.web_client import browser_of

@@ -13,11 +13,10 @@ from flask.testing import FlaskClient
 from server.lessons import handout
 from server.lessons.check.player import Player, Truths
 from server.lessons.handout import Handouts, Work
-from server.lessons.library import Library
+from server.lessons.library import Library, watch
 from server.lessons.play import LessonPlay
 from server.rooms.catalogue import ours
 from server.web import app as web
-from server.web import lessons as web_lessons
 from server.web.app import open_rooms
 from server.web.store import Store
 from tests.support.small_lesson import SCENE, SMALL, folder, library
@@ -203,8 +202,8 @@ def test_the_terminal_says_once_what_is_wrong_with_a_file(
     path = tmp_path / "24-mine.md"
 
     def said() -> list[str]:
-        web_lessons.watch(found)
-        web_lessons.watch(found)
+        watch(found)
+        watch(found)
         told = [record.getMessage() for record in caplog.records if record.levelno == logging.WARNING]
         caplog.clear()
         return told

@@ -11,13 +11,14 @@ import pytest
 from flask.testing import FlaskClient
 
 from server.cluster.commands import CommandRefused
+from server.rooms import transfer as progress
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
+from server.rooms.transfer import DAY_SECONDS, KEPT_DAYS, LETTERS, read_code
 from server.web import app as web
-from server.web import transfer as progress
 from server.web.app import open_rooms
 from server.web.store import Store
-from server.web.transfer import DAY_SECONDS, KEPT_DAYS, LETTERS, TransferStore, read_code, read_document
+from server.web.transfer import TransferStore, read_document
 from tests.support.rooms import FakeClock
 
 STEP = {"done": True, "tries": 1, "hints": 0, "prediction": '"some"', "seen": 2, "at": 1_700_000_000_000}

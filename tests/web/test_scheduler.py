@@ -10,8 +10,9 @@ from typing import Any
 
 import pytest
 
+from server.sharing.pieces import json_pieces
 from server.web import scheduler as web_turns
-from server.web.scheduler import Busy, Turns, json_pieces, share_sockets
+from server.web.scheduler import Busy, Turns, share_sockets
 
 # --- sockets -------------------------------------------------------------------------------------
 

@@ -27,9 +27,9 @@ from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing import exchange, exports
 from server.sharing import links as sharing
+from server.sharing.exchange import FILE_BYTES_MAX
 from server.web import app as web
 from server.web import scheduler as turns
-from server.web import sharing as web_sharing
 from server.web import visitors
 from server.web.app import open_rooms
 from server.web.store import Store
@@ -378,7 +378,7 @@ def test_a_scenario_file_may_be_in_utf_16(
         (b"\x00" * 100, "this isn't"),
         (b"[" * 100_000, "nested too deeply"),
         (b"seed: 0x" + b"f" * 5_000, "seed: a whole number"),
-        (b"x" * (web_sharing.FILE_BYTES_MAX + 1), "larger than 200 KB"),
+        (b"x" * (FILE_BYTES_MAX + 1), "larger than 200 KB"),
         (b"", "a scenario is a mapping"),
         (b"title: !!python/object/apply:os.system ['true']", "this isn't valid YAML"),
     ],

@@ -1,0 +1,24 @@
+"""The pages that have a room of their own, and the run that each starts with."""
+
+from __future__ import annotations
+
+from server.run.start import CALM, Start
+from server.run.twin import TWIN
+
+FIRST_COMPARISON = Start(
+    seed=7,
+    scenario=CALM,
+    lanes=[{"replication": "async"}, {"replication": "quorum"}, {"replication": "sync"}],
+)
+RECORDING = "real-postgresql"
+OWN_ROOMS: dict[str, Start | None] = {
+    "compare": FIRST_COMPARISON,
+    "home": Start(scenario="first-write"),
+    "lesson": None,
+    "real": Start(scenario=RECORDING),
+    "twin": Start(scenario=RECORDING + TWIN),
+}
+"""Pages that get their own room, so that they leave the visitor's main run alone, and the run that each
+starts with. `None` is the run that new visitors see."""
+FIRST_STARTS = {**OWN_ROOMS, "embed": Start(scenario="living-cluster")}
+"""The same for all pages. An embed gets its room from its token, and has traffic because nobody drives it."""

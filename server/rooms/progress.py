@@ -1,0 +1,79 @@
+"""A learner's progress file, as plain records.
+
+`web/transfer.py` validates uploaded files against these annotations. A pattern is one that a text must match.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+from typing import Annotated, Literal
+
+from annotated_types import Interval, MaxLen
+
+from server.rooms.requests import INTEGER_MAX
+
+ROWS_MAX = 5_000
+
+_NAME = "[a-z0-9-]{1,60}"
+_STEP = rf"{_NAME}/{_NAME}@[0-9]{{1,6}}"
+
+Count = Annotated[int, Interval(ge=0, le=INTEGER_MAX)] | Annotated[float, Interval(ge=0, le=INTEGER_MAX)]
+Name = Annotated[str, MaxLen(60)]
+Words = Annotated[str, MaxLen(500)]
+Key = Annotated[str, MaxLen(250)]
+StepKey = Annotated[Key, re.compile(f"^{_STEP}$")]
+QuizKey = Annotated[Key, re.compile(f"^{_STEP}#{_NAME}$")]
+DrillKey = Annotated[Key, re.compile(f"^{_NAME}$")]
+ChallengeKey = Annotated[Key, re.compile(f"^{_NAME}@[0-9]{{1,6}}$")]
+
+
+@dataclass(frozen=True, slots=True)
+class StepRow:
+    """A learner's record of one lesson step."""
+
+    done: bool
+    tries: Count
+    hints: Count
+    prediction: Annotated[str, MaxLen(200)] | None
+    seen: Count
+    at: Count
+
+
+@dataclass(frozen=True, slots=True)
+class QuizRow:
+    """A quiz question that's scheduled for review."""
+
+    stage: Annotated[int, Interval(ge=0, le=20)]
+    due: Count | None
+    correct: Name
+    whys: Annotated[dict[Name, Words], MaxLen(20)]
+
+
+@dataclass(frozen=True, slots=True)
+class DrillRow:
+    """The score of an interview question."""
+
+    score: Count
+    of: Count
+    at: Count
+    times: Count
+
+
+@dataclass(frozen=True, slots=True)
+class ChallengeRow:
+    """The learner's best result in a challenge: the fewest commands."""
+
+    best: Annotated[int, Interval(ge=1, le=10_000)]
+    at: Count
+
+
+@dataclass(frozen=True, slots=True)
+class ProgressDocument:
+    """The progress document that `static/js/lessons/progress-format.js` describes."""
+
+    version: Literal[1]
+    steps: Annotated[dict[StepKey, StepRow], MaxLen(ROWS_MAX)]
+    quizzes: Annotated[dict[QuizKey, QuizRow], MaxLen(ROWS_MAX)]
+    drills: Annotated[dict[DrillKey, DrillRow], MaxLen(ROWS_MAX)]
+    challenges: Annotated[dict[ChallengeKey, ChallengeRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)

@@ -1,0 +1,32 @@
+"""Reads the address of a frame that another site embeds."""
+
+from __future__ import annotations
+
+from server.cluster.commands import CommandRefused
+from server.sharing.exchange import open_link
+
+STARTS = ("visible", "paused")
+"""When a frame starts to play: once it's on screen, or when the reader presses *Play*."""
+FRAME_FIELDS = ("theme=", "start=")
+"""Fields of a frame's address that set up the frame and not its run."""
+
+
+def run_link(query: str) -> str:
+    """Return a frame's query without the fields that set up the frame."""
+    return "&".join(part for part in query.split("&") if part and not part.startswith(FRAME_FIELDS))
+
+
+def read_start(start: str) -> str:
+    """Return when a frame starts to play, one of `STARTS`. Raises `CommandRefused` for anything else."""
+    if start not in STARTS:
+        known = " or ".join(f"start={each}" for each in STARTS)
+        raise CommandRefused(f"This frame's address has start={start[:40]}, which isn't valid. Use {known}.")
+    return start
+
+
+def read_look_us(query: str) -> int | None:
+    """Return the moment at which an embedded scenario is paused, if the query names one (`look=`).
+
+    The time is written as in a link. Raises `CommandRefused` if it isn't valid."""
+    look = next((part for part in query.split("&") if part.startswith("look=")), None)
+    return None if look is None else open_link(f"v=1&{look}")[1]
