@@ -74,7 +74,7 @@ def carried_over(library: Library, lesson: Lesson, stored: Mapping[str, Any]) ->
         name: min(count, len(tasks[name].hints)) for name, count in old.hints.items() if name in tasks
     }
     new.shown = [name for name in old.shown if name in tasks]
-    successors = library.formerly(lesson) if set(old.reached) - set(tasks) else {}
+    successors = library.former_steps(lesson) if set(old.reached) - set(tasks) else {}
     reached = (successors.get(f"{lesson.id}/{name}", name) for name in old.reached)
     new.reached = [name for name in dict.fromkeys(reached) if name in tasks]
     return new

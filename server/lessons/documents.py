@@ -42,20 +42,20 @@ def document(
     library: Library, lesson: Lesson, *, with_notes: bool = False, language: str | None = None
 ) -> dict[str, Any]:
     """Return a whole lesson for its page, translated as far as there are translations."""
-    lesson = library.spoken(lesson, language)
+    lesson = library.translated(lesson, language)
     scene = library.scenarios[lesson.scene]
-    shelf = list(library.shelf(lesson.kind).values())
-    place = next((number for number, each in enumerate(shelf) if each.id == lesson.id), 0)
+    siblings = list(library.of_kind(lesson.kind).values())
+    place = next((number for number, each in enumerate(siblings) if each.id == lesson.id), 0)
     shown = {
         **summary(lesson),
-        "formerly": library.formerly(lesson),
+        "formerly": library.former_steps(lesson),
         "clients": list(lesson.clients),
         "plain": lesson.is_plain,
         "misconceptions": [_misconception(library, name) for name in lesson.misconceptions],
         "scene": {"id": lesson.scene, "title": scene.title, "about": scene.about},
         "revision": lesson.revision,
-        "previous": _neighbour(library, shelf, place - 1, language),
-        "next": _neighbour(library, shelf, place + 1, language),
+        "previous": _neighbour(library, siblings, place - 1, language),
+        "next": _neighbour(library, siblings, place + 1, language),
         "steps": [_step(step, with_notes) for step in lesson.steps],
         "language": lesson.language,
         "languages": languages(library, [lesson]),
@@ -65,7 +65,7 @@ def document(
 
 def lesson_page(library: Library, lesson: Lesson, step: str, language: str | None) -> dict[str, Any]:
     """Return the values for a lesson's page. It opens at `step` if the lesson has that step."""
-    ids = list(library.shelf(lesson.kind))
+    ids = list(library.of_kind(lesson.kind))
     return {
         "lesson": document(library, lesson, language=language),
         "step": step if lesson.step(step) is not None else None,
@@ -78,7 +78,7 @@ def index_page(library: Library, kind: str, language: str | None) -> dict[str, A
     """Return the values for the page that lists one kind."""
     return {
         **indexes(library, language),
-        "languages": languages(library, library.shelf(kind).values()),
+        "languages": languages(library, library.of_kind(kind).values()),
         "language": language,
         "broken": broken(library),
     }
@@ -92,8 +92,8 @@ def indexes(library: Library, language: str | None) -> dict[str, Any]:
 def index(library: Library, kind: str, language: str | None = None) -> list[dict[str, Any]]:
     """Return the index entries of one kind, in order."""
     return [
-        {**summary(library.spoken(lesson, language)), "formerly": library.formerly(lesson)}
-        for lesson in library.shelf(kind).values()
+        {**summary(library.translated(lesson, language)), "formerly": library.former_steps(lesson)}
+        for lesson in library.of_kind(kind).values()
     ]
 
 
@@ -126,7 +126,7 @@ def _misconception(library: Library, name: str) -> dict[str, Any]:
         return {"id": name, "belief": "", "tempting": "", "kind": None, "lesson": None, "step": None}
     moved = library.successor(f"{row.lesson}/{row.step}")
     lesson, step = moved or (row.lesson, row.step)
-    kinds = (kind for kind in ("lesson", "interview") if lesson in library.shelf(kind))
+    kinds = (kind for kind in ("lesson", "interview") if lesson in library.of_kind(kind))
     return {
         "id": name,
         "belief": row.belief,
@@ -144,11 +144,11 @@ def _asked(lesson: Lesson) -> dict[str, Any]:
 
 
 def _neighbour(
-    library: Library, shelf: list[Lesson], place: int, language: str | None
+    library: Library, siblings: list[Lesson], place: int, language: str | None
 ) -> dict[str, str] | None:
-    if not 0 <= place < len(shelf):
+    if not 0 <= place < len(siblings):
         return None
-    return {"id": shelf[place].id, "title": library.spoken(shelf[place], language).title}
+    return {"id": siblings[place].id, "title": library.translated(siblings[place], language).title}
 
 
 def _step(step: Step, with_notes: bool) -> dict[str, Any]:

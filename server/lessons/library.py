@@ -82,11 +82,11 @@ class Library:
         self.broken: list[Broken] = []
         self.overlays: dict[str, dict[str, Overlay]] = {}
         """Overlays by lesson, then by language."""
-        self._spoken: dict[tuple[str, str], tuple[Lesson, Overlay, Lesson]] = {}
+        self._translations: dict[tuple[str, str], tuple[Lesson, Overlay, Lesson]] = {}
         self._stamps: dict[Path, Stamp] | None = None
         self._read: dict[Path, tuple[Stamp, object]] = {}
-        self._told: dict[Path, tuple[Stamp | None, str]] = {}
-        """Broken files that `news` has already reported, with their state and message."""
+        self._reported: dict[Path, tuple[Stamp | None, str]] = {}
+        """Broken files that `newly_broken` has already reported, with their state and message."""
         self.refresh()
 
     @property
@@ -104,7 +104,7 @@ class Library:
                 raise CommandRefused(fault.says)
             known = ", ".join([*self.lessons, *self.interview, *self.challenges]) or "none"
             raise CommandRefused(f"There's no lesson called {name}. Lessons: {known}.")
-        return self.spoken(lesson, language)
+        return self.translated(lesson, language)
 
     def _any(self, name: str) -> Lesson | None:
         return self.lessons.get(name) or self.interview.get(name) or self.challenges.get(name)
@@ -146,7 +146,7 @@ class Library:
             lesson is not None and (lesson.step if sign == "/" else lesson.question_named)(part) is not None
         )
 
-    def formerly(self, lesson: Lesson) -> dict[str, str]:
+    def former_steps(self, lesson: Lesson) -> dict[str, str]:
         """Return the former steps and quizzes that lead into this lesson, each with the id of its step."""
         found = {former: self.successor(former) for former in self.moved}
         return {former: now.step for former, now in found.items() if now and now.lesson == lesson.id}
@@ -155,23 +155,23 @@ class Library:
         """Return the broken file that should have provided `name`, or `None`."""
         return next((each for each in self.broken if each.is_of(kind, name)), None)
 
-    def news(self) -> list[Broken]:
+    def newly_broken(self) -> list[Broken]:
         """Return files that have broken since the last call; each is reported once until it changes."""
         now = {each.path: ((self._stamps or {}).get(each.path), each.says) for each in self.broken}
-        new = [each for each in self.broken if self._told.get(each.path) != now[each.path]]
-        self._told = now
+        new = [each for each in self.broken if self._reported.get(each.path) != now[each.path]]
+        self._reported = now
         return new
 
-    def spoken(self, lesson: Lesson, language: str | None) -> Lesson:
+    def translated(self, lesson: Lesson, language: str | None) -> Lesson:
         """Return the lesson in a language, as far as it's translated."""
         overlay = self.overlays.get(lesson.id, {}).get(language or BASE)
         if overlay is None:
             return lesson
         key = (lesson.id, overlay.language)
-        kept = self._spoken.get(key)
+        kept = self._translations.get(key)
         if kept is None or kept[0] is not lesson or kept[1] is not overlay:
             # Cached, because a session compares steps by identity.
-            kept = self._spoken[key] = (lesson, overlay, lay(lesson, overlay))
+            kept = self._translations[key] = (lesson, overlay, lay(lesson, overlay))
         return kept[2]
 
     def languages(self) -> list[str]:
@@ -180,9 +180,9 @@ class Library:
 
     def everything(self) -> list[Lesson]:
         """Return all lessons, interview questions and challenges."""
-        return [lesson for kind in KINDS for lesson in self.shelf(kind).values()]
+        return [lesson for kind in KINDS for lesson in self.of_kind(kind).values()]
 
-    def shelf(self, kind: str) -> dict[str, Lesson]:
+    def of_kind(self, kind: str) -> dict[str, Lesson]:
         """Return everything of one kind by id, in order."""
         return {"interview": self.interview, "challenge": self.challenges}.get(kind, self.lessons)
 
@@ -312,7 +312,7 @@ def watch(library: Library) -> None:
         library.refresh()
     except (CommandRefused, OSError):  # The folder might be moving right now. The next call tries again.
         return
-    for fault in library.news():
+    for fault in library.newly_broken():
         log.warning("%s It won't be listed until you fix it: %s", fault.says, fault.path)
 
 

@@ -31,7 +31,7 @@ def left_out(called: str, fault: Broken) -> BrokenFile:
 def find_lesson(library: Library, kind: str, name: str) -> Lesson:
     """Return a lesson, question or challenge as it's on disk now. Raises `NoSuchPage` or `BrokenFile`."""
     library.refresh()
-    lesson = library.shelf(kind).get(name)
+    lesson = library.of_kind(kind).get(name)
     if lesson is None:
         _raise_if_broken(library, kind, name)
         raise NoSuchPage(f"There is no {_noun(kind)} called {name[:60]} here.")

@@ -94,9 +94,9 @@ class LessonPlay(Run):
     def lesson(self) -> dict[str, Any] | None:
         """The learner's progress: the same object until something changes."""
         lesson = self.session.lesson
-        on_disk = self.library.shelf(lesson.kind).get(lesson.id)
+        on_disk = self.library.of_kind(lesson.kind).get(lesson.id)
         if on_disk is not None:  # It's missing while its author has a mistake in the file.
-            self.session.tell_revision(self.library.spoken(on_disk, lesson.language).revision)
+            self.session.tell_revision(self.library.translated(on_disk, lesson.language).revision)
         return self.session.document()
 
     @property

@@ -16,7 +16,7 @@ from server.lessons.translation import plain_texts
 
 def describe_quizzes(library: Library, language: str | None = None) -> dict[str, Any]:
     """Return the quiz questions as `lesson#question`, what replaced former ones, and unreadable lessons."""
-    lessons = [library.spoken(lesson, language) for lesson in library.everything()]
+    lessons = [library.translated(lesson, language) for lesson in library.everything()]
     broken = [scene_id(fault.path) for fault in library.broken]
     return {
         "quizzes": {
@@ -28,7 +28,7 @@ def describe_quizzes(library: Library, language: str | None = None) -> dict[str,
         "successors": {
             former: _step(lesson, step)
             for lesson in lessons
-            for former, step in library.formerly(lesson).items()
+            for former, step in library.former_steps(lesson).items()
             if "#" in former
         },
         "unreadable": [name for name in broken if any(library.fault(kind, name) for kind in KINDS)],

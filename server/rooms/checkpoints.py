@@ -174,7 +174,7 @@ class Checkpoints:
 
 
 @dataclass(frozen=True, slots=True)
-class Asleep:
+class CachedRun:
     """The run of an unloaded room that would be slow to replay."""
 
     start: Start

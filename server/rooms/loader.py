@@ -8,7 +8,7 @@ from dataclasses import replace
 from server.cluster.commands import CommandRefused
 from server.rooms import resuming
 from server.rooms.catalogue import Catalogue
-from server.rooms.checkpoints import Asleep, RunCopy
+from server.rooms.checkpoints import CachedRun, RunCopy
 from server.rooms.limits import RoomLimits
 from server.rooms.persistence import RoomSaver
 from server.rooms.room import Room
@@ -16,7 +16,7 @@ from server.rooms.storage import StoredRoom
 from server.run.branches import Branches
 from server.run.start import Start
 
-ASLEEP_MAX = 100
+CACHED_RUNS_MAX = 100
 """How many runs that are slow to replay stay in memory without their rooms."""
 
 
@@ -31,7 +31,7 @@ class RoomLoader:
         """The run that new visitors see."""
         self._catalogue = catalogue
         self._saver = saver
-        self._asleep: dict[str, Asleep] = {}
+        self._cached: dict[str, CachedRun] = {}
         """The runs of unloaded rooms that are slow to replay, by the room's key."""
         self._number = int(wall * 1000)
         """The newest run's number. It starts from the clock, so that numbers keep growing after a restart."""
@@ -71,9 +71,9 @@ class RoomLoader:
             branches.own[number] = list(commands)
         if stored.start.lesson is None:
             room.undo.rebuild(branches)
-        if (asleep := self._asleep.pop(stored.key, None)) is not None:
-            room.start, room.checkpoints = asleep.start, asleep.checkpoints
-            room.take_run(asleep.run.restore(), branches, room.number)
+        if (cached := self._cached.pop(stored.key, None)) is not None:
+            room.start, room.checkpoints = cached.start, cached.checkpoints
+            room.take_run(cached.run.restore(), branches, room.number)
             return room
         room.branches = branches
         room.replay_branch(room.commands(), playing=stored.playing)
@@ -97,11 +97,11 @@ class RoomLoader:
         """Keep a copy of an unloaded room's run if it would be slow to replay."""
         is_long = room.run.event_count > self.limits.replayed_events_max
         if is_long and room.replay is None and not room.is_stand_in:
-            self._asleep[room.key] = Asleep(room.start, RunCopy(room.run), room.checkpoints, room.seen_at)
-            for key in list(self._asleep)[:-ASLEEP_MAX]:
-                del self._asleep[key]
+            self._cached[room.key] = CachedRun(room.start, RunCopy(room.run), room.checkpoints, room.seen_at)
+            for key in list(self._cached)[:-CACHED_RUNS_MAX]:
+                del self._cached[key]
 
     def forget_unseen_since(self, wall: float) -> None:
         """Delete the cached runs and stored rooms whose last tab closed before `wall`."""
-        self._asleep = {key: each for key, each in self._asleep.items() if each.seen_at >= wall}
+        self._cached = {key: each for key, each in self._cached.items() if each.seen_at >= wall}
         self._saver.forget_unseen_since(wall)

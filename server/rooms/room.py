@@ -129,7 +129,7 @@ class Room:
             self.run.set_up()
             self.told_at_us = self.run.now_us
 
-    def owe(self, wall: float) -> None:
+    def set_target(self, wall: float) -> None:
         """Set how far the run should get by `wall`. A limit keeps the run from jumping after a server
         pause."""
         elapsed = min(max(0.0, wall - self.wall), self.limits.catch_up_seconds)
@@ -209,7 +209,7 @@ class Room:
         next_us = self.run.next_at_us()
         return self.playing and next_us is not None and next_us <= self.target_us
 
-    def drop_debt(self) -> None:
+    def drop_lag(self) -> None:
         """Give up the time that the run couldn't catch up on."""
         if self.is_behind():
             self.target_us = float(self.run.now_us)

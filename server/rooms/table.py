@@ -18,13 +18,13 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused rooms."""
 UNTOUCHED = "Paused, because nobody has used this page for a while. Press Play to continue."
 SUPERSEDED = "Another run has started in the meantime. Try again."
-GAVE_PLACE = (
+EVICTED = (
     "This page was disconnected because the server is full and you hadn't used the page for a while. Your "
     "run is saved. Reload the page to continue."
 )
 
 
-def least_missed(rooms: Iterable[Room], wall: float) -> Room | None:
+def room_to_evict(rooms: Iterable[Room], wall: float) -> Room | None:
     """Return the room to unload when the server is full, or None if all are in use.
 
     The order is: rooms without a tab, rooms without a command, the least recently used. Unsaved rooms go
@@ -152,14 +152,14 @@ class RoomTable:
 
     def _make_space(self, wall: float) -> None:
         """Unload the least used room. Raises `CommandRefused` if all are in use."""
-        room = least_missed(self.by_key.values(), wall)
+        room = room_to_evict(self.by_key.values(), wall)
         if room is None:
             raise CommandRefused(
                 f"This server is full: all {self.limits.rooms_max:,} rooms are in use. Try again later."
             )
         for connection in room.tabs:
             del self.by_connection[connection]
-            self._closed.append(Delivery(connection, "room.closed", {"says": GAVE_PLACE}))
+            self._closed.append(Delivery(connection, "room.closed", {"says": EVICTED}))
         self._unload(room)
 
     def sweep(self, wall: float) -> None:

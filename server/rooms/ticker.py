@@ -52,7 +52,7 @@ class Ticker:
         with self._table.lock:
             if room.replay is not None and not room.tabs:
                 return  # It continues when a tab is open again.
-            room.owe(self._table.clock())
+            room.set_target(self._table.clock())
             if room.check is not None and room.tabs:
                 self.check_safely(room, self._slices.begin(min(seconds, self._table.limits.slice_seconds)))
         while True:
@@ -67,7 +67,7 @@ class Ticker:
         with self._table.lock:
             if self._table.by_key.get(room.key) is not room:
                 return  # The room was restarted or unloaded between two slices.
-            room.drop_debt()
+            room.drop_lag()
             self._keep_checkpoint(room)
             if room.playing and abs(self._table.clock() - room.noted_at) >= self._table.limits.note_seconds:
                 self._saver.save_position(room)
@@ -78,7 +78,7 @@ class Ticker:
     def caught_up(self, connection: str, *, is_touch: bool = True) -> Room:
         """Return the connection's room, advanced to now, so that a click takes effect when it was made."""
         room = self._table.room_for(connection, is_touch=is_touch)
-        room.owe(self._table.clock())
+        room.set_target(self._table.clock())
         self.work_safely(room)
         return room
 

@@ -74,7 +74,7 @@ class Timelines:
             branch = room.branches.find(request.branch)
             number = room.number
             self._saver.save_position(room)
-        run, rest = yield from self._approached(room, branch.number)
+        run, rest = yield from self._replayed_branch(room, branch.number)
         with self._table.lock:
             self._table.check_unchanged(room, number)
             room.undo.push(room.undo_point("the switch to another timeline"))
@@ -102,7 +102,7 @@ class Timelines:
             room.branches, room.undo = point.branches(), old.undo
             if point.start is None:
                 room.checkpoints = old.checkpoints.before(room.branches)
-        run, rest = yield from self._approached(room, room.branches.shown)
+        run, rest = yield from self._replayed_branch(room, room.branches.shown)
         with self._table.lock:
             self._table.check_unchanged(old, number)
             if old.undo.newest is not point:
@@ -116,7 +116,7 @@ class Timelines:
             self._table.replace(old, room)
             return self._ticker.flush(room)
 
-    def _approached(
+    def _replayed_branch(
         self, room: Room, number: int
     ) -> Generator[None, None, tuple[AnyRun, Sequence[TimedCommand] | None]]:
         """Return a new run where a branch was left, and None.

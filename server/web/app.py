@@ -32,7 +32,7 @@ from server.sharing.pieces import written
 from server.systems.loader import worded_by_system
 from server.web import experiments, lessons, pages, progress, real, reviews, sharing, static_files, systems
 from server.web.middleware import RequestFilter
-from server.web.scheduler import RETRY_SECONDS, Busy, Turns
+from server.web.scheduler import RETRY_SECONDS, Busy, Scheduler
 from server.web.sockets import Sockets, make_socketio
 from server.web.visitors import UNKNOWN_ROOM, Visitors
 
@@ -75,9 +75,9 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     app.config["MAX_CONTENT_LENGTH"] = MESSAGE_BYTES_MAX
     Compress(app)
     socketio = make_socketio(app, async_mode, MESSAGE_BYTES_MAX)
-    visitors = Visitors(rooms.store.secret(), Turns(socketio.sleep, rooms.wall))
+    visitors = Visitors(rooms.store.secret(), Scheduler(socketio.sleep, rooms.wall))
     sockets = app.extensions["sockets"] = Sockets(socketio, rooms, catalogue.library, visitors)
-    app.before_request(visitors.turns.wait_for_turn)
+    app.before_request(visitors.scheduler.wait_for_turn)
     for address, name in {"/": "home", "/play": "play", "/compare": "compare"}.items():
         app.add_url_rule(address, name, lambda name=name: pages.page(visitors, f"{name}.html"))
     _add_data(app, rooms, catalogue, visitors)
@@ -93,7 +93,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     app.register_error_handler(HTTPException, pages.error_page)
     app.register_error_handler(NoSuchPage, pages.lookup_error_page)
     app.register_error_handler(BrokenFile, pages.lookup_error_page)
-    app.register_error_handler(Busy, pages.come_back)
+    app.register_error_handler(Busy, pages.busy_page)
     app.wsgi_app = RequestFilter(app.wsgi_app, MESSAGE_BYTES_MAX, BYTES_MAX)  # type: ignore[method-assign]
     return app
 
@@ -135,7 +135,7 @@ def _replayed(
     If the run is too long, the response says so with status 200, so that browsers don't log an error."""
     key = visitors.present_key()
     try:
-        pieces = visitors.in_turns(written(replay(key))) if key is not None else None
+        pieces = visitors.run_in_slices(written(replay(key))) if key is not None else None
     except (Busy, StillLoading) as problem:
         response = pages.refusal(str(problem), 202)  # The page asks again. An error code would be logged.
         response.headers["Retry-After"] = str(RETRY_SECONDS if isinstance(problem, Busy) else 1)
@@ -144,6 +144,6 @@ def _replayed(
         return pages.refusal(str(problem))
     if pieces is None:
         return pages.refusal(UNKNOWN_ROOM, 409)
-    response = flask.Response(visitors.turns.spread(pieces), mimetype="application/json")
+    response = flask.Response(visitors.scheduler.spread(pieces), mimetype="application/json")
     response.cache_control.no_store = True
     return response

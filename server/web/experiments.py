@@ -35,7 +35,7 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
     def after(work: Generator[None, None, None] | None, answer: Callable[[], Any]) -> flask.Response:
         try:
             if work is not None:
-                visitors.turns.in_spare_time(work)
+                visitors.scheduler.in_spare_time(work)
         except Busy:
             pass  # The page gets what there is, and asks again.
         except CommandRefused as problem:

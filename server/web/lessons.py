@@ -15,7 +15,11 @@ from server.lessons.library import Library
 from server.web.pages import data, page
 from server.web.visitors import Visitors
 
-SPOKEN = {"teach", *FOLDERS.values(), *(f"{kind}_{what}" for kind in FOLDERS for what in ("page", "print"))}
+TRANSLATED = {
+    "teach",
+    *FOLDERS.values(),
+    *(f"{kind}_{what}" for kind in FOLDERS for what in ("page", "print")),
+}
 """Endpoints whose pages can be translated."""
 
 
@@ -23,7 +27,7 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
     """Add the pages of every kind, the glossary, the misconceptions and the page for teachers."""
 
     def keep_language(endpoint: str, values: dict[str, Any]) -> None:
-        if endpoint in SPOKEN and "language" not in values:
+        if endpoint in TRANSLATED and "language" not in values:
             values["language"] = _language(library)
 
     app.url_defaults(keep_language)
@@ -86,7 +90,7 @@ def _add_kind(app: flask.Flask, library: Library, kind: str, visitors: Visitors)
         answers = None
         if "answers" in flask.request.args:
             answers = handout.answers(
-                library.spoken(lesson, language), visitors.in_turns(handouts.truths(lesson))
+                library.translated(lesson, language), visitors.run_in_slices(handouts.truths(lesson))
             )
         shown = documents.document(library, lesson, language=language)
         return page(visitors, "lesson_print.html", lesson=shown, answers=answers)

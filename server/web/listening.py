@@ -45,7 +45,7 @@ SHORTAGES = (errno.EMFILE, errno.ENFILE, errno.ENOBUFS, errno.ENOMEM)
 """Errors of `accept` that go away when another connection closes."""
 
 
-def make_room() -> int:
+def raise_file_limit() -> int:
     """Raise this process's limit on open files as far as needed and allowed. Return how many connections fit.
 
     Logs a warning if there are few."""
@@ -104,18 +104,18 @@ class Connection(socket.socket):
     turn_began_at = 0.0
 
     def recv(self, bufsize: int, flags: int = 0) -> bytes:
-        asked_at = self._give_way()
+        asked_at = self._yield_if_due()
         data = super().recv(bufsize, flags)
         self._note_wait(asked_at)
         return data
 
     def recv_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> int:
-        asked_at = self._give_way()
+        asked_at = self._yield_if_due()
         count = super().recv_into(buffer, nbytes, flags)
         self._note_wait(asked_at)
         return count
 
-    def _give_way(self) -> float:
+    def _yield_if_due(self) -> float:
         now = time.monotonic()
         if now - self.turn_began_at >= TURN_SECONDS:
             time.sleep(0)
@@ -149,7 +149,7 @@ class Listener:
         """Wait for the next connection. Raises `OSError` only if the listening socket is gone."""
         while True:
             if not self._has_place():
-                self._make_place("all connections are in use")
+                self._close_idle("all connections are in use")
                 continue
             try:
                 return self._listener.accept()
@@ -157,11 +157,11 @@ class Listener:
                 if problem.errno in LISTENER_GONE:
                     raise
                 if problem.errno in SHORTAGES:
-                    self._make_place(str(problem.strerror).lower())
+                    self._close_idle(str(problem.strerror).lower())
                 else:
                     time.sleep(MOMENT_SECONDS)
 
-    def _make_place(self, reason: str) -> None:
+    def _close_idle(self, reason: str) -> None:
         """Close the connection that has gone longest without a request, if any, and wait a moment."""
         silent = next(iter(self.silent), None)
         if silent is not None:

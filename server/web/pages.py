@@ -36,7 +36,7 @@ def page(visitors: Visitors, template: str, **values: Any) -> flask.Response:
     cookie = request.cookies.get(COOKIE)
     is_known = visitors.key(cookie) is not None
     if not is_known and request.headers.get("Sec-Fetch-Site") == "cross-site":
-        return _arrive_again()
+        return _reload_with_cookie()
     command = paths.command(is_public=True)
     response = flask.make_response(flask.render_template(template, command=command, **values))
     response.cache_control.private = True
@@ -59,7 +59,7 @@ def data(value: object) -> flask.Response:
     return static_files.tagged(response)
 
 
-def _arrive_again() -> flask.Response:
+def _reload_with_cookie() -> flask.Response:
     """Return a page that reloads itself, so that the browser sends its cookie.
 
     When a visitor follows a link from another site, the browser holds back our `SameSite=Strict` cookie.
@@ -98,7 +98,7 @@ def fixed_theme() -> str | None:
     return theme if theme in THEMES and flask.request.endpoint == "embed" else None
 
 
-def come_back(problem: Busy) -> flask.Response:
+def busy_page(problem: Busy) -> flask.Response:
     """Return an error page that says the server is busy, and when to try again."""
     response = error_page(TooManyRequests(str(problem)))
     response.headers["Retry-After"] = RETRY_SECONDS

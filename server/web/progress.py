@@ -30,7 +30,7 @@ CODE_BYTES_MAX = 200
 
 def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
     """Add the two routes. The visitor's key is used only for rate limiting and is never stored."""
-    shelf = TransferStore(rooms.store)
+    codes = TransferStore(rooms.store)
 
     def known() -> str:
         key = visitors.key(flask.request.cookies.get(COOKIE))
@@ -42,13 +42,13 @@ def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
         flask.request.max_content_length = BODY_BYTES_MAX
         body = flask.request.get_data(cache=False)
         with rooms.locked() as wall:
-            code = shelf.keep(known(), body, wall)
+            code = codes.keep(known(), body, wall)
         return flask.jsonify({"ok": True, "code": code, "days": KEPT_DAYS})
 
     def fetch() -> flask.Response:
         code = _asked()
         with rooms.locked() as wall:
-            document = shelf.fetch(known(), code, wall)
+            document = codes.fetch(known(), code, wall)
         return flask.Response(f'{{"ok":true,"progress":{document}}}', mimetype="application/json")
 
     def answered(work: Callable[[], flask.Response]) -> flask.Response:

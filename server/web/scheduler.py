@@ -57,13 +57,13 @@ class Busy(CommandRefused):
         super().__init__("The server is busy with other requests. Try again in a few seconds.")
 
 
-class Turns:
+class Scheduler:
     """Decides whose work runs next, and for how long before it yields."""
 
     def __init__(self, sleep: Callable[[float], object], clock: Callable[[], float]) -> None:
         self.sleep = sleep
         self.clock = clock
-        self._doors: dict[str, Queue] = {}
+        self._queue_of: dict[str, Queue] = {}
         self._served_at: dict[str, float] = {}
         """When the last message of each visitor was dealt with; not for long."""
         self._heavy = Queue(HEAVY_AT_ONCE)
@@ -72,13 +72,13 @@ class Turns:
 
     def wait_for_turn(self, visitor: str = "") -> None:
         """Yield to others, then return. Requests that arrive together start one at a time."""
-        door = self._doors.setdefault(visitor, Queue(1))
-        with door.place():
+        queue = self._queue_of.setdefault(visitor, Queue(1))
+        with queue.place():
             served_at = self._served_at.get(visitor)
             if not visitor or (served_at is not None and abs(self.clock() - served_at) < SLICE_SECONDS):
                 self.sleep(0)
-        if door.is_idle:
-            self._doors.pop(visitor, None)
+        if queue.is_idle:
+            self._queue_of.pop(visitor, None)
 
     def note_served(self, visitor: str) -> None:
         """Note that a message was dealt with: the visitor's next one, if it's here already, lets others go
@@ -90,7 +90,7 @@ class Turns:
             }
         self._served_at[visitor] = now
 
-    def in_turns(self, visitor: object, work: Generator[None, None, Result]) -> Result:
+    def run_in_slices(self, visitor: object, work: Generator[None, None, Result]) -> Result:
         """Do long work for a visitor in slices, after any earlier work. Raises `Busy`."""
         own = self._heavy_of.setdefault(visitor, Queue(1))
         if len(own.waiting) >= HEAVY_WAITING_MAX:
@@ -149,7 +149,7 @@ class Turns:
                 began_at = self._pause(began_at)
 
 
-def share_sockets(socketio: Any, turns: Turns) -> None:
+def share_sockets(socketio: Any, scheduler: Scheduler) -> None:
     """Let others have a turn between two messages of a visitor, from whichever tabs they come.
 
     The server stops reading from a connection that isn't reading its answers, and closes one that sends far
@@ -162,17 +162,17 @@ def share_sockets(socketio: Any, turns: Turns) -> None:
         transport = transports.get(connection)
         if transport is None or transport.closed:
             return
-        bucket = buckets.setdefault(transport, Bucket(MESSAGES.burst, turns.clock()))
-        if not bucket.spend(turns.clock(), MESSAGES):
+        bucket = buckets.setdefault(transport, Bucket(MESSAGES.burst, scheduler.clock()))
+        if not bucket.spend(scheduler.clock(), MESSAGES):
             hang_up(connection, transport)
             return
         visitor = server.environ.get(connection, {}).get("HTTP_COOKIE", connection)
-        turns.wait_for_turn(visitor)
+        scheduler.wait_for_turn(visitor)
         if not transport.closed:
             handle(connection, message)
-            turns.note_served(visitor)
+            scheduler.note_served(visitor)
         while transport.queue.qsize() > UNREAD_MAX and not transport.closed:
-            turns.sleep(UNREAD_SECONDS)
+            scheduler.sleep(UNREAD_SECONDS)
 
     def hang_up(connection: str, transport: Any) -> None:
         environ = server.environ.get(connection, {})
@@ -180,7 +180,7 @@ def share_sockets(socketio: Any, turns: Turns) -> None:
         if visitor is not None:
             socketio.emit("room.closed", {"says": TOO_MANY}, to=visitor)
         transport.close(wait=False)
-        turns.sleep(GOODBYE_SECONDS)
+        scheduler.sleep(GOODBYE_SECONDS)
         # The library only stops sending. It would keep reading for as long as messages arrive.
         stream = getattr(environ.get("wsgi.input"), "get_socket", None)
         if transport.upgraded and stream is not None:

@@ -16,7 +16,7 @@ from typing import Any
 
 from server import paths
 from server.files import console
-from server.web.signals import heed_signals
+from server.web.signals import catch_signals
 
 REQUEST_SECONDS = 75.0
 """How long a connection can be idle before it's closed. Must be longer than a proxy's own timeout."""
@@ -81,10 +81,10 @@ def _answer_until_stopped(listener: socket.socket, app: object) -> tuple[list[in
 
     from server.web import listening
 
-    connections = eventlet.GreenPool(listening.make_room())
+    connections = eventlet.GreenPool(listening.raise_file_limit())
     accepting = listening.Listener(listener, lambda: connections.free() > 0)
     bases = (listening.IdleConnectionMixin, eventlet.wsgi.HttpProtocol)
-    signals = heed_signals()
+    signals = catch_signals()
     print(
         f"Follow the Leader is running at {listening.address(listener)} (press Ctrl-C to stop).", flush=True
     )

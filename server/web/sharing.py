@@ -45,8 +45,8 @@ def add_routes(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, sockets: So
     def export(name: str) -> flask.Response:
         try:
             work = make_file(rooms, visited(), name, flask.render_template)
-            mimetype, pieces = visitors.in_turns(work)
-            return _file(visitors.turns.spread(pieces), name, mimetype)
+            mimetype, pieces = visitors.run_in_slices(work)
+            return _file(visitors.scheduler.spread(pieces), name, mimetype)
         except CommandRefused as problem:
             return refused(problem)
 
@@ -56,7 +56,7 @@ def add_routes(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, sockets: So
             flask.request.max_content_length = exchange.FILE_BYTES_MAX + 1
             text = exchange.read_upload(flask.request.get_data(cache=False))
             visited()
-            start = visitors.in_turns(rooms.slices.cut(exchange.open_file(text)))
+            start = visitors.run_in_slices(rooms.slices.cut(exchange.open_file(text)))
             sockets.deliver(rooms.begin(next(iter(visited().tabs)), start))
         except CommandRefused as problem:
             return refused(problem, 200)  # Like a refusal on the socket: the request itself was fine.

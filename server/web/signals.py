@@ -14,14 +14,14 @@ END_SECONDS = 2.0
 """How long a clean shutdown can take before the process exits anyway."""
 
 
-def heed_signals() -> list[int]:
+def catch_signals() -> list[int]:
     """Return a list that collects signals to stop the server.
 
     If the server is still busy `END_SECONDS` after the first one, for example because a run never yields, the
     process exits anyway."""
     signals: list[int] = []
 
-    def insist() -> None:
+    def exit_anyway() -> None:
         sleep(END_SECONDS)
         os.write(1, b"\nServer stopped while it was still busy. Its rooms are saved.\n")
         os._exit(0)
@@ -29,7 +29,7 @@ def heed_signals() -> list[int]:
     def note(number: int, frame: object) -> None:
         # Only record it. An exception raised here would end whichever green thread is running.
         if not signals:
-            start_new_thread(insist, ())  # A real thread runs even if the green threads are stuck.
+            start_new_thread(exit_anyway, ())  # A real thread runs even if the green threads are stuck.
         signals.append(number)
 
     for number in (signal.SIGINT, signal.SIGTERM):

@@ -99,7 +99,7 @@ class Sockets:
         self.visitors = visitors
         self.tick_seconds = TICK_SECONDS
         rooms.ticker.backlog = self.backlog
-        share_sockets(socketio, visitors.turns)
+        share_sockets(socketio, visitors.scheduler)
         socketio.on_event("connect", self.connect)
         socketio.on_event("disconnect", self.disconnect)
         socketio.on_event("*", self.request)
@@ -140,7 +140,7 @@ class Sockets:
             except StopIteration as end:
                 done: Done = end.value
             else:  # It takes longer than a slice.
-                done = self.visitors.in_turns(work)
+                done = self.visitors.run_in_slices(work)
             self.deliver(done.deliveries)
             return done.answer
         except CommandRefused as problem:

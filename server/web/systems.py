@@ -18,7 +18,7 @@ from server.web.visitors import Visitors
 
 def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
     """Add these routes to the application."""
-    cache = FilmCache(visitors.in_turns)
+    cache = FilmCache(visitors.run_in_slices)
 
     def page(view: str, **values: Any) -> flask.Response:
         return pages.page(visitors, f"systems/{view}.html", view=view, systems=SYSTEMS, **values)

@@ -12,7 +12,7 @@ from typing import TypeVar
 import flask
 
 from server.rooms.first_runs import OWN_ROOMS
-from server.web.scheduler import Turns
+from server.web.scheduler import Scheduler
 
 Result = TypeVar("Result")
 
@@ -26,8 +26,8 @@ UNKNOWN_ROOM = "The server doesn't know this room. Reload the page to get a new 
 class Visitors:
     """Issues cookies and finds the room that a request is about."""
 
-    def __init__(self, secret: bytes, turns: Turns) -> None:
-        self.turns = turns
+    def __init__(self, secret: bytes, scheduler: Scheduler) -> None:
+        self.scheduler = scheduler
         self._secret = secret
 
     def new_token(self) -> str:
@@ -58,10 +58,10 @@ class Visitors:
         the cookie otherwise."""
         return flask.request.headers.get(TOKEN_HEADER) or flask.request.cookies.get(COOKIE)
 
-    def in_turns(self, work: Generator[None, None, Result]) -> Result:
+    def run_in_slices(self, work: Generator[None, None, Result]) -> Result:
         """Do long work for the current visitor while yielding to others. Raises `Busy`."""
         # Don't tell visitors apart by IP address: a whole school may share one.
-        return self.turns.in_turns(self.present_token() or object(), work)
+        return self.scheduler.run_in_slices(self.present_token() or object(), work)
 
     def _signature(self, token: str) -> str:
         digest = hmac.digest(self._secret, token.encode(), "sha256")

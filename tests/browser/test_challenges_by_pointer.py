@@ -178,7 +178,7 @@ def win(player: Player, challenge: str) -> None:
     "challenge",
     [
         pytest.param(each, marks=() if each in BY_DAY else pytest.mark.night)
-        for each in ours().library.shelf("challenge")
+        for each in ours().library.of_kind("challenge")
     ],
 )
 def test_a_challenge_is_solved_without_typing(make_context: MakeContext, challenge: str) -> None:

@@ -33,7 +33,7 @@ def watch(run: AnyRun, seconds: int, *commands: str, speed: float = 1) -> Counte
     state = run.state["lanes"]["1"] if isinstance(run, Lanes) else run.state
     seen: Counter[str] = Counter()
     for tick in range(seconds * TICKS_PER_SECOND):
-        room.owe((tick + 1) / TICKS_PER_SECOND)
+        room.set_target((tick + 1) / TICKS_PER_SECOND)
         room.work(endless)
         seen.update({message["kind"] for message in state["messages"].values()})
     return seen

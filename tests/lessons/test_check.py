@@ -287,7 +287,7 @@ def test_a_new_lesson_is_green_from_the_start(
     assert main(["lessons", "new", str(path)]) == 2
     assert main(["lessons", "new", str(tmp_path / "Bad Name")]) == 2
     assert "0 failures" in capsys.readouterr().out
-    assert "my-lesson" in Library([ROOT / "lessons", tmp_path]).shelf(kind)
+    assert "my-lesson" in Library([ROOT / "lessons", tmp_path]).of_kind(kind)
 
 
 def test_a_library_of_nothing_fails(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -17,7 +17,7 @@ from server.rooms.catalogue import ours
 
 SILENCE_MS_MAX = 2_600
 READ_SHARE_MIN = 0.6
-LESSONS = [each for each in ours().library.shelf("lesson").values() if each.is_plain]
+LESSONS = [each for each in ours().library.of_kind("lesson").values() if each.is_plain]
 
 
 def stretches(play: LessonPlay, act: Act, speed: float) -> Iterator[tuple[str, float]]:
@@ -28,10 +28,10 @@ def stretches(play: LessonPlay, act: Act, speed: float) -> Iterator[tuple[str, f
         captions, paces = play.moment, play.state.get("pace")
         play.step()
         while at_us < play.now_us:
-            hop, own = cue_at(captions, at_us), cue_at(paces, at_us)
-            until_us = min([play.now_us, *(each["until_us"] for each in (hop, own) if each)])
-            rate = speed * own["rate"] if own else pace(hop, speed) if hop else speed
-            yield hop["text"] if hop else "", (until_us - at_us) / 1000 / rate
+            cue, own = cue_at(captions, at_us), cue_at(paces, at_us)
+            until_us = min([play.now_us, *(each["until_us"] for each in (cue, own) if each)])
+            rate = speed * own["rate"] if own else pace(cue, speed) if cue else speed
+            yield cue["text"] if cue else "", (until_us - at_us) / 1000 / rate
             at_us = until_us
 
 

@@ -11,7 +11,7 @@ from server.lessons.requests import LessonRequest
 from server.lessons.schema import LessonState
 from server.lessons.stories import film
 from server.playground import cures
-from server.rooms import dispatcher as desk
+from server.rooms import dispatcher
 from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
 from server.run import frames, stops, track, verdict
@@ -43,7 +43,7 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 KINDS = {
     CALLED.get(name, name): kind
-    for module in (document, frames, stops, track, verdict, shown, film, desk, cures)
+    for module in (document, frames, stops, track, verdict, shown, film, dispatcher, cures)
     for name, kind in vars(module).items()
     if is_typeddict(kind) and kind.__module__ == module.__name__
 } | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest}

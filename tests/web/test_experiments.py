@@ -14,7 +14,7 @@ from server.explore.sweeps.command import play_one
 from server.explore.sweeps.sweep import load_sweep
 from server.lessons import experiments
 from server.lessons.library import Library
-from server.web import scheduler as turns
+from server.web import scheduler
 from tests.support.serving import ROOT
 from tests.support.web_client import browser_of
 
@@ -147,19 +147,19 @@ def test_a_run_uses_only_spare_time(others_seconds: float, least: float, most: f
             spent.append(0.001)
             yield
 
-    sharing = turns.Turns(lambda seconds: spent.append(seconds or others_seconds), lambda: sum(spent))
+    sharing = scheduler.Scheduler(lambda seconds: spent.append(seconds or others_seconds), lambda: sum(spent))
     sharing.in_spare_time(work())
     assert least < 0.1 / sum(spent) < most
 
 
 def test_only_one_run_plays_at_a_time(monkeypatch: pytest.MonkeyPatch) -> None:
     """A second run has to wait, but a room's long work doesn't."""
-    monkeypatch.setattr(turns, "PATIENCE_SECONDS", 0)
-    sharing = turns.Turns(lambda seconds: None, lambda: 0)
+    monkeypatch.setattr(scheduler, "PATIENCE_SECONDS", 0)
+    sharing = scheduler.Scheduler(lambda seconds: None, lambda: 0)
 
     def work() -> Iterator[None]:
-        sharing.in_turns("visitor", (None for _ in range(1)))
-        with pytest.raises(turns.Busy):
+        sharing.run_in_slices("visitor", (None for _ in range(1)))
+        with pytest.raises(scheduler.Busy):
             sharing.in_spare_time([])
         yield
 

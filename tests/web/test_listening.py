@@ -23,22 +23,22 @@ class Refusing:
         return ("a connection", "from somewhere")
 
 
-def door(*errors: int) -> Listener:
-    listener: Any = Refusing(*errors)
-    return Listener(listener, lambda: True)
+def listener(*errors: int) -> Listener:
+    refusing: Any = Refusing(*errors)
+    return Listener(refusing, lambda: True)
 
 
 @pytest.mark.parametrize("error", [errno.EMFILE, errno.ENFILE, errno.ENOMEM, errno.ECONNABORTED, errno.EPIPE])
 def test_an_error_that_passes_is_waited_for(error: int) -> None:
     """After a temporary error, the server tries again until it accepts a connection."""
-    assert door(error, error).accept() == ("a connection", "from somewhere")
+    assert listener(error, error).accept() == ("a connection", "from somewhere")
 
 
 def test_silent_connections_make_way() -> None:
     """When no file descriptors are left, the connection that's been silent for longest is closed."""
     ours, theirs = socket.socketpair()
     others = socket.socketpair()
-    full = door(errno.EMFILE)
+    full = listener(errno.EMFILE)
     full.silent.update({ours: None, others[0]: None})
     with ours, theirs, others[0], others[1]:
         full.accept()
@@ -50,4 +50,4 @@ def test_silent_connections_make_way() -> None:
 def test_without_a_listening_socket_it_ends() -> None:
     """A permanent error, such as a closed listening socket, is raised instead of retried."""
     with pytest.raises(OSError, match="no"):
-        door(errno.EBADF).accept()
+        listener(errno.EBADF).accept()

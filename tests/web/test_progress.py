@@ -188,7 +188,7 @@ def test_what_is_no_progress_is_refused(body: bytes, says: str) -> None:
         read_document(body)
 
 
-# --- the shelf -----------------------------------------------------------------------------------
+# --- the codes -----------------------------------------------------------------------------------
 
 
 def stored(store: Store) -> int:
@@ -199,9 +199,9 @@ def test_the_oldest_makes_place(monkeypatch: pytest.MonkeyPatch) -> None:
     """Saving progress beyond the limit deletes the oldest, even if it was all saved at the same time."""
     monkeypatch.setattr(progress, "KEPT_MAX", 3)
     store = Store(None)
-    shelf = TransferStore(store)
+    codes = TransferStore(store)
     body = json.dumps(WHOLE).encode()
-    codes = [shelf.keep("me", body, 1000.0) for _ in range(5)]
+    codes = [codes.keep("me", body, 1000.0) for _ in range(5)]
     assert stored(store) == 3
     for code, is_kept in zip(codes, (False, False, True, True, True), strict=True):
         assert (store.kept_progress(code, 0) is not None) is is_kept
@@ -209,11 +209,11 @@ def test_the_oldest_makes_place(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_who_is_too_fast_waits(clock: FakeClock) -> None:
     """Fetching progress is rate-limited for each visitor and for all visitors together."""
-    shelf = TransferStore(Store(None))
+    codes = TransferStore(Store(None))
 
     def tries(visitor: str, at: float = 0.0) -> str:
         with pytest.raises(CommandRefused) as refused:
-            shelf.fetch(visitor, "ABCDEFGH", at)
+            codes.fetch(visitor, "ABCDEFGH", at)
         return str(refused.value)
 
     said = [tries("hasty") for _ in range(11)]
@@ -228,11 +228,11 @@ def test_who_is_too_fast_waits(clock: FakeClock) -> None:
 def test_only_so_many_visitors_are_remembered(monkeypatch: pytest.MonkeyPatch) -> None:
     """The server remembers a limited number of visitors and forgets the least recently active one."""
     monkeypatch.setattr(progress, "VISITORS_MAX", 3)
-    shelf = TransferStore(Store(None))
+    codes = TransferStore(Store(None))
     for visitor in ("a", "b", "a", "c", "d"):
         with pytest.raises(CommandRefused):
-            shelf.fetch(visitor, "ABCDEFGH", 0.0)
-    assert list(shelf._visitors) == ["a", "c", "d"]
+            codes.fetch(visitor, "ABCDEFGH", 0.0)
+    assert list(codes._visitors) == ["a", "c", "d"]
 
 
 def test_it_survives_a_restart_and_an_older_file(tmp_path: Path) -> None:

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from server.sharing.pieces import json_pieces
-from server.web import scheduler as web_turns
-from server.web.scheduler import Busy, Turns, share_sockets
+from server.web import scheduler as scheduling
+from server.web.scheduler import Busy, Scheduler, share_sockets
 
 # --- sockets -------------------------------------------------------------------------------------
 
@@ -38,7 +38,7 @@ class Wire:
         self.handlers: dict[str, Any] = {"message": lambda connection, message: self.log.append(message)}
         self.environ: dict[str, Any] = {"tab": {}}
         self.server = self.eio = self.manager = self
-        share_sockets(self, Turns(self.sleep, lambda: 0.0))
+        share_sockets(self, Scheduler(self.sleep, lambda: 0.0))
         self.receive = self.handlers["message"]
 
     def on(self, name: str, handler: object) -> None:
@@ -67,21 +67,21 @@ def test_others_have_a_turn_between_two_messages() -> None:
 def test_who_does_not_read_is_not_read_from() -> None:
     """A client's next message isn't handled until the client has read enough of its answers."""
     wire = Wire()
-    for _ in range(web_turns.UNREAD_MAX + 5):
+    for _ in range(scheduling.UNREAD_MAX + 5):
         wire.transport.queue.put("answer")
     wire.receive("tab", "question")
-    assert wire.transport.queue.qsize() == web_turns.UNREAD_MAX
+    assert wire.transport.queue.qsize() == scheduling.UNREAD_MAX
 
 
 def test_who_never_stops_is_told_and_disconnected() -> None:
     """A client that sends too many messages gets one error, is disconnected and is then ignored."""
     wire = Wire()
-    for number in range(int(web_turns.MESSAGES.burst) + 10):
+    for number in range(int(scheduling.MESSAGES.burst) + 10):
         wire.receive("tab", str(number))
     assert wire.transport.closed
-    assert str(int(web_turns.MESSAGES.burst) - 1) in wire.log
-    assert str(int(web_turns.MESSAGES.burst)) not in wire.log
-    assert wire.log.count(web_turns.TOO_MANY) == 1
+    assert str(int(scheduling.MESSAGES.burst) - 1) in wire.log
+    assert str(int(scheduling.MESSAGES.burst)) not in wire.log
+    assert wire.log.count(scheduling.TOO_MANY) == 1
 
 
 # --- long work -----------------------------------------------------------------------------------
@@ -90,15 +90,15 @@ def test_who_never_stops_is_told_and_disconnected() -> None:
 class Work:
     """A long task in its own thread, which runs until `end` is called."""
 
-    def __init__(self, turns: Turns, visitor: str) -> None:
+    def __init__(self, scheduler: Scheduler, visitor: str) -> None:
         self.has_begun, self.may_end = Event(), Event()
         self.result: object = None
-        self.thread = Thread(target=self.run, args=(turns, visitor))
+        self.thread = Thread(target=self.run, args=(scheduler, visitor))
         self.thread.start()
 
-    def run(self, turns: Turns, visitor: str) -> None:
+    def run(self, scheduler: Scheduler, visitor: str) -> None:
         try:
-            self.result = turns.in_turns(visitor, self.steps())
+            self.result = scheduler.run_in_slices(visitor, self.steps())
         except Busy as problem:
             self.result = problem
 
@@ -114,52 +114,52 @@ class Work:
         return self.result
 
 
-def waiting(turns: Turns, visitor: str, count: int) -> None:
+def waiting(scheduler: Scheduler, visitor: str, count: int) -> None:
     """Wait until a visitor has `count` tasks queued."""
-    while len(turns._heavy_of[visitor].waiting) < count:
+    while len(scheduler._heavy_of[visitor].waiting) < count:
         Event().wait(0.001)
 
 
 def test_a_visitors_long_work_is_done_one_after_another() -> None:
     """A visitor's long tasks run one at a time, in a limited queue, without holding up other visitors."""
-    turns = Turns(lambda seconds: None, lambda: 0.0)
-    first = Work(turns, "a")
+    scheduler = Scheduler(lambda seconds: None, lambda: 0.0)
+    first = Work(scheduler, "a")
     assert first.has_begun.wait(10)
     later = []
-    for count in range(web_turns.HEAVY_WAITING_MAX):
-        later.append(Work(turns, "a"))
-        waiting(turns, "a", count + 1)
-    assert isinstance(Work(turns, "a").end(), Busy)
-    assert Work(turns, "b").end() == "done"
+    for count in range(scheduling.HEAVY_WAITING_MAX):
+        later.append(Work(scheduler, "a"))
+        waiting(scheduler, "a", count + 1)
+    assert isinstance(Work(scheduler, "a").end(), Busy)
+    assert Work(scheduler, "b").end() == "done"
     assert not any(work.has_begun.is_set() for work in later)
     assert [work.end() for work in (first, *later)] == ["done"] * (1 + len(later))
-    assert turns._heavy_of == {}
+    assert scheduler._heavy_of == {}
 
 
 def test_few_visitors_long_work_is_done_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
     """The number of long tasks that run at once is limited, and one that waits too long is refused."""
-    monkeypatch.setattr(web_turns, "PATIENCE_SECONDS", 0.01)
-    turns = Turns(lambda seconds: None, lambda: 0.0)
-    busy = [Work(turns, str(number)) for number in range(web_turns.HEAVY_AT_ONCE)]
+    monkeypatch.setattr(scheduling, "PATIENCE_SECONDS", 0.01)
+    scheduler = Scheduler(lambda seconds: None, lambda: 0.0)
+    busy = [Work(scheduler, str(number)) for number in range(scheduling.HEAVY_AT_ONCE)]
     assert all(work.has_begun.wait(10) for work in busy)
-    late = Work(turns, "late")
+    late = Work(scheduler, "late")
     late.thread.join(10)
     assert isinstance(late.result, Busy)
     assert [work.end() for work in busy] == ["done"] * len(busy)
-    assert Work(turns, "late").end() == "done"
+    assert Work(scheduler, "late").end() == "done"
 
 
 def test_long_work_gives_way_by_the_clock() -> None:
     """A long task yields after a certain time, not after a certain number of steps."""
     now, turns_taken = [0.0], []
-    turns = Turns(lambda seconds: turns_taken.append(now[0]), lambda: now[0])
+    scheduler = Scheduler(lambda seconds: turns_taken.append(now[0]), lambda: now[0])
 
     def work() -> Generator[None, None, None]:
         for milliseconds in (1, 1, 1, 1, 2, 30, 1):
             now[0] += milliseconds / 1000
             yield
 
-    turns.in_turns("a", work())
+    scheduler.run_in_slices("a", work())
     assert turns_taken == pytest.approx([0.006, 0.036])
 
 

@@ -241,19 +241,19 @@ BUSY = """
 from server import __main__ as program
 from server.web import serve
 
-heed_signals = serve.heed_signals
+catch_signals = serve.catch_signals
 
 def work():
     print("busy", flush=True)
     while True:
         pass
 
-def start_work_and_heed_signals():
+def start_work_and_catch_signals():
     import eventlet
     eventlet.spawn(work)
-    return heed_signals()
+    return catch_signals()
 
-serve.heed_signals = start_work_and_heed_signals
+serve.catch_signals = start_work_and_catch_signals
 program.main()
 """
 

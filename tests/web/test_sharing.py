@@ -29,8 +29,7 @@ from server.sharing import exchange, exports
 from server.sharing import links as sharing
 from server.sharing.exchange import FILE_BYTES_MAX
 from server.web import app as web
-from server.web import scheduler as turns
-from server.web import visitors
+from server.web import scheduler, visitors
 from server.web.app import open_rooms
 from server.web.store import Store
 from tests.support.rooms import FakeClock
@@ -155,7 +154,7 @@ def test_the_past_of_a_run_that_is_not_ready_can_be_asked_for_again(
         patch.setattr(room, "replay", object())
         early = browser.get("/history.json")
     with monkeypatch.context() as patch:
-        patch.setattr(turns, "HEAVY_WAITING_MAX", 0)
+        patch.setattr(scheduler, "HEAVY_WAITING_MAX", 0)
         busy = browser.get("/history.json")
     assert (early.status_code, early.headers["Retry-After"]) == (202, "1")
     assert (busy.status_code, busy.headers["Retry-After"]) == (202, "5")

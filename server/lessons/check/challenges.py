@@ -87,8 +87,8 @@ def check_impossible(player: Player, step: Step, task: Task, seed: int) -> None:
         play = player.open(step, seed)
         if play is None:
             return
-        disturb(_Hand(play), f"{player.lesson.id}/{seed}/{number}")
-        _make_whole(play)
+        disturb(_AllowedTarget(play), f"{player.lesson.id}/{seed}/{number}")
+        _repair(play)
         watch = play.session.task
         assert watch is not None
         says = f"{step.id}: {WHERE}, random faults reach the goal, though it's marked impossible."
@@ -136,7 +136,7 @@ class _Goal:
         return self.watch.reached_us is not None
 
 
-def _make_whole(play: LessonPlay) -> None:
+def _repair(play: LessonPlay) -> None:
     """Repair everything, then let the run continue."""
     lines = ["heal"]
     for name, node in play.state["nodes"].items():
@@ -149,7 +149,7 @@ def _make_whole(play: LessonPlay) -> None:
     play.advance(play.now_us + LATE_US)
 
 
-class _Hand:
+class _AllowedTarget:
     """The cluster for random faults to act on, limited to the commands that the learner has."""
 
     def __init__(self, play: LessonPlay) -> None:

@@ -68,7 +68,7 @@ class FrameRecorder:
                 self._observe(event)
             self._event_count = run.event_count
             if run.now_us >= self.story.begins_us:
-                self._shoot(run.now_us - self.story.begins_us)
+                self._record_frame(run.now_us - self.story.begins_us)
             yield
         unmet = [each.text for each in run.script.expectations if not each.held]
         unmet += [note.when for _, note in self._notes]
@@ -119,7 +119,7 @@ class FrameRecorder:
             "is_dropped": False,
         }
 
-    def _shoot(self, at_us: int) -> None:
+    def _record_frame(self, at_us: int) -> None:
         seen, operations = self.seen, self.seen.state["operations"]
         while self._notes and self.run.holds(self._notes[0][0]):
             _, note = self._notes.pop(0)
@@ -169,7 +169,7 @@ class FrameRecorder:
 def filming(story: SystemsStory, *, is_tour: bool = False) -> Generator[None, None, Film]:
     """Play a story, pausing regularly. Raises `CommandRefused` if a run contradicts it.
 
-    A tour explains each hop, so it rests exactly at its moments, and twice as long."""
+    A tour explains each message, so it rests exactly at its moments, and twice as long."""
     moments = [] if is_tour else [_moment("Start", 0)]
     moments += [
         _moment(cue.moment, cue.at_us - story.begins_us, is_turn=cue.is_turn)
@@ -178,9 +178,9 @@ def filming(story: SystemsStory, *, is_tour: bool = False) -> Generator[None, No
     ]
     panels = []
     for panel in story.panels:
-        camera = FrameRecorder(story, panel)
-        panels.append((yield from camera.play()))
-        moments += camera.moments
+        recorder = FrameRecorder(story, panel)
+        panels.append((yield from recorder.play()))
+        moments += recorder.moments
     moments.sort(key=lambda moment: moment["at_us"])
     beats = _beats(panels, moments, story.ends_us - story.begins_us, is_tour)
     return {"panels": panels, "moments": moments, "beats": beats}

@@ -10,7 +10,7 @@ from server.rooms.catalogue import ours
 
 def shipped(name: str, kind: str = "lesson") -> Lesson:
     """Return a lesson, an interview question or a challenge by its id."""
-    return ours().library.shelf(kind)[name]
+    return ours().library.of_kind(kind)[name]
 
 
 def as_shown(text: str | None) -> str:
