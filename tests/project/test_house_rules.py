@@ -241,7 +241,8 @@ def test_public_things_say_what_they_are_for() -> None:
 
 def test_events_and_commands_are_named_and_explained() -> None:
     """Events have unique `subject.past_participle` names, and all events and commands have docstrings."""
-    kinds = Event.__subclasses__()
+    # `dataclass(slots=True)` makes each class anew, and the first one is listed until it is collected.
+    kinds = [kind for kind in Event.__subclasses__() if "__slots__" in vars(kind)]
     assert len(EVENT_TYPES) == len(kinds)
     for kind in kinds:
         assert re.fullmatch(r"[a-z]+\.[a-z]+(_[a-z]+)?", kind.name), kind.name
