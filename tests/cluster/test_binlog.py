@@ -80,6 +80,33 @@ def test_the_diagram_says_why_the_ok_comes_without_a_copy():
     assert "stopped waiting" in run.state["moment"]["text"]
 
 
+def test_a_successor_that_restarts_during_a_switchover_loses_nothing():
+    run = play(Run(settings={"system": "mariadb"}), "set master_delay 3 on B", "write x 1", "switchover B")
+    play(run, "kill B", "restart B", 10)
+    assert run.evaluate("leader == B and store(B).x == 1 and lost == 0")
+
+
+def test_a_switchover_waits_for_a_relay_log_that_was_discarded():
+    run = play(Run(settings={"system": "mariadb"}), "set master_delay 3 on B", "write x 1", "cut A B")
+    play(run, "kill B", "restart B", "switchover B", "heal", 10)
+    assert run.evaluate("leader == B and store(B).x == 1 and lost == 0")
+
+
+@pytest.mark.parametrize("system", SEMI_SYNC)
+def test_a_switchover_to_a_replica_that_has_stopped_is_called_off(system):
+    run = play(
+        Run(settings={"system": system}), "write x 1 to B", "write x 2", "switchover B", 10, "write y 3"
+    )
+    assert run.evaluate("leader == A and store(A).x == 2 and last_write.ok")
+
+
+def test_a_retry_finds_a_write_that_only_crash_recovery_committed():
+    """Semi-sync doesn't wait again for what's in the binary log after a restart (MySQL bug 99370)."""
+    settings = {"system": "mysql", SEMI_SYNC["mysql"]: "ON", "retries": 3, "operation-timeout": 1_000_000}
+    run = play(Run(settings=settings), "partition A | B C", "write x 1", "kill A", "restart A", 4)
+    assert play(run, "kill A", "promote freshest").evaluate("last_write.ok and lost == 1")
+
+
 def test_a_replica_that_needs_purged_transactions_must_be_replaced():
     run = Run(settings={"system": "mysql", "keep-log": 1})
     play(run, "kill B", *(f"write x {value}" for value in range(5)), "restart B")

@@ -121,6 +121,32 @@ def test_a_replica_that_comes_back_has_its_log() -> None:
     assert holders(run) == ["ABC", "ABC"]
 
 
+@pytest.mark.parametrize("placement", ["staggered", "even"])
+@pytest.mark.parametrize("lines", [["remove A"], ["remove B", "kill B"]])
+def test_a_node_that_leaves_a_pair_is_replaced(placement: str, lines: list[str]) -> None:
+    """The other one goes on alone, although no follower's answer prompts it."""
+    run = played(f"replication-factor: 2, placement: {placement}", "write x 1", "wait 2s", *lines, "wait 30s")
+    assert holders(run) == ["BC" if lines == ["remove A"] else "AC"]
+    assert run.evaluate("store(C).x == 1 and count(nodes) == 2")
+
+
+@pytest.mark.parametrize("pre_vote", ["on", "off"])
+def test_a_leader_that_crashes_while_it_leaves_a_pair_is_elected_once_more(pre_vote: str) -> None:
+    """Only its log has its removal, so the other node can't get its vote (Raft thesis, figure 4.6)."""
+    crash = ["cut A B", "remove A", "wait 1s", "kill A", "restart A", "heal"]
+    run = played(f"replication-factor: 2, pre-vote: {pre_vote}", "write x 1", "wait 2s", *crash, "wait 40s")
+    leaders = [each.node for each in run.simulation.trace if isinstance(each, events.LeaderStarted)]
+    assert (leaders, holders(run)) == (["A", "A", "B"], ["BC"])
+    assert run.evaluate("store(C).x == 1 and violations == 0")
+
+
+def test_a_standby_joins_an_empty_shard_that_was_given_up() -> None:
+    """No write will ever show that it has caught up, and until it has, no other node can join."""
+    settings = "protocol: primary, failover: manual, nodes: 4, shards: 2, replication-factor: 3"
+    run = played(settings, "write x 1", "set shards 1", "wait 5s", "remove C", "wait 5s", "add E")
+    assert run.simulation.placements[1].nodes == {"B": True, "D": True, "A": True}
+
+
 def test_a_move_is_called_off_if_its_target_dies() -> None:
     run = played(
         "shards: 2, replication-factor: 3, placement: even", "add D", "rebalance", "kill D", "wait 10s"
@@ -139,7 +165,8 @@ def test_moving_replicas_keeps_every_promise_through_random_faults(seeds: range)
     for seed in seeds:
         run = through_faults(seed, more=more, first=first)
         assert run.evaluate("lost == 0 and violations == 0"), seed
-        assert None in run.state["leaders"] or not run.simulation.rebalancer.moves, seed
+        assert None not in run.state["leaders"], seed
+        assert not run.simulation.rebalancer.moves, seed
         history = [as_history(life) for life in run.judges.ledger.lives.values()]
         assert all(verdict.held for verdict in check_history(history, 500_000)), seed
         move_count += sum(isinstance(event, events.ReplicaRemoved) for event in run.simulation.trace)
