@@ -152,6 +152,8 @@ class System:
 
     def translate(self, command: SetSetting, settings: Settings) -> SetSetting:
         """Return a `set` command as the cluster understands it. Raises `CommandRefused`."""
+        if command.setting in SETTINGS and command.setting in self.refusals:
+            raise CommandRefused(self.refusals[command.setting])  # Even for the value that it has.
         changes = self._changes(command.setting, command.value)
         if self.parameters:
             self._changed(settings, changes)

@@ -1,0 +1,20 @@
+"""The fields of a refused command, from which the palette builds its buttons."""
+
+from __future__ import annotations
+
+import pytest
+
+from server.language import LanguageError, parse
+from server.rooms.dispatcher import refused
+
+
+@pytest.mark.parametrize(
+    ("line", "meant"),
+    [("kill leeder", "leader"), ("rstart A", "restart"), ("set replication quorom", "quorum")],
+)
+def test_the_likeliest_word_comes_first(line: str, meant: str) -> None:
+    with pytest.raises(LanguageError) as caught:
+        parse(line)
+    fits = refused(caught.value)["error"]["fits"]
+    assert fits[0] == meant
+    assert sorted(fits) == sorted(caught.value.fits)
