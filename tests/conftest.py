@@ -34,16 +34,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--slow-browser", type=float, metavar="TIMES", help="slow down the browser's pages")
 
 
-def pytest_collection_finish() -> None:
-    """Hide the modules, lessons and tests from the garbage collector: they stay until the end."""
-    gc.freeze()
-
-
-@pytest.fixture(scope="session", autouse=True)
-def read_shipped_files_once(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
-    """Let all libraries share the lessons that we ship, and all apps their compiled templates.
-
-    No test changes those files, and reading them takes far longer than most tests do."""
+def pytest_configure(config: pytest.Config) -> None:
+    """Let all libraries share the files that we ship: no test changes them, and reading them takes 2 s."""
     read_once, shipped = Library._once, paths.folder("lessons")
     shared: dict[Path, Any] = {}
 
@@ -54,9 +46,21 @@ def read_shipped_files_once(tmp_path_factory: pytest.TempPathFactory) -> Iterato
             shared[path] = read_once(library, path, read)
         return shared[path]
 
+    patch = pytest.MonkeyPatch()
+    patch.setattr(Library, "_once", read_shared)
+    config.add_cleanup(patch.undo)
+
+
+def pytest_collection_finish() -> None:
+    """Hide the modules, lessons and tests from the garbage collector: they stay until the end."""
+    gc.freeze()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def compile_templates_once(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Let all apps share their compiled templates. Jinja notices if a template has changed."""
     templates = jinja2.FileSystemBytecodeCache(str(tmp_path_factory.mktemp("templates")))
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Library, "_once", read_shared)
         patch.setattr(flask.Flask, "jinja_options", {"bytecode_cache": templates})
         yield
 

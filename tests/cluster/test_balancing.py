@@ -39,6 +39,7 @@ def test_equal_nodes_get_equal_shares(route: str) -> None:
     assert all(counts[node] == pytest.approx(counts.total() / 3, rel=0.15) for node in "ABC")
 
 
+@pytest.mark.slow
 def test_a_slow_node_gets_less_from_clients_that_count() -> None:
     """A node with a tenth of the capacity gets almost a third of the reads in turn, and few under
     least-busy."""
@@ -84,6 +85,7 @@ def test_a_sticky_client_stays_until_its_node_is_silent() -> None:
     assert home not in after
 
 
+@pytest.mark.slow
 def test_a_dead_node_costs_least_busy_a_few_reads_at_a_time() -> None:
     """Its unanswered requests count against it, so it gets more only as fast as they time out."""
     run = played("load reads 100/s", "kill C", "wait 20s", reads="least-busy", operation_timeout=1_000_000)

@@ -272,6 +272,7 @@ def test_read_from_a_follower_shows_what_it_has() -> None:
 # --- background traffic --------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_load_keeps_its_mean_rate() -> None:
     """Background load keeps to the requested rate on average."""
     run = start(seed=2)

@@ -5,6 +5,8 @@ from __future__ import annotations
 import subprocess
 import sys
 
+import pytest
+
 from server.cluster import Simulation
 from tests.support.driving import SECOND, after
 from tests.support.serving import ROOT
@@ -40,6 +42,7 @@ def fingerprint(seed: int, hash_seed: str) -> str:
     return done.stdout
 
 
+@pytest.mark.slow
 def test_same_seed_gives_the_same_trace_in_any_process() -> None:
     """The same seed gives the same trace in every process, regardless of Python's hash seed."""
     first = fingerprint(7, "1")

@@ -76,6 +76,7 @@ def test_lease_is_never_stale_with_good_clocks(seed: int) -> None:
     ]
 
 
+@pytest.mark.slow
 @tiers.each_seed(range(20), by_day=6)
 def test_a_crash_forgets_no_lease(seed: int) -> None:
     """Lease reads stay linearizable when a follower crashes and forgets the leader's last heartbeat. It

@@ -76,6 +76,7 @@ def test_a_log_finds_everything_after_its_snapshot() -> None:
     assert (log.last_index, log.flushed_index) == (8, 8)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("short_logs")
 def test_a_log_stays_short_and_survives_a_restart() -> None:
     """A log keeps only its newest entries, and a restarted node still has its whole store."""
@@ -116,6 +117,7 @@ def test_a_follower_that_is_far_behind_gets_the_snapshot() -> None:
     assert (run.judges.lost, run.judges.violations) == ({}, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("short_logs")
 def test_nodes_follow_a_leader_that_was_promoted_without_their_snapshot() -> None:
     """If an operator promotes a node that lacks what's behind the others' snapshots, they discard it all."""
@@ -169,6 +171,7 @@ def test_no_fault_makes_a_snapshot_break_a_promise(
     assert snapshots
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("short_logs")
 def test_an_old_primary_that_is_rewound_begins_with_a_snapshot() -> None:
     """If two logs part behind a snapshot, `rewind` discards the whole log."""

@@ -63,6 +63,7 @@ def test_off_breaks_the_promise_for_some_seed(switch: str) -> None:
     assert not all(outcome(*story(switch, False, seed)) for seed in SEEDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seeds", tiers.cases([SEEDS[:4], SEEDS[4:]], by_day=[SEEDS[:4]]), ids=["few", "many"]
 )

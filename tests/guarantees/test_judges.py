@@ -281,6 +281,7 @@ def plainly_lost(trace: list[events.Event]) -> set[int]:
     return (acknowledged & mutations) - held
 
 
+@pytest.mark.slow
 @tiers.examples(at_night=120)
 @given(random_runs.settings(), st.integers(0, 9999), random_runs.scripts(random_runs.ANYTHING))
 def test_judgements_of_real_runs_agree_with_slow_ones(
@@ -300,6 +301,7 @@ def test_judgements_of_real_runs_agree_with_slow_ones(
     assert live is (False not in held)
 
 
+@pytest.mark.slow
 @tiers.examples(at_night=60)
 @given(random_runs.settings(), st.integers(0, 9999), random_runs.scripts(random_runs.ANYTHING), st.data())
 def test_no_order_of_events_makes_a_judge_raise(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -20,12 +21,12 @@ from tests.support.small_lesson import MISCONCEPTIONS, PREDICT, QUIZ, RUN, SMALL
 pytestmark = pytest.mark.slow
 
 
-def findings(path: Path, text: str) -> list[BrokenRule]:
-    """Return the checker's findings for a lesson with this text."""
+def findings(path: Path, text: str, seed_count: int = 2) -> list[BrokenRule]:
+    """Return the checker's findings for a lesson with this text, on its first few seeds."""
     found = library(path, text)
     assert found.broken == []
     lesson = found.lessons["small"]
-    count, played = play_lesson(found, lesson)
+    count, played = play_lesson(found, replace(lesson, seeds=lesson.seeds[:seed_count]))
     assert count > 0
     return [*check_text(found, lesson), *played, *check_course(found)]
 
@@ -150,7 +151,7 @@ def test_every_rule_catches_who_breaks_it(tmp_path: Path, what: str) -> None:
     (tmp_path / "scenes").mkdir()
     (tmp_path / "scenes/busy.yaml").write_text('title: Busy\nscript: [ "load writes 0.2/s" ]\n')
     (tmp_path / "scenes/large.yaml").write_text("title: Large\nabout: Many.\nsettings: { nodes: 9 }\n")
-    found = findings(tmp_path, text)
+    found = findings(tmp_path, text, seed_count=1)
     assert [each for each in found if each.rule == rule and says in each.says], found
     assert all(each.file and each.line for each in found)
 

@@ -47,6 +47,7 @@ def test_the_parts_of_an_outage_reach_from_the_crash_to_the_next_ok() -> None:
     assert 30e6 < served - elected < 32e6
 
 
+@pytest.mark.slow
 def test_the_ring_shows_where_the_keys_really_are() -> None:
     """Each key is drawn in the shard that stores it. As the lesson says, only shard 2 gives any away."""
     play = playing("sharding", "ring")

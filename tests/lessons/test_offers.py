@@ -80,6 +80,7 @@ def test_the_solution_must_be_among_the_controls(tmp_path: Path) -> None:
     assert says(tmp_path, ONLY) == []
 
 
+@pytest.mark.slow
 def test_a_goal_that_waiting_makes_impossible_is_caught(tmp_path: Path) -> None:
     """The lesson check reports a goal that can't be reached any more after 60 s of waiting."""
     late = SMALL.replace(

@@ -212,6 +212,7 @@ EDITS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("changes", "step", "kept", "done", "run"), EDITS.values(), ids=EDITS)
 def test_an_edit_keeps_the_step_and_what_still_applies(
     harness: Harness,
@@ -309,6 +310,7 @@ UPGRADED = {
 """Today's step for each room of c73e251, and the answers whose question and option still exist."""
 
 
+@pytest.mark.slow
 def test_the_rooms_of_the_first_release_come_back(tmp_path: Path) -> None:
     """Each has one sentence. A finished experiment stays finished only if today's lesson measured it."""
     store = Store(shutil.copytree(ROOT / "tests/released/c73e251/data", tmp_path / "data"))

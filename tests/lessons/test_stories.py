@@ -61,6 +61,7 @@ def outcome(panel: FilmPanel) -> tuple[str, list[str]]:
     return ", ".join(text for text, _ in verdicts), [cell["text"] for cell in panel["frames"][-1]["row"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", OUTCOMES)
 def test_each_system_gets_its_verdict(name: str) -> None:
     assert outcome(panel_of(*name.split())) == OUTCOMES[name]
@@ -109,6 +110,7 @@ def test_playback_is_short_but_shows_every_message(name: str) -> None:
         )
 
 
+@pytest.mark.slow
 def test_the_tour_visits_every_word_of_every_system() -> None:
     story = LIBRARY.stories[VOCABULARY]
     assert [each.system for each in story.panels] == [each for each in SYSTEMS.values() if each.vocabulary]

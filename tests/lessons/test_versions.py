@@ -47,6 +47,7 @@ def with_front(text: str, line: str) -> str:
 # --- files of c73e251 ----------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_released_files_load_and_have_pages(released: Library) -> None:
     """Every file loads and has a page, and the translation still fits its lesson."""
     assert released.broken == []

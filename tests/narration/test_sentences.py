@@ -93,6 +93,7 @@ def unquoted(sentence: str) -> str:
     return re.sub('["\\\\\u2068\u2069]', "", sentence)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("system", SYSTEMS)
 @tiers.each_seed(range(3), by_day=1)
 def test_keys_and_values_are_told_as_they_were_typed(system: str, seed: int) -> None:
@@ -199,6 +200,7 @@ def test_the_sweep_notices_a_flaw(sentence: str) -> None:
     assert len(flaws_of(sentence)) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("system", SYSTEMS)
 @tiers.seeds(by_day=3, at_night=9)
 def test_every_sentence_is_put_together_properly(seeds: range, system: str) -> None:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.support.serving import ROOT
 
 PRODUCERS = ("templates/**/*.html", "static/js/**/*.js", "server/**/*.py", "server/**/*.toml")
@@ -15,6 +17,7 @@ def code(path: Path) -> str:
     return COMMENT.sub("", path.read_text("utf-8"))
 
 
+@pytest.mark.slow
 def test_every_class_and_id_is_produced() -> None:
     """Each class and id in a selector is a word in a template, a script or the server.
 

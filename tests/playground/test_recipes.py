@@ -29,6 +29,7 @@ PACES = [(name, pause_seconds) for name in VARIANTS for pause_seconds in (0.5, 7
 BY_DAY = [(name, seconds) for name, seconds in PACES if seconds < 70 or name.endswith("textbook")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pace", tiers.cases(PACES, by_day=BY_DAY), ids=lambda pace: f"{pace[0]}-{pace[1]}")
 def test_a_recipe_works_at_the_first_try(pace: tuple[str, float]) -> None:
     """However long a person takes over each press, the recipe ends in the result that it promises."""

@@ -38,6 +38,7 @@ def played(lines: list[str], system: str = "textbook", **settings: Any) -> Playe
     return player
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("system", "settings", "lines", "kind", "label", "proof"),
     [
@@ -299,6 +300,7 @@ MOVES = (
 )  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("system", SYSTEMS)
 @tiers.seeds(by_day=1, at_night=4)
 def test_any_commands_give_whole_sentences_and_no_loss_goes_unreported(seeds: range, system: str) -> None:

@@ -212,6 +212,7 @@ def test_no_test_module_is_imported() -> None:
 # --- size and words ------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_functions_can_be_taken_in() -> None:
     """No Python function has more than 70 lines."""
     too_long = []

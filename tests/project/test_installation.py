@@ -99,6 +99,7 @@ def test_each_installer_gets_its_own_line(
     assert paths.command(is_public=True) == f"{public}follow-the-leader"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("subcommand", "library", "extra"),
     [("real", "psutil", "[real]"), ("fidelity", "psutil", "[real]"), ("run", "yaml", "")],
@@ -140,6 +141,7 @@ def test_the_version_is_printed() -> None:
     assert python("-m", "server", "--version").stdout.decode() == f"follow-the-leader {server.__version__}\n"
 
 
+@pytest.mark.slow
 def test_a_run_is_readable_on_a_windows_console(tmp_path: Path) -> None:
     """In cp1252, `--json` keeps every character, and the text keeps what it can."""
     file = tmp_path / "scenario.yaml"

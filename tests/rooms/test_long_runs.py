@@ -155,6 +155,7 @@ def test_a_comparison_lets_go_of_old_events_too() -> None:
         lanes.why(500)
 
 
+@pytest.mark.slow
 def test_no_run_ends_because_it_was_busy() -> None:
     """A room's run goes on, however many events it has had."""
     harness = real_harness(events_kept=500)
@@ -213,6 +214,7 @@ def room_of(harness: Harness) -> Room:
     return harness.rooms._rooms["key"]
 
 
+@pytest.mark.slow
 def test_a_copied_run_goes_on_like_the_original() -> None:
     """A copy of a run has the same future: the same events, captions and verdicts."""
     run = Run()

@@ -161,6 +161,7 @@ def test_a_long_run_goes_back_without_its_later_checkpoints() -> None:
     assert room(harness).run.state["nodes"]["C"]["state"] == "up"
 
 
+@pytest.mark.slow
 def test_acting_in_the_past_never_runs_out_of_branches() -> None:
     store = Store(None)
     harness = opened(store)

@@ -80,6 +80,7 @@ def test_the_same_outcome_by_other_events_keeps_its_digest() -> None:
     assert "notice" not in opened(f"{link}&set=empty-entry:when-needed,flush:49ms").last()
 
 
+@pytest.mark.slow
 @seeds(by_day=16, at_night=200)
 @pytest.mark.parametrize("events_kept", [50, digest.EVENTS_KEPT])
 def test_a_run_shared_at_any_moment_matches_its_digest(

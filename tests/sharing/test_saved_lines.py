@@ -26,6 +26,7 @@ def stored_lines(store: Store) -> list[str]:
     return [each.text for each in store.load("key").commands[1]]
 
 
+@pytest.mark.slow
 @seeds(by_day=12, at_night=250)
 def test_any_accepted_line_survives(seeds: range) -> None:
     """The store, a link and a scenario file each give the same events again."""

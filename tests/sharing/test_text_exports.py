@@ -69,6 +69,7 @@ def test_the_trace_has_keys_and_values_without_any_quoting(run: Run) -> None:
     assert [(each["key"], each["value"]) for each in entries if each["key"]] == list(WRITES)
 
 
+@pytest.mark.slow
 def test_no_value_ends_the_script_element_of_a_recording(run: Run) -> None:
     """The page's data is one element, which holds the whole state."""
     texts: list[str] = []

@@ -42,6 +42,7 @@ def test_only_the_drill_may_listen(browser: FlaskClient) -> None:
         assert "media-src" not in headers["Content-Security-Policy"], path
 
 
+@pytest.mark.slow
 def test_every_belief_leads_to_what_refutes_it(browser: FlaskClient) -> None:
     """Every lesson and interview link in the glossary leads to an existing page."""
     links = set(re.findall(r'href="(/(?:lessons|interview)/[^"]+)"', browser.get("/glossary").text))
