@@ -151,7 +151,7 @@ def test_every_rule_catches_who_breaks_it(tmp_path: Path, what: str) -> None:
     (tmp_path / "scenes").mkdir()
     (tmp_path / "scenes/busy.yaml").write_text('title: Busy\nscript: [ "load writes 0.2/s" ]\n')
     (tmp_path / "scenes/large.yaml").write_text("title: Large\nabout: Many.\nsettings: { nodes: 9 }\n")
-    found = findings(tmp_path, text, seed_count=1)
+    found = findings(tmp_path, text, seed_count=2 if "every seed" in says or rule == 4 else 1)
     assert [each for each in found if each.rule == rule and says in each.says], found
     assert all(each.file and each.line for each in found)
 
