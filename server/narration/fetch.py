@@ -11,10 +11,10 @@ from server.narration.waiting import out_of_reach
 from server.narration.words import Telling, bad, entry_text, good, info, labels, listed, spoken, with_more
 
 ERRORS = {
-    "too few": "too-few-replicas-error",
-    "too few after append": "too-few-after-append-error",
-    "not leader": "not-the-leader-error",
-    "deposed": "not-the-leader-error",
+    "too few": "too_few_replicas",
+    "too few after append": "too_few_after_append",
+    "not leader": "not_leader",
+    "deposed": "not_leader",
 }
 """The error for each outcome of a reply. A preset's `[phrases]` give them their real names. Each is one word,
 because the number of words sets how long a caption stays."""
