@@ -70,7 +70,8 @@ class Learner:
         """Go to the next step."""
         number = self.number()
         self.press(self.page.locator("#go-on"))
-        expect(self.page.locator(".steps a").nth(number + 1)).to_have_attribute("aria-current", "step")
+        link = self.page.locator(".steps a").nth(number + 1)
+        expect(link).to_have_attribute("aria-current", "step", timeout=LONG_MS)  # Its scene is played first.
         self.hurry()
 
     # --- working through a step ---
