@@ -12,8 +12,8 @@ from tests.support.serving import ROOT
 
 LESSONS = [re.sub(r"^\d+-", "", path.stem) for path in sorted((ROOT / "lessons").glob("[0-9]*.md"))]
 
-LONG_MS = 120_000
-"""An experiment can take up to a minute of simulated time."""
+LONG_MS = 300_000
+"""An experiment with heavy load takes many seconds of processor time, and the machine may be busy."""
 
 
 class Learner:

@@ -54,13 +54,17 @@ updates the elements without waiting for the browser to draw them."""
 NO_TIMERS = f"""{{
   const [later, repeat] = [setTimeout, setInterval].map((each) => each.bind(window));
   window.toastTimers = [];
-  window.setTimeout = (act, ms, ...rest) =>
-    ms === {TOAST_MS} ? void toastTimers.push(act) : later(act, ms, ...rest);
+  window.setTimeout = (act, ms, ...rest) => {{
+    if (ms !== {TOAST_MS}) return later(act, ms, ...rest);
+    const toast = document.querySelector('#toasts > :last-child');
+    toastTimers.push(act);
+    return later(() => toast?.style.setProperty('pointer-events', 'none'), ms);
+  }};
   window.setInterval = (act, ms) => (ms === {PRELOAD_MS} && !window.preloads ? 0 : repeat(act, ms));
 }}"""
 """JavaScript that keeps toasts until a test calls their `toastTimers`, so that a busy machine can't miss one.
 
-The page's other parts aren't preloaded either, unless a test has set `preloads`."""
+When its time is up, a toast only lets clicks through. The page's other parts aren't preloaded either, unless a test has set `preloads`."""
 
 UNSEEN = """{
   window.faint = new CSSStyleSheet();
