@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import MakeContext
@@ -76,6 +77,7 @@ def test_a_low_phone_keeps_the_picture_readable_beside_a_result(make_context: Ma
         visitor.press("Details")
 
 
+@pytest.mark.night
 def test_the_other_items_end_as_they_promise(visitor: Visitor) -> None:
     title = visitor.page.locator("#result-title")
     visitor.go_at(QUICKLY)

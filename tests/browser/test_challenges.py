@@ -76,6 +76,7 @@ def test_a_challenge_is_completed_by_keyboard_and_the_best_stays(learner: Learne
     expect(page.locator("#continue")).to_have_text(f"Next: {shipped('one-follower', 'challenge').title}")
 
 
+@pytest.mark.night
 def test_the_read_menu_sends_one_read_elsewhere(learner: Learner) -> None:
     """The *Read from* menu works in a challenge that forbids changing settings."""
     learner.open("/challenges/backwards")
@@ -185,7 +186,7 @@ def test_they_are_found_from_the_lessons_and_the_header(learner: Learner) -> Non
     assert sideways(page) <= 0
 
 
-@each_look(by_day=[(1440, "light")])
+@each_look(by_day=[])
 def test_the_checker_finds_nothing(make_context: MakeContext, axe: str, width: int, theme: str) -> None:
     """The challenge pages pass the accessibility check and don't scroll sideways."""
     page = make_context(viewport={"width": width, "height": 900}, color_scheme=theme).new_page()

@@ -161,7 +161,7 @@ SOLUTIONS: dict[str, Callable[[Player], None]] = {
     "two-machines": two_machines,
     "crowded-leader": crowded_leader,
 }
-BY_DAY = ("two-leaders", "retry-storm")
+BY_DAY = ("two-leaders",)
 
 
 def win(player: Player, challenge: str) -> None:

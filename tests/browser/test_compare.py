@@ -59,7 +59,9 @@ def test_a_persons_own_failure_ends_in_a_verdict(page: Page) -> None:
     expect(page.locator(".lane .node.dead")).to_have_count(3)
 
 
-@pytest.mark.parametrize("size", [(1366, 768), (390, 844)], ids=lambda size: f"{size[0]}")
+@pytest.mark.parametrize(
+    "size", [(1366, 768), pytest.param((390, 844), marks=pytest.mark.night)], ids=lambda size: f"{size[0]}"
+)
 def test_one_press_shows_what_async_loses(make_context: MakeContext, axe: str, size: tuple[int, int]) -> None:
     """Nodes, verdict and verbs are in view without scrolling, and on a laptop so is the table."""
     page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()

@@ -36,7 +36,9 @@ def test_no_text_covers_another(make_context: MakeContext, scene: Path, size: tu
     assert visitor.page.evaluate(OVERLAPS, 120) == []
 
 
-@pytest.mark.parametrize("size", [(1440, 900), (390, 844)], ids=lambda size: f"{size[0]}")
+@pytest.mark.parametrize(
+    "size", [pytest.param((1440, 900), marks=pytest.mark.night), (390, 844)], ids=lambda size: f"{size[0]}"
+)
 def test_logs_as_rows(make_context: MakeContext, size: tuple[int, int]) -> None:
     """A lesson step shows the logs as rows: entry 2 differs between them, and no text covers another."""
     page = make_context(viewport={"width": size[0], "height": size[1]}).new_page()

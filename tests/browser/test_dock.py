@@ -376,6 +376,7 @@ def test_the_dock_by_keyboard_alone(lost: Visitor) -> None:
     expect(handle).to_have_attribute("aria-valuenow", str(height + 24))
 
 
+@pytest.mark.night
 def test_a_long_run_makes_no_long_page(visitor: Visitor) -> None:
     """Only visible rows are in the DOM, even with 10,000 events."""
     page = visitor.page

@@ -139,7 +139,10 @@ def is_whole(inside: FrameLocator) -> bool:
     return not hidden
 
 
-@pytest.mark.parametrize(("wide", "source"), [("1240px", "sample/timeout"), ("100%", "controls/former")])
+@pytest.mark.parametrize(
+    ("wide", "source"),
+    [pytest.param("1240px", "sample/timeout", marks=pytest.mark.night), ("100%", "controls/former")],
+)
 def test_a_lesson_is_done_in_a_page_of_another_site(
     chromium: Browser, server: Server, course_of: Callable[[str], str], wide: str, source: str
 ) -> None:

@@ -404,6 +404,7 @@ def test_the_checker_finds_nothing_on_the_new_pages(
         assert sideways(page) <= 0, path
 
 
+@pytest.mark.night
 def test_the_measured_answer_reads_well(make_context: MakeContext, axe: str) -> None:
     """The accessibility checker finds no problems after a wrong answer and its explanation."""
     context = make_context(viewport={"width": 1440, "height": 900}, color_scheme="dark")

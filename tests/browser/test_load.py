@@ -86,6 +86,7 @@ def test_one_client_gets_its_own_route(quiet: Visitor) -> None:
     assert state["settings"]["discovery"] == "proxy"
 
 
+@pytest.mark.night
 def test_an_overload_is_relieved_by_shards_and_comes_back_with_a_hot_key(page: Page) -> None:
     """Each press waits for the measurement before it, so the card ends up with a row for each."""
     visitor = Visitor(page).open()

@@ -48,7 +48,7 @@ def type_nonsense(visitor: Visitor) -> None:
     field.press("Enter")
 
 
-@each_look(by_day=[(1440, "light"), (360, "dark")])
+@each_look(by_day=[(1440, "light")])
 def test_the_checker_finds_nothing(make_context: MakeContext, axe: str, width: int, theme: str) -> None:
     """The accessibility checker finds no problems on any panel, and no page is wider than the window."""
     motion = "reduce" if width < 500 else "no-preference"

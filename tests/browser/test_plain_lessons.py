@@ -51,7 +51,9 @@ def bottom_of(element: Locator) -> float:
     return box["y"] + box["height"]
 
 
-@pytest.mark.parametrize(("number", "title"), [(3, "✓ Right"), (2, "✗ Not quite")])
+@pytest.mark.parametrize(
+    ("number", "title"), [(3, "✓ Right"), pytest.param(2, "✗ Not quite", marks=pytest.mark.night)]
+)
 def test_the_verdict_repeats_the_option_and_points_at_its_proof(page: Page, number: int, title: str) -> None:
     """Right or wrong, the verdict repeats the option that came true, and a line leads to the lost writes."""
     place_bet(page, number)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import MakeContext
@@ -99,6 +100,7 @@ def test_an_unanswered_prediction_can_be_passed_over(make_context: MakeContext) 
     expect(page.locator(".wall-title")).to_have_text("What can this client say about its write?")
 
 
+@pytest.mark.night
 def test_a_step_that_is_come_back_to_is_played_again(make_context: MakeContext) -> None:
     """Returning to a step replays its experiment, and the presenter can move on while it plays."""
     page = on_the_wall(make_context)
@@ -128,6 +130,7 @@ def test_a_step_that_is_come_back_to_is_played_again(make_context: MakeContext) 
     expect(page.locator(".wall-title")).to_have_text("What can this client say about its write?")
 
 
+@pytest.mark.night
 def test_of_all_that_comes_at_once_the_loss_is_told(make_context: MakeContext) -> None:
     """The captions report every lost write, even on a slow machine."""
     page = on_the_wall(make_context)
