@@ -2,7 +2,7 @@
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
 import { numberFormat, spelled } from "../core/phrases.js";
 import { awaited, isFlow, operationWords, seconds, wordsOf } from "../core/store.js";
-import { isWalled, makeLink, troubleBetween } from "./lanes.js";
+import { isWalled, makeLink, tagBoxes, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { clientLabel, clientsShown, numberedLabel, wording } from "./wording.js";
@@ -29,7 +29,7 @@ export class Clients {
     this.links.update(
       clientsShown(state).flatMap((client) => linksOf(state, layout, client)),
       ({ client, node }) => `${client}-${node}`,
-      (figure, link) => drawLink(figure, link, layout),
+      (figure, link) => drawLink(figure, link, layout, state),
     );
     this.boxes.update(
       clientsShown(state),
@@ -105,8 +105,8 @@ function addressWords({ settings: { discovery }, clients, leaders }, client) {
   return `${knows[0]} cached until ${seconds(cached_until_us[0] ?? 0)}`;
 }
 
-/** @param {LinkFigure} figure @param {ClientLink} link @param {Layout} layout */
-function drawLink(figure, { client, node, look, isCut, tag }, layout) {
+/** @param {LinkFigure} figure @param {ClientLink} link @param {Layout} layout @param {ClusterState} state */
+function drawLink(figure, { client, node, look, isCut, tag }, layout, state) {
   const path = clientPath(layout, client, node);
   const d = pathOf(path);
   const [before, end] = path.slice(-2);
@@ -132,8 +132,14 @@ function drawLink(figure, { client, node, look, isCut, tag }, layout) {
     show(part, isCut);
     set(part, { transform: middle });
   }
-  const { x, y, words } = tagAt(layout, client, tag);
-  write(figure.tag, words);
+  const { x, y, width, words } = tagAt(layout, client, tag);
+  // In a low picture, the lane's labels are just as high up, and a fault between nodes matters more.
+  const isTaken =
+    width > 0 &&
+    tagBoxes(state, layout).some(
+      (box) => box.left < x + width / 2 && box.right > x - width / 2 && box.top < y + 1 && box.bottom > y - 7,
+    );
+  write(figure.tag, isTaken ? "" : words);
   set(figure.tag, { x, y });
 }
 

@@ -378,12 +378,13 @@ export function tagPlace(layout, { node: speaker, lane }, node) {
 
 /** Return the boxes of the labels on the first lane. @param {ClusterState} state @param {Layout} layout */
 export function tagBoxes(state, layout) {
+  if (Object.keys(state.links).length === 0) return []; // The usual case, and this runs for every new state.
   const speaker = speakersOf(state).find(({ lane }) => lane === 0);
   if (speaker === undefined) return [];
   return dropsOf(state, layout, { ...speaker, role: "", tally: null }).flatMap(({ node, trouble }) => {
     const { x, y, room } = tagPlace(layout, speaker, node);
     const half = Math.min(room, textWidth(trouble.tag, TAG_FONT)) / 2 + 3;
-    return trouble.tag === "" ? [] : { left: x - half, right: x + half, top: y - 9, bottom: y + 3 };
+    return trouble.tag === "" ? [] : { left: x - half, right: x + half, top: y - 10, bottom: y + 2 };
   });
 }
 

@@ -9,7 +9,7 @@
  */
 import { isFlow, isIdle, replicaOf, skinOf } from "../core/store.js";
 import { linkOf, tagAt } from "./clients.js";
-import { sharedCutX } from "./lanes.js";
+import { sharedCutX, tagBoxes } from "./lanes.js";
 import { clientPath, hubWidth, isClient, lanePath, measuresOf, pointOn, portOf } from "./layout.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { messageWords, wording } from "./wording.js";
@@ -98,6 +98,10 @@ export class Messages {
     this.tags = Object.keys(layout.clients)
       .map((client) => tagAt(layout, client, linkOf(state, layout, client)?.tag ?? ""))
       .flatMap((at) => (at.width > 0 ? { at, width: at.width - 12, height: 0, size: 1 } : []));
+    for (const { left, right, top, bottom } of tagBoxes(state, layout)) {
+      const at = { x: (left + right) / 2, y: (top + bottom) / 2 };
+      this.tags.push({ at, width: right - left - 14, height: 4, size: 1 });
+    }
     this.tags.push(...hubs);
     const single = Object.values(state.messages).filter(
       (message) => !isInFlow(state, message) && !isRepaired(state, message) && !isMoot(state, message),
