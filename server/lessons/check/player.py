@@ -92,10 +92,16 @@ class Player:
                     self._sentence(step, item, seed)
                 for question in step.questions:
                     self._shows(step, question, seed)
-            for where, linger_us in ((Where(seed), 0), (Where(seed, True), LINGER_US)):
-                self._is_late = where.is_late
-                truths.append((where, self._walk(seed, linger_us)))
-            self._is_late = False
+            before = self.assertions
+            measured = self._walk(seed, 0)
+            truths.append((Where(seed), measured))
+            if self._faults or any(map(_lingers, self.lesson.steps)):
+                self._is_late = True
+                measured = self._walk(seed, LINGER_US)
+                self._is_late = False
+            else:  # Time stands still until the learner acts, so one who waits gets the very same run.
+                self.assertions += self.assertions - before
+            truths.append((Where(seed, True), measured))
         for question in self.lesson.questions():
             if question.measure is not None:
                 self._question(question, truths)
@@ -326,7 +332,7 @@ class Player:
             self.settle(play)
         for experiment in step.experiments:
             if experiment.setup is None:
-                if step.setup is None or not step.setup.is_still:
+                if _lingers(step):
                     play.advance(play.now_us + linger_us)
                 self._experiment(play, experiment, seed)
 
@@ -380,6 +386,12 @@ class Player:
         assert measure is not None
         stages = [stage for stage in (measure.stage, measure.versus) if stage]
         return tuple(name for stage in stages for name in (*self._leading_to(stage), stage))
+
+
+def _lingers(step: Step) -> bool:
+    """Return whether the step's run goes on while a learner waits to start one of its experiments."""
+    is_still = step.setup is not None and step.setup.is_still
+    return not is_still and any(each.setup is None for each in step.experiments)
 
 
 def _runs(step: Step) -> list[str]:
