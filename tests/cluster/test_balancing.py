@@ -125,7 +125,9 @@ def test_latency_rises_with_load_as_theory_says(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("nodes", "total"), [(2, 182), (5, 357), (9, 500)])
+@pytest.mark.parametrize(
+    ("nodes", "total"), [(2, 182), (5, 357), pytest.param(9, 500, marks=pytest.mark.night)]
+)
 def test_each_follower_adds_less_than_the_one_before(nodes: int, total: int) -> None:
     """With 10 % writes, nodes that can do 100 a second are full at 100 / (0.1 + 0.9 / nodes) in all."""
     lines = (f"load writes {total / 10}/s", f"load reads {total * 9 / 10}/s by 2", "wait 3s")
@@ -153,10 +155,8 @@ def _busy(nodes: int) -> float:
     return float(run.evaluate("node(B).busy"))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("nodes", "expected"), [(4, 1.0), pytest.param(5, 0.87, marks=pytest.mark.night), (6, 0.78)]
-)
+@pytest.mark.night
+@pytest.mark.parametrize(("nodes", "expected"), [(4, 1.0), (5, 0.87), (6, 0.78)])
 def test_replicas_share_the_reads_but_all_do_the_writes(nodes: int, expected: float) -> None:
     """Each node is busy with all writes and its share of the reads: (50 + 400 / nodes) / 150."""
     assert _busy(nodes) == pytest.approx(expected, abs=0.04)
@@ -192,7 +192,7 @@ def test_two_choices_are_far_better_than_one(
     assert mean_us / 10_000 == pytest.approx(expected, rel=tolerance)
 
 
-@pytest.mark.slow
+@pytest.mark.night
 def test_retries_keep_an_overload_alive() -> None:
     """After five slow seconds, 80 reads a second are too much for a node that can answer 100: each is sent
     three times. Without its load for a while, the node recovers."""

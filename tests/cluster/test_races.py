@@ -505,7 +505,7 @@ def test_a_candidate_that_is_cut_off_asks_before_it_takes_another_term() -> None
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", tiers.cases([7, 8, 9], by_day=[7]))
-@pytest.mark.parametrize("rate", [4, 8, 10])
+@pytest.mark.parametrize("rate", tiers.cases([4, 8, 10], by_day=[8]))
 def test_a_slow_link_makes_entries_late_not_fewer(seed: int, rate: int) -> None:
     """A follower behind a slow link lags by a constant amount instead of falling further behind. The link is
     slow from the start, so every reply is older than the newest heartbeat."""

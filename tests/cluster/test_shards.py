@@ -49,7 +49,12 @@ def test_leaders_and_replicas_are_spread_evenly(nodes: int) -> None:
 
 @pytest.mark.parametrize(
     ("sharding", "shards", "share"),
-    [("hash", 10, 0.909), ("consistent", 10, 0.091), ("hash", 3, 0.75), ("consistent", 3, 0.25)],
+    [
+        pytest.param("hash", 10, 0.909, marks=pytest.mark.night),
+        pytest.param("consistent", 10, 0.091, marks=pytest.mark.night),
+        ("hash", 3, 0.75),
+        ("consistent", 3, 0.25),
+    ],
 )
 @pytest.mark.slow
 def test_one_more_shard_moves_the_share_of_keys_that_theory_says(

@@ -86,6 +86,10 @@ def work_through(harness: Harness, lesson: Lesson) -> Iterator[str]:
             yield play("sentence", item=item.id)
 
 
+UNDER_LOAD = ("sharding", "scaling-reads", "write-heavy", "estimate-loss")
+"""Replaying one of these takes seconds, so their server is restarted only after every fifth action."""
+
+
 # --- the same lesson -----------------------------------------------------------------------------
 
 
@@ -100,7 +104,9 @@ def work_through(harness: Harness, lesson: Lesson) -> Iterator[str]:
 def test_a_page_shows_the_same_after_a_crash_or_a_stop(name: str) -> None:
     """Every answer, hint, result and finished step is there again, without pressing Play."""
     harness = harness_on(ours(), Store(None))
-    for done in work_through(harness, ours().library.find(name)):
+    for number, done in enumerate(work_through(harness, ours().library.find(name))):
+        if name in UNDER_LOAD and number % 5:
+            continue
         after_crash = killed(harness)
         harness.rooms.save()
         for second in (after_crash, killed(harness)):

@@ -19,10 +19,18 @@ def programs() -> Iterator[Programs]:
         yield programs
 
 
-@pytest.mark.slow
+AT_NIGHT = ("embedded steps", "command lessons check")
+"""Long checks. By day, `test_moved` and `test_versions` in tests/lessons/ cover nearly the same."""
+
+
+def case(corpus: Corpus, check: str) -> object:
+    tier = pytest.mark.night if check.startswith(AT_NIGHT) else pytest.mark.slow
+    return pytest.param(corpus, check, id=f"{corpus.name}: {check}", marks=tier)
+
+
 @pytest.mark.parametrize(
     ("corpus", "check"),
-    [pytest.param(each, check, id=f"{each.name}: {check}") for each in CORPORA for check in each.expected],
+    [case(each, check) for each in CORPORA for check in each.expected],
 )
 def test_it_still_holds(programs: Programs, corpus: Corpus, check: str) -> None:
     """A failure is a break of a promise, unless the release's result was wrong: see corrected.json."""

@@ -281,7 +281,7 @@ def test_a_moment_that_was_let_go_is_refused(monkeypatch: pytest.MonkeyPatch) ->
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", tiers.cases(ours().library.lessons, by_day=list(ours().library.lessons)[::4])
+    "name", tiers.cases(ours().library.lessons, by_day=["one-writer", "lost-after-ok", "real-systems"])
 )
 def test_a_lesson_can_be_copied_at_any_time(name: str) -> None:
     """Every lesson's run can be copied, also while an experiment or a solution is playing."""

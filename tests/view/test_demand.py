@@ -39,7 +39,8 @@ def taken(run: Run, offer: dict[str, Any]) -> Run:
     return run
 
 
-@pytest.mark.parametrize("system", tiers.cases(["textbook", "kafka"], by_day=["textbook"]))
+@pytest.mark.night
+@pytest.mark.parametrize("system", ["textbook", "kafka"])
 def test_shards_relieve_an_overload_until_one_key_is_hot(system: str) -> None:
     run = played(f"system: {system}, {OVERLOAD}", "load writes 120/s by 2")
     seen = [measured(run)]
@@ -66,7 +67,9 @@ def test_a_new_shard_makes_no_shard_hot_and_the_refusals_go_on() -> None:
     assert any(each["is_hot"] for each in run.state["shards"])
 
 
-@pytest.mark.parametrize("system", sorted(set(SYSTEMS) - {"textbook", "kafka"}))
+@pytest.mark.parametrize(
+    "system", tiers.cases(sorted(set(SYSTEMS) - {"textbook", "kafka"}), by_day=["postgresql"])
+)
 def test_a_system_without_shards_is_overloaded_and_says_why_it_stays_so(system: str) -> None:
     demand = measured(played(f"system: {system}, {OVERLOAD}", "load writes 120/s by 2"))
     assert (demand["cause"], demand["served"], demand["remedy"]) == (

@@ -296,6 +296,7 @@ def run_command(*arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=60, check=False)
 
 
+@pytest.mark.night
 def test_it_restarts_when_its_code_changes(tmp_path: Path) -> None:
     """With `--dev`, a changed template and a changed Python file show up, and a typo doesn't end it."""
     bare_checkout(tmp_path)
