@@ -270,11 +270,6 @@ class Run:
         return self.projection.state
 
     @property
-    def picture(self) -> StateProjection:
-        """The name that `projection` had in earlier releases."""
-        return self.projection
-
-    @property
     def moment(self) -> Cue | None:
         """The newest key moment, with what follows it. It may already be over."""
         return self._moment

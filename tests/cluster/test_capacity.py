@@ -259,18 +259,18 @@ def test_a_crash_loses_what_waits() -> None:
 def test_state_shows_the_queue_and_the_busy_share() -> None:
     """Each node's queue is exact at every moment. The busy share is the average over the last 2.5 s."""
     run = Run(1, {"capacity": CAPACITY, "client-latency": 0, "outstanding": 0, "arrivals": "even"})
-    node = run.picture.state["nodes"]["A"]
+    node = run.state["nodes"]["A"]
     run.execute(commands.StartLoad("read", SECOND // 50))
     run.advance(5 * SECOND)
     assert 47 <= node["busy_percent"] <= 53
-    assert run.picture.state["nodes"]["B"]["busy_percent"] == 0
+    assert run.state["nodes"]["B"]["busy_percent"] == 0
     run.execute(commands.StartLoad("read", SECOND // 300))
     run.advance(7 * SECOND)
     trace = run.simulation.trace
     queued = {event.message_id for event in trace if isinstance(event, MessageQueued)}
     left = {event.message_id for event in trace if isinstance(event, MessageDelivered)}
     assert node["queue"] == len(queued - left) > 300
-    assert len(run.picture.state["messages"]) < 50, "a message that waits is no longer on its way"
+    assert len(run.state["messages"]) < 50, "a message that waits is no longer on its way"
     run.execute(commands.StopLoad())
     run.advance(30 * SECOND)
     assert (node["queue"], node["busy_percent"]) == (0, 0)

@@ -483,4 +483,4 @@ def test_the_sides_are_shown_while_a_link_between_them_is_cut(
     run = Run(1, {})
     for line in lines:
         run.command(line)
-    assert run.picture.state["groups"] == groups
+    assert run.state["groups"] == groups

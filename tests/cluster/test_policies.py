@@ -253,7 +253,7 @@ def test_semi_sync_that_asks_for_too_many_followers_never_says_ok() -> None:
     run = Run(7, {"replication": "semi-sync", "semi-sync-followers": 3})
     run.command("write x 1")
     run.advance(4 * SECOND)
-    operation = run.picture.state["operations"]["1"]
+    operation = run.state["operations"]["1"]
     assert operation["outcome"] == "pending"
     assert operation["waits_for"] == {"more": 1, "nodes": []}
     told = " ".join(step["text"] or "" for step in run.take_steps())

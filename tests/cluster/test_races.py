@@ -348,7 +348,7 @@ def test_who_has_seen_that_nothing_is_there_does_not_see_it_come_back() -> None:
     stage.do("read x by 2 from B")
     stage.until("last_read.ok")
     assert stage.holds("last_read.value == none")
-    assert stage.run.picture.state["operations"]["3"]["version"] == 2
+    assert stage.run.state["operations"]["3"]["version"] == 2
     stage.do("read x by 2 from C")
     stage.wait(1)
     assert stage.holds("last_read.pending")

@@ -57,7 +57,7 @@ def test_read_index_costs_a_round_trip_and_plain_does_not() -> None:
     for level in ("plain", "read-index", "lease"):
         run = Run(3, {"replication": "quorum", "leader-reads": level, "jitter": 0})
         play(run, "write x 1", "until op(1).outcome == ok", "wait 2s", "read x", "until op(2).outcome == ok")
-        operation = run.picture.state["operations"]["2"]
+        operation = run.state["operations"]["2"]
         took_us[level] = operation["returned_us"] - operation["called_us"]
     assert took_us["plain"] == took_us["lease"] == 600_000
     assert took_us["read-index"] == 1_200_000

@@ -92,10 +92,10 @@ def test_with_pre_vote_a_returning_node_deposes_nobody() -> None:
 def test_a_run_with_a_switch_off_is_labelled_modified(switch: str) -> None:
     """A run is labelled as modified while a safety switch is off."""
     run = Run(settings={switch: False})
-    assert run.picture.state["run"]["modified"] == [switch]
+    assert run.state["run"]["modified"] == [switch]
     assert outcome_of(run)["modified"] == [switch]
     run.command(f"set {switch} on")
-    assert run.picture.state["run"]["modified"] == []
+    assert run.state["run"]["modified"] == []
 
 
 def test_a_sound_run_is_not_labelled() -> None:

@@ -34,7 +34,7 @@ def test_history_folds_to_what_the_server_had_at_any_moment(seed: int) -> None:
             harness.command(text)
         except CommandRefused:
             continue
-        states[run.event_count - 1] = copy.deepcopy(run.picture.state)
+        states[run.event_count - 1] = copy.deepcopy(run.state)
     history = finish(harness.rooms.history("key"))
     assert history is not None
     assert [step["sequence"] for step in history["steps"]] == list(range(run.event_count))
@@ -54,7 +54,7 @@ def test_a_long_history_begins_later_and_folds_the_same() -> None:
     assert 100 <= len(history["steps"]) < 300
     assert history["steps"][0]["sequence"] > 0
     folded = fold(history["state"], history["steps"], 10**9)
-    assert folded == play(harness).picture.state
+    assert folded == play(harness).state
 
 
 def test_a_branch_leaves_what_came_after_as_it_was() -> None:
@@ -71,7 +71,7 @@ def test_a_branch_leaves_what_came_after_as_it_was() -> None:
     main = play(harness)
     digest, main_us = main.simulation.trace_sha256(), main.now_us
     branch(harness, before_us, "write x 2")
-    assert play(harness).picture.state["nodes"]["A"]["state"] == "up"
+    assert play(harness).state["nodes"]["A"]["state"] == "up"
     assert play(harness).now_us == before_us
     keyframe = harness.last()
     assert [each["name"] for each in keyframe["branches"]] == ["main", "write x 2"]

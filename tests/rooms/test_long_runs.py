@@ -117,7 +117,7 @@ def test_a_busy_run_does_not_fill_the_memory() -> None:
         run = busy_run(events, kept=3_000)
         assert run.event_count >= events
         assert len(run.simulation.trace) < 3_100
-        sizes.append(len(pickle.dumps((run.judges, run.narrator, run._tellings, run.picture))))
+        sizes.append(len(pickle.dumps((run.judges, run.narrator, run._tellings, run.projection))))
     assert sizes[1] < 1.2 * sizes[0]
 
 

@@ -45,7 +45,7 @@ def test_a_scenario_goes_the_same_way_however_time_is_cut(name: str) -> None:
         assert play.notice is None
         assert play.script_done == len(whole.script.script)
         assert play.simulation.trace_sha256() == whole.simulation.trace_sha256()
-        assert play.state == whole.picture.state
+        assert play.state == whole.state
 
 
 def test_the_script_is_shown_with_its_progress() -> None:

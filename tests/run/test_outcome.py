@@ -405,7 +405,7 @@ def test_whom_clients_take_for_the_leader_is_what_they_believe() -> None:
     for line, seconds in (("write x 1", 2), ("kill A", 1), ("write x 2", 6), ("write x 3", 20)):
         run.command(line)
         run.advance(run.now_us + seconds * 1_000_000)
-        believed.append(run.picture.state["clients"]["1"]["knows"][0])
+        believed.append(run.state["clients"]["1"]["knows"][0])
         assert believed[-1] == run.simulation.clients["1"].discovery.leaders[0]
     leader = run.simulation.leader()
     assert leader is not None
@@ -415,14 +415,14 @@ def test_whom_clients_take_for_the_leader_is_what_they_believe() -> None:
 def test_a_read_of_the_leader_teaches_a_client_who_leads() -> None:
     """A client learns about a new leader from a read, and the trace records it."""
     run = Run(seed=3, settings={"failover": "manual"})
-    assert run.picture.state["clients"]["1"]["knows"][0] == "A"
+    assert run.state["clients"]["1"]["knows"][0] == "A"
     run.command("promote B")
     run.advance(run.now_us + 1_000_000)
-    assert run.picture.state["clients"]["1"]["knows"][0] == "A"
+    assert run.state["clients"]["1"]["knows"][0] == "A"
     run.command("read x")
     run.advance(run.now_us + 2_000_000)
-    assert run.picture.state["operations"]["1"]["outcome"] == "ok"
-    assert run.picture.state["clients"]["1"]["knows"][0] == "B"
+    assert run.state["operations"]["1"]["outcome"] == "ok"
+    assert run.state["clients"]["1"]["knows"][0] == "B"
     learned = [event for event in run.simulation.trace if isinstance(event, LeaderLearned)]
     assert [(event.client, event.leader) for event in learned] == [("1", "B")]
 
@@ -433,14 +433,12 @@ def test_a_follower_keeps_its_number() -> None:
     run = Run(scenario=read_scenario(script, "x"))
 
     def numbers() -> dict[str, int | None]:
-        return {
-            name: node["replicas"][0]["follower_number"] for name, node in run.picture.state["nodes"].items()
-        }
+        return {name: node["replicas"][0]["follower_number"] for name, node in run.state["nodes"].items()}
 
     run.advance(500_000)
     assert numbers() == {"A": None, "B": 1, "C": 2}
     run.play_script()
-    assert run.picture.state["leaders"] == ["C"]
+    assert run.state["leaders"] == ["C"]
     assert numbers() == {"A": 2, "B": 1, "C": None}
     run.execute(AddNode("D"))
     assert numbers()["D"] == 3
@@ -453,9 +451,9 @@ def test_each_speaker_keeps_a_lane_of_its_own() -> None:
     run.command("kill A")
     lanes: dict[str, int] = {}
     most = 0
-    while run.picture.state["leaders"] == [None] or len(lanes) > 1:
+    while run.state["leaders"] == [None] or len(lanes) > 1:
         run.step()
-        replicas = {name: node["replicas"][0] for name, node in run.picture.state["nodes"].items()}
+        replicas = {name: node["replicas"][0] for name, node in run.state["nodes"].items()}
         before, lanes = (
             lanes,
             {name: each["lane"] for name, each in replicas.items() if each["lane"] is not None},
@@ -497,7 +495,7 @@ def test_what_a_leader_knows_of_its_followers_is_shown() -> None:
     leader = run.simulation.leader()
     assert leader is not None
     role: Any = leader.replicas[0].role
-    shown = run.picture.state["nodes"][leader.name]["replicas"][0]["progress"]
+    shown = run.state["nodes"][leader.name]["replicas"][0]["progress"]
     assert {name: each["match"] for name, each in shown.items()} == {
         name: each.received_index for name, each in role.progress.items()
     }
@@ -506,7 +504,7 @@ def test_what_a_leader_knows_of_its_followers_is_shown() -> None:
         name: each.flushed_index for name, each in role.progress.items()
     }
     followers = [name for name in "ABC" if name != leader.name]
-    assert all(run.picture.state["nodes"][name]["replicas"][0]["progress"] == {} for name in followers)
+    assert all(run.state["nodes"][name]["replicas"][0]["progress"] == {} for name in followers)
 
 
 def test_only_messages_with_news_are_counted() -> None:
@@ -518,7 +516,7 @@ def test_only_messages_with_news_are_counted() -> None:
     seen: set[int] = set()
     while run.now_us < 6_000_000:
         run.step()
-        for message in run.picture.state["messages"].values():
+        for message in run.state["messages"].values():
             if message["id"] in seen or message["kind"] not in ("append", "reply"):
                 continue
             seen.add(message["id"])

@@ -145,7 +145,7 @@ def test_a_link_carries_switched_off_rules(switch: str) -> None:
     link = write_link(SharedRun(settings={switch: False}))
     assert link == f"v=1&set={switch}:off"
     shared = read_link(link)
-    assert play(shared).picture.state["run"]["modified"] == [switch]
+    assert play(shared).state["run"]["modified"] == [switch]
     assert f"the run is modified: {switch} off" in sharing.describe(shared)
 
 
