@@ -51,7 +51,8 @@ OVERLAPS = """async (moments) => {
     paintNow();
     for (const animation of document.getAnimations()) animation.finish();
     const texts = [...document.querySelectorAll('#diagram text:not(.bubble text), #diagram .bubble .box')].filter(
-      (text) => (text.textContent !== '' || text.matches('.box')) && text.checkVisibility({ opacityProperty: true })
+      (text) => (text.textContent !== '' || text.matches('.box'))
+        && text.checkVisibility({ opacityProperty: true, visibilityProperty: true })
         && text.getBoundingClientRect().width > 0 && !text.closest('.dropped')).map((text) => [text, box(text)]);
     for (const [position, [one, a]] of texts.entries()) for (const [other, b] of texts.slice(position + 1)) {
       const kinds = [one, other].map((text) => text.parentElement.closest('.message, .hub')?.classList[0]);
