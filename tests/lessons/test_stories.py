@@ -78,6 +78,7 @@ def test_another_setting_changes_the_verdict_and_contradicts_the_notes() -> None
         finish(filming(replace(story, panels=(lenient,))))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", OUTCOMES)
 def test_the_link_replays_the_run_that_the_panel_shows(name: str) -> None:
     panel, story = panel_of(*name.split()), LIBRARY.stories[name.split()[0]]

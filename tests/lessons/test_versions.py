@@ -162,6 +162,7 @@ def test_a_newer_rule_never_stops_a_file_from_loading(text: str, kind: str, says
     assert finding.is_warning
 
 
+@pytest.mark.slow
 def test_a_warning_fails_only_our_own_lessons(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The same file passes in a teacher's folder, and fails in ours."""
     library(tmp_path, LABELLED)

@@ -63,6 +63,7 @@ def test_the_pages_types_are_made_from_the_servers(pytestconfig: pytest.Config) 
     assert WIRE.read_text("utf-8") == text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["living-cluster", "async-loss", "partition-heal", "retry-twice"])
 def test_the_visible_state_is_what_its_types_say(scenario: str) -> None:
     """The visible state matches its declared types throughout a run."""

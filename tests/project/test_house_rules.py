@@ -198,6 +198,7 @@ def test_tests_mirror_the_packages() -> None:
     assert {path.parent for path in files} == {TESTS / name for name in packages | OTHER_TESTS}
 
 
+@pytest.mark.slow
 def test_no_test_module_is_imported() -> None:
     """Tests share code through `tests/support/`, so that any test file can be moved or deleted."""
     faults = [
