@@ -92,10 +92,6 @@ class System:
     files: Mapping[str, ConfigurationFile] = field(default_factory=dict)
     words: Mapping[str, str] = field(default_factory=dict)
     """Replacements for textbook words in sentences and labels. Plurals are listed, too."""
-    phrases: Mapping[str, str] = field(default_factory=dict)
-    """Its names for errors and options, by the neutral phrase that its family's sentences use."""
-    labels: Mapping[str, str] = field(default_factory=dict)
-    """Its names for actions, views and columns, by the key that the page's dialect looks up."""
     has_terms: bool = True
     """False if it doesn't number its leaders. Sentences then leave the term out."""
     has_offsets: bool = False
@@ -110,6 +106,10 @@ class System:
     """Settings that the simulator lacks, with the values that it behaves like anyway. Those are accepted."""
     aliases: Sequence[str] = ()
     """Other names for the system, besides its title."""
+    phrases: Mapping[str, str] = field(default_factory=dict)
+    """Its names for errors and options, by the neutral phrase that its family's sentences use."""
+    labels: Mapping[str, str] = field(default_factory=dict)
+    """Its names for actions, views and columns, by the key that the page's dialect looks up."""
 
     @cached_property
     def wording(self) -> Wording:
