@@ -46,12 +46,11 @@ with sync_playwright() as playwright:
 
 
 FIND_POSTGRESQL = "from server.real.drivers import open_cluster; open_cluster('postgresql')"
-WORKERS = ["-n", "auto", "--dist=worksteal"]
-BROWSER_WORKERS = ["-n", str(min(8, 2 * (os.cpu_count() or 1))), "--dist=worksteal"]
-"""Browser tests spend half their time waiting, so each processor can run two. Each worker starts a server
-and a browser, so more than eight gain nothing."""
+WORKERS = ["-n", str(min(8, (os.cpu_count() or 1) + 1)), "--dist=worksteal"]
+"""One spare worker fills the time in which others wait. More only slow each other down: every worker starts
+its own server and browser, and a page that waits goes on drawing."""
 IN_PYTHON = [*WORKERS, "--ignore=tests/browser"]
-IN_BROWSER = [*BROWSER_WORKERS, "--override-ini=testpaths=tests/browser"]
+IN_BROWSER = [*WORKERS, "--override-ini=testpaths=tests/browser"]
 SUITES = {
     "fast": {"Python": [*IN_PYTHON, "-m", "not slow and not night"]},
     "": {"Python": [*IN_PYTHON, "-m", "not night"], "browser": [*IN_BROWSER, "-m", "browser and not night"]},

@@ -43,6 +43,7 @@ def test_a_lost_write_is_named_shared_and_cured(make_context: MakeContext) -> No
     expect(page.locator("#result")).to_be_hidden()
 
 
+@pytest.mark.night
 def test_a_phone_reads_the_past_in_three_taps(make_context: MakeContext) -> None:
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     visitor = Visitor(page).open()

@@ -81,6 +81,7 @@ def test_one_press_shows_what_async_loses(make_context: MakeContext, axe: str, s
     expect(page.locator(".lane .node.dead")).to_have_count(0)
 
 
+@pytest.mark.night
 def test_choosing_other_settings_begins_anew(page: Page) -> None:
     """The number of runs and their settings can be changed and survive a reload."""
     visitor = arrive(page)

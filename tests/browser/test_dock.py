@@ -324,11 +324,8 @@ def test_charts_tell_their_values(lost: Visitor) -> None:
 def move_on(slider: Locator, words: str) -> None:
     """Move through a chart, a hundredth of its width at a time, until its readout contains these words."""
     for _ in range(400):
-        before = slider.get_attribute("aria-valuenow")
-        slider.press("ArrowRight")
-        # The readout follows with the next frame.
-        expect(slider).not_to_have_attribute("aria-valuenow", before or "")
-        if words in (slider.get_attribute("aria-valuetext") or ""):
+        slider.page.keyboard.press("ArrowRight")
+        if words in slider.evaluate("(slider) => (paintNow(), slider.getAttribute('aria-valuetext'))"):
             return
     raise AssertionError(f"no moment says {words!r}")
 

@@ -81,6 +81,7 @@ def test_an_answer_can_be_said_and_is_heard_beside_the_rubric(make_context: Make
     assert sent == []
 
 
+@pytest.mark.night
 def test_the_end_of_the_minute_ends_the_recording(make_context: MakeContext) -> None:
     """Recording stops when the time is up, and the answer so far can be played back beside the rubric."""
     page = make_context(permissions=["microphone"]).new_page()

@@ -246,6 +246,7 @@ def expect_said(part: Locator, text: str) -> None:
     assert language == (text.language if isinstance(text, Said) else "en")
 
 
+@pytest.mark.night
 def test_a_lesson_is_read_in_another_language(page: Page, axe: str) -> None:
     """A translated lesson shows its text and feedback in that language and marks them with `lang`."""
     assert isinstance(GERMAN.title, Said)

@@ -177,6 +177,7 @@ def test_rules_for_reads_and_the_speed_of_clocks(quiet: Visitor) -> None:
 
 @pytest.mark.parametrize("scheme", tiers.cases(["light", "dark"], by_day=["dark"]))
 @pytest.mark.parametrize("scene", tiers.cases([LOSS, UNFENCED], by_day=[UNFENCED]))
+@pytest.mark.night
 def test_everybody_can_read_it(visitor: Visitor, axe: str, scene: str, scheme: str) -> None:
     """The accessibility checker finds no problems in the evidence, the ledger or the safety switches."""
     visitor.page.emulate_media(color_scheme=scheme)  # type: ignore[arg-type]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
@@ -79,6 +80,7 @@ def test_a_step_without_a_task_shows_no_controls(page: Page) -> None:
     expect(page.locator("#verbs")).to_be_visible()
 
 
+@pytest.mark.night
 def test_on_a_phone_the_end_of_a_run_leads_to_the_verdict(make_context: MakeContext) -> None:
     """On a phone, a button leads from the finished run back to the question's result."""
     page = make_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()

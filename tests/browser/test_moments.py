@@ -169,6 +169,7 @@ def test_a_moment_is_replayed_and_scrubbed_through(quiet: Visitor) -> None:
         expect(quiet.button("Play")).to_be_attached()
 
 
+@pytest.mark.night
 def test_without_motion_each_hop_is_one_picture(make_context: MakeContext) -> None:
     """With animations turned off, nothing moves during a hop: the picture changes with the caption."""
     context = make_context(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")

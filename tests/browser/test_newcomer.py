@@ -87,6 +87,7 @@ def test_five_presses_tell_the_story(home: Visitor) -> None:
     expect(page).to_have_url(re.compile("/lessons/one-writer"))
 
 
+@pytest.mark.night
 def test_time_stops_at_the_ok_although_the_server_answers_late(page: Page) -> None:
     """If the OK arrives before the server has answered the press, the run still goes back to that moment."""
     late: list[str] = []
@@ -120,6 +121,7 @@ def test_time_stops_at_the_ok_although_the_server_answers_late(page: Page) -> No
     expect(home.cell("B", "x=2")).to_have_count(0)
 
 
+@pytest.mark.night
 def test_the_copies_may_arrive_first(home: Visitor) -> None:
     """A visitor who lets the copies arrive can go back to the OK and cut the power after all."""
     home.press("Write x=2")
@@ -138,6 +140,7 @@ def test_the_copies_may_arrive_first(home: Visitor) -> None:
     expect(home.page.locator("#says")).to_contain_text("x=2 is lost")
 
 
+@pytest.mark.night
 def test_the_story_goes_on_after_a_reload(home: Visitor) -> None:
     """After a reload, the story says what's true of the same run, and can be started over."""
     home.press("Write x=2")
@@ -165,6 +168,7 @@ def test_the_story_follows_what_the_visitor_does(home: Visitor) -> None:
     expect(home.button("Write x=2")).to_be_visible()
 
 
+@pytest.mark.night
 def test_a_paused_story_can_go_on(home: Visitor) -> None:
     """While there's only something to watch, a paused run offers to go on."""
     home.press("Write x=2")
@@ -179,6 +183,7 @@ def test_a_paused_story_can_go_on(home: Visitor) -> None:
 
 
 @pytest.mark.parametrize("motion", tiers.cases(["reduce", "no-preference"], by_day=["reduce"]))
+@pytest.mark.night
 def test_on_a_phone_story_and_picture_share_the_screen(make_context: MakeContext, motion: str) -> None:
     """On a phone, each turn of the story fits on the screen together with the whole cluster."""
     size = {"width": 390, "height": 844}
@@ -215,6 +220,7 @@ def test_a_write_says_whom_it_waits_for(quiet: Visitor) -> None:
     expect(quiet.events().filter(has_text="The OK has to wait for C (dead).")).to_have_count(1)
 
 
+@pytest.mark.night
 def test_a_mistaken_client_is_shown_as_one(quiet: Visitor) -> None:
     """A client that doesn't know its leader is dead is labelled as mistaken until its request times out."""
     quiet.play()

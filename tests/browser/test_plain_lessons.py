@@ -89,6 +89,7 @@ def test_a_wrong_answer_is_shown_before_it_is_explained(page: Page) -> None:
     expect(page.get_by_role("button", name="Show me again")).to_be_visible()
 
 
+@pytest.mark.night
 def test_a_replay_holds_its_last_caption(page: Page) -> None:
     """This replay ends with the event that its caption is about. The pause is the page's only long timer."""
     run_first_option(page, "split-brain?step=promote")
@@ -102,6 +103,7 @@ def test_a_replay_holds_its_last_caption(page: Page) -> None:
     assert any(2_000 < ms < 3_000 for ms in page.evaluate("window.held"))
 
 
+@pytest.mark.night
 def test_a_track_fits_a_phone(page: Page) -> None:
     """The rules for the lesson's own diagram leave the one in the dialog alone."""
     page.set_viewport_size({"width": 390, "height": 844})
@@ -139,6 +141,7 @@ def run_first_option(page: Page, address: str) -> None:
     expect(step.locator(".outcome")).to_be_visible(timeout=LONG_MS)
 
 
+@pytest.mark.night
 def test_the_ring_agrees_with_the_verdict(page: Page) -> None:
     """The ring stands in for the shards until the learner explores."""
     run_first_option(page, "sharding?step=ring")
@@ -353,6 +356,7 @@ def test_a_phone_has_room_for_five_logs(make_context: MakeContext) -> None:
     assert abs(bottom_of(stage) - top_of(page.locator("#narration"))) < 2
 
 
+@pytest.mark.night
 def test_the_wall_shows_one_thing_at_a_time(make_context: MakeContext) -> None:
     """On the projector, each press leads on: message, run, question, run, verdict, replay, settings, end."""
     page = make_context(viewport={"width": 1920, "height": 1080}).new_page()

@@ -56,6 +56,7 @@ def told_of_all_losses(page: Page) -> None:
     )
 
 
+@pytest.mark.night
 def test_the_wall_says_how_to_go_on(make_context: MakeContext) -> None:
     """The keyboard help appears at first, when the mouse moves and after an unknown key, then fades out."""
     page = make_context(viewport={"width": 1920, "height": 1080}).new_page()
@@ -71,6 +72,7 @@ def test_the_wall_says_how_to_go_on(make_context: MakeContext) -> None:
     expect(ways).to_have_css("opacity", "1")
 
 
+@pytest.mark.night
 def test_an_unanswered_prediction_can_be_passed_over(make_context: MakeContext) -> None:
     """Pressing Next twice skips the room's vote, and the run still shows what happened."""
     page = on_the_wall(make_context)

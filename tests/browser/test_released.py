@@ -12,6 +12,9 @@ from tests.released.comparing import breaks
 from tests.released.corpus import CORPORA, Corpus, corrected
 from tests.released.program import Programs, programs_of_today
 
+BY_DAY = [each for each in CORPORA if each.name != "c73e251"]
+"""A browser of c73e251 stored the same formats as one of 2c5d221, so its checks wait for the night."""
+
 
 @pytest.fixture(scope="module")
 def programs() -> Iterator[Programs]:
@@ -22,7 +25,9 @@ def programs() -> Iterator[Programs]:
 @pytest.mark.parametrize(
     ("corpus", "check"),
     [
-        pytest.param(each, check, id=f"{each.name}: {check}")
+        pytest.param(
+            each, check, id=f"{each.name}: {check}", marks=[pytest.mark.night] * (each not in BY_DAY)
+        )
         for each in CORPORA
         for check in each.expected_in_browser
     ],

@@ -132,8 +132,8 @@ def add_shards(person: Newcomer) -> None:
 ON_A_PHONE = [write, stale_read, failover, bring_it_back, async_and_sync, lose_a_write]
 ON_A_LAPTOP = [*ON_A_PHONE, partition, five_nodes, undo_and_start_over]
 ON_A_LAPTOP += [postgresql_failover, kafka_failover, overload, add_shards]
-REPEATED = [write, failover, add_shards]
-"""Another task or `test_load.py` covers these, so they only run at night. So does most of the phone's list."""
+REPEATED = [write, failover, add_shards, kafka_failover, async_and_sync]
+"""Other tests walk the same paths, so they only run at night. So does most of the phone's list."""
 
 
 @pytest.mark.parametrize(

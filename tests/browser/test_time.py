@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
+import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.support.browser.visitor import Visitor, until
@@ -48,6 +49,7 @@ def test_jumping_back_shows_the_crash_and_playing_on_comes_back(quiet: Visitor) 
     assert seconds(quiet) >= end
 
 
+@pytest.mark.night
 def test_another_branch_tells_its_own_story(quiet: Visitor) -> None:
     """Branching from before a crash clears the crash from the selection, captions and announcements."""
     page = quiet.page
@@ -140,6 +142,7 @@ def test_undo_takes_back_one_press_at_a_time(visitor: Visitor) -> None:
     expect(visitor.button("Pause playback")).to_be_visible()
 
 
+@pytest.mark.night
 def test_a_page_that_came_late_goes_back_to_the_beginning(quiet: Visitor) -> None:
     """After a reload, the timeline still goes back to the start of the run."""
     crashed(quiet)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.looks import VIOLATIONS, sideways
@@ -70,6 +71,7 @@ def test_why_and_the_logs_lead_to_the_track(visitor: Visitor) -> None:
     track(visitor)
 
 
+@pytest.mark.night
 def test_a_lesson_offers_the_track_once_its_step_is_done(page: Page) -> None:
     """The lesson makes the write in a cluster of its own, where each policy's OK waits for another node."""
     visitor = Visitor(page).open("/lessons/what-ok-promises?step=four")

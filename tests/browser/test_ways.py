@@ -145,6 +145,7 @@ def test_the_palette_completes(quiet: Visitor) -> None:
 
 
 @pytest.mark.parametrize("size", tiers.cases(PHONES, by_day=PHONES[1:]), ids=lambda size: f"{size['width']}")
+@pytest.mark.night
 def test_on_a_phone_everything_is_within_reach(make_context: MakeContext, size: dict[str, int]) -> None:
     """On a phone, pages don't scroll sideways, and buttons work by touch and are at least 24 px."""
     context = make_context(viewport=size, has_touch=True, is_mobile=True)
