@@ -97,6 +97,18 @@ def test_a_cluster_that_grows_is_even_after_rebalancing(seeds: range) -> None:
         )
 
 
+def test_standbys_follow_the_leaders_that_a_rebalancing_chooses() -> None:
+    """Otherwise a shard's writes would reach only its old and its new leader."""
+    cluster = "nodes: 4, shards: 6, replication-factor: 4, placement: even, protocol: primary"
+    run = played(f"{cluster}, failover: manual, {QUICK}", "write x 1", "add E", "wait 5s")
+    before = list(run.state["leaders"])
+    run.command("rebalance")
+    run.advance(run.now_us + 10 * SECOND)
+    assert run.state["leaders"] != before
+    for placement, leader in zip(run.simulation.placements, run.state["leaders"], strict=True):
+        assert {each.leader for each in placement.replicas()} == {leader}
+
+
 def test_a_new_shard_gets_nodes_of_its_own() -> None:
     run = played("nodes: 3", "add shard", "wait 1s", "add shard", "wait 1s")
     assert (holders(run), run.state["leaders"]) == (["ABC", "DEF", "GHI"], ["A", "D", "G"])

@@ -25,7 +25,11 @@ def rebalance(simulation: Simulation, command: commands.Rebalance) -> None:
     rebalancer = simulation.rebalancer
     refuse_if_rebalancing(simulation)
     if not (moves := rebalancer.plan()):
-        return hand_over(simulation, command, rebalancer.successors())
+        successors = rebalancer.successors()
+        hand_over(simulation, command, successors)
+        for shard, node in successors.items():
+            rebalancer.redirect_standbys(shard, node)
+        return
     refuse_if_changing(simulation, simulation.nodes.values())
     refuse_if_resharding(simulation)
     simulation.accept(command)

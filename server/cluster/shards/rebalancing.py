@@ -11,6 +11,7 @@ If the target dies before the last step, it leaves instead.
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from server.cluster.messages import NodeId
@@ -107,3 +108,21 @@ class Rebalancer:
         if isinstance(role, Leader) and role.successor is None and successor in role.progress:
             is_decreed = self.simulation.settings.failover == "manual"
             role.hand_over(successor, placement.issue_term() if is_decreed else 0)
+            self.redirect_standbys(placement.shard, successor)
+
+    def redirect_standbys(self, shard: int, successor: NodeId) -> None:
+        """Point a shard's standbys at its successor once that leads: without elections, nothing else does."""
+        simulation = self.simulation
+        settings, placement = simulation.settings, simulation.placements[shard]
+        if settings.family.has_elections or settings.placement != "even":
+            return
+        leader, running = placement.leader(), placement.running_voters()
+        if leader is not None and leader.machine.name == successor:
+            for replica in placement.replicas():
+                if replica is not leader and replica.machine.state == "up" and not replica.follows(successor):
+                    replica.rejoin(successor, leader.term)
+        elif successor in running and (
+            leader is None or getattr(leader.role, "successor", None) == successor
+        ):
+            pause_us = settings.heartbeat_us // CHECKS_PER_HEARTBEAT
+            simulation.set_timer(pause_us, partial(self.redirect_standbys, shard, successor), None)
