@@ -45,6 +45,10 @@ def wait_for_cluster(page: Page | FrameLocator) -> None:
     expect(page.locator("body[data-connection=open] #diagram .node").first).to_be_attached()
 
 
+def open_events(page: Page) -> None:
+    page.locator("#tab-events").dispatch_event("click")  # The tab may be behind Inspect.
+
+
 def open_help(page: Page) -> None:
     page.locator("#open-help").click()
     expect(page.get_by_role("dialog").get_by_role("checkbox")).to_be_visible()
@@ -121,9 +125,7 @@ def see_reviews(program: Program, browser: Browser) -> dict[str, Any]:
 def see_choices(program: Program, browser: Browser) -> dict[str, Any]:
     with returning_learner(program, browser) as page:
         open_cluster(page, "/play")
-        if page.locator("#inspect").count():  # Earlier releases show the tabs in the bar.
-            page.locator("#inspect").click()
-        page.locator("#tab-events").click()
+        open_events(page)
         expect(page.locator(".dock-handle[aria-valuenow]")).to_be_visible()
         height = page.locator(".dock-handle").get_attribute("aria-valuenow")
         open_help(page)

@@ -54,7 +54,8 @@ def main(arguments: list[str] | None = None) -> int:
     with TemporaryDirectory() as scratch, sync_playwright() as playwright:
         checkout, corpus = Path(scratch, "checkout"), Corpus(Path(scratch, name))
         zipfile.ZipFile(BytesIO(git("archive", "--format=zip", name))).extractall(checkout)
-        shutil.copytree(ROOT / "static/vendor", checkout / "static/vendor")
+        for installed in ("static/vendor", ".build/node_modules"):
+            shutil.copytree(ROOT / installed, checkout / installed, symlinks=True)
         path = os.environ.get(CHROMIUM) or installed_browser()
         with playwright.chromium.launch(executable_path=path, args=FLAGS) as browser:
             print(f"Using {name} as its visitors would …", flush=True)

@@ -7,7 +7,7 @@ from typing import Any
 
 from playwright.sync_api import Page, expect
 
-from tests.released.browser_checks import open_cluster, open_help
+from tests.released.browser_checks import open_cluster, open_events, open_help
 from tests.released.client import Client, Tab
 from tests.released.rooms import play, take_step
 
@@ -36,7 +36,7 @@ def choose(page: Page) -> None:
     """Switch to the dark theme, make the dock taller and turn the shortcuts off."""
     open_cluster(page, "/play")
     page.locator("#switch-theme").click()
-    page.locator("#tab-events").click()
+    open_events(page)
     page.locator(".dock-handle").press("PageUp")
     open_help(page)
     page.get_by_role("dialog").get_by_role("checkbox").uncheck()
