@@ -95,10 +95,11 @@ EXPECT_PAINT = """(text) => {
       window.nextPaint(() => resolve(performance.now() - from));
     });
     const everything = { subtree: true, childList: true, characterData: true, attributes: true };
-    observer.observe(document.querySelector("#diagram, output:not([id])"), everything);
+    for (const each of document.querySelectorAll("#diagram, #real-status, output:not([id])"))
+      observer.observe(each, everything);
   });
 }"""
-"""Measures the time from pressing a button until the diagram, or the echo, shows `text`."""
+"""Measures the time from pressing a button until the diagram, the real servers' status or the echo shows `text`."""
 
 COLLECT_FRAMES = """(seconds) => new Promise((resolve) => {
   const lengths = [];

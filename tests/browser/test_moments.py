@@ -41,8 +41,20 @@ LISTEN = """() => {
 @pytest.fixture
 def quiet(visitor: Visitor) -> Visitor:
     """Return a visitor with the calm start, paused."""
-    visitor.hold()
+    hold_after_a_gap(visitor)
     return visitor
+
+
+def hold_after_a_gap(visitor: Visitor) -> None:
+    """Pause a second after the calm start. A write that came sooner would be replayed together with x=1."""
+
+    def shown_s() -> float:
+        return float(visitor.page.locator("#time").inner_text().split()[0])
+
+    visitor.see()
+    began_s = shown_s()
+    until(visitor.page, lambda: shown_s() > began_s + 1)
+    visitor.hold()
 
 
 def caption(visitor: Visitor) -> Locator:
@@ -174,7 +186,7 @@ def test_without_motion_each_hop_is_one_picture(make_context: MakeContext) -> No
     """With animations turned off, nothing moves during a hop: the picture changes with the caption."""
     context = make_context(viewport={"width": 1280, "height": 800}, reduced_motion="reduce")
     visitor = Visitor(context.new_page()).open()
-    visitor.hold()
+    hold_after_a_gap(visitor)
     write_slowly(visitor)
     visitor.hold()
     replay(visitor)

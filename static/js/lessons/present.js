@@ -84,7 +84,7 @@ function drawHead(head, panel, wall) {
   const isInterview = panel.root.dataset.kind === "interview";
   const title = wall.asked ?? (isInterview ? lesson : (element.querySelector("h2") ?? element));
   const [crumb, words] = /** @type {HTMLElement[]} */ ([...head.children]);
-  crumb.textContent = `${title === lesson ? "Interview question" : lesson.textContent} · ${place + 1} of ${panel.steps.length}`;
+  crumb.textContent = `${isInterview ? "Interview question" : lesson.textContent} · ${place + 1} of ${panel.steps.length}`;
   words.replaceChildren(...[...title.childNodes].map((node) => node.cloneNode(true)));
   inTongue(words, title.lang);
   for (const size of TITLE_SIZES_EM) {
