@@ -99,7 +99,7 @@ EXPECT_PAINT = """(text) => {
       observer.observe(each, everything);
   });
 }"""
-"""Measures the time from pressing a button until the diagram, the real servers' status or the echo shows `text`."""
+"""Measures the time from pressing a button until the diagram, a status or the echo shows `text`."""
 
 COLLECT_FRAMES = """(seconds) => new Promise((resolve) => {
   const lengths = [];
