@@ -78,6 +78,7 @@ def test_the_space_time_diagram_shows_what_happened(lost: Visitor) -> None:
     until(lost.page, lambda: lost.page.evaluate(COLOURS, names) == names)
 
 
+@pytest.mark.night  # It fails now and then, for a reason that is not known.
 def test_a_walk_goes_on_when_more_of_the_past_has_come(lost: Visitor) -> None:
     """Loading older history doesn't move the selection in the space-time diagram."""
     page = lost.page
