@@ -40,7 +40,7 @@ def digests_of(scenes: Scenes, lesson: Lesson) -> dict[str, str]:
         for item in step.sentences:
             place = f"item:{item.id}"
             scene = _scene(open_place(scenes, lesson, step, place))
-            found[place] = [scene, _lines(item.script), item.expect, item.values]
+            found[place] = [scene, _lines((*item.before, *item.script)), item.expect, item.values]
     for question in lesson.questions():
         if (measure := question.measure) is not None:
             order = {option.id: option.when for option in question.options if option.when}

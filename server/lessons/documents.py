@@ -13,6 +13,8 @@ FOLDERS = {"lesson": "lessons", "interview": "interview", "challenge": "challeng
 """The address of each kind."""
 NAMES = {"lesson": "lessons", "interview": "questions", "challenge": "challenges"}
 """The name that templates and JSON data use for the list of each kind."""
+OTHER_TOPIC = "More questions"
+"""The topic of an interview question that names none."""
 
 
 def summary(lesson: Lesson) -> dict[str, Any]:
@@ -31,6 +33,7 @@ def summary(lesson: Lesson) -> dict[str, Any]:
         "keep": lesson.keep,
         "question": lesson.question,
         **_asked(lesson),
+        **_answered(lesson),
         "source": lesson.source,
         "needs": list(lesson.needs),
         "concepts": list(lesson.concepts),
@@ -141,6 +144,22 @@ def _asked(lesson: Lesson) -> dict[str, Any]:
     """Return the fields that only a challenge has."""
     task = lesson.challenge
     return {} if task is None else {"par": task.par, "impossible": task.is_impossible}
+
+
+def _answered(lesson: Lesson) -> dict[str, Any]:
+    """Return the fields that only an interview question has."""
+    if lesson.kind != "interview":
+        return {}
+    return {
+        "topic": lesson.topic or OTHER_TOPIC,
+        "first": lesson.is_first,
+        "paragraph": lesson.paragraph,
+        "sentences": [
+            {"id": item.id, "say": item.say, "covers": list(item.covers)} for item in lesson.short_answer
+        ],
+        "rubric": list(lesson.rubric.points) if lesson.rubric else [],
+        "follow_ups": list(lesson.follow_ups.questions) if lesson.follow_ups else [],
+    }
 
 
 def _neighbour(

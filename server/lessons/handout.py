@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Generator, Iterator, Sequence
 from contextlib import suppress
+from itertools import islice
 from typing import Any
 
 from server.cluster.commands import CommandRefused
@@ -15,12 +16,14 @@ from server.language import Expect
 from server.lessons import results
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.run import Experiment
+from server.lessons.blocks.sentences import Sentence
 from server.lessons.blocks.tries import Tries
 from server.lessons.check.player import Player, Truths, merge
 from server.lessons.library import Library, scenes_of
 from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson, Step
-from server.lessons.session import Act
+from server.lessons.requests import start_of
+from server.lessons.session import Act, LearnerRecord
 
 SLICE_EVENTS = 500
 """Events to play before yielding, so that other requests get their turn."""
@@ -82,6 +85,19 @@ def _playing(library: Library, lesson: Lesson, truths: Truths) -> Iterator[None]
                 with suppress(CommandRefused):
                     yield from own.performing(Act("run", experiment.id, experiment.script), SLICE_EVENTS)
                 merge(truths, own.session.memory.measured)
+    for step in lesson.steps if lesson.kind == "interview" else ():
+        for item in step.sentences:
+            with suppress(CommandRefused):
+                yield from _sentence(library, lesson, step, item, truths)
+
+
+def _sentence(library: Library, lesson: Lesson, step: Step, item: Sentence, truths: Truths) -> Iterator[None]:
+    """Play a sentence, and store the learner's record of it under its place."""
+    place = f"item:{item.id}"
+    play = LessonPlay(start_of(lesson, step, {}, place), lesson, step, library, is_ready=False)
+    yield from islice(play.before, SLICE_EVENTS, None, SLICE_EVENTS)
+    yield from play.performing(Act("sentence", item.id, item.script), SLICE_EVENTS)
+    truths[place] = play.session.memory.as_json()
 
 
 def _through(player: Player, play: LessonPlay, step: Step) -> Iterator[None]:
@@ -108,6 +124,11 @@ def answers(lesson: Lesson, truths: Truths) -> dict[str, Any]:
         "questions": {name: found for name, found in right.items() if found is not None},
         "runs": {run.id: _shown(lesson, run, truths) for run in runs},
         "tasks": {task.id: [line.text for line in task.solution] for task in tasks if task.solution},
+        "sentences": {
+            item.id: results.sentence_result(item, LearnerRecord(truths.get(f"item:{item.id}")))
+            for step in lesson.steps
+            for item in step.sentences
+        },
         "tries": {
             step.id: {item.id: item for each in step.blocks if isinstance(each, Tries) for item in each.items}
             for step in lesson.steps

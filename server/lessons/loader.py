@@ -80,6 +80,8 @@ def read_lesson(text: str, file: str, kind: str) -> Lesson:
         is_plain=front.flag("plain", False),
         question=front.text("question") if kind == "interview" else None,
         source=front.optional_text("source") if kind == "interview" else None,
+        topic=front.optional_text("topic") if kind == "interview" else None,
+        is_first=kind == "interview" and front.flag("first", False),
         steps=steps,
         version=version_of(front),
         has_version="version" in front,

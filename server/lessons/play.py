@@ -59,6 +59,10 @@ class LessonPlay(Run):
         self._digests = digests_of(library.scenes, lesson)
         blocks = (block for each in lesson.steps for block in each.blocks)
         self._has_gauges = any(isinstance(block, Focus) and block.gauge != "none" for block in blocks)
+        kind, _, name = (start.place or "").partition(":")
+        self._item = lesson.sentence(name) if kind == "item" else None
+        """The sentence that this run proves, if that's what it's for."""
+        self._has_gauges |= self._item is not None and self._item.picture is not None
         self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
         super().__init__(scenario=self.opening.scenario, scenario_id=self.opening.scene)
         self.before = self._play_before(lesson, step)
@@ -187,6 +191,9 @@ class LessonPlay(Run):
             yield from self._go_through(earlier)
         self.session.counts = True
         self.enter(step)
+        if self._item is not None and self._item.before:
+            self.session.watch(self._item, self.facts())
+            yield from self.performing(Act("setup", self._item.id, self._item.before), 1)
 
     def _go_through(self, step: Step) -> Iterator[None]:
         """Play an earlier step's solution and experiments, as if the learner had done them."""

@@ -7,7 +7,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from server.lessons.blocks.block import Block
+from server.lessons.blocks.follow_ups import FollowUps
 from server.lessons.blocks.questions import Question
+from server.lessons.blocks.rubric import Rubric
 from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences
@@ -106,6 +108,10 @@ class Lesson:
     """True if its file names the version."""
     is_legacy: bool = False
     """True if it was written for c73e251, and is played with that release's behaviour."""
+    topic: str | None = None
+    """The heading under which an interview question is listed."""
+    is_first: bool = False
+    """True for the interview questions to practise first."""
 
     def step(self, name: str) -> Step | None:
         """Return the step with this id, or `None`."""
@@ -136,6 +142,27 @@ class Lesson:
     def sentence(self, name: str) -> Sentence | None:
         """Return the sentence of an interview answer with this id, or `None`."""
         return next((item for step in self.steps for item in step.sentences if item.id == name), None)
+
+    @property
+    def short_answer(self) -> list[Sentence]:
+        """The sentences of an interview question's paragraph."""
+        blocks = (each for each in self.blocks() if isinstance(each, Sentences))
+        return [item for each in blocks if each.block == "short_answer" for item in each.items]
+
+    @property
+    def paragraph(self) -> str:
+        """An interview question's answer, to be said aloud."""
+        return " ".join(item.say for item in self.short_answer)
+
+    @property
+    def rubric(self) -> Rubric | None:
+        """Its rubric block."""
+        return next((each for each in self.blocks() if isinstance(each, Rubric)), None)
+
+    @property
+    def follow_ups(self) -> FollowUps | None:
+        """Its follow_ups block."""
+        return next((each for each in self.blocks() if isinstance(each, FollowUps)), None)
 
     def base(self, step: Step) -> Step:
         """Return the step in which this step's run began."""

@@ -68,7 +68,7 @@ def happened(question: Question, measured: Measured) -> str | None:
     if not found:
         return "None of them" if question.choice == "many" else None
     text = (", then " if question.choice == "order" else "; ").join(found)
-    return Said(text, found[0].language) if isinstance(found[0], Said) else text
+    return _in_language_of(found[0], text)
 
 
 def detail(question: Question, measured: Measured) -> str | None:
@@ -78,7 +78,7 @@ def detail(question: Question, measured: Measured) -> str | None:
         return None
     x, y = truth(question, measured)
     text = measure.sentence.replace("{x}", spoken(x, measure.kind)).replace("{y}", spoken(y, measure.kind))
-    return Said(text, measure.means.language) if isinstance(measure.means, Said) else text
+    return _in_language_of(measure.means, text)
 
 
 def said(measure: Measure, question: Question, measured: Measured) -> str:
@@ -221,7 +221,7 @@ def document(session: Session) -> dict[str, Any]:
         },
         "explains": [_may_show(session, explain) for explain in step.explains],
         "items": {
-            item.id: _sentence(item, memory) for each in session.lesson.steps for item in each.sentences
+            item.id: sentence_result(item, memory) for each in session.lesson.steps for item in each.sentences
         },
         "done": [each.id for each in session.lesson.steps if _is_done(session, each)],
         "language": session.lesson.language,
@@ -250,17 +250,27 @@ def _replays(session: Session, question: Question) -> dict[str, Any]:
     }
 
 
-def _sentence(item: Sentence, memory: LearnerRecord) -> dict[str, Any] | None:
+def sentence_result(item: Sentence, memory: LearnerRecord) -> dict[str, Any] | None:
     """Return whether a sentence held when it was played, with the measured values in `backticks`."""
     if item.id not in memory.items:
         return None
     values = dict(zip(item.values, memory.values.get(item.id, []), strict=False))
-    text = filled(item.measured, values)
-    if not text and memory.items[item.id]:
+    number = filled(item.number, values)
+    # Filled as one text, so that a verb in `measured` agrees with the count in `number`.
+    text = filled(f"{item.number} {item.measured}", values).removeprefix(number).strip()
+    if not (text or number) and memory.items[item.id]:
         text = "The run confirmed it."
-    if isinstance(item.measured, Said):
-        text = Said(text, item.measured.language)
-    return {"held": memory.items[item.id], "says": text, "why": item.why, "solves": item.solves}
+    return {
+        "held": memory.items[item.id],
+        "says": _in_language_of(item.measured, text),
+        "number": _in_language_of(item.number, number.replace("`", "")) or None,
+        "why": item.why,
+        "solves": item.solves,
+    }
+
+
+def _in_language_of(written: str, text: str) -> str:
+    return Said(text, written.language) if isinstance(written, Said) else text
 
 
 def _offers(session: Session) -> dict[str, Any] | None:

@@ -110,7 +110,9 @@ class LessonItem(TypedDict):
 
     held: bool
     says: str
-    """A text with the measured values in `backticks`."""
+    """A text with the measured values in `backticks`. It continues `number`, if there is one."""
+    number: str | None
+    """The one value to show large, with its unit: `64 writes`."""
     why: str | None
     """The conclusion; `None` for the sentences of an interview answer."""
     solves: bool

@@ -17,6 +17,7 @@ from server.language.facts import Facts
 from server.lessons import results
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.run import Experiment
+from server.lessons.blocks.sentences import Sentence
 from server.lessons.clauses import TaskWatch, WatchedCondition
 from server.lessons.fields import Commands
 from server.lessons.limits import locked, refusal
@@ -182,12 +183,17 @@ class Session:
         elif act.kind == "sentence":
             item = self.lesson.sentence(act.name)
             assert item is not None
-            self._expectation = WatchedCondition(item.expect)
-            self._expectation.observe(facts)
-            self._values = [compile_expression(value) for value in item.values]
-            for value in self._values:
-                value.observe(facts)
+            self.watch(item, facts)
         self._changed()
+
+    def watch(self, item: Sentence, facts: Facts) -> None:
+        """Start to measure a sentence, unless that began with its `before`."""
+        if self._expectation is None:
+            self._expectation = WatchedCondition(item.expect)
+            self._values = [compile_expression(value) for value in item.values]
+        self._expectation.observe(facts)
+        for value in self._values:
+            value.observe(facts)
 
     def progress(self, done: int) -> None:
         """Note how many lines of the current act are done."""
@@ -207,7 +213,8 @@ class Session:
         elif act.kind == "sentence" and self._expectation is not None:
             self.memory.items[act.name] = stopped is None and self._expectation.observe(facts)
             self.memory.values[act.name] = [measured(value, facts) for value in self._values]
-        self._gauges, self._expectation, self._values = [], None, []
+            self._expectation, self._values = None, []
+        self._gauges = []
         self._changed()
 
     def _gauges_of(self, stage: str, facts: Facts) -> list[Gauge]:

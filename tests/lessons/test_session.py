@@ -476,7 +476,8 @@ def test_a_sentence_tells_what_its_run_measured(tmp_path: Path) -> None:
     play.command("lesson sentence one")
     play_on(play, 3)
     says = "`A` took `1` write."
-    assert document(play)["items"] == {"one": {"held": True, "says": says, "why": None, "solves": False}}
+    told = {"held": True, "says": says, "number": None, "why": None, "solves": False}
+    assert document(play)["items"] == {"one": told}
     kept = start_of(question, step, play.memory)
     again = LessonPlay(kept, question, step, library(tmp_path))
     assert document(again)["items"] == document(play)["items"]

@@ -14,6 +14,10 @@ from server.lessons.fields import Commands, Fields, as_saved
 
 VALUE = re.compile(r"\{([^{}]+)\}")
 """A placeholder for a measured value."""
+MARKS = ("logs", "terms", "lag", "votes", "promises")
+"""The marks that the diagram can show for a sentence."""
+PICTURES = ("outage", "load", "lease", "ring", "status")
+"""The pictures that can go under the diagram."""
 
 
 class Measured(TypedDict):
@@ -35,13 +39,21 @@ class Sentence:
     measured: str
     """A text about what the run measured, with an expression in braces for each value; may be empty."""
     values: tuple[str, ...]
-    """The expressions in `measured`, in order."""
+    """The expressions in `number` and `measured`, in order."""
     line: int
     why: str | None = None
     """The conclusion. Only a `try` block has this and the next two fields."""
     solves: bool = False
     """True if this setting does what the block asks."""
     misconception: str | None = None
+    before: Commands = ()
+    """Commands that are played unseen, so that `script` starts just before the point."""
+    number: str = ""
+    """The one measured value that's shown large, with its unit. `measured` continues it."""
+    covers: tuple[str, ...] = ()
+    """The ids of the rubric's points that it makes."""
+    marks: tuple[str, ...] = ("logs",)
+    picture: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +77,8 @@ class Sentences(Block):
             own = f"sentence.{item.id}"
             why = None if item.why is None else say(f"{own}.why", item.why)
             measured = item.measured and say(f"{own}.measured", item.measured)
-            return replace(item, say=say(own, item.say), measured=measured, why=why)
+            number = item.number and say(f"{own}.number", item.number)
+            return replace(item, say=say(own, item.say), number=number, measured=measured, why=why)
 
         return replace(self, items=tuple(map(spoken, self.items)))
 
@@ -77,6 +90,9 @@ class Sentences(Block):
                 "say": item.say,
                 "lines": [line.text for line in item.script],
                 "expect": item.expect,
+                "covers": list(item.covers),
+                "marks": list(item.marks),
+                "picture": item.picture,
             }
             for item in self.items
         ]
@@ -100,14 +116,42 @@ def read_sentence(fields: Fields) -> Sentence:
         raise fields.error("play", "list the commands that play this sentence.")
     expect = fields.condition("expect")
     name, say = fields.identifier(), fields.text("say")
-    return Sentence(name, say, setup, script, expect, line=fields.place.line, **read_measured(fields))
+    number, counted = _read_values(fields, "number")
+    measured, values = _read_values(fields, "measured")
+    marks, picture = _read_marks(fields)
+    return Sentence(
+        name, say, setup, script, expect, measured, (*counted, *values), fields.place.line,
+        before=fields.commands("before"), number=number, covers=fields.words("covers"), marks=marks,
+        picture=picture,
+    )  # fmt: skip
 
 
 def read_measured(fields: Fields) -> Measured:
     """Read what the run measured, with the expressions in the text."""
-    written = fields.optional_text("measured") or ""
-    measured = VALUE.sub(lambda found: f"{{{as_saved(found[1], compile_expression)}}}", written)
-    values = tuple(VALUE.findall(measured))
-    for value in values:
-        fields.compiled("measured", value, compile_expression)
+    measured, values = _read_values(fields, "measured")
     return {"measured": measured, "values": values}
+
+
+def _read_values(fields: Fields, name: str) -> tuple[str, tuple[str, ...]]:
+    """Return a text with measured values in it, and their expressions."""
+    if isinstance(fields.take(name), Fields):
+        raise fields.error(name, 'put quotes around a text that starts with a brace: "{lost} writes".')
+    written = fields.optional_text(name) or ""
+    text = VALUE.sub(lambda found: f"{{{as_saved(found[1], compile_expression)}}}", written)
+    values = tuple(VALUE.findall(text))
+    for value in values:
+        fields.compiled(name, value, compile_expression)
+    return text, values
+
+
+def _read_marks(fields: Fields) -> tuple[tuple[str, ...], str | None]:
+    """Return the marks on the diagram, and the picture under it."""
+    named = fields.words("marks")
+    for name in named:
+        if name not in (*MARKS, *PICTURES):
+            raise fields.error("marks", f"{name!r} isn't one of {', '.join((*MARKS, *PICTURES))}.")
+    pictures = [name for name in PICTURES if name in named]
+    if len(pictures) > 1:
+        raise fields.error("marks", f"there's room for one picture: choose {' or '.join(pictures)}.")
+    marks = tuple(name for name in MARKS if name in named) if "marks" in fields else ("logs",)
+    return marks, next(iter(pictures), None)

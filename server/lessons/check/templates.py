@@ -86,7 +86,7 @@ id: @ID@
 rev: 1
 title: @TITLE@
 question: When does a follower have a write?
-source: twenty
+topic: Basics
 minutes: 5
 level: 1
 status: wip
@@ -100,7 +100,7 @@ goal: After this you can say when a follower has what its leader has.
 
 ## say: Say it first
 
-Say your answer aloud before you read on. This text is Markdown: at most 120 words in a step.
+Answer as you would in an interview. This text is Markdown: at most 120 words in a step.
 
 ## bet: Right after the write
 
@@ -114,15 +114,30 @@ Replication takes messages, and messages take time.
 ```short_answer
 sentences:
   - id: later
-    say: "A follower gets a write one message after its leader."
-    play: [ "write x 1", "wait until node(A).last_index >= 1 within 5s" ]
-    expect: "lag(B) == 1"
-    measured: "A had {log(A).last} write, B {log(B).last}."
+    say: "A follower gets a write one message after its leader: under a millisecond in one data centre."
+    covers: [number]
+    play: [ "write x 1", "wait until lag(B) == 1", "wait until lag(B) == 0" ]
+    expect: "store(A).x == 1 and log(B) == log(A)"
+    number: "{time}"
+    measured: "after the client sent it, B had the write."
   - id: then
-    say: "If nothing goes wrong, it catches up."
-    play: [ "write x 1", "wait 4s" ]
-    expect: "lag(B) == 0 and lag(C) == 0"
-    measured: "Four seconds later B was missing {lag(B)} writes."
+    say: "If the leader dies first, the write is lost. Waiting for a follower is safer, but slower."
+    covers: [failure, trade-off]
+    set: { replication: async }
+    before: [ "cut A B", "cut A C" ]
+    play: [ "write x 1", "wait until last_write.ok", "kill A", "wait until leader != none within 60s" ]
+    expect: "lost == 1"
+    number: "{lost} writes"
+    measured: "were only on A."
+  - id: shown
+    say: "PostgreSQL shows how far behind each follower is in pg_stat_replication."
+    covers: [system]
+    marks: [logs, lag]
+    before: [ "latency A -> C 5s" ]
+    play: [ "write x 1", "write y 2", "wait 3s" ]
+    expect: "lag(C) == 2"
+    number: "{lag(C)} writes"
+    measured: "were still on their way to C."
 ```
 
 ## hidden: What the short answer hides
@@ -130,10 +145,13 @@ sentences:
 ```hides
 points:
   - id: cut
-    say: "If its link is cut, it stays behind and doesn't know it."
-    play: [ "cut A C", "write x 1", "wait 4s" ]
+    say: "If its link is cut, a follower stays behind and doesn't know it."
+    marks: [logs, lag]
+    before: [ "cut A C" ]
+    play: [ "write x 1", "wait 3s" ]
     expect: "lag(B) == 0 and lag(C) == 1"
-    measured: "B was missing {lag(B)} writes, and C was missing {lag(C)}."
+    number: "{lag(C)} writes"
+    measured: "never reached C."
 ```
 
 ## more: What a senior adds

@@ -857,8 +857,10 @@ interface LessonQuestion {
 /** The result of playing a sentence. */
 interface LessonItem {
   held: boolean;
-  /** A text with the measured values in `backticks`. */
+  /** A text with the measured values in `backticks`. It continues `number`, if there is one. */
   says: string;
+  /** The one value to show large, with its unit: `64 writes`. */
+  number: string | null;
   /** The conclusion; `None` for the sentences of an interview answer. */
   why: string | null;
   /** True for a setting that does what its step asks. */
