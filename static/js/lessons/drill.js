@@ -4,7 +4,7 @@ import { address, request } from "../core/connection.js";
 import { make, makeButton } from "../core/dom.js";
 import { load, update } from "./progress.js";
 import { words } from "./marks.js";
-import { Voice } from "./voice.js";
+import { Voice } from "../interview/voice.js";
 
 const SECONDS = 60;
 /** The recording of the previous answer. @type {Voice | null} */

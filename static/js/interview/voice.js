@@ -4,16 +4,16 @@
  * the page or the next question.
  */
 import { make, makeButton } from "../core/dom.js";
+import { minutesAndSeconds } from "./clock.js";
 
 /** Messages for each reason why recording isn't possible. @type {Record<string, string>} */
 const REFUSALS = {
   NotAllowedError: "Your browser blocked the microphone. Allow it for this page, or type your answer.",
-  NotFoundError: "No microphone found. Type your answer, or say it aloud and score yourself.",
+  NotFoundError: "No microphone found. Type your answer, or just say it aloud.",
   NotReadableError: "Another program is using the microphone. Close it, or type your answer.",
 };
-const OTHERWISE = "The microphone didn’t work. Type your answer, or say it aloud and score yourself.";
-const UNAVAILABLE =
-  "This browser can’t record on this page. Type your answer, or say it aloud and score yourself.";
+const OTHERWISE = "The microphone didn’t work. Type your answer, or just say it aloud.";
+const UNAVAILABLE = "This browser can’t record on this page. Type your answer, or just say it aloud.";
 
 /** The recording of one answer, with its button and status text. */
 export class Voice {
@@ -28,6 +28,8 @@ export class Voice {
   #lengthMs = 0;
   #isOver = false;
   #isAsking = false;
+  /** False if the answer ended while the browser was still asking for the microphone. */
+  #isWanted = false;
 
   /** @param {(isAsking: boolean) => void} asking called when the browser starts and stops asking for microphone access */
   constructor(asking) {
@@ -35,15 +37,12 @@ export class Voice {
     this.button = makeButton("", () => void this.turn(), {
       className: "button record",
       "aria-keyshortcuts": "Alt+R",
+      title: "Alt R",
     });
     /** Next to the button, not inside it: a screen reader would announce every second. */
     this.time = make("span", { className: "record-time", "aria-hidden": "true" });
-    this.says = make(
-      "p",
-      { className: "hint", role: "status" },
-      "Your recording stays on this page and isn’t saved.",
-    );
-    this.#name("Record your answer");
+    this.says = make("p", { className: "hint", role: "status" });
+    this.#name("Record");
     addEventListener("pagehide", () => this.discard());
   }
 
@@ -57,7 +56,7 @@ export class Voice {
     if (this.isRecording) return void (await this.stop());
     if (!navigator.mediaDevices || typeof MediaRecorder === "undefined")
       return void (this.says.textContent = UNAVAILABLE);
-    this.#isAsking = true;
+    this.#isAsking = this.#isWanted = true;
     this.asking(true);
     this.says.textContent = "Your browser is asking for permission to use the microphone.";
     try {
@@ -71,11 +70,12 @@ export class Voice {
 
   /** Show the recording time. */
   tick() {
-    if (this.isRecording) this.time.textContent = clock(performance.now() - this.#startedMs);
+    if (this.isRecording) this.time.textContent = minutesAndSeconds(performance.now() - this.#startedMs);
   }
 
   /** Stop recording, if it's running, and make the answer playable. */
   async stop() {
+    this.#isWanted = false;
     if (this.#recorder?.state === "recording") this.#recorder.stop();
     await this.#saved;
   }
@@ -101,7 +101,7 @@ export class Voice {
     this.player = make(
       "figure",
       { className: "spoken" },
-      make("figcaption", {}, `Your answer, ${clock(this.#lengthMs)}`),
+      make("figcaption", {}, `Your answer, ${minutesAndSeconds(this.#lengthMs)}`),
       player,
     );
     return this.player;
@@ -109,10 +109,11 @@ export class Voice {
 
   /** Discard the recording and release the microphone. */
   discard() {
+    this.#isWanted = false;
     if (this.#recorder !== null) release(this.#recorder.stream);
     this.#recorder = null;
     this.#forget();
-    this.#name("Record your answer");
+    this.#name("Record");
   }
 
   #forget() {
@@ -123,7 +124,10 @@ export class Voice {
 
   /** @param {MediaStream} stream */
   #begin(stream) {
-    if (this.#isOver) return release(stream);
+    if (!this.#isWanted) {
+      this.says.textContent = "";
+      return release(stream);
+    }
     this.#forget();
     /** @type {MediaRecorder} */
     let recorder;
@@ -143,37 +147,28 @@ export class Voice {
         this.#recorder = null;
         this.#lengthMs = performance.now() - this.#startedMs;
         this.#address = URL.createObjectURL(new Blob(pieces, { type: recorder.mimeType }));
-        this.#name("Record it again");
-        this.says.textContent = `Recorded ${clock(this.#lengthMs)}. You can play it back next to the rubric.`;
+        this.#name("Record again");
+        this.says.textContent = `Recorded ${minutesAndSeconds(this.#lengthMs)}. You can play it back once you’ve answered.`;
         saved();
       }),
     );
     this.#recorder = recorder;
     this.#startedMs = performance.now();
     recorder.start();
-    this.says.textContent = "Recording.";
-    this.#name("Stop recording");
+    this.says.textContent = "Recording. It stays on this page and isn’t saved.";
+    this.#name("Stop");
+    const timer = setInterval(() => (this.#recorder === recorder ? this.tick() : clearInterval(timer)), 250);
     this.tick();
   }
 
   /** @param {string} label */
   #name(label) {
     this.button.dataset.recording = String(this.isRecording);
-    this.button.replaceChildren(
-      label,
-      " ",
-      this.isRecording ? this.time : make("kbd", { className: "wide-only" }, "Alt R"),
-    );
+    this.button.replaceChildren(label, this.isRecording ? this.time : "");
   }
 }
 
 /** @param {MediaStream} stream */
 function release(stream) {
   for (const track of stream.getTracks()) track.stop();
-}
-
-/** @param {number} ms */
-function clock(ms) {
-  const seconds = Math.floor(ms / 1000);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
