@@ -14,6 +14,7 @@ from annotated_types import Interval, MaxLen
 from server.rooms.requests import INTEGER_MAX
 
 ROWS_MAX = 5_000
+_NAMES_MAX = 500
 
 _NAME = "[a-z0-9-]{1,60}"
 _STEP = rf"{_NAME}/{_NAME}@[0-9]{{1,6}}"
@@ -26,6 +27,8 @@ StepKey = Annotated[Key, re.compile(f"^{_STEP}$")]
 QuizKey = Annotated[Key, re.compile(f"^{_STEP}#{_NAME}$")]
 DrillKey = Annotated[Key, re.compile(f"^{_NAME}$")]
 ChallengeKey = Annotated[Key, re.compile(f"^{_NAME}@[0-9]{{1,6}}$")]
+DateOrNone = Annotated[str | None, re.compile("^[0-9]{4}-[0-9]{2}-[0-9]{2}$")]
+Keys = Annotated[list[Key], MaxLen(_NAMES_MAX)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,12 +55,32 @@ class QuizRow:
 
 @dataclass(frozen=True, slots=True)
 class DrillRow:
-    """The score of an interview question."""
+    """The score of an interview question, and the points of its checklist that the answer left out."""
 
     score: Count
     of: Count
     at: Count
     times: Count
+    missed: Keys = field(default_factory=list)
+
+
+@dataclass(frozen=True, slots=True)
+class CaseRow:
+    """The level that the learner chose for each skill in the debrief of a design case."""
+
+    levels: Annotated[dict[DrillKey, Literal["junior", "senior", "staff"]], MaxLen(_NAMES_MAX)]
+    at: Count
+    times: Count
+
+
+@dataclass(frozen=True, slots=True)
+class PlanRow:
+    """The date of the learner's interview, and the tasks of one day before it."""
+
+    date: DateOrNone
+    at: Count
+    day: DateOrNone
+    share: Keys
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,3 +100,5 @@ class ProgressDocument:
     quizzes: Annotated[dict[QuizKey, QuizRow], MaxLen(ROWS_MAX)]
     drills: Annotated[dict[DrillKey, DrillRow], MaxLen(ROWS_MAX)]
     challenges: Annotated[dict[ChallengeKey, ChallengeRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)
+    cases: Annotated[dict[DrillKey, CaseRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)
+    plans: Annotated[dict[DrillKey, PlanRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)

@@ -17,7 +17,7 @@ from server.web.visitors import COOKIE, COOKIE_SECONDS, Visitors
 THEMES = ("light", "dark")
 PLAIN_HOST = re.compile(r"([\w.-]+|\[[\da-fA-F:]+\])(:\d+)?")
 DRILL = "interview"
-"""The only page that can ask for the microphone and play back the recording."""
+"""Only the pages under this path can ask for the microphone and play back the recording."""
 
 
 class LeftOut(HTTPException):
@@ -116,7 +116,7 @@ def add_headers(response: flask.Response) -> flask.Response:
     """Add the headers that keep other sites out and inline code from running."""
     headers = response.headers
     is_for_frames = flask.request.endpoint == "embed"
-    is_drill = flask.request.endpoint == DRILL
+    is_drill = f"{flask.request.path}/".startswith(f"/{DRILL}/")
     headers["X-Content-Type-Options"] = "nosniff"
     headers["Cross-Origin-Resource-Policy"] = "cross-origin" if is_for_frames else "same-origin"
     if response.mimetype in ("text/javascript", "text/css", "font/woff2"):

@@ -59,7 +59,7 @@ test("saving keeps every row and field that this version can't read", () => {
   assert.deepEqual(Object.keys(load().steps), ["unknown/step@9", "lag/bet@3"]);
   finish("lag/bet@3");
   odd.steps["lag/bet@3"].done = true;
-  assert.deepEqual(saved(), { version: 1, quizzes: {}, drills: {}, ...odd });
+  assert.deepEqual(saved(), { version: 1, quizzes: {}, drills: {}, cases: {}, plans: {}, ...odd });
 });
 
 test("progress from a newer version is left untouched, and can still be saved to a file", () => {
@@ -131,4 +131,59 @@ test("only questions that can be asked are counted as due; the others are explai
     goneWords(2, 0),
     "2 questions that you answered are no longer in the lessons, so we can’t ask them again.",
   );
+});
+
+test("an answer counts once, however often its score changes, and names the points it missed", () => {
+  save({ drills: { cap: { score: 1, of: 3, at: 5, times: 2 } } });
+  assert.deepEqual(load().drills.cap, { score: 1, of: 3, at: 5, times: 2, missed: [] });
+  const score = progress.answerScorer("cap", ["choice", "number", "system"]);
+  score([]);
+  score(["system", "choice", "unknown"]);
+  const { at, ...rest } = load().drills.cap;
+  assert.deepEqual(rest, { score: 2, of: 3, times: 3, missed: ["number"] });
+  assert.ok(at > 5);
+});
+
+test("a debrief keeps the last levels until a new one is chosen", () => {
+  save({ cases: { shop: { levels: { ask: "junior", fail: "staff", odd: "boss" }, at: 5, times: 1 } } });
+  const score = progress.caseScorer("shop");
+  score({});
+  assert.deepEqual(load().cases.shop.levels, { ask: "junior", fail: "staff" });
+  score({ ask: "senior" });
+  assert.deepEqual([load().cases.shop.levels, load().cases.shop.times], [{ ask: "senior" }, 2]);
+});
+
+test("of two self-scores or plans the later one wins, in either direction", () => {
+  const older = {
+    drills: { cap: { score: 3, of: 3, at: 1, times: 4, missed: [] } },
+    cases: { shop: { levels: { ask: "staff" }, at: 1, times: 3 } },
+    plans: { interview: { date: "2027-01-31", at: 1, day: "2027-01-29", share: ["question/cap"] } },
+  };
+  const newer = {
+    drills: { cap: { score: 2, of: 3, at: 2, times: 1, missed: ["number"] } },
+    cases: { shop: { levels: { ask: "junior" }, at: 2, times: 1 } },
+    plans: { interview: { date: null, at: 2, day: null, share: [] } },
+  };
+  for (const [own, incoming] of [
+    [older, newer],
+    [newer, older],
+  ]) {
+    save(own);
+    assert.match(
+      imported(JSON.stringify({ version: 1, ...incoming })),
+      /1 interview answer, 1 design case\.$/,
+    );
+    assert.deepEqual(load().drills.cap, { ...newer.drills.cap, times: 4 });
+    assert.deepEqual(load().cases.shop, { ...newer.cases.shop, times: 3 });
+    assert.deepEqual(load().plans, newer.plans);
+  }
+});
+
+test("a file whose plan has no real date changes nothing", () => {
+  for (const date of ["2027-02-31", "2027-13-01", "soon", 7])
+    assert.match(
+      imported(JSON.stringify({ version: 1, plans: { interview: { date } } })),
+      /isn’t a date\. Nothing/,
+    );
+  assert.equal(storage.size, 0);
 });

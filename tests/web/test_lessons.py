@@ -31,12 +31,12 @@ def browser() -> FlaskClient:
     return app.test_client()
 
 
-def test_only_the_drill_may_listen(browser: FlaskClient) -> None:
-    """Only the interview drill may use the microphone and play recordings."""
-    drill = browser.get("/interview").headers
+def test_only_interview_pages_may_listen(browser: FlaskClient) -> None:
+    """Only the pages of interview practice may use the microphone and play recordings."""
+    drill = browser.get("/interview/explain-leader-follower").headers
     assert drill["Permissions-Policy"] == "camera=(), geolocation=(), microphone=(self)"
     assert "; media-src blob:; " in drill["Content-Security-Policy"]
-    for path in ("/", "/interview/explain-leader-follower", "/lessons", "/embed", "/nowhere"):
+    for path in ("/", "/interviews", "/lessons", "/embed", "/nowhere"):
         headers = browser.get(path).headers
         assert headers["Permissions-Policy"] == "camera=(), geolocation=(), microphone=()", path
         assert "media-src" not in headers["Content-Security-Policy"], path

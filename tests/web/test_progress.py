@@ -23,13 +23,17 @@ from tests.support.rooms import FakeClock
 
 STEP = {"done": True, "tries": 1, "hints": 0, "prediction": '"some"', "seen": 2, "at": 1_700_000_000_000}
 QUIZ = {"stage": 1, "due": 1_700_000_000_000, "correct": "yes", "whys": {"yes": "Because.", "no": ""}}
-DRILL = {"score": 3, "of": 4, "at": 1_700_000_000_000, "times": 1}
+DRILL = {"score": 3, "of": 4, "at": 1_700_000_000_000, "times": 1, "missed": ["number"]}
+CASE = {"levels": {"ask": "senior"}, "at": 1_700_000_000_000, "times": 2}
+PLAN = {"date": "2027-01-31", "at": 1_700_000_000_000, "day": None, "share": ["question/acks-all"]}
 WHOLE: dict[str, Any] = {
     "version": 1,
     "steps": {"one-writer/look@2": STEP},
     "quizzes": {"one-writer/look@2#check": QUIZ | {"due": None}, "lag/see@1#check": QUIZ},
     "drills": {"explain-leader-follower": DRILL},
     "challenges": {"two-leaders@1": {"best": 2, "at": 1_700_000_000_000}},
+    "cases": {"ticket-shop": CASE},
+    "plans": {"interview": PLAN},
 }
 
 
@@ -175,6 +179,8 @@ def changed(part: str, value: object) -> bytes:
         (changed("quizzes", {"one/look@1": QUIZ}), "quizzes"),
         (changed("quizzes", {"one/look@1#q": QUIZ | {"whys": {"x": "y" * 501}}}), "whys"),
         (changed("quizzes", {"one/look@1#q": QUIZ | {"whys": {f"x{i}": "" for i in range(21)}}}), "whys"),
+        (changed("cases", {"shop": CASE | {"levels": {"ask": "boss"}}}), "levels"),
+        (changed("plans", {"interview": PLAN | {"date": "soon"}}), "date"),
         (changed("drills", {"a b": DRILL}), "drills"),
         (changed("drills", {f"d{i}": DRILL for i in range(1500)}), "larger than"),
         (b'{"version": 1, "steps": {}, "quizzes": {}, "drills": NaN}', "drills"),

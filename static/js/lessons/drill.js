@@ -125,7 +125,7 @@ function score(host, id, { question, title, steps }, answer, spoken, again, chan
     const ticked = rows.filter((row) => row.querySelector("input")?.checked).length;
     update((progress) => {
       const times = (progress.drills[id]?.times ?? 0) + 1;
-      progress.drills[id] = { score: ticked, of: points.length, at: Date.now(), times };
+      progress.drills[id] = { score: ticked, of: points.length, at: Date.now(), times, missed: [] };
     });
     says.textContent = `${ticked} of ${points.length}, saved.`;
     keep.remove();

@@ -18,7 +18,7 @@ export function decoded(bytes) {
 }
 
 /**
- * Merge a file's progress into this browser's. The better result wins.
+ * Merge a file's progress into this browser's. The better result wins; of two self-scores or plans, the later one.
  * @param {string} text
  * @param {string} what the source, for messages
  * @returns {string} a sentence about what was added, or why nothing was
@@ -46,8 +46,18 @@ export function imported(text, what = "This file") {
     return "This browser can’t save progress right now. Nothing was changed.";
   const done = Object.keys(incoming.steps).filter((key) => incoming.steps[key].done);
   const steps = new Set(done.map((key) => key.split("@")[0])).size;
-  const scores = Object.keys(incoming.challenges).length;
-  return `Added: ${counted(steps, "step")} done, ${counted(Object.keys(incoming.quizzes).length, "quiz item")}${scores === 0 ? "" : `, ${counted(scores, "challenge")}`}.`;
+  const some = (/** @type {object} */ table, /** @type {string} */ noun) =>
+    Object.keys(table).length > 0 && counted(Object.keys(table).length, noun);
+  const plan = incoming.plans.interview;
+  const added = [
+    `${counted(steps, "step")} done`,
+    counted(Object.keys(incoming.quizzes).length, "quiz item"),
+    some(incoming.challenges, "challenge"),
+    some(incoming.drills, "interview answer"),
+    some(incoming.cases, "design case"),
+    plan?.date && plan.date === load().plans.interview?.date && "your interview plan",
+  ];
+  return `Added: ${added.filter(Boolean).join(", ")}.`;
 }
 
 /** @param {Progress} progress @param {Progress} incoming */
@@ -64,7 +74,11 @@ function merge(progress, incoming) {
           };
   }
   keepBetter(progress.quizzes, incoming.quizzes, (record, own) => record.stage > own.stage);
-  keepBetter(progress.drills, incoming.drills, (record, own) => record.at > own.at);
+  keepLatest(progress.drills, incoming.drills);
+  keepLatest(progress.cases, incoming.cases);
+  keepBetter(progress.plans, incoming.plans, (record, own) =>
+    record.at === own.at ? (record.day ?? "") > (own.day ?? "") : record.at > own.at,
+  );
   keepBetter(progress.challenges, incoming.challenges, (record, own) => record.best < own.best);
 }
 
@@ -72,4 +86,12 @@ function merge(progress, incoming) {
 function keepBetter(known, incoming, isBetter) {
   for (const [key, record] of Object.entries(incoming))
     if (known[key] === undefined || isBetter(record, known[key])) known[key] = record;
+}
+
+/** @template {{ at: number, times: number }} T @param {Record<string, T>} known @param {Record<string, T>} incoming */
+function keepLatest(known, incoming) {
+  for (const [key, record] of Object.entries(incoming)) {
+    const own = known[key] ?? record;
+    known[key] = { ...(record.at > own.at ? record : own), times: Math.max(own.times, record.times) };
+  }
 }

@@ -3,12 +3,17 @@
 
 /** Days until a quiz question comes back, after each correct answer. */
 export const RETURNS_AFTER_DAYS = [1, 3, 8, 20];
-export const TABLES = /** @type {const} */ (["steps", "quizzes", "drills", "challenges"]);
+export const TABLES = /** @type {const} */ (["steps", "quizzes", "drills", "challenges", "cases", "plans"]);
+/** What a person can choose for each skill in the debrief of a design case, lowest first. */
+export const LEVELS = /** @type {const} */ (["junior", "senior", "staff"]);
 const ROWS_MAX = 5000;
 /** Keys of steps are `lesson/step@rev`; keys of quiz questions are `lesson/step@rev#question`. */
 const STEP_KEY = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}@\d{1,6}$/;
 const QUIZ_KEY = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}@\d{1,6}#[a-z0-9-]{1,60}$/;
-const DRILL_KEY = /^[a-z0-9-]{1,60}$/;
+/** Keys of interview questions, cases and plans are their ids. */
+const ID = /^[a-z0-9-]{1,60}$/;
+const DATE = /^\d{4}-\d\d-\d\d$/;
+const NAMES_MAX = 500;
 /** Keys of challenges are `challenge@rev`. */
 const CHALLENGE_KEY = /^[a-z0-9-]{1,60}@\d{1,6}$/;
 const COMMANDS_MAX = 10_000;
@@ -29,12 +34,36 @@ const COMMANDS_MAX = 10_000;
  * @property {string} correct the right option when it was learned; a review asks the server for today's
  * @property {Record<string, string>} whys
  */
-/** @typedef {{ score: number, of: number, at: number, times: number }} DrillRecord */
+/**
+ * @typedef {object} DrillRecord the latest score that a person gave their answer to an interview question
+ * @property {number} score points covered
+ * @property {number} of
+ * @property {number} at
+ * @property {number} times answers scored so far
+ * @property {string[]} missed ids of the points left out; older progress names none
+ */
+/** @typedef {(typeof LEVELS)[number]} Level */
+/** @typedef {{ levels: Record<string, Level>, at: number, times: number }} CaseRecord the latest debrief, by skill */
+/**
+ * @typedef {object} PlanRecord dates are local ones, such as `2027-01-31`
+ * @property {string | null} date the day of the interview; null once the plan is removed
+ * @property {number} at when the date was chosen or removed
+ * @property {string | null} day the day that `share` is for
+ * @property {string[]} share that day's tasks, kept so that they don't change while they're being done
+ */
 /** @typedef {{ best: number, at: number }} ChallengeRecord the fewest commands, and the time of that attempt */
-/** @typedef {{ version: 1, steps: Record<string, StepRecord>, quizzes: Record<string, QuizRecord>, drills: Record<string, DrillRecord>, challenges: Record<string, ChallengeRecord> }} Progress */
+/** @typedef {{ version: 1, steps: Record<string, StepRecord>, quizzes: Record<string, QuizRecord>, drills: Record<string, DrillRecord>, challenges: Record<string, ChallengeRecord>, cases: Record<string, CaseRecord>, plans: Record<string, PlanRecord> }} Progress */
 
 /** @returns {Progress} */
-export const nothing = () => ({ version: 1, steps: {}, quizzes: {}, drills: {}, challenges: {} });
+export const nothing = () => ({
+  version: 1,
+  steps: {},
+  quizzes: {},
+  drills: {},
+  challenges: {},
+  cases: {},
+  plans: {},
+});
 
 /** Return whether a newer version of the app wrote this progress. @param {any} found */
 export const isNewer = (found) => typeof found?.version === "number" && found.version > 1;
@@ -92,17 +121,37 @@ export function validRows(found, complain = () => {}) {
           )
         : {},
     })),
-    drills: table("drills", DRILL_KEY, (row) => ({
+    drills: table("drills", ID, (row) => ({
       score: count(row.score),
       of: count(row.of),
       at: count(row.at),
       times: count(row.times),
+      missed: names(row.missed),
     })),
     // No challenge is solved without a command.
     challenges: table("challenges", CHALLENGE_KEY, (row) =>
       Number.isInteger(row.best) && row.best >= 1 && row.best <= COMMANDS_MAX
         ? { best: Number(row.best), at: count(row.at) }
         : "a challenge’s best score isn’t a number of commands",
+    ),
+    cases: table("cases", ID, (row) => ({
+      levels: Object.fromEntries(
+        Object.entries(isRecord(row.levels) ? row.levels : {})
+          .filter(([skill, level]) => ID.test(skill) && LEVELS.includes(level))
+          .slice(0, NAMES_MAX),
+      ),
+      at: count(row.at),
+      times: count(row.times),
+    })),
+    plans: table("plans", ID, (row) =>
+      row.date === null || isDate(row.date)
+        ? {
+            date: row.date,
+            at: count(row.at),
+            day: isDate(row.day) ? row.day : null,
+            share: names(row.share),
+          }
+        : "the date of its plan isn’t a date",
     ),
   };
 }
@@ -112,3 +161,13 @@ const isRecord = (value) => typeof value === "object" && value !== null && !Arra
 
 /** @param {unknown} value */
 const count = (value) => (typeof value === "number" && Number.isFinite(value) && value >= 0 ? value : 0);
+
+/** @param {unknown} value @returns {string[]} */
+const names = (value) =>
+  (Array.isArray(value) ? value : [])
+    .filter((name) => typeof name === "string" && name.length <= 250)
+    .slice(0, NAMES_MAX);
+
+/** Return whether this is a day of the calendar. `Date` alone would read 31 February as a day in March. @param {any} value */
+const isDate = (value) =>
+  typeof value === "string" && DATE.test(value) && new Date(value).toJSON()?.startsWith(value) === true;

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The learner's progress in this browser: completed steps, quiz questions to review, interview drills and
- * challenges. It stays on this device, unless a file or a code takes it to another.
+ * The learner's progress in this browser: completed steps, quiz questions to review, challenges, and
+ * interview practice. It stays on this device, unless a file or a code takes it to another.
  */
 import { RETURNS_AFTER_DAYS, TABLES, isNewer, isProgress, nothing, validRows } from "./progress-format.js";
 
@@ -177,4 +177,41 @@ export function score(progress, challenge, rev, commands, nowMs) {
   const best = bestOf(progress, challenge, rev);
   if (best === null || best.isEarlier || commands < best.commands)
     progress.challenges[`${challenge}@${rev}`] = { best: commands, at: nowMs };
+}
+
+// --- interview practice -----------------------------------------------------------------------------
+
+/**
+ * Begin scoring one answer to an interview question. However often its score changes, it counts as one answer.
+ * @param {string} question @param {string[]} points the ids of its checklist
+ * @returns {(covered: string[]) => boolean} saves the points covered, and returns whether that worked
+ */
+export function answerScorer(question, points) {
+  const times = (load().drills[question]?.times ?? 0) + 1;
+  return (covered) =>
+    update(({ drills }) => {
+      const missed = points.filter((point) => !covered.includes(point));
+      drills[question] = {
+        score: points.length - missed.length,
+        of: points.length,
+        at: Date.now(),
+        times,
+        missed,
+      };
+    });
+}
+
+/**
+ * Begin the debrief of a design case. However often its levels change, it counts as one attempt.
+ * @param {string} id
+ * @returns {(levels: Record<string, import("./progress-format.js").Level>) => boolean} saves the levels chosen so far, by skill
+ */
+export function caseScorer(id) {
+  const times = (load().cases[id]?.times ?? 0) + 1;
+  return (levels) =>
+    update(({ cases }) => {
+      // The last debrief's levels stay until the person chooses a new one.
+      const isUnrated = Object.keys(levels).length === 0;
+      cases[id] = { levels: isUnrated ? (cases[id]?.levels ?? {}) : levels, at: Date.now(), times };
+    });
 }
