@@ -47,4 +47,4 @@ def _read_answer(fields: Fields) -> Sentence:
     if answer.id not in SYSTEMS:
         raise fields.error("id", f"name a system: {', '.join(SYSTEMS)}.")
     settings = {"system": answer.id, "clients": 1, **answer.setup.settings}
-    return replace(answer, setup=Setup(answer.setup.use or SCENE, settings, fields.commands("before")))
+    return replace(answer, setup=Setup(answer.setup.use or SCENE, settings, answer.before), before=())
