@@ -1,0 +1,77 @@
+// @ts-check
+/** A person's answer beside the model paragraph, with the checklist that they tick themselves. */
+import { make } from "../core/dom.js";
+import { answerScorer } from "../lessons/progress.js";
+import { told } from "../lessons/questions.js";
+import { strongAnswer } from "./answer.js";
+import { keepNote, keptNote } from "./notes.js";
+
+/**
+ * The parts of a question's JSON that are needed here.
+ * @typedef {object} ModelAnswer
+ * @property {string} id
+ * @property {{ id: string, say: string, covers: string[] }[]} sentences
+ * @property {{ id: string, text: string }[]} rubric
+ * @property {string | null} language
+ * @property {string[]} english
+ */
+
+/**
+ * Build the comparison for one answer. Every tick is saved as progress.
+ * @param {ModelAnswer} question @param {HTMLElement} own the person's answer
+ * @param {string} [key] under which the ticks survive a reload
+ * @returns {{ element: HTMLElement, finish(): void }} `finish` saves a score of zero if nothing was ever ticked
+ */
+export function comparison({ id, sentences, rubric, language, english }, own, key) {
+  const tongue = { language: language ?? "", english };
+  const number = (/** @type {number} */ place) =>
+    make("span", { className: "point-number", "aria-hidden": "true" }, String(place + 1));
+  const spans = sentences.map(({ id: name, say, covers }) => {
+    const span = told(make("span", { id: `said-${name}` }), say, tongue);
+    span.append(...rubric.flatMap((point, place) => (covers.includes(point.id) ? [number(place)] : [])));
+    return span;
+  });
+  let ticked = key === undefined ? undefined : keptNote(key)?.split(" ");
+  const rows = rubric.map((point, place) => {
+    const covering = spans.filter((_, at) => sentences[at].covers.includes(point.id));
+    const box = make("input", { type: "checkbox", value: point.id, checked: ticked?.includes(point.id) });
+    if (covering.length > 0) box.setAttribute("aria-describedby", covering.map((span) => span.id).join(" "));
+    const text = told(make("span"), point.text, tongue);
+    const row = make("label", {}, box, text, covering.length > 0 ? number(place) : "");
+    const light = (/** @type {HTMLElement[]} */ lit) => () =>
+      spans.forEach((span) => span.classList.toggle("lit", lit.includes(span)));
+    for (const kind of ["pointerenter", "focusin"]) row.addEventListener(kind, light(covering));
+    for (const kind of ["pointerleave", "focusout"]) row.addEventListener(kind, light([]));
+    return row;
+  });
+  const score = make("p", { className: "talk-text", role: "status" });
+  const checklist = make(
+    "fieldset",
+    { className: "checklist", hidden: rubric.length === 0 },
+    make("legend", {}, "Tick what you said"),
+    ...rows,
+    score,
+  );
+  const store = answerScorer(
+    id,
+    rubric.map((point) => point.id),
+  );
+  const save = () => {
+    ticked = [...checklist.querySelectorAll("input")].flatMap((box) => (box.checked ? [box.value] : []));
+    if (key !== undefined) keepNote(key, ticked.join(" "));
+    const fate = store(ticked) ? "saved" : "but this browser can’t save it";
+    score.textContent = `${ticked.length} of ${rubric.length}, ${fate}.`;
+  };
+  checklist.addEventListener("change", save);
+  const model = make("div", { className: "whiteboard model-answer" });
+  if (spans.length > 0)
+    model.append(strongAnswer("An answer you could give tomorrow", ...spans.flatMap((span) => [span, " "])));
+  if (model.querySelector(".point-number"))
+    model.append(
+      make("p", { className: "hint" }, "The numbers show where it covers each point of the checklist."),
+    );
+  return {
+    element: make("div", { className: "comparison" }, own, model, checklist),
+    finish: () => void (ticked === undefined && rubric.length > 0 && save()),
+  };
+}
