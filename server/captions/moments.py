@@ -33,6 +33,7 @@ from server.cluster.phrases import counted, them
 from server.guarantees import Finding
 from server.language.facts import replicas_of
 from server.narration.operation_words import noun_of, some, verb_for, writes_of
+from server.narration.regions import switch
 from server.narration.words import opening
 
 
@@ -55,6 +56,8 @@ class Moments(OperationMoments):
         """True from a repair of the network until an old leader is about to hear from the new one."""
         self._woken = ("", -1)
         """The last node that woke up, and when."""
+        self._switched: events.RegionSwitched | None = None
+        """What the last command did to a region's machines."""
         self._waiting = ""
         """The last caption about followers that wait for a silent leader."""
         self._refusal = ""
@@ -97,6 +100,20 @@ class Moments(OperationMoments):
 
     # --- crashes, elections and losses --------------------------------------------------------------
 
+    def _on_command(self, event: events.CommandAccepted) -> None:
+        super()._on_command(event)
+        self._switched = None
+
+    def _on_region_switched(self, event: events.RegionSwitched) -> None:
+        self._switched = event
+
+    def _together(self, event: Event, node: str, text: str) -> tuple[str, Sequence[str]]:
+        """Return the caption and place for a node that stops or starts: its region's, if that does."""
+        switched = self._switched
+        if switched is None or switched.at_us != event.at_us:
+            return text, [node]
+        return switch(switched), switched.nodes
+
     def _on_node_killed(self, event: events.NodeKilled) -> None:
         is_process = family_of(self._state["settings"]).kills_process
         dead = self._gather(("killed", event.at_us), event.node)
@@ -113,15 +130,21 @@ class Moments(OperationMoments):
     def _tell_silence(self, event: Event, node: str, text: str) -> None:
         """Say that a node has fallen silent and, if it led, how long the others wait."""
         missed = self._missed_cue if self._missed_us == event.at_us else None
+        text, silent = self._together(event, node, text)
         self._show(
-            event, text, [node], event.at_us + self._scaled(CRASH_US), tone="bad", is_about_cluster=True
+            event, text, silent, event.at_us + self._scaled(CRASH_US), tone="bad", is_about_cluster=True
         )
         if missed is not None:
             self._then(missed["text"], missed["place"], end_us(missed) + self._scaled(CRASH_US), tone="bad")
-        if self._state["shards"] or (self._replica(node) or {}).get("role") != "leader":
+        if self._state["shards"]:
             return  # With several shards, each waits by itself.
+        node = next((name for name in silent if (self._replica(name) or {}).get("role") == "leader"), "")
+        if not node:
+            return
         others = [
-            name for name in self._voters if self._state["nodes"][name]["state"] == "up" and name != node
+            name
+            for name in self._voters
+            if self._state["nodes"][name]["state"] == "up" and name not in silent
         ]
         if (ring_us := self._first_timeout_us(others)) is not None:
             self._waiting = f"No more heartbeats come from {node}, so the timers run down."
@@ -171,11 +194,14 @@ class Moments(OperationMoments):
                 self.cue = None  # The others have stopped waiting for it.
         text = f"{event.node} wakes up and reads the messages it missed."
         topic = Topic(event.name, event.at_us)
-        self._show(event, text, [event.node], event.at_us + self._scaled(HOLD_US), topic=topic)
+        self._show(
+            event, *self._together(event, event.node, text), event.at_us + self._scaled(HOLD_US), topic=topic
+        )
 
     def _on_node_restarted(self, event: events.NodeRestarted) -> None:
         text = f"{event.node} is back, with what was on its disk."
-        self._show(event, text, [event.node], event.at_us + self._scaled(CRASH_US), is_about_cluster=True)
+        until_us = event.at_us + self._scaled(CRASH_US)
+        self._show(event, *self._together(event, event.node, text), until_us, is_about_cluster=True)
 
     def _on_vote_requested(self, event: events.MessageSent, message: RequestVote) -> None:
         source, term = event.source, message.term
@@ -381,6 +407,7 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.MessageDropped: Moments._on_message_dropped,
     events.NetworkPartitioned: Moments._on_network_changed,
     events.NetworkHealed: Moments._on_network_changed,
+    events.RegionSwitched: Moments._on_region_switched,
     events.NodeResumed: Moments._on_node_resumed,
     events.NodeKilled: Moments._on_node_killed,
     events.NodePaused: Moments._on_node_paused,

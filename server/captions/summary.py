@@ -16,6 +16,7 @@ from server.guarantees import Finding, Judges
 from server.narration import Telling
 from server.narration.client_names import Naming, Sentence, spellings
 from server.narration.operation_words import noun_of, some, verb_for
+from server.narration.regions import cut_off, switch
 from server.narration.words import named
 from server.systems.wording import Wording
 
@@ -39,7 +40,7 @@ _NEWS = frozenset({
 """Events that come some time after the command behind them. The narration has their sentences."""
 _RELEVANT = frozenset({
     events.CommandAccepted, events.LinkCut, events.LinkHealed, events.SnapshotInstalled,
-    events.SettingChanged, *_OF_OPERATION, *_CONDITIONS, *_OF_LEADERS, *_NEWS,
+    events.SettingChanged, events.RegionSwitched, *_OF_OPERATION, *_CONDITIONS, *_OF_LEADERS, *_NEWS,
 })  # fmt: skip
 
 
@@ -68,6 +69,8 @@ class Summarizer:
         """The last fault or repair: its sentence, or its command if that may name a client."""
         self._struck: list[str] = []
         """The nodes that it names."""
+        self._region_deed = ""
+        """What the last command did to a region's machines."""
         self._has_more_cuts = False
         """True if a link was cut at the same moment, just before it."""
         self._leaders: list[str | None] = []
@@ -95,9 +98,11 @@ class Summarizer:
     def _on_command(self, event: events.CommandAccepted) -> None:
         before, self._command, self._struck = self._command, event, []
         self._lost.clear()
+        self._region_deed = ""
         self._awaits_news = self._is_aside = not isinstance(event.command, _OPERATIONS)
         if isinstance(event.command, commands.Partition):
-            self._take_deed("The network is split.")
+            regions = [each["name"] for each in self._state.get("regions", ())]
+            self._take_deed(f"{cut_off(event.command, regions) or 'The network is split'}.")
         elif isinstance(event.command, commands.Cut | commands.Heal):
             self._take_deed(event.command)
             is_together = before is not None and before.at_us == event.at_us
@@ -122,10 +127,15 @@ class Summarizer:
     def _on_cluster(self, event: Any, telling: Telling | None) -> None:
         kind = type(event)
         self._awaits_news &= self._command is not None and event.at_us == self._command.at_us
-        if kind in _CONDITIONS:
+        if kind is events.RegionSwitched:
+            self._region_deed = switch(event)
+            self._take_deed(self._region_deed)
+        elif kind in _CONDITIONS:
             self._struck = sorted({*self._struck, event.node})
             nodes = some(self._struck, f"{len(self._struck)} nodes")
-            self._take_deed(f"{nodes} {verb_for('are', self._struck)} {_CONDITIONS[kind]}.")
+            self._take_deed(
+                self._region_deed or f"{nodes} {verb_for('are', self._struck)} {_CONDITIONS[kind]}."
+            )
         elif kind in _OF_LEADERS:
             if self.summary is None or getattr(event, "how", "") in ("initial", "resumed"):
                 self._leaders = list(self._state["leaders"])

@@ -2,7 +2,7 @@
 
 These are values, not text: `server.language` turns a line into one of them and back. A selector names nodes
 by letter (`B`) or by role (`leader`, `followers`, `freshest`, `stalest`) and is resolved when the command is
-carried out. A link end is a node's letter or a client's number.
+carried out. A link end is a node's letter or a client's number. Either may also be a region: `region West`.
 """
 
 from __future__ import annotations
@@ -14,6 +14,14 @@ from server.cluster.messages import Address, ClientId
 
 Selector = str
 """A node's letter, or `leader`, `followers`, `freshest`, `stalest`; or several of them: `A,B`."""
+
+REGION = "region "
+"""The start of a selector or link end that names a region. All the rest is the region's name."""
+
+
+def region_named(selector: Selector | None) -> str | None:
+    """Return the name in `region West`, or None for any other selector."""
+    return selector.removeprefix(REGION) if selector and selector.startswith(REGION) else None
 
 
 class CommandRefused(Exception):
@@ -127,6 +135,28 @@ class RemoveNode(Command):
 
 
 @dataclass(frozen=True, slots=True)
+class Place(Command):
+    """`place A,B in West`: move nodes, clients or other actors to a region, which may be new."""
+
+    ends: tuple[Address, ...]
+    region: str
+
+
+@dataclass(frozen=True, slots=True)
+class AddRegion(Command):
+    """`add region Central`: name a region in which nothing stands yet."""
+
+    region: str
+
+
+@dataclass(frozen=True, slots=True)
+class RemoveRegion(Command):
+    """`remove region Central`: what stood there then stands in no region."""
+
+    region: str
+
+
+@dataclass(frozen=True, slots=True)
 class Cut(Command):
     """`cut A B` (both directions) or `cut A -> B`; an end may be `client 1`."""
 
@@ -138,7 +168,9 @@ class Cut(Command):
 @dataclass(frozen=True, slots=True)
 class Partition(Command):
     """`partition A client 1 | B C`: cut the groups off from each other. Nodes that aren't named form a group
-    of their own; clients that aren't named reach every node; other actors join the largest group."""
+    of their own; clients that aren't named reach every node; other actors join the largest group.
+
+    If a region is named, the remaining clients and the actors in other regions join the remaining nodes."""
 
     groups: tuple[tuple[Address, ...], ...]
 

@@ -47,6 +47,8 @@ class Limits:
     """Background operations per second of all clients together."""
     time_us_max: int = 24 * 3600 * SECOND
     """The longest run, and the longest time a command accepts."""
+    regions_max: int = 5
+    region_characters_max: int = 16
 
 
 LIMITS = Limits()

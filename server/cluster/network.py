@@ -26,6 +26,7 @@ from server.cluster.events import (
     NodeFenced,
 )
 from server.cluster.messages import Address, Message, Signal
+from server.cluster.regions import Regions
 from server.cluster.settings import LIMITS
 
 if TYPE_CHECKING:
@@ -45,7 +46,7 @@ class Link:
         self.target = target
         self.is_to_client = source.isdigit() or target.isdigit()
         self.latency_us: int | None = None
-        """This link's own latency; `None` follows the settings."""
+        """This link's own latency; `None` follows the regions of its ends, or else the settings."""
         self.loss_percent = 0
         self.is_cut = False
         self.last_arrival_us = 0
@@ -98,6 +99,7 @@ class Network:
     def __init__(self, simulation: Simulation) -> None:
         self.simulation = simulation
         self.links: dict[tuple[Address, Address], Link] = {}
+        self.regions = Regions(simulation)
         self.in_flight: dict[int, Envelope] = {}
         """Messages by number, in the order they were sent."""
         self.drop_rules: list[tuple[str, Address, Address]] = []
@@ -159,6 +161,9 @@ class Network:
         """Return how long a message takes on a link, on average."""
         if link.latency_us is not None:
             return link.latency_us
+        regions = self.regions
+        if regions.latencies_us and (between_us := regions.latency_us(link.source, link.target)) is not None:
+            return between_us
         settings = self.simulation.settings
         return settings.client_latency_us if link.is_to_client else settings.latency_us
 
@@ -311,6 +316,15 @@ class Network:
         self.simulation.record(NodeFenced(name))
         self._drop_unhandled(lambda link: link.source == name, "fenced")
 
+    def lose_outgoing(self, region: str) -> None:
+        """Drop the messages in flight that a region's nodes have sent out of it."""
+        region_of, nodes = self.regions.of, self.simulation.nodes
+        for envelope in list(self.in_flight.values()):
+            link = envelope.link
+            is_leaving = link.source in nodes and region_of(link.source) == region != region_of(link.target)
+            if is_leaving and not envelope.has_arrived:
+                self.drop(envelope, "cut")
+
     def _drop_unhandled(self, is_on: Callable[[Link], bool], reason: str, shard: int | None = None) -> None:
         """Drop the messages of some links, in flight or waiting at their target; all, or one shard's."""
         inboxes = [node.inbox for node in self.simulation.nodes.values() if node.inbox is not None]
@@ -339,7 +353,7 @@ class Network:
         self._drop_unhandled(lambda link: link.source == name and not link.is_to_client, "dead", shard)
 
     def heal_all(self) -> None:
-        """Reset every link: no cuts, no loss, and the latency from the settings."""
+        """Reset every link: no cuts, no loss, and the latency from the regions or the settings."""
         self.simulation.record(NetworkHealed())
         self.drop_rules.clear()
         for link in self.links.values():

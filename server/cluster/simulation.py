@@ -284,11 +284,14 @@ class Simulation(EventLog):
 
     def add_node(self, name: NodeId) -> None:
         """Power on a new, empty machine. If every node holds every shard, ask their leaders to add it; it can
-        vote once it has caught up."""
+        vote once it has caught up. It stands in the region of the first shard's leader."""
         if not self.settings.replication_factor:
             for placement in self.placements:
                 placement.nodes[name] = False
-        for shard, replica in self._power_on(name, is_voter=False).replicas.items():
+        node, regions = self._power_on(name, is_voter=False), self.network.regions
+        if (region := regions.of(self.leadership.leader(0) or next(iter(self.nodes)))) is not None:
+            regions.place((name,), region)
+        for shard, replica in node.replicas.items():
             replica.join(self.leadership.leader(shard))
             replica.placement.ask_leader()
 

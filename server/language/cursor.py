@@ -44,7 +44,12 @@ class Cursor:
     """A position in the words of one line."""
 
     def __init__(
-        self, text: str, nodes: Sequence[str], clients: Sequence[str], system: System = TEXTBOOK
+        self,
+        text: str,
+        nodes: Sequence[str],
+        clients: Sequence[str],
+        system: System = TEXTBOOK,
+        regions: Sequence[str] = (),
     ) -> None:
         self.text = text
         self.ends = nodes
@@ -53,6 +58,7 @@ class Cursor:
         """Node letters to offer in completion."""
         self.clients = clients
         self.system = system
+        self.regions = regions
         self.words = [_word(match[0], match.start()) for match in _WORD.finditer(text)]
         self.next = 0
         self.wanted: list[str] = []
@@ -91,6 +97,10 @@ class Cursor:
         while (word := self.peek()) is not None and word.text.lower() in small_words:
             self.next += 1
         return self.next > first
+
+    def skip_one(self, small_word: str) -> bool:
+        """Like `accept`, for a word that completion doesn't offer."""
+        return self.peek() is not None and self.accept(small_word)
 
     def split(self, signs: str) -> None:
         """Split the next word at each of these signs that isn't in quotes: `x=1` becomes `x`, `=`, `1`."""

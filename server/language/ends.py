@@ -1,14 +1,17 @@
-"""Nodes, clients and links in a command, by letter or in any system's words for roles."""
+"""Nodes, clients, regions and links in a command, by letter or in any system's words for roles."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
+from server.cluster.commands import REGION, region_named
 from server.cluster.messages import ACTORS
 from server.cluster.phrases import capital
+from server.cluster.quoting import quoted
 from server.cluster.settings import LIMITS, NODE_LETTERS
 from server.language.cursor import Cursor, Values, Word, wrong
 from server.language.spellings import NODE_NOUNS, ROLES
+from server.language.texts import read_region
 from server.language.words import LanguageError, shown
 
 ONE = ("leader", "freshest", "stalest")
@@ -61,8 +64,17 @@ def selector_reader(roles: tuple[str, ...]) -> Callable[[Cursor], str]:
     return read
 
 
+def _take_region(cursor: Cursor) -> str | None:
+    """Read `region West` if it's next. Completion only offers it in a run that has regions."""
+    cursor.skip("the")
+    cursor.peek(("region",) if cursor.regions else ())
+    return REGION + read_region(cursor) if cursor.skip_one("region") else None
+
+
 def read_nodes(cursor: Cursor) -> str:
-    """Read one selector or a list, `A, B and C`, and return it as the cluster takes it: `A,B,C`."""
+    """Read a region, a selector or a list, `A, B and C`, and return it as the cluster takes it: `A,B,C`."""
+    if region := _take_region(cursor):
+        return region
     read = selector_reader(SEVERAL)
     names = [read(cursor)]
     while True:
@@ -88,7 +100,9 @@ def read_client(cursor: Cursor) -> str:
 
 
 def read_end(cursor: Cursor, more: tuple[str, ...] = ()) -> str:
-    """Read one end of a link: a letter, a role, `client 1`, another actor, or one of the words in `more`."""
+    """Read one end of a link: a letter, a role, `client 1`, another actor, a region, or a word in `more`."""
+    if region := _take_region(cursor):
+        return region
     noun = f"{_NODE_NOUN}, or a client, such as client 1"
     fits = (*cursor.ends, *SEVERAL, "client", *more)
     word, name = _take_node(cursor, noun, fits)
@@ -103,8 +117,31 @@ def read_end(cursor: Cursor, more: tuple[str, ...] = ()) -> str:
 
 
 def show_end(end: str) -> str:
-    """Return `A`, or `client 1` for a client."""
+    """Return `A`, `client 1` or `region West`."""
+    if (name := region_named(end)) is not None:
+        return REGION + quoted(name)
     return f"client {end}" if end.isdigit() else end
+
+
+def read_placed(cursor: Cursor) -> Values:
+    """Read the nodes, clients and other actors before `in`."""
+    ends = [read_end(cursor)]
+    while True:
+        cursor.split(",")
+        word = cursor.peek((*cursor.ends, "client"))
+        if word is None or word.text.lower() == "in":
+            return (tuple(dict.fromkeys(ends)),)
+        is_end = cursor.skip(",", "and") or _is_letter(word) or word.text.lower() in ("client", *ACTORS)
+        if not is_end and word is cursor.words[-1]:
+            return (tuple(ends),)  # Probably a region's name, so the refusal should ask for `in`.
+        ends.append(read_end(cursor))
+
+
+def show_placed(values: Values) -> str:
+    """Return `A,B`, or `A, client 1`."""
+    return ("," if all(len(end) == 1 and end.isalpha() for end in values[0]) else ", ").join(
+        map(show_end, values[0])
+    )
 
 
 def read_pair(cursor: Cursor, needs_arrow: bool = False, more: tuple[str, ...] = ()) -> Values:

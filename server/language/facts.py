@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from server.cluster.commands import CommandRefused
+from server.cluster.handlers.targets import no_such_region
 from server.cluster.messages import ACTORS
 from server.cluster.settings import SECOND, SETTINGS
 from server.cluster.shards.routing import Routing, no_such_shard
@@ -223,16 +224,36 @@ class Facts:
                 self.machine(end)
         return source, target
 
+    def _region_of(self, end: str) -> Record | None:
+        return next((each for each in self.state.get("regions", ()) if end in each["members"]), None)
+
+    def region(self, end: str) -> str | None:
+        """Return the name of the region in which a node or client stands, or None."""
+        region = self._region_of(self.link(end, end)[0])
+        return None if region is None else str(region["name"])
+
+    def running(self, name: str) -> int:
+        """Return how many of a region's nodes are running. Raises `CommandRefused` if it doesn't exist."""
+        regions, nodes = self.state.get("regions", ()), self.state["nodes"]
+        for region in regions:
+            if region["name"].casefold() == name.casefold():
+                return sum(nodes[each]["state"] == "up" for each in region["members"] if each in nodes)
+        raise CommandRefused(no_such_region(name, [each["name"] for each in regions]))
+
     def link_facts(self, link: tuple[str, str]) -> Record:
         """Return the settings that apply only to this direction of a link."""
         found: Record = self.state["links"].get(f"{link[0]}>{link[1]}", {})
         return found
 
     def delay(self, link: tuple[str, str]) -> int:
-        """Return the one-way latency of a direction in microseconds: its own or the cluster's."""
+        """Return the one-way latency of a direction: its own, its regions' or the cluster's."""
         own = self.link_facts(link).get("latency_us")
         if own is not None:
             return int(own)
+        source, target = map(self._region_of, link)
+        for each in source["latencies"] if source and target else ():
+            if target and each["region"] == target["name"]:
+                return int(each["latency_us"])
         is_to_client = any(end in self.state["clients"] for end in link)
         return int(self.state["settings"]["client-latency" if is_to_client else "latency"])
 

@@ -233,11 +233,12 @@ def complete(
     nodes: Sequence[str] = NODE_LETTERS,
     clients: Sequence[str] = _CLIENTS,
     system: System = TEXTBOOK,
+    regions: Sequence[str] = (),
 ) -> Completion:
     """Suggest how to continue a line whose last word may be half typed. Never raises.
 
-    Only the given `nodes` and `clients`, and the parameters of `system`, are suggested. `nodes` may include
-    other actors, such as the controller.
+    Only the given `nodes`, `clients` and `regions`, and the parameters of `system`, are suggested. `nodes`
+    may include other actors, such as the controller.
     """
     try:
         check_length(text)
@@ -248,7 +249,7 @@ def complete(
     stem = text[: len(text) - len(partial)]
     if without_comment(text) != text.rstrip():
         return Completion((), "The rest of the line is a comment.")
-    cursor, considered = Cursor(stem, nodes, clients, system), list[Row]()
+    cursor, considered = Cursor(stem, nodes, clients, system, regions), list[Row]()
     hint = ""
     try:
         _read_any_spelling(cursor, considered)

@@ -26,11 +26,13 @@ from server.language.ends import (
     read_links,
     read_nodes,
     read_pair,
+    read_placed,
     selector_reader,
     show_end,
     show_groups,
     show_links,
     show_pair,
+    show_placed,
 )
 from server.language.expressions import ExpressionReader
 from server.language.settings import (
@@ -42,7 +44,14 @@ from server.language.settings import (
     read_value_of,
     show_setting,
 )
-from server.language.texts import RESERVED, read_assigned_key, read_expected, read_key, read_value
+from server.language.texts import (
+    RESERVED,
+    read_assigned_key,
+    read_expected,
+    read_key,
+    read_region,
+    read_value,
+)
 from server.language.words import spoken_time
 
 __all__ = [
@@ -104,6 +113,12 @@ def _read_shard(cursor: Cursor) -> Values:
     return (int(word.text),)
 
 
+def _read_region(cursor: Cursor) -> str:
+    if cursor.next + 1 < len(cursor.words):
+        cursor.skip_one("region")
+    return read_region(cursor)
+
+
 def _read_message_kind(cursor: Cursor) -> Values:
     kinds = (*MESSAGE_KINDS, "message")
     word = cursor.take(f"a kind of message: {', '.join(kinds)}", kinds)
@@ -140,7 +155,9 @@ SLOTS: dict[str, Slot] = {
     "shard": Slot("<shard>", _read_shard, _WORD),
     "letter": Slot("<letter>", only(read_letter), _WORD),
     "node": Slot("<node>", only(selector_reader(ONE)), _WORD),
-    "nodes": Slot("<node>", only(read_nodes), _WORD),
+    "nodes": Slot("<node>", only(read_nodes), one(show_end)),
+    "placed": Slot("<ends>", read_placed, show_placed),
+    "region": Slot("<region>", only(_read_region), one(quoted)),
     "source": Slot("<node>", only(selector_reader((*ONE, "any"))), _WORD),
     "link": Slot("<end> [->] <end>", read_pair, show_pair, ("source", "target", "one_way")),
     "path": Slot("<end> -> <end>", lambda cursor: read_pair(cursor, True)[:2],

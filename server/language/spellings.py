@@ -18,7 +18,7 @@ PHRASES: dict[str, str] = {
     "swap|compare-and-set|compare and (?:set|swap)": "cas",
     "crash|power off": "kill", "revive|recover|reboot|start(?! (?:the )?load)|power on": "restart",
     "freeze|suspend": "pause",
-    "unpause|unfreeze|thaw": "resume", "disconnect|cut only": "cut", "split": "partition",
+    "unpause|unfreeze|thaw": "resume", "split|cut off": "partition", "disconnect|cut only": "cut",
     "isolate {end} with {end}": "partition {1} {0}", "isolate": "partition",
     "(?:reconnect|repair|heal) (?:all links|all|links|everything)$|reconnect {end}$": "heal",
     "reconnect|repair": "heal",

@@ -1,4 +1,4 @@
-"""Keys and values in a command: one word, or any text in quotes."""
+"""Keys, values and the names of regions in a command: one word, or any text in quotes."""
 
 from __future__ import annotations
 
@@ -65,6 +65,17 @@ def read_expected(cursor: Cursor) -> str | None:
     if cursor.accept("none"):
         return None
     return _read_text(cursor, "the expected value, or none", ("1", "none"), LIMITS.value_characters_max)
+
+
+def read_region(cursor: Cursor) -> str:
+    """Read a region's name."""
+    noun = "a region's name, such as West"
+    word = cursor.peek()
+    if word is not None and "," in word.text and not set(word.text) & set(QUOTES):
+        says = f"Name one region at a time. If the comma is part of its name, write {quoted(word.text)}."
+        raise LanguageError(says, *word, (quoted(word.text),))
+    fits = tuple(map(quoted, cursor.regions)) or ("West", "East")
+    return _read_text(cursor, noun, fits, LIMITS.region_characters_max)
 
 
 def _read_text(cursor: Cursor, noun: str, fits: tuple[str, ...], characters_max: int) -> str:

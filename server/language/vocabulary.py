@@ -176,6 +176,10 @@ FACTS: dict[str, Fact] = {
         Fact("moved", NUMBER, "How many keys have moved in the latest resharding.", Facts.moved),
         Fact("link", LINK, "One direction of a link (clients by their number).", Facts.link,
              (END, END), "link(A, B)"),
+        Fact("region", TEXT, "The region of a node or of a client (by its number), or none.", Facts.region,
+             (END,), "region(leader) == West"),
+        Fact("running", NUMBER, "How many nodes of a region are running.", Facts.running, (TEXT,),
+             "running(West) == 0"),
     )
 }  # fmt: skip
 """All facts by name, in the order of the help."""

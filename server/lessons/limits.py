@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from server.cluster.commands import CommandRefused
+from server.cluster.commands import CommandRefused, region_named
 from server.language import parse, print_command
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.task import Task
@@ -57,6 +57,6 @@ def single_commands(text: str) -> list[str]:
     except CommandRefused:
         return [text]
     nodes = (getattr(action, "node", None) or "").split(",")
-    if len(nodes) == 1:
+    if len(nodes) == 1 or region_named(action.node):
         return [print_command(action)]
     return [print_command(replace(action, node=node)) for node in nodes]

@@ -13,6 +13,7 @@ from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.messages import InstallSnapshot, LogEntry, Signal
 from server.cluster.phrases import TYPED_FACTS, capital, counted, mention
+from server.narration import regions
 from server.narration.agents import DEMOTIONS, key_sentence
 from server.narration.words import Telling, entry_text, info, listed, named, spoken, value_of
 
@@ -112,6 +113,11 @@ _SENTENCES: dict[type[Event], _Sentence] = {
         f"The network splits: {' | '.join(' '.join(group) for group in event.groups)}."
     ),
     events.NetworkHealed: lambda event: "All links work again.",
+    events.RegionAdded: lambda event: f"{mention(event.region)} becomes a region.",
+    events.RegionRemoved: lambda event: f"{mention(event.region)} is no longer a region.",
+    events.RegionEntered: regions.move,
+    events.RegionDistanced: regions.distance,
+    events.RegionSwitched: regions.switch,
     events.MessageSent: _sent,
     events.MessageQueued: lambda event: f"It has to wait: {event.target} is busy.",
     events.MessageDelivered: lambda event: f"It arrives at {named(event.target)}.",

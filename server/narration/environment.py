@@ -11,6 +11,7 @@ from server.cluster.messages import AppendEntries, LogEntry, Signal, entries_of
 from server.cluster.phrases import capital, conjugated, counted, mention
 from server.cluster.settings import SETTINGS
 from server.narration.memory import Memory
+from server.narration.regions import cut_off
 from server.narration.words import (
     Telling,
     bad,
@@ -34,7 +35,7 @@ def _command(memory: Memory, event: events.CommandAccepted) -> Telling | None:
     """Tell of commands that cause no event of their own; the others are told by their effects."""
     command = event.command
     if isinstance(command, commands.SetParameter):
-        where = f"On {command.node}, the" if command.node else "The"
+        where = f"On {named(command.node)}, the" if command.node else "The"
         return info(f"{where} setting {command.setting} is now {command.value or 'empty'}.")
     if isinstance(command, commands.Rebalance):
         return info("Rebalancing: any node that leads more than its share of shards hands some over.")
@@ -231,7 +232,8 @@ def _resumed(memory: Memory, event: events.NodeResumed) -> Telling:
 def _partitioned(memory: Memory, event: events.NetworkPartitioned) -> Telling:
     sides = [listed([named(each) for each in group]) for group in event.groups]
     if len(sides) == 2:
-        return bad(f"The network splits: {sides[0]} on one side, {sides[1]} on the other.")
+        what = cut_off(memory.command, memory.regions) or "The network splits"
+        return bad(f"{what}: {sides[0]} on one side, {sides[1]} on the other.")
     return bad(f"The network splits into {len(sides)} parts: {' | '.join(sides)}.")
 
 

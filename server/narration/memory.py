@@ -50,6 +50,9 @@ class Memory:
         """By node: true if the last caption about its workload was a warning."""
         self.loads: dict[tuple[str, str], int | None] = {}
         """The interval of background traffic, by client and kind."""
+        self.regions: list[str] = []
+        self.switched: events.RegionSwitched | None = None
+        """What the last command did to a region's machines."""
         self.command: Command | None = None
         """The last command."""
         self.command_sequence = -1
@@ -137,6 +140,19 @@ class Memory:
         """Return whether the last command caused the event and is of one of these kinds."""
         return event.cause == self.command_sequence and isinstance(self.command, kinds)
 
+    def is_told_by_region(self, event: Event) -> bool:
+        """Return whether the caption about a whole region has covered an event of a node or message."""
+        if self.switched is None or event.at_us != self.switched.at_us:
+            return False
+        return isinstance(
+            event,
+            events.NodeKilled
+            | events.NodeRestarted
+            | events.NodePaused
+            | events.NodeResumed
+            | events.MessageDropped,
+        )
+
     def caused_by_delivery(self, event: Event) -> MessageSent | None:
         """Return the message whose arrival caused the event, if it was the last to arrive."""
         return self.delivered if event.cause == self.delivered_sequence else None
@@ -170,6 +186,13 @@ class Memory:
                 self.messages.pop(event.message_id, None)
             case events.CommandAccepted():
                 self.command, self.command_sequence = event.command, event.sequence
+                self.switched = None
+            case events.RegionSwitched():
+                self.switched = event
+            case events.RegionAdded():
+                self.regions.append(event.region)
+            case events.RegionRemoved():
+                self.regions.remove(event.region)
             case events.SettingChanged(node=None):
                 self.family = family_of({**self.settings, **event.values})
             case events.LoadChanged():

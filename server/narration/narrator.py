@@ -12,12 +12,18 @@ from functools import cache
 from server.cluster.events import Event, OperationEnded
 from server.cluster.families import load_part
 from server.guarantees import Finding, Judges
-from server.narration import environment, operations, replication, shards, standbys
+from server.narration import environment, operations, regions, replication, shards, standbys
 from server.narration.memory import HEAVY_PAUSE_US, Memory
 from server.narration.replication import Teller
 from server.narration.words import Telling
 
-_TELLERS = {**environment.TELLERS, **replication.TELLERS, **operations.TELLERS, **standbys.TELLERS}
+_TELLERS = {
+    **environment.TELLERS,
+    **replication.TELLERS,
+    **operations.TELLERS,
+    **standbys.TELLERS,
+    **regions.TELLERS,
+}
 
 
 @cache
@@ -58,6 +64,8 @@ class Narrator:
 
     def _caption(self, event: Event) -> Telling | None:
         memory = self.memory
+        if memory.switched is not None and memory.is_told_by_region(event):
+            return None
         teller = _tellers(memory.family.narration, memory.is_sharded).get(type(event))
         if not memory.is_sharded:
             return teller(memory, event) if teller is not None else None

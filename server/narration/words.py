@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from server.cluster.commands import region_named
 from server.cluster.messages import ACTORS, Address, LogEntry
 from server.cluster.phrases import capital, counted, mention
 from server.cluster.settings import SETTINGS
@@ -68,7 +69,9 @@ def listed(names: Sequence[str], word: str = "and") -> str:
 
 
 def named(address: Address) -> str:
-    """Return a node's letter, `client 1` or `the controller`."""
+    """Return a node's letter, `client 1`, `the controller` or a region's name."""
+    if (region := region_named(address)) is not None:
+        return mention(region)
     if address in ACTORS:
         return f"the {address}"
     return f"client {address}" if address.isdigit() else address

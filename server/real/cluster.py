@@ -218,6 +218,8 @@ class RealCluster(ABC):
             return [leader or refuse("There's no leader right now. Name a node instead.")]
         if selector == "followers":
             return [node for node in self.nodes if node != leader]
+        if commands.region_named(selector):
+            self.cannot("regions")
         refuse(f"You can't name {selector} here. Nodes: {', '.join(self.nodes)}; or leader, followers.")
 
     def one(self, selector: str, *, must_run: bool = False) -> NodeId:
@@ -235,6 +237,8 @@ class RealCluster(ABC):
     def check(cls, command: Command) -> None:
         """Raise `CommandRefused` if this system can never carry out a command."""
         word = "set" if isinstance(command, commands.SetSetting) else print_command(command).split()[0]
+        if isinstance(command, commands.Place | commands.AddRegion | commands.RemoveRegion):
+            cls.cannot("regions")
         if type(command) not in _ACTIONS or word in cls.refusals:
             cls.cannot(word)
         system = SYSTEMS[cls.preset()]

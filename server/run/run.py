@@ -27,6 +27,10 @@ from server.cluster.events import (
     NodeAdded,
     NodeRemoved,
     ReadAnswered,
+    RegionAdded,
+    RegionDistanced,
+    RegionEntered,
+    RegionRemoved,
     Remark,
     ReplicaAdded,
     SettingChanged,
@@ -72,7 +76,7 @@ with other rooms."""
 
 _LASTING = frozenset({
     CommandAccepted, SettingChanged, NodeAdded, NodeRemoved, NetworkPartitioned, LinkCut, LinkHealed,
-    LinkChanged, ReplicaAdded,
+    LinkChanged, ReplicaAdded, RegionAdded, RegionRemoved, RegionEntered, RegionDistanced,
 })  # fmt: skip
 """Events that are kept for good: they're few, and they explain what happens much later."""
 

@@ -167,6 +167,27 @@ class LinkState(TypedDict):
     loss_percent: int
 
 
+class DistanceState(TypedDict):
+    """The one-way latency to another region."""
+
+    region: str
+    latency_us: int
+
+
+class RegionState(TypedDict):
+    """A named place."""
+
+    name: str
+    members: list[str]
+    """The addresses of its nodes, clients and other actors."""
+    latencies: list[DistanceState]
+    """Only those that were set. To other regions, the settings apply."""
+    state: Literal["up", "dark", "paused"]
+    """`dark` if it has nodes and all are dead; `paused` if none runs and some are paused."""
+    is_cut_off: bool
+    """True if all links between its nodes and the other nodes are cut."""
+
+
 class Load(TypedDict):
     """Microseconds between two background operations; `None` while there are none."""
 
@@ -639,6 +660,8 @@ class ClusterState(TypedDict):
     """By direction, `A>B`; only those that differ from the settings."""
     groups: list[list[str]] | None
     """The groups of a partitioned network."""
+    regions: NotRequired[list[RegionState]]
+    """In the order in which they were named. Only in a run that has any."""
     clients: dict[str, ClientState]
     operations: dict[str, Operation]
     messages: dict[str, MessageState]

@@ -20,6 +20,7 @@ from server.view.logs import LogFold
 from server.view.messages import MessageFold
 from server.view.nodes import NodeFold
 from server.view.operations import OperationFold
+from server.view.regions import RegionFold
 from server.view.roles import RoleFold
 from server.view.settings import SettingsFold
 from server.view.shards import ShardSurvey
@@ -67,7 +68,7 @@ class StateProjection:
         self._messages = MessageFold(document)
         self._folds = (
             SettingsFold(document), NodeFold(document), LinkFold(document), self._messages, LogFold(document),
-            OperationFold(document), RoleFold(document),
+            OperationFold(document), RoleFold(document), RegionFold(document),
         )  # fmt: skip
         self._shards = ShardSurvey(self.state)
         self._view = ""

@@ -345,6 +345,7 @@ def crashed() -> Any:
         "restart A",
         3,
         "write y 9 to B",
+        "place B in West",
         6,
     )
     for line in script:
@@ -358,7 +359,7 @@ def crashed() -> Any:
 def test_every_fact_answers_on_a_real_run(crashed: Any) -> None:
     """Every fact and field can be read from a real run and has its declared type."""
     facts = crashed.facts()
-    arguments = {"op": (1,), "believes": (1,), "noticed": (1,), "link": ("A", "1")}
+    arguments = {"op": (1,), "believes": (1,), "noticed": (1,), "link": ("A", "1"), "running": ("West",)}
     for name, row in FACTS.items():
         answer = row.read(facts, *arguments.get(name, ("B",) if row.takes else ()))
         check_kind(row.kind.says, answer, name)

@@ -52,6 +52,16 @@ MEANINGS = [
     ("pause B", commands.Pause("B")),
     ("resume B", commands.Resume("B")),
     ("add D", commands.AddNode("D")),
+    ("place A,B in West", commands.Place(("A", "B"), "West")),
+    ('place C, client 2 in "South Asia"', commands.Place(("C", "2"), "South Asia")),
+    ("add region Central", commands.AddRegion("Central")),
+    ("remove region Central", commands.RemoveRegion("Central")),
+    ('kill region "a,b"', commands.Kill("region a,b")),
+    ("partition region West", commands.Partition((("region West",),))),
+    (
+        "latency region West region East 32ms",
+        commands.SetLatency("region West", "region East", False, 32_000),
+    ),
     ("remove D", commands.RemoveNode("D")),
     ("cut A B", commands.Cut("A", "B", one_way=False)),
     ("cut A -> B", commands.Cut("A", "B", one_way=True)),
@@ -246,7 +256,7 @@ def test_line_that_nobody_typed_is_refused() -> None:
         assert len(caught.value.says) < 100
     with pytest.raises(LanguageError) as caught:
         parse("x" * TEXT_CHARACTERS_MAX)
-    assert len(caught.value.says) < 300
+    assert len(caught.value.says) < 320
 
 
 # --- properties ----------------------------------------------------------------------------------

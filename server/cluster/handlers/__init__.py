@@ -20,6 +20,7 @@ from server.cluster.handlers import (
     membership,
     messages,
     operations,
+    regions,
     settings,
     shards,
 )
@@ -40,6 +41,9 @@ HANDLERS: dict[type[Command], Callable[[Simulation, Any], None]] = {
     commands.Resume: machines.resume,
     commands.AddNode: membership.add_node,
     commands.RemoveNode: membership.remove_node,
+    commands.Place: regions.place,
+    commands.AddRegion: regions.add_region,
+    commands.RemoveRegion: regions.remove_region,
     commands.Cut: links.cut,
     commands.Partition: links.partition,
     commands.Heal: links.heal,

@@ -6,13 +6,14 @@ from itertools import permutations
 from typing import TYPE_CHECKING
 
 from server.cluster import commands
-from server.cluster.commands import refuse
+from server.cluster.commands import refuse, region_named
 from server.cluster.events import NetworkPartitioned
 from server.cluster.handlers.settings import use_settings
 from server.cluster.handlers.targets import (
     find_ends,
     find_link_group,
     find_links,
+    find_region,
     spoken,
 )
 from server.cluster.messages import Address
@@ -59,6 +60,12 @@ def _groups(
             seen[address] = None
         groups.append(addresses)
     rest = tuple(name for name in simulation.nodes if name not in seen)
+    if any(region_named(end) for group in named for end in group):
+        placed = [actor for actor in simulation.actors if simulation.network.regions.of(actor)]
+        beyond = tuple(each for each in (*simulation.clients, *placed) if each not in seen)
+        if rest or len(groups) < 2:
+            rest += beyond
+            seen |= dict.fromkeys(beyond)
     if rest:
         groups.append(rest)
     if len(groups) < 2:
@@ -85,12 +92,19 @@ def heal(simulation: Simulation, command: commands.Heal) -> None:
 
 
 def set_latency(simulation: Simulation, command: commands.SetLatency) -> None:
-    """Change the latency of links; `all` and `clients` change the run's setting."""
+    """Change the latency of links, or between two regions; `all` and `clients` change the run's setting."""
     name = {"all": "latency", "clients": "client-latency"}.get(command.source)
     check_value(name or "latency", command.latency_us)
+    network = simulation.network
+    if (one := region_named(command.source)) and (other := region_named(command.target)):
+        one, other = find_region(simulation, one), find_region(simulation, other)
+        if one == other:
+            refuse("Name two different regions. Inside one, the settings latency and client-latency apply.")
+        simulation.accept(command)
+        network.regions.set_latency(one, other, command.latency_us, command.one_way)
+        return
     pairs = find_link_group(simulation, command.source, command.target, command.one_way)
     simulation.accept(command)
-    network = simulation.network
     if name is not None:
         use_settings(simulation, simulation.settings.changed(name, command.latency_us), [name])
     for source, target in pairs:

@@ -5,24 +5,41 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from server.cluster import commands
-from server.cluster.commands import refuse
+from server.cluster.commands import refuse, region_named
+from server.cluster.events import RegionSwitched
 from server.cluster.handlers.targets import (
     find_nodes,
+    find_region,
     listed_with_verb,
 )
 
 if TYPE_CHECKING:
+    from server.cluster.machine import Node
     from server.cluster.simulation import Simulation
 
 
+def _accept(
+    simulation: Simulation, command: commands.Command, selector: str, change: str, nodes: list[Node]
+) -> str | None:
+    """Accept a command. If it names a region, record what happens there and return the region."""
+    simulation.accept(command)
+    if (name := region_named(selector)) is None:
+        return None
+    region = find_region(simulation, name)
+    simulation.record(RegionSwitched(region, change, tuple(node.name for node in nodes)))
+    return region
+
+
 def kill(simulation: Simulation, command: commands.Kill) -> None:
-    """Cut the power of the named nodes."""
+    """Cut the power of the named nodes. A region's network fails with it, so nothing more gets out."""
     nodes = [node for node in find_nodes(simulation, command.node) if node.state != "dead"]
     if not nodes:
         refuse(f"{listed_with_verb(find_nodes(simulation, command.node))} already dead.")
-    simulation.accept(command)
+    region = _accept(simulation, command, command.node, "killed", nodes)
     for node in nodes:
         node.kill()
+    if region is not None:
+        simulation.network.lose_outgoing(region)
 
 
 def restart(simulation: Simulation, command: commands.Restart) -> None:
@@ -32,7 +49,7 @@ def restart(simulation: Simulation, command: commands.Restart) -> None:
     nodes = [node for node in named if node.state == "dead" or node.name in fenced]
     if not nodes:
         refuse(f"{listed_with_verb(named)} not dead: only a dead node can be restarted.")
-    simulation.accept(command)
+    _accept(simulation, command, command.node, "restarted", nodes)
     for node in nodes:
         if node.state != "dead":
             node.kill()
@@ -46,7 +63,7 @@ def pause(simulation: Simulation, command: commands.Pause) -> None:
     if not nodes:
         node = find_nodes(simulation, command.node)[0]
         refuse(f"{node.name} is {node.state}: only a running node can be paused.")
-    simulation.accept(command)
+    _accept(simulation, command, command.node, "paused", nodes)
     for node in nodes:
         node.pause()
 
@@ -57,6 +74,6 @@ def resume(simulation: Simulation, command: commands.Resume) -> None:
     nodes = [node for node in named if node.state == "paused"]
     if not nodes:
         refuse(f"{listed_with_verb(named)} not paused: only a paused node can be resumed.")
-    simulation.accept(command)
+    _accept(simulation, command, command.node, "resumed", nodes)
     for node in nodes:
         node.resume()

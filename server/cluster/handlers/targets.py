@@ -1,14 +1,15 @@
-"""Finds what a command names: nodes by letter or role, replicas, clients and links."""
+"""Finds what a command names: nodes by letter or role, replicas, clients, regions and links."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from itertools import permutations
 from typing import TYPE_CHECKING
 
-from server.cluster.commands import refuse
+from server.cluster.commands import refuse, region_named
 from server.cluster.messages import ACTORS, Address
-from server.cluster.phrases import conjugated
+from server.cluster.phrases import conjugated, mention
+from server.cluster.quoting import quoted
 
 if TYPE_CHECKING:
     from server.cluster.client import Client
@@ -26,6 +27,10 @@ def find_nodes(simulation: Simulation, selector: str, shard: int = 0) -> list[No
     nodes = simulation.nodes
     if selector in nodes:
         return [nodes[selector]]
+    if (name := region_named(selector)) is not None:
+        region = find_region(simulation, name)
+        placed = [nodes[each] for each in simulation.network.regions.members(region) if each in nodes]
+        return placed or refuse(f"There's no node in {mention(region)}.")
     if "," in selector:
         named = (node.name for each in selector.split(",") for node in find_nodes(simulation, each, shard))
         return [nodes[name] for name in dict.fromkeys(named)]
@@ -76,8 +81,24 @@ def find_client(simulation: Simulation, name: str) -> Client:
     return clients[name]
 
 
+def find_region(simulation: Simulation, name: str) -> str:
+    """Return a region's name as it was first written."""
+    regions = simulation.network.regions
+    return regions.find(name) or refuse(no_such_region(name, regions.names))
+
+
+def no_such_region(name: str, known: Sequence[str]) -> str:
+    """Return the refusal of a region that doesn't exist."""
+    if not known:
+        return f"There are no regions yet. To make one: place A in {quoted(name)}."
+    return f"There is no region {mention(name)} here. Regions: {', '.join(map(mention, known))}."
+
+
 def find_ends(simulation: Simulation, end: Address) -> list[Address]:
     """Return the addresses that one end of a link stands for."""
+    if (name := region_named(end)) is not None:
+        region = find_region(simulation, name)
+        return simulation.network.regions.members(region) or refuse(f"{mention(region)} is empty.")
     if end in ACTORS:
         return [end] if end in simulation.actors else refuse(f"This cluster has no {end}.")
     if end.isdigit():
@@ -91,9 +112,13 @@ def find_links(
 ) -> list[tuple[Address, Address]]:
     """Return the links between two ends, each direction as a pair of addresses."""
     pairs: list[tuple[Address, Address]] = []
-    for one in find_ends(simulation, source):
-        others = [name for name in simulation.nodes if name != one]
+    has_region = bool(region_named(source) or region_named(target))
+    sources = find_ends(simulation, source)
+    for one in sources:
+        others = [name for name in simulation.nodes if name not in (sources if has_region else (one,))]
         for other in others if target == "others" else find_ends(simulation, target):
+            if has_region and one not in simulation.nodes and other not in simulation.nodes:
+                continue
             if one == other:
                 refuse(f"There is no link from {spoken(one)} to itself: name two different ends.")
             if one.isdigit() and other.isdigit():
@@ -103,6 +128,8 @@ def find_links(
             pairs.append((one, other))
             if not one_way:
                 pairs.append((other, one))
+    if has_region and not pairs:
+        refuse("There's no such link: one end must be a node.")
     return pairs
 
 

@@ -151,6 +151,25 @@ interface LinkState {
   loss_percent: number;
 }
 
+/** The one-way latency to another region. */
+interface DistanceState {
+  region: string;
+  latency_us: number;
+}
+
+/** A named place. */
+interface RegionState {
+  name: string;
+  /** The addresses of its nodes, clients and other actors. */
+  members: string[];
+  /** Only those that were set. To other regions, the settings apply. */
+  latencies: DistanceState[];
+  /** `dark` if it has nodes and all are dead; `paused` if none runs and some are paused. */
+  state: "up" | "dark" | "paused";
+  /** True if all links between its nodes and the other nodes are cut. */
+  is_cut_off: boolean;
+}
+
 /** Microseconds between two background operations; `None` while there are none. */
 interface Load {
   write: number | null;
@@ -567,6 +586,8 @@ interface ClusterState {
   links: Record<string, LinkState>;
   /** The groups of a partitioned network. */
   groups: string[][] | null;
+  /** In the order in which they were named. Only in a run that has any. */
+  regions?: RegionState[];
   clients: Record<string, ClientState>;
   operations: Record<string, Operation>;
   messages: Record<string, MessageState>;
