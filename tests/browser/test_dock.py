@@ -78,7 +78,13 @@ def test_the_space_time_diagram_shows_what_happened(lost: Visitor) -> None:
     until(lost.page, lambda: lost.page.evaluate(COLOURS, names) == names)
 
 
-@pytest.mark.night  # It fails now and then, for a reason that is not known.
+LOOK_BACK = """(field) => ['ArrowLeft', 'ArrowRight'].map((key) => {
+  field.dispatchEvent(new KeyboardEvent('keydown', { key }));
+  return document.querySelector('.space-says').textContent;
+})"""
+"""JavaScript that walks one item back and forth with no rebuild in between, and returns both descriptions."""
+
+
 def test_a_walk_goes_on_when_more_of_the_past_has_come(lost: Visitor) -> None:
     """Loading older history doesn't move the selection in the space-time diagram."""
     page = lost.page
@@ -95,14 +101,13 @@ def test_a_walk_goes_on_when_more_of_the_past_has_come(lost: Visitor) -> None:
     until(page, lambda: held)
     for route in held:
         route.continue_()
-    slider = page.get_by_role("slider", name="Moment shown")
-    expect(slider).not_to_have_attribute("max", "0")
-    expect(slider).to_have_attribute("min", "0")
-    page.evaluate("() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
-    page.keyboard.press("ArrowLeft")
-    expect(status).not_to_contain_text("x=1: Client 1")
-    page.keyboard.press("ArrowRight")
-    expect(status).to_have_text(here)
+
+    def is_rebuilt() -> bool:
+        before, again = page.get_by_role("application", name="Space-time diagram").evaluate(LOOK_BACK)
+        assert again == here
+        return "x=1: Client 1" not in before
+
+    until(page, is_rebuilt)
 
 
 def write_of_3(visitor: Visitor) -> Locator:

@@ -275,3 +275,18 @@ def test_a_message_of_the_past_is_dropped_on_a_branch(quiet: Visitor) -> None:
     expect(quiet.page.get_by_role("menu")).to_contain_text("1 entry, term 1, sent")
     quiet.page.get_by_role("menuitem", name="Drop").press("Enter")
     expect(quiet.page.get_by_label("Branch", exact=True).locator("option")).to_have_count(2)
+
+
+def test_the_tools_work_as_soon_as_they_are_shown(visitor: Visitor) -> None:
+    """Inspect doesn't wait for the timer that loads the timeline, and no press falls into the gap."""
+    page = visitor.page
+    page.add_init_script("""{
+      const later = setTimeout;
+      window.setTimeout = (act, ms) => (ms >= 1000 ? 0 : later(act, ms));
+    }""")
+    visitor.open()
+    expect(page.locator("#scrub")).to_be_disabled()
+    visitor.inspect()
+    page.get_by_label("Go to", exact=True).select_option("stale")
+    visitor.press("Go to the next one")
+    expect(page.locator("#toasts")).to_contain_text("There is no stale read after this moment.")

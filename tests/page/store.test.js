@@ -118,3 +118,23 @@ test("a past that arrives late doesn't take back a visitor who has returned to n
   await new Promise(setImmediate);
   assert.equal(store.viewUs, 3, "later steps back work as before");
 });
+
+test("a jump that waits for the past keeps its place among the presses that follow it", async () => {
+  const step = (sequence) => ({ sequence, at_us: sequence, name: "", text: "Told.", patches: [] });
+  /** Return the moment shown after a jump to 2, then `press`, then the arrival of the past. */
+  async function shownAfter(press) {
+    const store = storeAt({}, 10, 3);
+    store.steps.push(step(4), step(5));
+    let answer = (/** @type {object} */ _history) => {};
+    const history = () => new Promise((resolve) => (answer = resolve));
+    const playback = new Playback(store, new Clock(), { history, playback: async () => {} }, () => {});
+    void playback.jump(() => 2);
+    press(playback);
+    answer({ run: 1, state: {}, steps: [0, 1, 2, 3].map(step) });
+    await new Promise(setImmediate);
+    return store.viewUs;
+  }
+  assert.equal(await shownAfter(() => {}), 2);
+  assert.equal(await shownAfter((playback) => playback.stepBy(-1)), 1);
+  assert.equal(await shownAfter((playback) => playback.seek(null)), null);
+});

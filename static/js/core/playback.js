@@ -111,8 +111,10 @@ export class Playback {
   #recalled = null;
   /** The run whose history can't be loaded: it is too long or no longer available. */
   #beyond = -1;
-  /** Counts the moments that were asked for, so that the past doesn't come back to who has gone on since. */
+  /** Counts the moments that were asked for, so that a past that loads late doesn't override a newer choice. */
   #seeks = 0;
+  /** How many jumps are waiting for the past. */
+  #jumpsWaiting = 0;
 
   /**
    * @param {Store} store @param {Clock} clock @param {Connection} connection
@@ -214,6 +216,22 @@ export class Playback {
     if (isTooEarly) void this.recall().then(() => seeks === this.#seeks && store.view(us));
   }
 
+  /**
+   * Load the past, then pause at the moment that `find` picks from it, unless another was chosen meanwhile.
+   * @param {() => number | undefined} find @returns {Promise<boolean>} whether that moment is shown
+   */
+  async jump(find) {
+    const seeks = this.#seeks;
+    this.#jumpsWaiting++;
+    await this.recall();
+    this.#jumpsWaiting--;
+    const us = seeks === this.#seeks ? find() : undefined;
+    if (us === undefined) return false;
+    this.pause();
+    this.#show(us);
+    return true;
+  }
+
   /** Go to the next or previous moment with narration. @param {1 | -1} direction */
   stepBy(direction) {
     if (direction > 0 && this.store.viewUs === null) return this.#ask("step");
@@ -226,7 +244,8 @@ export class Playback {
     const { store } = this;
     const seeks = this.#seeks;
     if (store.viewUs === null && store.isPlaying) this.#ask("pause");
-    if (this.#lastTold(store.shownUs) <= store.earliestUs) await this.recall();
+    // After a jump that's still waiting, the step starts where that lands.
+    if (this.#jumpsWaiting > 0 || this.#lastTold(store.shownUs) <= store.earliestUs) await this.recall();
     if (seeks === this.#seeks) this.#show(this.#lastTold(store.shownUs));
   }
 

@@ -168,6 +168,8 @@ interface Page {
   seek(us: number | null): void;
   /** Go to the next or previous moment with narration. */
   stepBy(direction: 1 | -1): void;
+  /** Load the past, and pause at the moment that `find` picks. Resolves to false if none is shown. */
+  jump(find: () => number | undefined): Promise<boolean>;
   /** Load the events from before this page connected, if the server still has them. */
   recall(): Promise<void>;
   /** Play the latest key moment again, and return to what was shown before. */

@@ -89,6 +89,7 @@ const page = {
   },
   seek: (us) => playback.seek(us),
   stepBy: (direction) => playback.stepBy(direction),
+  jump: (find) => playback.jump(find),
   recall: () => playback.recall(),
   async replayMoment() {
     if (!(await playback.replayMoment())) say("There’s nothing to replay yet: write a value first.");
@@ -175,7 +176,11 @@ const diagram = new Diagram(byId("diagram"), {
     need(import("../panels/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
   },
 });
-const inspect = new Inspect(page);
+/** @type {Promise<unknown> | undefined} */
+let timeline;
+const loadTimeline = () =>
+  (timeline ??= import("../panels/timeline.js").then((module) => panels.push(new module.Timeline(page))));
+const inspect = new Inspect(page, { loadTools: loadTimeline });
 const transport = new Transport(page);
 const narrator = new Narrator(page);
 panels.push(transport, new Promises(page), inspect);
@@ -355,7 +360,7 @@ if (location.search !== "" && document.body.dataset.page === "play")
 
 // Load the timeline and the legend once the cluster is on screen.
 setTimeout(() => {
-  need(import("../panels/timeline.js"), (module) => panels.push(new module.Timeline(page)));
+  need(loadTimeline(), () => {});
   const legend = /** @type {HTMLElement | null} */ (document.querySelector(".legend"));
   if (legend !== null) need(import("../diagram/legend.js"), ({ explainMarks }) => explainMarks(legend, page));
 }, TIMELINE_AFTER_MS);

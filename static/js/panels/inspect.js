@@ -12,9 +12,15 @@ export class Inspect {
   /** @type {Dock | null} */
   #dock = null;
 
-  /** @param {Page} page @param {{ hasViews?: boolean }} [options] without views, it has only the tools for moving through time */
-  constructor(page, { hasViews = true } = {}) {
+  /**
+   * @param {Page} page
+   * @param {object} [options]
+   * @param {boolean} [options.hasViews] without views, it has only the tools for moving through time
+   * @param {() => unknown} [options.loadTools] loads what makes those tools work; Inspect opens after that
+   */
+  constructor(page, { hasViews = true, loadTools = () => {} } = {}) {
     this.page = page;
+    this.loadTools = loadTools;
     if (!hasViews) byId("dock-tabs").replaceChildren();
     byId("dock-tabs").hidden = !hasViews;
     byId("inspect").addEventListener("click", () => this.use((dock) => dock.toggle()));
@@ -28,8 +34,8 @@ export class Inspect {
 
   /** Do something with the dock once it has loaded. @param {(dock: Dock) => unknown} act */
   use(act) {
-    void import("../dock/dock.js").then(
-      ({ Dock }) => act((this.#dock ??= new Dock(this.page, remember))),
+    void Promise.all([import("../dock/dock.js"), this.loadTools()]).then(
+      ([{ Dock }]) => act((this.#dock ??= new Dock(this.page, remember))),
       () =>
         this.page.say(
           "Couldn’t load Inspect: the server isn’t responding. Reload the page when it’s back.",

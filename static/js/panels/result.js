@@ -21,9 +21,7 @@ export class Result {
     };
     const replay = async () => {
       const fromUs = this.#shown?.from_us ?? 0;
-      await page.recall();
-      page.seek(fromUs);
-      page.play();
+      if (await page.jump(() => fromUs)) page.play();
     };
     this.again = makeButton("", again, { className: "button primary", id: "try-again" });
     this.copy = makeCopyButton("Copy link", () => this.#link);

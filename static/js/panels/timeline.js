@@ -54,6 +54,7 @@ export class Timeline {
   constructor(page) {
     this.page = page;
     const scrub = /** @type {HTMLInputElement} */ (byId("scrub"));
+    scrub.disabled = false;
     scrub.addEventListener("input", () => {
       this.#isDragged = true;
       page.pause();
@@ -69,8 +70,8 @@ export class Timeline {
       event.preventDefault();
       page.stepBy(direction > 0 ? 1 : -1);
     });
-    byId("jump-back").addEventListener("click", () => void this.#jump(-1));
-    byId("jump-on").addEventListener("click", () => void this.#jump(1));
+    byId("jump-back").addEventListener("click", () => void page.jump(() => this.#find(-1)));
+    byId("jump-on").addEventListener("click", () => void page.jump(() => this.#find(1)));
     byId("live").addEventListener("click", () => page.seek(null));
     byId("branch-here").addEventListener("click", () => void this.#branch());
     byId("skip-idle").addEventListener("click", () => {
@@ -143,10 +144,9 @@ export class Timeline {
       );
   }
 
-  /** @param {1 | -1} direction */
-  async #jump(direction) {
+  /** Return the time of the nearest mark of the chosen kind, or say that there is none. @param {1 | -1} direction */
+  #find(direction) {
     const { page } = this;
-    await page.recall();
     const kind = /** @type {HTMLSelectElement} */ (byId("jump")).value;
     const marks = page.store.marks.filter((mark) =>
       kind === "any" ? NOTABLE.includes(mark.kind) : mark.kind === kind,
@@ -156,11 +156,10 @@ export class Timeline {
     const mark = marks[position];
     const what = kind === "any" ? "nothing notable" : `no ${NAMES[/** @type {MarkKind} */ (kind)]}`;
     if (mark === undefined)
-      return page.say(
+      page.say(
         direction > 0 ? `There is ${what} after this moment.` : `There is ${what} before this moment.`,
       );
-    page.pause();
-    page.seek(mark.at_us);
+    return mark?.at_us;
   }
 
   // --- the picture ---------------------------------------------------------------------------------

@@ -221,6 +221,7 @@ class Visitor:
     def jump_back(self, kind: str) -> None:
         """Go to the previous event of a kind, such as `crash`."""
         self.inspect()
+        expect(self.page.locator("#scrub")).to_have_attribute("min", "0")  # Or the jump lands later.
         self.page.get_by_label("Go to", exact=True).select_option(kind)
         self.press("Go to the previous one")
 
