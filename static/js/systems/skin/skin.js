@@ -1,5 +1,5 @@
 // @ts-check
-/** What the page only loads for a run that `needsSkins`: the skins, and the parts that draw them. */
+/** The skins and the parts that draw them. The page loads them only for a run that `needsSkins`. */
 import { loadStyles } from "../../core/dom.js";
 import { offerSkins } from "../../core/store.js";
 import { findSkin } from "./skins.js";
