@@ -70,6 +70,10 @@ export class Clock {
     this.#draw();
   }
 
+  get isRunning() {
+    return this.#sinceMs !== null;
+  }
+
   /** How long it has run since `start`, without pauses. */
   get elapsedMs() {
     return this.#usedMs + (this.#sinceMs === null ? 0 : performance.now() - this.#sinceMs);

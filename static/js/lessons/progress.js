@@ -204,10 +204,11 @@ export function answerScorer(question, points) {
 /**
  * Begin the debrief of a design case. However often its levels change, it counts as one attempt.
  * @param {string} id
+ * @param {boolean} [isCounted] true when coming back to a debrief that has been saved
  * @returns {(levels: Record<string, import("./progress-format.js").Level>) => boolean} saves the levels chosen so far, by skill
  */
-export function caseScorer(id) {
-  const times = (load().cases[id]?.times ?? 0) + 1;
+export function caseScorer(id, isCounted = false) {
+  const times = Math.max(1, (load().cases[id]?.times ?? 0) + (isCounted ? 0 : 1));
   return (levels) =>
     update(({ cases }) => {
       // The last debrief's levels stay until the person chooses a new one.
