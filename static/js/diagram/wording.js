@@ -16,10 +16,16 @@ export const wording = {
   hasNames: true,
   /** True if a named client's box also has its number, because a text beside it uses numbers. */
   hasNumbers: false,
+  /** True if every client but the first is left out until it has something to do. */
+  hidesIdleClients: false,
 };
 
 /** Return the clients to draw. While there's only "you", the others have no part yet. @param {ClusterState} state */
-export const clientsShown = ({ clients, run }) => (run?.names?.[1] === YOU ? ["1"] : Object.keys(clients));
+export function clientsShown({ clients, run }) {
+  if (run?.names?.[1] === YOU) return ["1"];
+  const isBusy = (/** @type {ClientState} */ { last, load }) => last !== null || load.write || load.read;
+  return Object.keys(clients).filter((id) => !wording.hidesIdleClients || id === "1" || isBusy(clients[id]));
+}
 
 /** Return a client's name inside a sentence: `client 1`, `the shop`, `you`. @param {ClusterState} state @param {string} id */
 export const clientName = (state, id) => (wording.hasNames && state.run?.names?.[id]) || `client ${id}`;

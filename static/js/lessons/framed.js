@@ -60,5 +60,7 @@ function neededHeight() {
     40,
   );
   const lesson = height(".lesson-head") + height("#away") + content + height(".lesson-foot");
-  return Math.ceil(Math.max(HEIGHT_MIN, lesson) + height(".panes") + height(".credit"));
+  return Math.ceil(
+    Math.max(HEIGHT_MIN, lesson) + height(".panes") + height(".stage-bar") + height(".credit"),
+  );
 }

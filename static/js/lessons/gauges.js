@@ -1,8 +1,10 @@
 // @ts-check
-/** Draws a step's gauge: the leaders' leases, the parts of an outage, a stopwatch, or the hash ring. */
+/** Draws a step's gauge: the leaders' leases, the parts of an outage, the load, a system's status, a stopwatch, or the hash ring. */
 import { clamp, Keyed, set, shape } from "../diagram/svg.js";
 import { make, setText } from "../core/dom.js";
-import { seconds } from "../core/store.js";
+import { seconds, skinOf } from "../core/store.js";
+import { drawStatusView } from "../systems/status-view.js";
+import { loadCharts } from "./load-gauge.js";
 import { hashRing } from "./ring.js";
 
 /** @typedef {Page["diagram"]} Diagram */
@@ -14,7 +16,9 @@ let longestUs = 10_000_000;
 /** @type {Record<string, (diagram: Diagram) => Diagram["drawGauge"]>} */
 const GAUGES = {
   lease: leaseRings,
+  load: loadCharts,
   outage: outageBar,
+  status: statusView,
   wait: stopwatch(writeWait),
   leaderless: stopwatch(leaderWait),
 };
@@ -69,6 +73,19 @@ function outageBar(diagram) {
       bars[place].style.width = `${(100 * lengthUs) / longestUs}%`;
       setText(labels[place], lengthUs > 0 ? `${name} ${seconds(lengthUs, 1)}` : "");
     });
+  };
+}
+
+/** @param {Diagram} diagram @returns {Diagram["drawGauge"]} */
+function statusView(diagram) {
+  const root = make("div", { className: "gauge status-view" });
+  diagram.host.after(root);
+  /** @type {ClusterState | null} */
+  let drawn = null;
+  return (state) => {
+    const skin = skinOf(state);
+    if (skin && state !== drawn) drawStatusView(root, skin.view(state));
+    drawn = state;
   };
 }
 

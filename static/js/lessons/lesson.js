@@ -6,21 +6,22 @@
 import { address } from "../core/connection.js";
 import { byId, isConfirmed, make, setText } from "../core/dom.js";
 import { Panel as Controls } from "../panels/controls.js";
-import { Caption, drawMeasured } from "./caption.js";
 import { Limits } from "./controls.js";
+import { drawItems } from "./items.js";
 import { followFilms, setPlain } from "./plain-mode.js";
 import { markAll, offerPointing, words } from "./marks.js";
 import { NEWER_VERSION, fromNewerVersion, learn, keyOf, stepRecord, update } from "./progress.js";
-import { Question, told, tongue, verdictOf } from "./questions.js";
+import { Question, told, tongue } from "./questions.js";
 import { offerSkip } from "./skip.js";
 
 /** The script of each kind of block that has one. @type {Record<string, () => Promise<{ start(root: HTMLElement, lesson: string, page: Page): void }>>} */
-const BLOCK_SCRIPTS = { rubric: () => import("./rubric.js"), track: () => import("./track.js") };
+const BLOCK_SCRIPTS = { track: () => import("./track.js") };
 
 const button = (/** @type {string} */ id) => /** @type {HTMLButtonElement} */ (document.getElementById(id));
 const isConnected = () => document.body.dataset.connection === "open";
 /** Embedded lessons must not navigate away. */
 const isFramed = document.body.dataset.framed !== undefined;
+const isInterview = document.body.dataset.interview !== undefined;
 /** The note below an experiment, by its state. @type {Record<string, string>} */
 const RUN_NOTES = {
   locked: "Answer the question first.",
@@ -66,11 +67,6 @@ export class Panel {
       );
       this.#questions.set(question.id, question);
     }
-    /** Only interview answers have sentences to play. */
-    this.caption =
-      this.root.dataset.kind === "interview"
-        ? new Caption(this.root, (item) => void this.act({ action: "sentence", item }))
-        : null;
     markAll(this.root);
     offerPointing(page, this.root);
     setPlain(this.#isPlain);
@@ -149,7 +145,8 @@ export class Panel {
   #isStill({ action, step }) {
     const place = action === "again" ? 0 : Math.max(0, this.#place) + (action === "next" ? 1 : 0);
     const named = this.steps.find((each) => each.dataset.step === step);
-    return (named ?? this.steps[place]).matches("[data-still], :has(.poster)");
+    const still = isInterview ? ":not(:has([data-task]))" : ":has(.poster)";
+    return (named ?? this.steps[place]).matches(`[data-still], ${still}`);
   }
 
   /** @param {string} step */
@@ -180,6 +177,7 @@ export class Panel {
   async beginAgain(press) {
     if (!isConfirmed(press, "Clear all answers?")) return;
     if (!(await this.act({ action: "again" }))) return;
+    this.forgetAnswers();
     // The page's previous state doesn't apply to a lesson that starts over.
     location.assign(addressOf("") || location.pathname);
   }
@@ -210,7 +208,8 @@ export class Panel {
     const lesson = this.#drawn;
     return (
       lesson === null ||
-      (lesson.done.length === 0 && Object.values(lesson.questions).every(({ answer }) => answer === null))
+      (this.doneSteps(lesson).length === 0 &&
+        Object.values(lesson.questions).every(({ answer }) => answer === null))
     );
   }
 
@@ -224,6 +223,19 @@ export class Panel {
     return { place: this.#place, element: this.steps[this.#place] ?? this.steps[0] };
   }
 
+  // --- for an interview question to override -------------------------------------------------------
+
+  /** Return the steps that count as done. @param {LessonState} lesson */
+  doneSteps({ done }) {
+    return done;
+  }
+
+  /** Draw whatever else the page has. @param {LessonState} _lesson */
+  drawMore(_lesson) {}
+
+  /** Forget the answers that only this page knows. */
+  forgetAnswers() {}
+
   // --- showing ------------------------------------------------------------------------------------
 
   change() {
@@ -236,8 +248,19 @@ export class Panel {
     if (lesson === null) return this.#drawAbsence();
     if (lesson === this.#drawn || lesson.step === this.#leftStep) return;
     if (isOutdated(lesson, this.root)) return;
+    this.#show(lesson);
+  }
+
+  /** Draw again, after a change that the server knows nothing of. */
+  redraw() {
+    if (this.#drawn !== null) this.#show(this.#drawn);
+  }
+
+  /** @param {LessonState} state */
+  #show(state) {
     const before = this.#drawn;
-    this.#drawn = lesson;
+    this.#drawn = state;
+    const lesson = { ...state, done: this.doneSteps(state) };
     Object.assign(tongue, { language: lesson.language ?? "", english: lesson.english });
     this.#draw(lesson, before);
     remember(this.id, this.rev, lesson, before, this.#questions);
@@ -290,10 +313,10 @@ export class Panel {
     drawTask(element, lesson);
     this.#drawRuns(lesson);
     drawItems(lesson);
-    this.caption?.draw(lesson);
     this.#drawExplains(element, lesson);
     this.#drawPlayed(lesson);
     this.#drawFoot(lesson);
+    this.drawMore(lesson);
     void this.#drawProof(element, lesson);
     if (fresh !== null && before !== null) fresh.scrollIntoView({ block: "nearest" });
     if (before !== null && before.playing !== null && lesson.playing === null)
@@ -358,6 +381,7 @@ export class Panel {
       record.seen += 1;
       record.at = Date.now();
     });
+    if (isInterview) return; // There, the focus changes with each sentence.
     const focus = this.current.element.querySelector("[data-focus]");
     void import("./focus.js").then((module) => module.point(focus, this.page.diagram));
   }
@@ -377,7 +401,10 @@ export class Panel {
   /** @param {LessonState} lesson */
   #drawPlace({ place, playing, stopped }) {
     document.body.toggleAttribute("data-film", playing !== null || this.isReplaying);
-    setPlain(this.#isPlain && place !== "explore");
+    // A question's task needs the controls.
+    const needsControls =
+      isInterview && !place?.startsWith("item:") && this.current.element.matches(":has([data-task])");
+    setPlain(this.#isPlain && place !== "explore" && !needsControls);
     const says = placeWords(place, playing, this.current.element, (id) => this.#questions.get(id));
     byId("away").hidden = says === "";
     byId("away-says").replaceChildren(...words(says));
@@ -411,8 +438,8 @@ export class Panel {
   /** Show the script's lines below the item that is playing. @param {LessonState} lesson */
   #drawPlayed({ playing }) {
     const list = byId("played");
-    list.hidden = playing === null;
-    if (playing === null) return;
+    list.hidden = playing === null || isInterview;
+    if (playing === null || isInterview) return;
     const id = CSS.escape(playing.id.split(".")[0]);
     const holder = {
       run: `[data-experiment="${id}"]`,
@@ -480,7 +507,7 @@ export class Panel {
 function addressOf(step) {
   const asked = new URLSearchParams(location.search);
   asked.set("step", step);
-  if (step === "") for (const name of ["step", "notes"]) asked.delete(name);
+  if (step === "") for (const name of ["step", "at", "notes"]) asked.delete(name);
   return asked.size === 0 ? "" : `?${asked.toString().replace(/(present|notes)=(?=&|$)/, "$1")}`;
 }
 
@@ -574,31 +601,6 @@ function drawTask(step, { goal, nudge, hints, hints_left: left, playing, place, 
   const more = /** @type {HTMLElement} */ (task.querySelector(".take-hint"));
   more.hidden = left === 0 || isDone;
   setText(more, `${hints.length === 0 ? "Hint" : "Another hint"} (${left} left)`);
-}
-
-/** @param {LessonState} lesson */
-function drawItems({ items, playing, place }) {
-  for (const row of document.querySelectorAll("[data-item]")) {
-    const item = items[row.getAttribute("data-item") ?? ""];
-    const isPlaying = playing?.kind === "sentence" && playing.id === row.getAttribute("data-item");
-    row.className = isPlaying ? "playing" : item === null ? "" : item.held ? "held" : "broken";
-    row.toggleAttribute("data-solves", item?.solves === true);
-    setText(row.querySelector(".state"), isPlaying ? "playing…" : "");
-    drawMeasured(/** @type {HTMLElement} */ (row.querySelector(".measured")), isPlaying ? null : item);
-    turnOff(/** @type {HTMLButtonElement} */ (row.querySelector("button")), playing !== null);
-  }
-  for (const says of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".try-says"))) {
-    const tried = playing === null ? items[place?.replace("item:", "") ?? ""] : null;
-    const isNew = says.hidden && Boolean(tried?.why);
-    says.hidden = !tried?.why;
-    if (says.dataset.says === tried?.why) continue;
-    says.dataset.says = tried?.why ?? "";
-    says.dataset.result = tried?.solves ? "right" : "wrong";
-    const verdict = make("b", {}, `${verdictOf(tried?.held ? tried.solves : null)}. `);
-    says.replaceChildren(verdict, told(make("span"), tried?.why ?? ""));
-    // By the next frame, the button for the next step has taken its room.
-    if (isNew) requestAnimationFrame(() => says.scrollIntoView({ block: "nearest" }));
-  }
 }
 
 /** Mark a button as unavailable. It keeps the focus, and pressing it still explains why. @param {HTMLButtonElement} press @param {boolean} isOff */

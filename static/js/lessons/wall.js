@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Shows a step in the projector view, one thing at a time. A step is a list of moments (a question, an
- * experiment, a task, settings to try or a text), and each press goes to the next. Later moments stay hidden, so that nothing
+ * experiment, a task, settings to try, a sentence to play or a text), and each press goes to the next. Later moments stay hidden, so that nothing
  * gives an answer away.
  */
 import { byId, make } from "../core/dom.js";
@@ -9,7 +9,7 @@ import { byId, make } from "../core/dom.js";
 /** @typedef {import("./lesson.js").Panel} Panel */
 /**
  * `lead` is the text before it, `explains` are the explanations after it.
- * @typedef {{ kind: "ask" | "run" | "do" | "try" | "text", id: string, lead: HTMLElement[], element: HTMLElement | null, explains: HTMLElement[] }} Moment
+ * @typedef {{ kind: "ask" | "run" | "do" | "try" | "sentence" | "text", id: string, lead: HTMLElement[], element: HTMLElement | null, explains: HTMLElement[] }} Moment
  */
 
 /** Type sizes that can be read from the back row. Text that doesn't fit at the smallest size waits for the next press. */
@@ -110,6 +110,7 @@ export class Wall {
   /** Return the moment to continue with after a reload: the latest result, or else the first thing still to do. */
   #resumed() {
     const lesson = this.#lesson;
+    if (this.#isAfterSentence) return this.#moments.findIndex(({ id }) => lesson.place === `item:${id}`);
     const isFinished = (/** @type {Moment} */ { kind, id }) =>
       kind === "text" ||
       (kind === "ask"
@@ -147,6 +148,7 @@ export class Wall {
     if (kind === "ask")
       return this.#passed.has(id) || (questions[id]?.result !== null && !isWrong(questions[id]));
     if (kind === "try") return done.includes(step);
+    if (kind === "sentence") return this.#lesson.place === `item:${id}`;
     return kind === "run"
       ? this.#played.has(id) && runs[id] === "done"
       : done.includes(step) || goal?.reached === true;
@@ -219,8 +221,9 @@ export class Wall {
     const { playing } = this.#lesson;
     if (this.isOver || moment === undefined) return;
     if (playing !== null) {
-      // The presenter may cut a repeat short.
-      if (!this.#isRepeated) this.#isEarly = true;
+      // The presenter may cut a sentence or a repeat short.
+      if (moment.kind === "sentence") await this.#forward();
+      else if (!this.#isRepeated) this.#isEarly = true;
       else if (await panel.act({ action: "restore" })) await this.#leave();
       this.fit();
     } else if (panel.isReplaying) panel.page.seek(null);
@@ -279,6 +282,7 @@ export class Wall {
   async #play(moment) {
     const { runs, questions } = this.#lesson;
     const { id } = moment;
+    if (moment.kind === "sentence") return void (await this.panel.act({ action: "sentence", item: id }));
     const asked = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('[data-block="predict"]')]);
     const missing =
       runs[id] === "locked"
@@ -310,8 +314,21 @@ export class Wall {
     if (moment !== undefined) {
       this.#turnTo(at);
       if (moment.kind === "run" && moment.lead.length === 0) await this.#play(moment);
+      else await this.#follow(moment);
     } else await this.#leave();
     this.fit();
+  }
+
+  /** Play a moment's sentence, or take the previous one off the stage. @param {Moment} moment */
+  async #follow(moment) {
+    if (moment.kind === "sentence") await this.#play(moment);
+    else if (this.#isAfterSentence) await this.panel.act({ action: "restore" });
+  }
+
+  /** True if the cluster is the one that an answer's sentence was played on. */
+  get #isAfterSentence() {
+    const { place } = this.#lesson;
+    return this.#moments.some(({ kind, id }) => kind === "sentence" && place === `item:${id}`);
   }
 
   /** Go to the next step. Never open another lesson: after the last step comes the end slide. */
@@ -331,7 +348,10 @@ export class Wall {
       this.#played.has(moment?.id ?? "") ||
       (moment?.kind === "do" && goal?.reached);
     if (this.isOver || this.open !== null) this.#returnTo(this.#at);
-    else if (isPlayed) {
+    else if (moment?.kind === "sentence") {
+      this.#returnTo(this.#at - 1);
+      await this.#follow(this.moment);
+    } else if (isPlayed) {
       this.#played.delete(moment?.id ?? "");
       await panel.act({ action: "restore" });
     } else if (this.#at > 0) this.#returnTo(this.#at - 1);
@@ -391,10 +411,13 @@ function momentsOf(step) {
     else if (part.matches(".tries")) add("try", "", part);
     else if (part.matches(".explain")) explains.push([part, moments.length - 1]);
     // The lesson's own sentence comes on the last slide.
-    else if (part.matches(".sentences, .senior, .follow-ups, .poster:not([data-keep])")) {
+    else if (part.matches(".sentences, .senior, .follow-up, .model-answer, .poster:not([data-keep])")) {
       if (lead.length > 0) add("text", "", null);
-      lead = [part];
+      // A follow-up's answer comes a press after its question, which stays.
+      lead = part.matches(".model-answer") ? [...(moments.at(-1)?.lead ?? []), part] : [part];
       add("text", "", null);
+      for (const each of part.querySelectorAll("[data-sentence]"))
+        add("sentence", each.getAttribute("data-sentence") ?? "", null);
     } else if (part.matches(".prose")) lead.push(part);
   }
   if (lead.length > 0) add("text", "", null);

@@ -379,7 +379,10 @@ for (const kind of ["pointerover", "focusin"]) {
 /** @type {Record<string, () => Promise<{ Panel: new (page: Page) => { change(): void } }>>} */
 const PANELS = {
   home: () => import("./home.js"),
-  lesson: () => import("../lessons/lesson.js"),
+  lesson: () =>
+    "interview" in document.body.dataset
+      ? import("../interview/question/panel.js")
+      : import("../lessons/lesson.js"),
   real: () => import("./real/real.js"),
   embed: () => import("./embed.js"),
   replay: () => import("./replay.js"),

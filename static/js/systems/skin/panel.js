@@ -1,8 +1,9 @@
 // @ts-check
 /** The controls for a real system: its settings, its own view of the cluster, and the evidence. */
-import { byId, make, replaceKeepingFocus } from "../../core/dom.js";
+import { byId, make } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { skinOf } from "../../core/store.js";
+import { drawStatusView } from "../status-view.js";
 import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
 import { Parameters } from "./parameters.js";
 import "./skin.js";
@@ -34,8 +35,7 @@ export class SystemPanel {
     if (preset !== this.#preset) this.#build(preset, state);
     if (!skin) return;
     this.#parameters?.change();
-    const view = skin.view(state);
-    redraw(this.#view, view, () => makeView(view));
+    drawStatusView(this.#view, skin.view(state));
   }
 
   /** @param {Preset | undefined} preset @param {ClusterState} state */
@@ -51,35 +51,6 @@ export class SystemPanel {
     byId("cluster-hints").before(this.#parameters.element, this.#view);
     byId("settings").append(this.#groups[2]);
   }
-}
-
-/** Replace an element's children if their data has changed. @param {HTMLElement} host @param {unknown} data @param {() => HTMLElement[]} makeChildren */
-function redraw(host, data, makeChildren) {
-  const drawn = JSON.stringify(data);
-  if (host.dataset.for !== drawn) replaceKeepingFocus(host, makeChildren());
-  host.dataset.for = drawn;
-}
-
-/** @param {StatusView} view */
-function makeView({ title, heads, rows, note = "" }) {
-  const table = make(
-    "table",
-    { "aria-label": title },
-    make("tr", {}, ...heads.map((head) => make("th", { scope: "col" }, head))),
-    ...rows.map(([name, ...cells]) =>
-      make(
-        "tr",
-        {},
-        make("th", { scope: "row" }, String(name)),
-        ...cells.map((cell) => make("td", {}, String(cell))),
-      ),
-    ),
-  );
-  return [
-    make("h2", {}, title),
-    make("div", { tabIndex: 0, hidden: rows.length === 0 }, table),
-    make("p", {}, note),
-  ];
 }
 
 /** @param {Preset} preset */

@@ -1,0 +1,39 @@
+// @ts-check
+/** The page of an interview question: a lesson whose steps are taken screen by screen, and whose sentences play. */
+import { Panel as LessonPanel } from "../../lessons/lesson.js";
+import { Evidence } from "./evidence.js";
+import { Walkthrough } from "./walkthrough.js";
+
+export class Panel extends LessonPanel {
+  /** @param {Page} page */
+  constructor(page) {
+    super(page);
+    this.evidence = new Evidence(page);
+    // A presenter goes through the steps with a clicker instead.
+    const isPresented = this.isOnWall || new URLSearchParams(location.search).has("notes");
+    this.walkthrough = isPresented ? null : new Walkthrough(this);
+  }
+
+  async next() {
+    if (!(await this.walkthrough?.move(1))) await super.next();
+  }
+
+  async back() {
+    if (!(await this.walkthrough?.move(-1))) await super.back();
+  }
+
+  /** @param {LessonState} lesson */
+  doneSteps(lesson) {
+    return this.walkthrough?.doneSteps(lesson) ?? lesson.done;
+  }
+
+  /** @param {LessonState} lesson */
+  drawMore(lesson) {
+    this.walkthrough?.draw(lesson);
+    this.evidence.draw(lesson, this.current.element);
+  }
+
+  forgetAnswers() {
+    this.walkthrough?.forget();
+  }
+}

@@ -1,0 +1,125 @@
+// @ts-check
+/** The candidate's turns: an answer against the clock, first to the question and then to each follow-up. */
+import { byId, make } from "../../core/dom.js";
+import { Answer } from "../answer.js";
+import { Clock } from "../clock.js";
+import { comparison } from "../compare.js";
+import { forgetNotes, keepNote, keptNote } from "../notes.js";
+
+/** @typedef {import("./screens.js").Screen<HTMLElement>} Screen */
+
+const SECONDS = { question: 90, followUp: 60 };
+
+export class Turns {
+  clock = new Clock();
+  #face = this.clock.face();
+  /** A recording lasts only as long as its box. @type {Map<string, Answer>} */
+  #answers = new Map();
+  /** The key of the turn whose clock is running. */
+  #running = "";
+  /** Called when the comparison is left. @type {(() => void) | null} */
+  #finish = null;
+  #host = byId("turn");
+
+  /** @param {HTMLElement} root the question's element @param {(screen: Screen) => void} answered */
+  constructor(root, answered) {
+    /** @type {import("../compare.js").ModelAnswer} */
+    this.model = JSON.parse(this.#host.dataset.model ?? "");
+    this.prefix = `question:${root.dataset.lesson}:`;
+    this.answered = answered;
+    addEventListener("pagehide", () => this.#keepTime());
+  }
+
+  /** Return whether a turn was taken. "I don't know" counts, but skipping the question doesn't. @param {Screen} screen */
+  isTaken(screen) {
+    return keptNote(`${this.#keyOf(screen)}:taken`) !== null;
+  }
+
+  /** True once the checklist was ticked, or left empty. */
+  get isScored() {
+    return keptNote(`${this.prefix}ticks`) !== null;
+  }
+
+  /** Show what a screen has of the candidate's own, and end the previous turn. @param {Screen} screen */
+  show(screen) {
+    this.#keepTime();
+    this.clock.stop();
+    void this.#answers.get(this.#running)?.voice.stop();
+    this.#running = "";
+    this.#finish?.();
+    this.#finish = null;
+    const isOver = screen.kind === "follow-up" && this.isTaken(screen);
+    document.body.toggleAttribute("data-answered", isOver);
+    if (screen.kind === "compare") this.#compare(screen);
+    else if (isOver) this.#host.replaceChildren(this.#answerOf(screen).shown());
+    else if (screen.kind === "ask" || screen.kind === "follow-up") this.#ask(screen);
+    else this.#host.replaceChildren();
+    // A follow-up reads question, own answer, strong answer.
+    const asked = screen.parts.find((part) => part.matches(".follow-up"));
+    if (asked) asked.after(this.#host);
+    else byId("finish").before(this.#host);
+  }
+
+  /** Forget everything that was typed and ticked. */
+  forget() {
+    this.#running = "";
+    forgetNotes(this.prefix);
+  }
+
+  /** @param {Screen} screen */
+  #keyOf({ kind, step, id }) {
+    return this.prefix + (kind === "follow-up" ? `${step}:${id}` : "answer");
+  }
+
+  #keepTime() {
+    if (this.#running) keepNote(`${this.#running}:ms`, String(Math.round(this.clock.elapsedMs)));
+  }
+
+  /** @param {Screen} screen */
+  #ask(screen) {
+    const isFirst = screen.kind === "ask";
+    this.#running = this.#keyOf(screen);
+    this.#face.classList.add("large");
+    const advice = isFirst ? "Most good answers take about a minute." : "Two or three sentences are enough.";
+    this.#host.replaceChildren(
+      this.#answerOf(screen).element,
+      make(
+        "div",
+        { className: "whiteboard time-left" },
+        this.#face,
+        make("p", { className: "talk-text" }, advice),
+      ),
+    );
+    const usedMs = Number(keptNote(`${this.#running}:ms`)) || 0;
+    this.clock.start(isFirst ? SECONDS.question : SECONDS.followUp, usedMs);
+  }
+
+  /** @param {Screen} screen */
+  #compare(screen) {
+    const own = this.#answerOf({ ...screen, kind: "ask" }).shown();
+    const { element, finish } = comparison(this.model, own, `${this.prefix}ticks`);
+    if (this.isTaken(screen)) this.#finish = finish;
+    this.#host.replaceChildren(element);
+  }
+
+  /** @param {Screen} screen */
+  #answerOf(screen) {
+    const key = this.#keyOf(screen);
+    const isFirst = screen.kind === "ask";
+    const done = (/** @type {Answer} */ _, /** @type {boolean} */ isPassed) => {
+      if (!(isFirst && isPassed)) keepNote(`${key}:taken`, "");
+      this.answered(screen);
+    };
+    const answer =
+      this.#answers.get(key) ??
+      new Answer({
+        key,
+        done,
+        clock: this.clock,
+        rows: isFirst ? 7 : 4,
+        pass: isFirst ? "Skip" : "I don’t know",
+      });
+    this.#answers.set(key, answer);
+    return answer;
+  }
+}

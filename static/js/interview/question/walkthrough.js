@@ -1,0 +1,215 @@
+// @ts-check
+/**
+ * Leads a candidate through a question, one screen at a time. The server knows the step; which of its screens is
+ * shown is this page's own business, and `at` in the address names it.
+ */
+import { byId, make, setText } from "../../core/dom.js";
+import { StageBar } from "../stages.js";
+import { screensOf, stagesOf } from "./screens.js";
+import { Turns } from "./turns.js";
+
+/** @typedef {import("./screens.js").Screen<HTMLElement>} Screen */
+/** @typedef {import("./screens.js").Block<HTMLElement>} Block */
+
+export class Walkthrough {
+  /** @type {Screen | null} */
+  #screen = null;
+  /** The screen to show once the server has opened its step. @type {Screen | undefined} */
+  #wanted;
+  /** @type {LessonState | null} */
+  #lesson = null;
+
+  /** @param {import("../../lessons/lesson.js").Panel} panel */
+  constructor(panel) {
+    this.panel = panel;
+    const { root, steps } = panel;
+    this.screens = screensOf(steps.map((step) => ({ id: step.dataset.step ?? "", blocks: blocksOf(step) })));
+    this.stages = stagesOf(this.screens);
+    this.turns = new Turns(root, (screen) => {
+      if (screen.kind === "ask") void this.move(1);
+      else this.#enter(screen);
+      panel.redraw();
+    });
+    const host = byId("stage-bar");
+    this.bar = new StageBar(host, {
+      title: make("span", {}, ...host.childNodes),
+      stages: this.stages,
+      open: (id) => this.#open(this.stages[Number(id)].screens[0]),
+      tools: [this.turns.clock.element],
+    });
+    const at = new URLSearchParams(location.search).get("at");
+    const inStep = this.screens.filter(({ step }) => step === root.dataset.step);
+    this.#wanted =
+      inStep.find(({ id }) => id === at) ??
+      (host.hasAttribute("data-fresh") ? this.screens[0] : this.#firstOf(root.dataset.step ?? ""));
+    for (const screen of this.screens)
+      linkTo(screen)?.addEventListener("click", (event) => {
+        event.preventDefault();
+        void this.#open(screen);
+      });
+    byId("play-again").addEventListener("click", () => this.#screen && this.#open(this.#screen));
+  }
+
+  /** Go to the next or the previous screen, and return whether there is one. @param {1 | -1} by */
+  async move(by) {
+    const screen = this.#screen && this.screens[this.screens.indexOf(this.#screen) + by];
+    if (screen) await this.#open(screen);
+    return Boolean(screen);
+  }
+
+  /** Return the steps that are done. The server can't know of answers that never leave the page. @param {LessonState} lesson */
+  doneSteps({ done }) {
+    const open = this.screens.filter((screen) => isTurn(screen) && !this.turns.isTaken(screen));
+    return done.filter((step) => !open.some((screen) => screen.step === step));
+  }
+
+  /** Forget the answers, for a fresh start. */
+  forget() {
+    this.turns.forget();
+  }
+
+  /** @param {LessonState} lesson */
+  draw(lesson) {
+    const before = this.#lesson;
+    this.#lesson = lesson;
+    if (this.#screen?.step !== lesson.step) {
+      // Otherwise another tab has changed the step, and that one plays it.
+      const wanted = this.#wanted?.step === lesson.step ? this.#wanted : undefined;
+      this.#wanted = undefined;
+      const screen = wanted ?? this.#firstOf(lesson.step);
+      this.#enter(screen, before !== null && wanted !== undefined);
+      if (wanted?.kind === "sentence" && lesson.place !== `item:${screen.id}`) void this.#play(screen);
+    }
+    document.body.toggleAttribute("data-own-run", lesson.place !== null);
+    this.#drawProgress(lesson);
+  }
+
+  /** Return the screen that a step's own address leads to. @param {string} step */
+  #firstOf(step) {
+    return this.screens.slice(2).find((screen) => screen.step === step) ?? this.screens[0];
+  }
+
+  /** @param {Screen} screen */
+  async #open(screen) {
+    if (screen.step !== this.#screen?.step) {
+      this.#wanted = screen;
+      return this.panel.open(screen.step);
+    }
+    this.#enter(screen);
+    this.panel.redraw();
+    await this.#play(screen);
+  }
+
+  /** Put the run that a screen is about on the stage. @param {Screen} screen */
+  async #play({ kind, id }) {
+    if (kind === "sentence") await this.panel.act({ action: "sentence", item: id });
+    else if (this.#lesson?.place) await this.panel.act({ action: "restore" });
+  }
+
+  /** @param {Screen} screen @param {boolean} [takesFocus] */
+  #enter(screen, takesFocus = true) {
+    const isSameText = this.#screen?.parts === screen.parts && screen.kind === "sentence";
+    this.#screen = screen;
+    document.body.dataset.screen = screen.kind;
+    document.body.toggleAttribute("data-last-screen", screen === this.screens.at(-1));
+    for (const each of this.screens) {
+      for (const part of each.parts) part.classList.toggle("elsewhere", !screen.parts.includes(part));
+      const link = linkTo(each);
+      if (link) link.ariaCurrent = each === screen ? "true" : null;
+    }
+    this.turns.show(screen);
+    const asked = new URLSearchParams(location.search);
+    if (screen === this.#firstOf(screen.step)) asked.delete("at");
+    else asked.set("at", screen.id);
+    history.replaceState(null, "", `?${asked}`);
+    scrollTo(0, 0);
+    if (isSameText) return;
+    byId("lesson-body").scrollTop = 0;
+    // The step's heading has just been given the focus, if the step is new.
+    if (takesFocus) this.#headingOf(screen)?.focus({ preventScroll: true });
+  }
+
+  /** @param {Screen} screen @returns {HTMLElement | null | undefined} */
+  #headingOf({ kind, step, parts }) {
+    if (kind === "ask" || kind === "compare") return byId("lesson-title");
+    return parts.find((part) => part.matches(".follow-up"))?.querySelector("h3") ?? byId(`title-${step}`);
+  }
+
+  /** @param {Screen} screen @param {LessonState} lesson */
+  #isDone(screen, { items, done, questions, runs }) {
+    const { kind, id, step, parts } = screen;
+    if (kind === "sentence") return Boolean(items[id]);
+    if (isTurn(screen)) return this.turns.isTaken(screen);
+    if (kind === "compare") return this.turns.isScored;
+    const isFinished = (/** @type {HTMLElement} */ { dataset: { question, block, experiment, task } }) =>
+      (question === undefined ||
+        (block === "quiz" ? questions[question].result?.right : questions[question].answer !== null)) &&
+      (experiment === undefined || runs[experiment] === "done") &&
+      (task === undefined || done.includes(step));
+    return parts.every(isFinished);
+  }
+
+  /** Draw the stage bar and the way on. @param {LessonState} lesson */
+  #drawProgress(lesson) {
+    const screen = /** @type {Screen} */ (this.#screen);
+    const place = this.screens.indexOf(screen);
+    const stage = this.stages.find(({ screens }) => screens.includes(screen)) ?? this.stages[0];
+    // A stage with nothing to do is done once it's behind us.
+    const isPassed = (/** @type {Screen} */ each) => this.screens.indexOf(each) < place || !isReading(each);
+    const done = this.stages.filter(({ screens }) =>
+      screens.every((each) => this.#isDone(each, lesson) && (isPassed(each) || screens.length > 1)),
+    );
+    this.bar.show(
+      stage.id,
+      done.map(({ id }) => id),
+    );
+    /** @type {HTMLButtonElement} */ (byId("go-back")).disabled = place === 0;
+    const go = byId("go-on");
+    const isPlaying = lesson.playing !== null;
+    const isReady = !isPlaying && (screen.kind === "compare" || this.#isDone(screen, lesson));
+    go.classList.toggle("primary", isReady);
+    const next = this.screens[place + 1];
+    if (next === undefined) return;
+    go.hidden = false;
+    const isSkipped = ["cluster", "quiz"].includes(screen.kind) && !this.#isDone(screen, lesson);
+    setText(go, isSkipped ? "Skip" : onward(screen, next));
+  }
+}
+
+/** Return whether a screen asks for the candidate's own words. @param {Screen} screen */
+const isTurn = ({ kind }) => kind === "ask" || kind === "follow-up";
+
+/** @param {Screen} screen */
+const isReading = ({ kind, id }) => kind === "senior" || (kind === "cluster" && id === "text");
+
+/** Return the words on the button that leads from one screen to the next. @param {Screen} screen @param {Screen} next */
+function onward(screen, next) {
+  if (screen.stage !== next.stage) return next.stage === "Play" ? "Play this answer" : `Next: ${next.stage}`;
+  return { sentence: "Next sentence", "follow-up": "Next follow-up" }[String(next.kind)] ?? "Next";
+}
+
+/** Return the sentence that a screen plays. @param {Screen} screen @returns {HTMLElement | null} */
+const linkTo = ({ kind, id }) =>
+  kind === "sentence" ? document.querySelector(`.sentences [data-sentence="${CSS.escape(id)}"]`) : null;
+
+/** @param {HTMLElement} step @returns {Block[]} */
+function blocksOf(step) {
+  const parts = /** @type {HTMLElement[]} */ ([...step.children]);
+  return parts.filter((part) => !part.matches("h2, [data-focus]")).map(blockOf);
+}
+
+/** @param {HTMLElement} part @returns {Block} */
+function blockOf(part) {
+  const { question, block, experiment, task, followUp } = part.dataset;
+  if (part.matches(".sentences")) {
+    const ids = [...part.querySelectorAll("[data-sentence]")].map(
+      (each) => each.getAttribute("data-sentence") ?? "",
+    );
+    return { kind: part.matches(".hides") ? "hides" : "short_answer", ids, part };
+  }
+  if (followUp !== undefined) return { kind: "follow-up", ids: [`follow-up-${followUp}`], part };
+  if (part.matches(".senior")) return { kind: "senior", ids: ["senior"], part };
+  const id = question ?? experiment ?? task ?? (part.matches(".tries") ? "try" : undefined);
+  if (id === undefined) return { kind: "text", ids: [], part };
+  return { kind: block === "quiz" ? "quiz" : "activity", ids: [id], part };
+}

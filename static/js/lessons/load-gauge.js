@@ -1,0 +1,64 @@
+// @ts-check
+/** Draws the requests that were offered against those that were served, and beside them the queue between the two. */
+import { make, setText } from "../core/dom.js";
+import { seconds } from "../core/store.js";
+import { set, shape } from "../diagram/svg.js";
+
+/** @typedef {"offered" | "served" | "queued"} Series */
+
+/** The charts are stretched to their room, so this is only the unit of their paths. */
+const SIZE = 100;
+
+/** @param {Page["diagram"]} diagram @returns {Page["diagram"]["drawGauge"]} */
+export function loadCharts(diagram) {
+  const rates = chart(["offered", "served"], (name, value) => `${value}/s ${name}`);
+  const queue = chart(["queued"], (_name, value) => `${value} waiting`);
+  diagram.host.after(make("div", { className: "gauge load-gauge" }, rates.root, queue.root));
+  /** @type {unknown} */
+  let drawn = null;
+  return (/** @type {{ gauges?: any }} */ { gauges }) => {
+    if (gauges?.load === drawn) return;
+    drawn = gauges?.load;
+    for (const { draw } of [rates, queue]) draw(gauges?.load ?? []);
+  };
+}
+
+/** @param {Series[]} names @param {(name: Series, value: string) => string} words */
+function chart(names, words) {
+  const labels = names.map((name) => make("span", { className: name }));
+  const [top, from, to] = ["highest", "from", "to"].map((className) => make("small", { className }));
+  const root = make("figure", {}, make("figcaption", {}, ...labels), top, from, to);
+  const picture = shape(
+    "svg",
+    { viewBox: `0 0 ${SIZE} ${SIZE}`, preserveAspectRatio: "none", "aria-hidden": "true" },
+    root,
+  );
+  const paths = names.map((name) => shape("path", { class: name }, picture));
+  const rounded = (/** @type {number} */ value) => Math.round(value).toLocaleString("en");
+
+  /** @param {({ at_us: number } & Record<Series, number>)[]} points */
+  function draw(points) {
+    const [firstUs, lastUs] = [points[0]?.at_us ?? 0, points.at(-1)?.at_us ?? 0];
+    const highest = ceiling(Math.max(...points.flatMap((point) => names.map((name) => point[name]))));
+    const x = (/** @type {number} */ atUs) =>
+      ((SIZE * (atUs - firstUs)) / (lastUs - firstUs || 1)).toFixed(1);
+    names.forEach((name, place) => {
+      const line = points.map(
+        (point) => `${x(point.at_us)},${(SIZE * (1 - point[name] / highest)).toFixed(1)}`,
+      );
+      set(paths[place], { d: line.length > 1 ? `M${line.join("L")}` : "" });
+      setText(labels[place], words(name, rounded(points.at(-1)?.[name] ?? 0)));
+    });
+    setText(top, rounded(highest));
+    setText(from, seconds(firstUs, 0));
+    setText(to, seconds(lastUs, 0));
+  }
+  return { root, draw };
+}
+
+/** Return a round number a little above a value, so that the scale seldom changes. @param {number} value */
+function ceiling(value) {
+  const least = Math.max(10, 1.05 * value);
+  const unit = 10 ** Math.floor(Math.log10(least));
+  return unit * ([1, 1.5, 2, 3, 5, 7].find((step) => step * unit >= least) ?? 10);
+}
