@@ -17,6 +17,8 @@ const ENTRIES = [
   "js/pages/experiments/experiment.js",
   "js/systems/story.js",
   "js/systems/vocabulary.js",
+  "js/interview/drill.js",
+  "js/interview/plan-box.js",
   "js/lessons/index.js",
   "js/lessons/print.js",
   "js/lessons/theme.js",

@@ -12,11 +12,14 @@ import flask
 from server.lessons import documents, handout, lookup
 from server.lessons.documents import FOLDERS, NAMES
 from server.lessons.library import Library
+from server.lessons.topics import by_topic
 from server.web.pages import data, page
 from server.web.visitors import Visitors
 
 TRANSLATED = {
     "teach",
+    "interview_drill",
+    "interview_sheet",
     *FOLDERS.values(),
     *(f"{kind}_{what}" for kind in FOLDERS for what in ("page", "print")),
 }
@@ -33,6 +36,9 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
     app.url_defaults(keep_language)
     for kind in FOLDERS:
         _add_kind(app, library, kind, visitors)
+    app.add_template_filter(by_topic)
+    for name in ("drill", "sheet"):
+        _add_practice(app, library, name, visitors)
 
     def glossary() -> flask.Response:
         library.refresh()
@@ -106,6 +112,19 @@ def _add_kind(app: flask.Flask, library: Library, kind: str, visitors: Visitors)
     app.add_url_rule(f"/{folder}", folder, index_page)
     app.add_url_rule(f"/{folder}/<name>", f"{kind}_page", lesson_page)
     app.add_url_rule(f"/{folder}/<name>/print", f"{kind}_print", print_page)
+
+
+def _add_practice(app: flask.Flask, library: Library, name: str, visitors: Visitors) -> None:
+    """Add a page that practises all interview questions."""
+
+    def practice_page() -> Any:
+        library.refresh()
+        if name in library.of_kind("interview"):  # An author's question with this id keeps its address.
+            return app.view_functions["interview_page"](name)
+        questions = documents.index(library, "interview", _language(library))
+        return page(visitors, f"interview_{name}.html", questions=questions)
+
+    app.add_url_rule(f"/interview/{name}", f"interview_{name}", practice_page)
 
 
 def _language(library: Library) -> str | None:

@@ -327,10 +327,9 @@ def test_the_lists_say_when_quiz_items_come_back(learner: Learner) -> None:
         page.goto(path)
         expect(page.locator("#review:visible")).to_contain_text("2 questions are due for review tomorrow.")
         expect(page.get_by_role("button", name="Review now")).to_be_hidden()
-    expect(page.get_by_role("button", name="Give me a question")).to_be_visible()
     page.goto("/lessons")
     learner.press(page.get_by_role("link", name="the interview drill"))
-    expect(page.get_by_role("heading", name="Drill")).to_be_in_viewport()
+    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
 
 
 def test_quiz_items_come_back(learner: Learner) -> None:
@@ -367,22 +366,6 @@ def test_quiz_items_come_back(learner: Learner) -> None:
     now = page.evaluate("Date.now()")
     stages = {key.split("#")[1]: (row["stage"], round((row["due"] - now) / day)) for key, row in kept.items()}
     assert stages == {"silence": (1, 3), "which-are-lost": (0, 1)}
-
-
-def test_a_drill_asks_and_keeps_the_score(learner: Learner) -> None:
-    """The interview drill times the learner's answer, then shows the rubric and saves the score."""
-    page = learner.page
-    page.goto("/interview")
-    learner.press(page.get_by_role("button", name="Give me a question"))
-    expect(page.get_by_role("timer")).to_have_text(re.compile(r"^\d+ s$"))
-    expect(page.get_by_role("textbox", name="Your answer")).to_be_focused()
-    page.keyboard.type("<b>One node writes.</b>")
-    learner.press(page.get_by_role("button", name="Done"))
-    expect(page.locator(".own")).to_have_text("<b>One node writes.</b>")
-    page.get_by_role("group", name="Score yourself").get_by_role("checkbox").first.check()
-    learner.press(page.get_by_role("button", name="Save this score"))
-    expect(page.locator("#path")).to_contain_text(re.compile(r"scored 1 of \d"))
-    expect(page.get_by_role("button", name="Another question")).to_be_focused()
 
 
 @each_look(by_day=[(360, "dark")])

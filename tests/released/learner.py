@@ -74,7 +74,13 @@ def solve_challenge(page: Page, client: Client) -> None:
 
 def drill(page: Page) -> None:
     page.goto("/interview")
-    page.locator("#drill-start").click()
+    if page.locator("#to-drill").count():
+        page.get_by_label("My interview is in").press("Enter")
+        page.locator("#to-drill").click()
+        page.get_by_role("button", name="That’s my answer").click()
+        page.get_by_role("checkbox").first.check()
+        return
+    page.locator("#drill-start").click()  # The first releases had the drill beside the list.
     page.get_by_role("button", name="Done", exact=True).click()
     page.locator("#drill-item").get_by_role("checkbox").first.check()
     page.locator("#drill-item .rubric").get_by_role("button").click()

@@ -26,7 +26,6 @@ export class Voice {
   #address = "";
   #startedMs = 0;
   #lengthMs = 0;
-  #isOver = false;
   #isAsking = false;
   /** False if the answer ended while the browser was still asking for the microphone. */
   #isWanted = false;
@@ -52,7 +51,7 @@ export class Voice {
 
   /** Start or stop recording. */
   async turn() {
-    if (this.#isOver || this.#isAsking) return;
+    if (this.#isAsking) return;
     if (this.isRecording) return void (await this.stop());
     if (!navigator.mediaDevices || typeof MediaRecorder === "undefined")
       return void (this.says.textContent = UNAVAILABLE);
@@ -78,13 +77,6 @@ export class Voice {
     this.#isWanted = false;
     if (this.#recorder?.state === "recording") this.#recorder.stop();
     await this.#saved;
-  }
-
-  /** Stop recording, but keep the result. */
-  async close() {
-    this.#isOver = true;
-    this.button.disabled = true;
-    await this.stop();
   }
 
   /** Return a player for the answer, or `null` if nothing was recorded. @returns {HTMLElement | null} */

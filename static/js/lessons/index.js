@@ -12,6 +12,8 @@ const kind = document.body.dataset.page ?? "lessons";
 const find = (/** @type {string} */ id) => document.getElementById(id);
 
 const entries = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-entry]")]);
+/** @type {(() => void)[]} */
+const listeners = [];
 
 function showProgress() {
   const progress = load();
@@ -25,8 +27,10 @@ function showProgress() {
     entry.dataset.state = open === undefined ? "done" : done.length > 0 ? "begun" : "";
     const says = entry.querySelector(".entry-progress");
     const drill = kind === "interview" ? progress.drills[id] : undefined;
+    // A question's page shows stages, so a count of its steps would mean nothing there.
+    const begun = kind === "interview" ? "started" : `${done.length} of ${steps.length} done`;
     const facts = [
-      open === undefined ? "✓ done" : done.length > 0 && `${done.length} of ${steps.length} done`,
+      open === undefined ? "✓ done" : done.length > 0 && begun,
       isUpdated && "updated since then",
       drill && `scored ${drill.score} of ${drill.of}`,
     ];
@@ -43,6 +47,7 @@ function showProgress() {
     latest,
     entries.find((entry) => entry.dataset.state !== "done"),
   );
+  for (const listener of listeners) listener();
 }
 
 /** Show a challenge's best score, or that its solution was only viewed. @param {HTMLElement} entry @param {ReturnType<typeof bestOf>} best @param {boolean} isDone */
@@ -102,18 +107,13 @@ find("import")?.addEventListener("change", async (event) => {
 
 offerCode(showAll);
 
-// --- practice ---------------------------------------------------------------------------------------
+// --- showing ----------------------------------------------------------------------------------------
 
-find("drill-start")?.addEventListener(
-  "click",
-  () =>
-    void import("./drill.js").then((module) =>
-      module.drill(
-        entries.map((entry) => entry.dataset.entry ?? ""),
-        showProgress,
-      ),
-    ),
-);
+/** Call `listener` now, and whenever the list has been brought up to date. @param {() => void} listener */
+export function whenShown(listener) {
+  listeners.push(listener);
+  listener();
+}
 
 function showAll() {
   showProgress();
@@ -121,6 +121,8 @@ function showAll() {
 }
 
 showAll();
+// Back and Forward restore the page as it was, and a tab can stay open for days.
+document.addEventListener("visibilitychange", () => document.hidden || showProgress());
 if (fromNewerVersion())
   document
     .querySelector(".reading-head")

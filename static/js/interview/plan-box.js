@@ -1,0 +1,280 @@
+// @ts-check
+/** The plan on `/interview`: today's share, the days after it, and the form that sets the date. */
+import { byId, make } from "../core/dom.js";
+import { counted } from "../core/phrases.js";
+import { whenShown } from "../lessons/index.js";
+import { load, update } from "../lessons/progress.js";
+import { inTongue } from "../lessons/questions.js";
+import { dateInWords, dateOf, daysBetween, plusDays, startOf } from "./dates.js";
+import { minutesOf, nameOf, readDays, reviewOf, schedule, shareOfToday } from "./plan.js";
+
+/** @typedef {import("./plan.js").Task} Task */
+/** @typedef {import("../lessons/progress-format.js").Progress} Progress */
+/** @typedef {import("../lessons/progress-format.js").PlanRecord} PlanRecord */
+
+const form = /** @type {HTMLFormElement} */ (byId("plan-form"));
+const field = /** @type {HTMLInputElement} */ (byId("plan-days"));
+/** The page's rows, by the names of their tasks. */
+const rows = new Map(
+  [...document.querySelectorAll("li[data-task]")].map((row) => [
+    row.getAttribute("data-task") ?? "",
+    /** @type {HTMLElement} */ (row),
+  ]),
+);
+/** The plan, if this browser can't save it. @type {PlanRecord | null} */
+let unsaved = null;
+/** The day on which unfinished tasks were shared out again. */
+let rebalancedOn = "";
+/** What the box shows, so that it keeps its focus and open days while nothing changes. */
+let shown = "";
+
+/** @param {PlanRecord} plan */
+function save(plan) {
+  unsaved = update(({ plans }) => (plans.interview = plan)) ? null : plan;
+  return plan;
+}
+
+/** Return the page's questions and cases. @param {Progress} progress @returns {Task[]} */
+function tasksOf({ drills, cases }) {
+  return [...rows].map(([name, row]) => {
+    const [kind, id] = /** @type {["question" | "case", string]} */ (name.split("/"));
+    const { minutes, first, level = 0, state } = row.dataset;
+    // Skipping a stage or two mustn't keep a question in the plan for good.
+    const isMostlyDone =
+      2 * row.querySelectorAll(".meter .done").length >= row.querySelectorAll(".meter i").length;
+    const isDone = kind === "case" ? id in cases : state === "done" || (id in drills && isMostlyDone);
+    return { kind, id, isDone, minutes: Number(minutes), isFirst: first !== undefined, level: Number(level) };
+  });
+}
+
+/** Return the saved share's tasks that still exist. @param {PlanRecord} plan @param {Task[]} tasks @param {Progress} progress */
+function savedShare({ day, share }, tasks, { drills }) {
+  const isAnswered = (/** @type {string} */ id) => day !== null && drills[id]?.at >= startOf(day);
+  const reviews = tasks
+    .filter(({ kind }) => kind === "question")
+    .map((task) => reviewOf(task, isAnswered(task.id)));
+  const known = new Map([...tasks, ...reviews].map((task) => [nameOf(task), task]));
+  return share.flatMap((name) => known.get(name) ?? []);
+}
+
+/** Return the plan with today's share, which is worked out from what's still open. @param {PlanRecord} plan @param {Task[]} tasks @param {Progress} progress @param {string} today @param {number} dayCount */
+function renewed(plan, tasks, progress, today, dayCount) {
+  if (plan.day === today) return plan;
+  const wasLeft = savedShare(plan, tasks, progress).some(({ kind, isDone }) => kind !== "review" && !isDone);
+  const wasAway = plan.day !== null && daysBetween(plan.day, today) > 1;
+  if (wasLeft || (wasAway && tasks.some(({ isDone }) => !isDone))) rebalancedOn = today;
+  return save({
+    ...plan,
+    day: today,
+    share: shareOfToday(tasks, progress.drills, dayCount, startOf(today)).map(nameOf),
+  });
+}
+
+function show() {
+  const progress = load();
+  const tasks = tasksOf(progress);
+  const today = dateOf(Date.now());
+  const plan = unsaved ?? progress.plans.interview;
+  const state = JSON.stringify([plan?.date, plan?.at, today, tasks, progress.drills]);
+  showRows(progress, tasks);
+  if (state === shown) return;
+  shown = state;
+  const date = plan?.date ?? null;
+  const dayCount = date === null ? -1 : daysBetween(today, date);
+  for (const id of ["plan-body", "plan-change", "plan-remove"]) byId(id).hidden = dayCount < 0;
+  form.hidden = dayCount >= 0;
+  byId("plan-title").textContent = dayCount < 0 ? "Make a plan" : `Your interview is ${inDays(dayCount)}`;
+  byId("plan-about").textContent =
+    date === null
+      ? `Each day gets its share. You have about ${duration(minutesOf(tasks.filter(({ isDone }) => !isDone)))} of questions and cases ahead of you.`
+      : dayCount < 0
+        ? `Your last interview was on ${dateInWords(date, "long")}. Is there another one coming up?`
+        : `That’s ${dateInWords(date, "long")}.`;
+  if (dayCount < 0) return;
+  const share = savedShare(renewed(plan, tasks, progress, today, dayCount), tasks, progress);
+  const { days, leftOut } = schedule(
+    tasks.filter((task) => !share.includes(task)),
+    Math.max(0, dayCount - 1),
+  );
+  const notes = [
+    unsaved && "This browser can’t save your plan, so it will be gone when you leave this page.",
+    rebalancedOn === today &&
+      dayCount > 0 &&
+      "Some tasks were left over, so the plan has shared them out again.",
+  ];
+  byId("plan-body").replaceChildren(
+    ...notes.flatMap((text) => (text ? note(text) : [])),
+    ...todayOf(share, dayCount),
+    ...laterDays(days, today),
+    ...(leftOut.length > 0 && dayCount > 0 ? [leftOutOf(leftOut)] : []),
+  );
+}
+
+/** Show the cases' progress, and the questions' in the list of those to do first. @param {Progress} progress @param {Task[]} tasks */
+function showRows({ cases }, tasks) {
+  for (const task of tasks) {
+    const row = /** @type {HTMLElement} */ (rows.get(nameOf(task)));
+    if (task.kind === "question") {
+      document.querySelector(`[data-first-of="${task.id}"]`)?.toggleAttribute("data-done", task.isDone);
+      continue;
+    }
+    /** @type {{ id: string, name: string }[]} */
+    const skills = JSON.parse(row.dataset.skills ?? "[]");
+    const weak = skills.filter(({ id }) => cases[task.id]?.levels[id] === "junior").map(({ name }) => name);
+    row.querySelector(".entry-progress")?.replaceChildren(task.isDone ? "✓ done" : "");
+    row
+      .querySelector(".case-weak")
+      ?.replaceChildren(weak.length > 0 ? `To work on: ${weak.join(" · ")}` : "");
+  }
+}
+
+/** @param {Task[]} share @param {number} dayCount */
+function todayOf(share, dayCount) {
+  const sheet = make("a", { href: /** @type {HTMLAnchorElement} */ (byId("to-sheet")).href }, "the sheet");
+  if (dayCount === 0) return [note("Read ", sheet, " once, and say one answer aloud to warm up. Good luck!")];
+  const open = share.filter(({ isDone }) => !isDone);
+  const left =
+    open.length === 0
+      ? "all done"
+      : `${duration(minutesOf(open))}${open.length < share.length ? " to go" : ""}`;
+  const parts = [heading("h3", "Today", left), taskList(share, open)];
+  if (dayCount === 1) parts.push(note("Finish by reading ", sheet, " once, then get some sleep."));
+  if (open.length > 0) {
+    const words = open.length < share.length ? "Continue" : "Start today’s practice";
+    parts.push(
+      make("a", { className: "button primary onward-button", href: addressOf(open[0], open) }, words),
+    );
+  }
+  return parts;
+}
+
+/** Return a row for each day with new material, one for the days of review, and one for the last day. @param {Task[][]} days @param {string} today */
+function laterDays(days, today) {
+  const named = (/** @type {number} */ place) =>
+    place === 0 ? "Tomorrow" : dateInWords(plusDays(today, place + 1), "short");
+  const study = days.filter((day) => day.length > 0);
+  const parts = study.map((day, place) =>
+    folded(heading("summary", named(place), contents(day), duration(minutesOf(day))), taskList(day)),
+  );
+  const [from, last] = [study.length, days.length - 1];
+  /** @type {HTMLElement[]} */
+  const light = [];
+  if (from < last)
+    light.push(
+      heading(
+        "p",
+        named(from),
+        `A few answers again${from + 1 < last ? `, each day until ${named(last - 1)}` : ""}`,
+      ),
+    );
+  if (from <= last)
+    light.push(heading("p", named(last), "A light day: your weakest answers, then the sheet"));
+  if (study.length > 0)
+    light.push(
+      make("p", { className: "hint" }, "Each day also brings back a few answers that missed something."),
+    );
+  return days.length === 0 ? [] : [make("div", { className: "plan-days" }, ...parts, ...light)];
+}
+
+/** @param {Task[]} tasks */
+function leftOutOf(tasks) {
+  const says = `There isn’t time for everything. The plan stays under two hours a day, and leaves out ${contents(tasks)} (${duration(minutesOf(tasks))}).`;
+  return make(
+    "div",
+    { className: "plan-left-out" },
+    note(says),
+    folded(make("summary", {}, "What’s left out"), taskList(tasks)),
+  );
+}
+
+/** @param {Task[]} tasks @param {Task[]} [open] the tasks that follow one another */
+function taskList(tasks, open = []) {
+  const items = tasks.map((task) => {
+    const source = linkOf(task);
+    const title = inTongue(make("span", {}, source.dataset.title ?? source.textContent ?? ""), source.lang);
+    const lead = { question: "", case: "Design case: ", review: "Answer again: " }[task.kind];
+    const link = make("a", { href: addressOf(task, open) }, lead, title);
+    const item = make(
+      "li",
+      {},
+      make("span", { className: "tick", role: "img", "aria-label": "Done" }),
+      link,
+      make("span", { className: "minutes" }, `${task.minutes} min`),
+    );
+    item.toggleAttribute("data-done", task.isDone);
+    return item;
+  });
+  return make("ol", { className: "task-list" }, ...items);
+}
+
+/** Return the page's link to a task's question or case. @param {Task} task */
+const linkOf = ({ kind, id }) =>
+  /** @type {HTMLAnchorElement} */ (
+    rows.get(`${kind === "case" ? kind : "question"}/${id}`)?.querySelector("a")
+  );
+
+/** A review opens the drill, which goes on with the other open reviews. @param {Task} task @param {Task[]} open */
+function addressOf(task, open) {
+  if (task.kind !== "review") return linkOf(task).href;
+  const drill = new URL(/** @type {HTMLAnchorElement} */ (byId("to-drill")).href);
+  for (const { kind, id } of new Set([task, ...open]))
+    if (kind === "review") drill.searchParams.append("question", id);
+  return drill.href;
+}
+
+/** @param {"h3" | "summary" | "p"} tag @param {string} name @param {...string} facts @returns {HTMLElement} */
+const heading = (tag, name, ...facts) =>
+  make(
+    tag,
+    { className: "plan-day" },
+    make("b", {}, name),
+    ...facts.flatMap((fact) => [" ", make("span", {}, fact)]),
+  );
+/** @param {HTMLElement} summary @param {HTMLElement} body */
+const folded = (summary, body) => make("details", {}, summary, body);
+/** @param {...(Node | string)} words */
+const note = (...words) => make("p", { className: "plan-note" }, ...words);
+/** @param {number} days */
+const inDays = (days) => ["today", "tomorrow"][days] ?? `in ${days} days`;
+
+/** @param {Task[]} tasks */
+function contents(tasks) {
+  const cases = tasks.filter(({ kind }) => kind === "case").length;
+  const parts = [
+    tasks.length > cases && counted(tasks.length - cases, "question"),
+    cases > 0 && counted(cases, "design case"),
+  ];
+  return parts.filter(Boolean).join(" and ");
+}
+
+/** @param {number} minutes */
+function duration(minutes) {
+  const parts = [
+    minutes >= 60 && `${Math.floor(minutes / 60)}\u00a0h`,
+    (minutes % 60 > 0 || minutes === 0) && `${minutes % 60}\u00a0min`,
+  ];
+  return parts.filter(Boolean).join("\u00a0");
+}
+
+/** @param {string | null} date */
+function choose(date) {
+  save({ date, at: Date.now(), day: null, share: [] });
+  rebalancedOn = shown = "";
+  show();
+  byId("plan-title").focus();
+}
+
+form.addEventListener("submit", (event) => {
+  event.preventDefault();
+  const days = readDays(field.value);
+  byId("plan-says").textContent = typeof days === "string" ? days : "";
+  field.ariaInvalid = String(typeof days === "string");
+  if (typeof days === "string") field.focus();
+  else choose(plusDays(dateOf(Date.now()), days));
+});
+byId("plan-change").addEventListener("click", () => {
+  form.hidden = !form.hidden;
+  if (!form.hidden) field.focus();
+});
+byId("plan-remove").addEventListener("click", () => choose(null));
+whenShown(show);

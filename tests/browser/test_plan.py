@@ -1,0 +1,138 @@
+"""Test the page of interview practice, its plan, the drill and the sheet."""
+
+from __future__ import annotations
+
+import re
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from server.lessons.records import Lesson
+from server.rooms.catalogue import ours
+from tests.browser.conftest import MakeContext
+from tests.support.browser.course import as_shown
+from tests.support.browser.looks import VIOLATIONS, sideways
+from tests.support.browser.visitor import each_look
+
+EVENING = datetime(2027, 3, 11, 6, 30, tzinfo=UTC)
+"""It's still Wednesday 10 March in Los Angeles, whose clocks change on the Sunday after."""
+STUDY = """(id) => {
+  const { rev, steps } = document.querySelector(`[data-entry="${id}"]`).dataset;
+  const progress = JSON.parse(localStorage.progress);
+  for (const step of steps.split(" ")) progress.steps[`${id}/${step}@${rev}`] = { done: true };
+  progress.drills[id] = { score: 1, of: 4, at: Date.now(), times: 1 };
+  localStorage.progress = JSON.stringify(progress);
+}"""
+"""Script that saves a question as studied, with a weak answer."""
+
+
+def plan(page: Page, days: str) -> None:
+    page.get_by_label("My interview is in").fill(days)
+    page.keyboard.press("Enter")
+
+
+def asked(page: Page) -> Lesson:
+    """Return the question that the drill is asking."""
+    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
+    return ours().library.of_kind("interview")[page.evaluate("history.state.asked.at(-1)")]
+
+
+def test_a_plan_keeps_todays_share_and_rebalances_after_a_missed_day(make_context: MakeContext) -> None:
+    """Today's share stays while it's done. Later, what was left comes first, after the weak answers."""
+    page = make_context(timezone_id="America/Los_Angeles").new_page()
+    page.clock.set_fixed_time(EVENING)
+    page.goto("/interview")
+    plan(page, "soon")
+    expect(page.locator("#plan-says")).to_contain_text("Enter a whole number of days")
+    plan(page, "7")
+    expect(page.locator("#plan-about")).to_have_text("That’s Wednesday 17 March.")
+    today = page.locator("#plan-body > .task-list a")
+    share = today.all_text_contents()
+    page.evaluate(STUDY, today.first.evaluate("link => link.pathname.split('/').pop()"))
+    page.reload()
+    expect(today).to_have_text(share)
+    expect(page.locator("#plan-body").get_by_role("img", name="Done")).to_have_count(1)
+
+    page.clock.set_fixed_time(EVENING + timedelta(days=2))
+    page.reload()
+    expect(page.locator("#plan-title")).to_have_text("Your interview is in 5 days")
+    expect(page.locator("#plan-body")).to_contain_text("shared them out again")
+    assert today.all_text_contents()[:2] == [f"Answer again: {share[0]}", share[1]]
+    page.get_by_role("link", name="Start today’s practice").click()
+    assert asked(page).title == share[0]
+    page.get_by_role("button", name="I don’t know").click()
+    page.get_by_role("link", name="Back to Interview").click()
+    expect(page.locator("#plan-body [data-done] a")).to_have_text([f"Answer again: {share[0]}"])
+
+    page.get_by_role("button", name="Change the date").click()
+    plan(page, "1")
+    expect(page.locator("#plan-body")).to_contain_text("There isn’t time for everything.")
+    page.clock.set_fixed_time(EVENING + timedelta(days=9))
+    page.reload()
+    expect(page.locator("#plan-about")).to_contain_text("Your last interview was on Saturday 13 March.")
+
+
+def test_the_drill_shows_the_paragraph_and_keeps_the_score(page: Page) -> None:
+    """Typed words stay text and survive a reload. The next visit begins with the answer that was weak."""
+    page.goto("/interview/drill")
+    asked(page)
+    page.get_by_role("button", name="Another question").click()
+    expect(page.locator("main:not([inert])")).to_be_attached()
+    question = asked(page)
+    assert question.rubric is not None
+    points = len(question.rubric.points)
+    page.get_by_role("textbox", name="Your answer").fill("<b>One node writes.</b>")
+    page.keyboard.press("Control+Enter")
+    expect(page.locator(".model-answer")).to_contain_text(as_shown(question.short_answer[0].say))
+    page.get_by_role("checkbox").first.check()
+    page.reload()
+    expect(page.locator(".own-answer p")).to_have_text("<b>One node writes.</b>")
+    page.get_by_role("button", name="Take a follow-up").click()
+    page.get_by_role("button", name="That’s my answer").click()
+    expect(page.get_by_role("heading", name="A strong answer")).to_be_visible()
+
+    page.goto("/interview")
+    expect(page.locator(f'[data-entry="{question.id}"]')).to_contain_text(f"scored 1 of {points}")
+    page.get_by_role("link", name="Start the drill").click()
+    assert asked(page).id == question.id
+    page.get_by_role("button", name="That’s my answer").click()
+    expect(page.get_by_text("Missed last time")).to_have_count(points - 1)
+
+
+@pytest.mark.night
+def test_a_plan_works_without_storage_and_can_be_removed(page: Page) -> None:
+    """A browser that can't save says so, and still shows the plan."""
+    page.add_init_script("Storage.prototype.setItem = () => { throw new Error('full'); }")
+    page.goto("/interview")
+    plan(page, "7")
+    expect(page.locator("#plan-body")).to_contain_text(re.compile("can’t save your plan.*Today"))
+    page.get_by_role("button", name="Change the date").click()
+    page.get_by_role("button", name="Remove the plan").click()
+    expect(page.get_by_role("heading", name="Make a plan")).to_be_focused()
+    expect(page.locator("#plan-body")).to_be_hidden()
+
+
+@each_look(by_day=[])
+def test_the_checker_finds_nothing_in_interview_practice(
+    make_context: MakeContext, axe: str, width: int, theme: str
+) -> None:
+    """No page is wider than the window, and every control has a name, a role and enough contrast."""
+    page = make_context(viewport={"width": width, "height": 900}, color_scheme=theme).new_page()
+
+    def check() -> None:
+        page.evaluate(axe)
+        assert page.evaluate(VIOLATIONS) == [], page.url
+        assert sideways(page) <= 0, page.url
+
+    page.goto("/interview")
+    plan(page, "3")
+    check()
+    page.goto("/interview/sheet")
+    check()
+    page.goto("/interview/drill")
+    asked(page)
+    check()
+    page.get_by_role("button", name="That’s my answer").click()
+    expect(page.get_by_role("checkbox").first).to_be_visible()
+    check()

@@ -1,0 +1,141 @@
+/** The interview plan's days and the drill's order. `tests/page/test_modules.py` runs this. */
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { dateInWords, dateOf, daysBetween, plusDays, startOf } from "../../static/js/interview/dates.js";
+import { nextQuestion } from "../../static/js/interview/drill-order.js";
+import {
+  STUDY_MINUTES_MAX,
+  minutesOf,
+  nameOf,
+  readDays,
+  schedule,
+  shareOfToday,
+} from "../../static/js/interview/plan.js";
+
+const task = (id, more) => ({
+  kind: "question",
+  id,
+  minutes: 8,
+  level: 2,
+  isFirst: false,
+  isDone: false,
+  ...more,
+});
+const TASKS = [
+  ...["a", "b", "c"].map((id) => task(id, { kind: "case", minutes: 35 })),
+  ...Array.from({ length: 33 }, (_, n) =>
+    task(`q${n}`, { minutes: 6 + (n % 5), level: 4 - (n % 3), isFirst: n % 4 === 1 }),
+  ),
+];
+const FIRST = TASKS.filter(({ isFirst }) => isFirst);
+const names = (tasks) => tasks.map(nameOf);
+const scored = (score, at = 1) => ({ score, of: 4, at, times: 1, missed: [] });
+
+test("every open task is on one day or left out, the first ones come first, and no day is too long", () => {
+  const tasks = TASKS.map((each) => ({ ...each, isDone: each.id === "q0" }));
+  for (const dayCount of [...Array(40).keys(), 365]) {
+    const { days, leftOut } = schedule(tasks, dayCount);
+    const all = names([...days.flat(), ...leftOut]);
+    assert.equal(days.length, dayCount);
+    assert.deepEqual(all.toSorted(), names(tasks.filter(({ isDone }) => !isDone)).sort());
+    assert.deepEqual(all.slice(0, 8), names(FIRST));
+    assert.ok(days.every((day) => minutesOf(day) <= STUDY_MINUTES_MAX));
+    assert.equal(leftOut.length > 0, dayCount < 5);
+    if (dayCount > 1) assert.deepEqual(days.at(-1), []);
+  }
+});
+
+test("a week's days are about equally long, with a case on three of them", () => {
+  const days = schedule(TASKS, 7).days.slice(0, -1);
+  for (const day of days) assert.ok(Math.abs(minutesOf(day) - minutesOf(TASKS) / 6) <= 35 / 2 + 4);
+  assert.equal(days.filter((day) => day.some(({ kind }) => kind === "case")).length, 3);
+});
+
+test("too few days leave out the hardest questions, and a single day still has the first ones", () => {
+  const { days, leftOut } = schedule(TASKS, 4);
+  assert.equal(days.flat().filter(({ kind }) => kind === "case").length, 3);
+  assert.ok(leftOut.every(({ level }) => level === 4));
+  assert.deepEqual(schedule(TASKS, 1).days[0].slice(0, 8), FIRST);
+  assert.deepEqual(names(schedule([task("long", { minutes: 300 })], 2).days[0]), ["question/long"]);
+});
+
+test("a day begins with the weakest answers, but not with one given today", () => {
+  const drills = {
+    q0: scored(3),
+    q2: scored(1),
+    q3: scored(4),
+    q4: scored(0, 100),
+    q6: scored(2),
+    q7: scored(3, 2),
+  };
+  const tasks = TASKS.map((each) => ({ ...each, isDone: each.id in drills }));
+  assert.deepEqual(names(shareOfToday(tasks, drills, 7, 100)).slice(0, 4), [
+    "review/q2",
+    "review/q6",
+    "review/q0",
+    "question/q1",
+  ]);
+});
+
+test("the last day is light: weak answers, then the first questions", () => {
+  const tasks = TASKS.map((each) => ({ ...each, isDone: each.isFirst || each.id === "q0" }));
+  const share = shareOfToday(tasks, { q2: scored(1) }, 1, 100);
+  assert.deepEqual(
+    names(share),
+    ["q2", ...FIRST.slice(0, 7).map(({ id }) => id)].map((id) => `review/${id}`),
+  );
+});
+
+test("a number of days is read as people type it", () => {
+  assert.deepEqual(["7", " 07 ", "7 days", "７", "0", "365"].map(readDays), [7, 7, 7, 7, 0, 365]);
+  for (const text of ["", "-1", "2.5", "1e2", "soon", "7 weeks"])
+    assert.match(readDays(text), /whole number/);
+  for (const text of ["366", "9".repeat(400)]) assert.match(readDays(text), /up to 365 days/);
+});
+
+test("dates are local ones, also when the clocks change", () => {
+  const moment = Date.parse("2027-03-14T03:30Z");
+  for (const [zone, date] of [
+    ["America/Los_Angeles", "2027-03-13"],
+    ["Pacific/Kiritimati", "2027-03-14"],
+  ]) {
+    process.env.TZ = zone;
+    assert.equal(dateOf(moment), date);
+    assert.deepEqual([dateOf(startOf(date) - 1), dateOf(startOf(date))], [plusDays(date, -1), date]);
+    assert.equal(daysBetween("2027-03-13", plusDays("2027-03-13", 2)), 2);
+    assert.equal(dateInWords("2027-03-14", "long"), "Sunday 14 March");
+  }
+});
+
+/** Drill until the questions run out, giving each answer the score that `scoreOf` says. */
+function sitting(questions, drills, scoreOf) {
+  const asked = [];
+  for (let id; (id = nextQuestion(questions, drills, asked, 100)) !== null; asked.push(id))
+    if (scoreOf(id) !== null) drills[id] = scored(scoreOf(id), 100);
+  return asked.join(" ");
+}
+const QUESTIONS = [..."abcdef"].map((id) => ({ id, isFirst: "ce".includes(id), isStudied: false }));
+
+test("the drill starts a newcomer on the first questions, and others on what was weak or studied", () => {
+  assert.equal(
+    sitting(QUESTIONS, {}, () => 4),
+    "c e a b d f",
+  );
+  const studied = QUESTIONS.map((each) => ({ ...each, isStudied: each.id === "b" }));
+  assert.equal(
+    sitting(studied, { a: scored(4), d: scored(3), f: scored(1) }, () => 4),
+    "f d b a c e",
+  );
+});
+
+test("a weak answer comes back once, after three others, and a skipped question doesn't", () => {
+  assert.equal(
+    sitting(QUESTIONS, {}, (id) => ("cf".includes(id) ? 2 : 4)),
+    "c e a b c d f f",
+  );
+  assert.equal(
+    sitting(QUESTIONS, { a: scored(1) }, () => null),
+    "a c e b d f",
+  );
+});
