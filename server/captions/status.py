@@ -80,14 +80,34 @@ def operation_status(state: Record, operation: Record) -> Status | None:
     return Status(sentence, "info", operation["id"])
 
 
+def hanging_write(state: Record, known: int | None) -> int | None:
+    """Return a write that the leader can't confirm: `known` if that still hangs, or a client's newest."""
+    for number in (known, *(client["last"] for client in state["clients"].values())):
+        write = state["operations"].get(str(number))
+        is_stuck = write is not None and _hangs(state, write) and write["shard"] < len(state["leaders"])
+        if is_stuck and write["target"] == state["leaders"][write["shard"]]:
+            return number
+    return None
+
+
+def _hangs(state: Record, operation: Record) -> bool:
+    """Return whether a write waits for more followers than can answer."""
+    awaited = operation["waits_for"]
+    if awaited is None or operation["outcome"] != "pending":
+        return False
+    return bool(len(awaited["nodes"]) - len(_silent(state, operation)) < awaited["more"])
+
+
+def _silent(state: Record, write: Record) -> list[str]:
+    return [name for name in write["waits_for"]["nodes"] if not _talk(state, write["target"], name)]
+
+
 def _pending(state: Record, operation: Record) -> Status:
-    client, target, awaited = operation["client"], operation["target"], operation["waits_for"]
-    if awaited is not None:
-        silent = [name for name in awaited["nodes"] if not _talk(state, target, name)]
-        if silent and len(awaited["nodes"]) - len(silent) < awaited["more"]:
-            has = f"{target} has {noun_of(operation)}"
-            text = f"{has}, but {some(silent, 'the others')} can't answer, so the OK has to wait."
-            return Status(text, "bad", operation["id"])
+    client, target = operation["client"], operation["target"]
+    if _hangs(state, operation) and (silent := _silent(state, operation)):
+        has = f"{target} has {noun_of(operation)}"
+        text = f"{has}, but {some(silent, 'the others')} can't answer, so the OK has to wait."
+        return Status(text, "bad", operation["id"])
     trouble = ""
     if not reaches(state, client, target):
         condition = state["nodes"].get(target, {"state": "gone"})["state"]

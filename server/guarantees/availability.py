@@ -1,8 +1,9 @@
 """Judges whether the cluster is available, as its clients see it.
 
 It is, if every shard has a running leader and the last operation that needed a leader was answered. Those
-are all writes, cas and deletes, and reads sent to a node that was the leader at the time. Pending operations
-don't count yet. A cas that found another value was answered.
+are all writes, cas and deletes, and reads sent to a node that was the leader at the time. A pending operation
+counts only if it's a write that waits for followers that can't answer: some clients never give up. A cas that
+found another value was answered.
 """
 
 from __future__ import annotations
@@ -35,6 +36,8 @@ class Availability:
     """The `unanswered` operation itself."""
     _leader_then: str | None = None
     """Its shard's leader when it failed."""
+    hanging: Life | None = None
+    """A pending write that waits for followers that can't answer."""
 
     def leaders_changed(self, at_us: int) -> None:
         """Update the leaders after a role or machine changed."""
@@ -80,9 +83,9 @@ class Availability:
     def trouble(self) -> str:
         """Return in a few words why the cluster isn't available, such as `Writes are waiting`."""
         life = self._failed
-        if life is None or None in self.leaders.values():
+        if None in self.leaders.values():
             return "No leader"
-        if self.is_waiting:
+        if life is None or self.hanging is not None or self.is_waiting:
             return "Writes are waiting"
         kind = "write" if life.is_mutation else "read"
         return f"A {kind} was refused" if life.outcome == "failed" else f"A {kind} timed out"
@@ -102,6 +105,9 @@ class Availability:
             says = f"{self.unanswered}, and nothing has succeeded since."
             says += " The leader is still waiting for its followers." if self.is_waiting else ""
             return Verdict(_TITLE, False, says, self.unanswered.rpartition(" at ")[0])
+        if self.hanging is not None:
+            says = f"{self.hanging.label} is waiting for followers that can't answer"
+            return Verdict(_TITLE, False, f"{says}.", says)
         now = (
             f"{self.leaders[0]} leads and answers." if len(self.leaders) == 1 else "Every shard has a leader."
         )

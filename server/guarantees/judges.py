@@ -64,6 +64,12 @@ class Judges:
                 self.violations += 1
         return found
 
+    def note_hanging(self, operation: int | None) -> None:
+        """Note which write waits for followers that can't answer. No event says so, as nothing happens."""
+        life = None if operation is None else self.life(operation)
+        if life is not self.availability.hanging:
+            self.availability.hanging, self._verdicts = life, None
+
     def forget_before(self, sequence: int) -> list[int]:
         """Forget what happened before an event, as far as it can't change a later judgement. Return the
         operations that are now unknown."""
@@ -227,6 +233,7 @@ class Judges:
         shard = self.cluster.shard(event.shard)
         replica = shard.replica(event.node)
         entry = event.entry
+        replica.note_kind(entry)
         if shard.has_forgotten(entry) and entry.operation not in self.ledger.lives:
             shard.copy_forgotten(replica, entry.index)
             return

@@ -72,6 +72,19 @@ class ObservedReplica:
     """The value of each key here and the entry that set it, including deletes."""
     errant: dict[int | None, Record] = field(default_factory=dict)
     """The writes that it has applied outside its log, by operation."""
+    empty_indexes: list[int] = field(default_factory=list)
+    """The entries that change no key, such as a new leader's first. Some may lie beyond the log's end."""
+
+    def note_kind(self, entry: LogEntry) -> None:
+        """Note whether the log's new last entry is a write."""
+        if self.empty_indexes and self.empty_indexes[-1] >= entry.index:
+            del self.empty_indexes[bisect_left(self.empty_indexes, entry.index) :]
+        if entry.key is None:
+            self.empty_indexes.append(entry.index)
+
+    def writes_up_to(self, index: int) -> int:
+        """Return how many of the log's entries up to an index are writes."""
+        return index - bisect_right(self.empty_indexes, index)
 
     def has_errant(self, record: Record) -> bool:
         """Return whether it has applied this write outside its log."""
@@ -209,6 +222,7 @@ class ObservedShard:
                 replica.log[record.index] = record
                 record.copies.setdefault(replica.node, Copy(at_us, at_us, at_us))
         replica.last_index = replica.flushed_index = replica.applied_index = replica.commit_index = index
+        replica.empty_indexes = [each for each in leader.empty_indexes if each <= index]
 
     def flush(self, replica: ObservedReplica, index: int, at_us: int) -> None:
         """Mark everything up to `index` as being on this replica's disk."""

@@ -80,7 +80,7 @@ _ITEMS = {NODES: len(NODE_LETTERS), OPERATIONS: 200}
 """The most items a list can have."""
 _WEIGHTS = {
     "operations": 10, "writes": 10, "reads": 10, "lag": 10, "log": 5, "store": 5, "freshest": 5, "stalest": 5,
-    "linearizable": 1_000, "latency": 100,
+    "behind": 10, "linearizable": 1_000, "latency": 100,
 }  # fmt: skip
 """How long these names take to evaluate, in microseconds; the others take about one."""
 

@@ -180,6 +180,19 @@ class Facts:
         # The document keeps only the end of each log. No entry there matches, so at best all earlier ones do.
         return last - min(last, int(theirs[-1]["index"]), max(first, int(ours[0]["index"])) - 1)
 
+    def writes_in(self, letter: str, left_out: int = 0) -> int:
+        """Return how many writes a log has, without its last `left_out` entries. Empty ones don't count."""
+        log = self.judges.cluster.shard(getattr(letter, "shard", 0)).replica(letter)
+        return log.writes_up_to(self.last_id(letter)[1] - left_out)
+
+    def behind(self, letter: str | None, shard: int | None = None) -> int | None:
+        """Return how many of the live leader's writes this node is missing; None without a leader."""
+        letter = letter if shard is None else self.node(letter, shard)
+        lag, leader = self.lag(letter), self.leader(getattr(letter, "shard", 0))
+        if lag is None or leader is None:
+            return None
+        return self.writes_in(leader) - self.writes_in(leader, lag)
+
     def same_log(self, one: str | None, other: str | None) -> bool:
         """Return whether two logs have the same entries, as far back as the document keeps them."""
         if one is None or other is None:

@@ -168,6 +168,8 @@ FACTS: dict[str, Fact] = {
              Facts.node, (NODE,), "store(B).x", per_shard=True),
         Fact("lag", NUMBER, "How many entries of the leader's log a node is missing.", Facts.lag, (NODE,),
              "lag(C) > 5", per_shard=True),
+        Fact("behind", NUMBER, "How many of the leader's writes a node is missing.", Facts.behind, (NODE,),
+             "behind(C) > 5", per_shard=True),
         Fact("shard", NUMBER, "The shard that a key belongs to, counted from 0.", Facts.shard, (TEXT,),
              "shard(x)"),
         Fact("leaderless", NUMBER, "How many shards have no leader.", Facts.leaderless),
@@ -273,6 +275,8 @@ _ROWS: dict[Kind, tuple[Field, ...]] = {
     ),
     LOG: (
         _also("last", _LAST_INDEX), _LAST_INDEX, _LAST_TERM,
+        Field("writes", NUMBER, "How many writes it has. A new leader's empty entry isn't one.",
+              Facts.writes_in),
         _also("flushed", _FLUSHED), _also("commit", _COMMIT), _also("applied", _APPLIED),
     ),
     LINK: (

@@ -1,28 +1,35 @@
-"""Measurements that only lessons draw: the leaders' leases, the parts of an outage, and the hash ring."""
+"""Measurements that only lessons draw: leases, the parts of an outage, load and the hash ring."""
 
 from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
 
 from server.cluster import Simulation, events
 from server.cluster.protocols.votes.leader import RaftLeader
 from server.cluster.shards.routing import Routing, ring_position
-from server.view.schema import GaugesState, LeaseState, RingKeyState, RingPointState
+from server.view.schema import GaugesState, LeaseState, LoadPointState, RingKeyState, RingPointState
+from server.view.traffic import SAMPLE_US
 
 RING_POINTS_MAX = 100
 RING_KEYS_MAX = 200
 """More points or keys would hide each other."""
-_OUTAGE = (events.NodeKilled, events.ElectionStarted, events.LeaderStarted, events.OperationEnded)
-"""The events that begin and end the parts of an outage, in order."""
+LOAD_POINTS_MAX = 120
+"""A minute of samples."""
 
 
-def read_gauges(before: GaugesState | None, event: events.Event, simulation: Simulation) -> GaugesState:
+def read_gauges(
+    before: GaugesState | None, event: events.Event, simulation: Simulation, state: Mapping[str, Any]
+) -> GaugesState:
     """Return the gauges after an event that has just happened. Leases and outage are the first shard's."""
-    before = before or {"leases": {}, "outage_us": [], "ring_points": [], "ring_keys": {}}
+    before = before or {"leases": {}, "outage_us": [], "ring_points": [], "ring_keys": {}, "load": []}
     points = _ring_points(simulation.router.routing)
     return {
         "leases": _leases(before["leases"], simulation),
         "outage_us": _outage(before["outage_us"], event, simulation),
         "ring_points": points,
         "ring_keys": _ring_keys(before["ring_keys"], event) if points else {},
+        "load": _load(before["load"], event.at_us, state),
     }
 
 
@@ -38,13 +45,56 @@ def _leases(before: dict[str, LeaseState], simulation: Simulation) -> dict[str, 
 
 
 def _outage(before: list[int], event: events.Event, simulation: Simulation) -> list[int]:
-    if len(before) == len(_OUTAGE) or not isinstance(event, _OUTAGE[len(before)]):
+    """Return when the leader failed, that was noticed, the next one started, and it first said OK."""
+    match len(before), event:
+        case 0, events.NodeKilled() | events.NodePaused() | events.NetworkPartitioned():
+            reached = int(_is_leaderless(event, simulation))
+        case 1, (
+            events.ElectionStarted(shard=0)
+            | events.LeaderKeyChanged(reason="expired" | "released")
+            | events.AssignmentChanged(shard=0, reason="silent" | "crashed")
+        ):
+            reached = 2
+        case 1 | 2, events.LeaderStarted(shard=0):  # When an operator promotes, nobody votes.
+            reached = 3
+        case 3, events.OperationEnded(outcome="ok"):
+            reached = 4 if event.node == simulation.leadership.leader() else 3
+        case _:
+            return before
+    return [*before, *[event.at_us] * (reached - len(before))]
+
+
+def _is_leaderless(event: events.Event, simulation: Simulation) -> bool:
+    """Return whether a fault has left no leader, or one that's cut off from most nodes."""
+    leader = simulation.leader()
+    if leader is None or leader.state != "up":
+        return True
+    groups = event.groups if isinstance(event, events.NetworkPartitioned) else ()
+    side = next((group for group in groups if leader.name in group), simulation.nodes)
+    return 2 * sum(name in side for name in simulation.nodes) <= len(simulation.nodes)
+
+
+def _load(before: list[LoadPointState], at_us: int, state: Mapping[str, Any]) -> list[LoadPointState]:
+    """Add a point if the meter has taken a new sample of the traffic."""
+    traffic = state["traffic"]
+    if traffic is None or (before and at_us < before[-1]["at_us"] + SAMPLE_US):
         return before
-    if isinstance(event, events.NodeKilled) and simulation.leader() is not None:
-        return before
-    if isinstance(event, events.OperationEnded) and event.outcome != "ok":
-        return before
-    return [*before, event.at_us]
+    newest_us = before[-1]["at_us"] if before else -1
+    samples = [each for each in traffic["samples"].values() if each["at_us"] > newest_us]
+    added: list[LoadPointState] = [
+        {
+            "at_us": each["at_us"],
+            "offered": traffic["demand"]["offered"] if traffic["demand"] else _total(each, "started"),
+            "served": _total(each, "answered"),
+            "queued": max(node["queue"] for node in state["nodes"].values()),
+        }
+        for each in sorted(samples, key=lambda each: each["at_us"])
+    ]
+    return [*before, *added][-LOAD_POINTS_MAX:] if added else before
+
+
+def _total(sample: Mapping[str, Any], outcome: str) -> float:
+    return float(round(sample["write"][outcome] + sample["read"][outcome], 1))
 
 
 def _ring_points(routing: Routing) -> list[RingPointState]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from server.cluster.commands import CommandRefused
-from server.language import Expression, compile_condition, compile_expression, spoken_time
+from server.language import Expression, compile_condition, compile_expression
 from server.language.facts import Facts, Record
 from server.language.vocabulary import NODE, TIME, TRUTH, Kind
 from server.lessons.blocks.questions import Excerpt, Option, Question
@@ -182,4 +182,4 @@ def _short_time(time_us: int) -> str:
     """Format a time, rounded to what a person needs."""
     if abs(time_us) >= 1_000_000:
         return f"{_rounded(time_us / 1e6)} s"
-    return f"{time_us / 1e3:.0f} ms" if abs(time_us) >= 1_000 else spoken_time(time_us)
+    return f"{time_us / 1e3:.0f} ms" if abs(time_us) >= 1_000 else f"{time_us / 1e3:.2g} ms"

@@ -27,6 +27,7 @@ from server.lessons.opening import Opening, open_place, show_lines
 from server.lessons.records import Lesson, Step
 from server.lessons.session import Act, Session
 from server.lessons.subtitles import Subtitles
+from server.lessons.timing import Rehearsal, Timing
 from server.run.frames import ScriptFrame
 from server.run.run import END_US, Run
 from server.run.scenario import Expectation, ScriptLine, ScriptPlayer
@@ -34,6 +35,8 @@ from server.run.start import Start
 
 LESSON_LINE = "lesson "
 """The prefix of lines that are meant for the lesson, not the cluster."""
+BUSY_EVENTS = 5_000
+"""A sentence under load that has more events than this plays at one speed."""
 
 
 class LessonPlay(Run):
@@ -47,6 +50,8 @@ class LessonPlay(Run):
         Raises `CommandRefused` if the lesson doesn't have what `start` names."""
         self._is_ready = False
         self._subtitles: Subtitles | None = None
+        self._rehearsal: Rehearsal | None = None
+        self._timing: Timing | None = None
         self.expectations: list[tuple[Act, Expectation]] = []
         """Results of all `expect` lines played in this run."""
         self.is_touched = False
@@ -60,9 +65,11 @@ class LessonPlay(Run):
         blocks = (block for each in lesson.steps for block in each.blocks)
         self._has_gauges = any(isinstance(block, Focus) and block.gauge != "none" for block in blocks)
         kind, _, name = (start.place or "").partition(":")
-        self._item = lesson.sentence(name) if kind == "item" else None
-        """The sentence that this run proves, if that's what it's for."""
-        self._has_gauges |= self._item is not None and self._item.picture is not None
+        self.sentence = next((each for each in lesson.said if (kind, name) == ("item", each.id)), None)
+        """The sentence of an interview answer that this run is for, if any."""
+        self.digest = self._digests.get(start.place or "")
+        """Changes with that sentence's scene and commands."""
+        self._has_gauges |= self.sentence is not None and self.sentence.picture is not None
         self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
         super().__init__(scenario=self.opening.scenario, scenario_id=self.opening.scene)
         self.before = self._play_before(lesson, step)
@@ -79,18 +86,49 @@ class LessonPlay(Run):
         super()._watch_event(event)
         if self._has_gauges and isinstance(self.simulation, Simulation):
             before = self.state.get("gauges")
-            if (gauges := read_gauges(before, event, self.simulation)) != before:
+            if (gauges := read_gauges(before, event, self.simulation, self.state)) != before:
                 self._steps[-1]["patches"].append(self.projection.amend(["gauges"], gauges))
 
     def _first_names(self) -> dict[str, str]:
         return self._names
 
     def _captions(self, event: Event) -> Cue | None:
+        if self._rehearsal is not None and self.session.act is not None:
+            self._rehearsal.observe(event, self.moments.cue, self._next_wait())
+        if self.sentence is not None and self._timing is None:
+            return None
+        if self._timing is not None and event.at_us <= self._timing.end_us:
+            return self._timing.caption_at(event)
         if self._subtitles is None or self.session.act is None:
             return self.moments.cue
+        return self._subtitles.follow(event, self.moments.cue, self._next_wait())
+
+    def _next_wait(self) -> ScriptLine | None:
         lines = self.script.script[self.script.next_line :]
-        wait = next((line for line in lines if isinstance(line.action, Wait | WaitUntil)), None)
-        return self._subtitles.follow(event, self.moments.cue, wait)
+        return next((line for line in lines if isinstance(line.action, Wait | WaitUntil)), None)
+
+    # --- the timing of a sentence ---
+
+    @property
+    def sentence_events(self) -> int:
+        """How many events there have been since the sentence began, in a run that has no timing yet."""
+        return 0 if self._rehearsal is None else self.event_count - self._rehearsal.start_events
+
+    @property
+    def is_busy(self) -> bool:
+        """True if the sentence is about heavy traffic, in which no single message can be followed."""
+        is_about_load = self.sentence is not None and self.sentence.picture == "load"
+        return is_about_load or (self.sentence_events > BUSY_EVENTS and self.state["traffic"] is not None)
+
+    def rehearsed(self, end_us: int) -> Timing:
+        """Return the timing of the sentence that has been played here, and that ends at `end_us`."""
+        assert self._rehearsal is not None
+        return self._rehearsal.timing(end_us, is_steady=self.is_busy)
+
+    def follow(self, timing: Timing) -> None:
+        """Play the sentence with this timing. Call it before anybody takes the run's steps."""
+        self._timing = timing
+        self._steps[-1]["patches"].append(self.projection.amend(["timing"], timing.pace))
 
     # --- what the room asks ---
 
@@ -191,9 +229,9 @@ class LessonPlay(Run):
             yield from self._go_through(earlier)
         self.session.counts = True
         self.enter(step)
-        if self._item is not None and self._item.before:
-            self.session.watch(self._item, self.facts())
-            yield from self.performing(Act("setup", self._item.id, self._item.before), 1)
+        if self.sentence is not None and self.sentence.before:
+            self.session.watch(self.sentence, self.facts())
+            yield from self.performing(Act("setup", self.sentence.id, self.sentence.before), 1)
 
     def _go_through(self, step: Step) -> Iterator[None]:
         """Play an earlier step's solution and experiments, as if the learner had done them."""
@@ -231,6 +269,8 @@ class LessonPlay(Run):
         """Start playing something; it goes on as time passes."""
         self.session.begin(act, self.facts())
         self.script = ScriptPlayer(self, act.lines)
+        if act.kind == "sentence" and self.sentence is not None and self._timing is None:
+            self._rehearsal = Rehearsal(self.state, self.now_us, self.event_count)
         is_film = self.session.lesson.is_plain and act.kind != "setup"
         is_brief = act.kind == "sentence" and any(
             isinstance(block, Tries) and block.is_brief for block in self.session.step.blocks

@@ -150,6 +150,11 @@ class Lesson:
         return [item for each in blocks if each.block == "short_answer" for item in each.items]
 
     @property
+    def said(self) -> list[Sentence]:
+        """The sentences of an interview question's paragraph, and of what it hides."""
+        return [item for each in self.blocks() if type(each) is Sentences for item in each.items]
+
+    @property
     def paragraph(self) -> str:
         """An interview question's answer, to be said aloud."""
         return " ".join(item.say for item in self.short_answer)

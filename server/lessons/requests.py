@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated, Any, Literal
 
 from annotated_types import Len, MaxLen, Predicate
@@ -231,4 +231,6 @@ def _sentence(run: LessonPlay, name: str) -> Plan:
     session = run.session
     if session.lesson.sentence(name) is None:
         raise CommandRefused(f"This answer has no sentence called {name}.")
-    return _fresh(run, session.step, f"item:{name}", f"{LESSON_LINE}sentence {name}")
+    fresh = _fresh(run, session.step, f"item:{name}", f"{LESSON_LINE}sentence {name}")
+    is_timed = any(each.id == name for each in session.lesson.said)
+    return replace(fresh, speed=1.0) if is_timed else fresh

@@ -14,6 +14,7 @@ from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson
+from server.lessons.rehearsals import Rehearsals
 from server.lessons.requests import LessonRequest, Plan, plan
 from server.playground import promises
 from server.playground.play import PlaygroundRun, RecipeRun
@@ -37,6 +38,7 @@ class Catalogue:
         self.library = library
         self.live: dict[str, Scenario] = {}
         """The runs of real servers on this machine. Each name is `LIVE` and a secret."""
+        self._rehearsals = Rehearsals()
 
     @property
     def scenarios(self) -> Mapping[str, Scenario]:
@@ -108,7 +110,11 @@ class Catalogue:
         step = lesson.steps[0] if start.step is None else lesson.step(start.step)
         if step is None:
             raise CommandRefused(f"The lesson {name} no longer has a step called {start.step}.")
-        return LessonPlay(start, lesson, step, self.library, is_ready=is_ready)
+        play = LessonPlay(start, lesson, step, self.library, is_ready=False)
+        play.before = self._rehearsals.opening(play, play.before)
+        for _ in play.before if is_ready else ():
+            pass
+        return play
 
     def plan_lesson(self, request: LessonRequest, run: AnyRun, kept: Mapping[str, dict[str, Any]]) -> Plan:
         """Return what a learner's message should do. Raises `CommandRefused` if it isn't valid now."""

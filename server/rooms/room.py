@@ -18,7 +18,7 @@ from server.rooms.broadcast import Broadcaster, Delivery, Tab
 from server.rooms.checkpoints import Checkpoints
 from server.rooms.limits import RoomLimits
 from server.rooms.slices import Slice
-from server.rooms.slow_motion import pacing_cue, rate
+from server.rooms.slow_motion import pacing_cue, rate, timing
 from server.rooms.storage import StoredRoom
 from server.rooms.undo import UndoPoint, UndoStack
 from server.run.branches import Branches, TimedCommand
@@ -176,6 +176,7 @@ class Room:
         return (
             self.playing
             and self.skips_idle
+            and timing(self) is None
             and 0 <= silence_us - self.limits.idle_us < self.limits.skipped_us_max
         )
 

@@ -11,8 +11,16 @@ if TYPE_CHECKING:
     from server.rooms.room import Room
 
 
+def timing(room: Room) -> Cue | None:
+    """Return the pace of the interview answer's sentence that's playing, if one is."""
+    pace: Cue | None = room.run.state.get("timing")
+    return pace if cue_at(pace, room.run.now_us) is not None else None
+
+
 def pacing_cue(room: Room) -> Cue | None:
     """Return the newest cue that may set the pace. A run in real time slows down at any speed."""
+    if (timed := timing(room)) is not None:
+        return timed
     if not room.follows or room.run.real_now_us is not None:
         return None
     if isinstance(room.run, Run) and room.run.pacer is not None and is_hurried(room):
@@ -39,7 +47,7 @@ def rate(room: Room, at_us: float) -> float:
     cue = cue_at(pacing_cue(room), at_us)
     if cue is None:
         return room.speed
-    if "pace" in room.run.state:
+    if "pace" in room.run.state or timing(room) is not None:
         return room.speed * float(cue["rate"])
     return max(pace(cue, room.speed), room.speed if is_hurried(room) else 0)
 

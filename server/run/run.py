@@ -14,17 +14,22 @@ from typing import Any, Protocol
 from server.captions.cues import Cue
 from server.captions.moments import Moments
 from server.captions.pacing import Pacer, slowest
+from server.captions.status import hanging_write
 from server.captions.summary import Summarizer
 from server.cluster import Simulation
 from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting, StartLoad
 from server.cluster.events import (
     CommandAccepted,
+    EntryAppended,
     Event,
     LinkChanged,
     LinkCut,
     LinkHealed,
+    LogFlushed,
     NetworkPartitioned,
     NodeAdded,
+    NodeKilled,
+    NodePaused,
     NodeRemoved,
     ReadAnswered,
     RegionAdded,
@@ -33,6 +38,7 @@ from server.cluster.events import (
     RegionRemoved,
     Remark,
     ReplicaAdded,
+    SendersChanged,
     SettingChanged,
 )
 from server.cluster.families import load_part
@@ -82,6 +88,11 @@ _LASTING = frozenset({
 
 _AMENDED = frozenset({CommandAccepted, ReadAnswered, SettingChanged, NodeAdded})
 """Events about which the projection needs more than they say themselves."""
+
+_MAY_HANG = frozenset({
+    EntryAppended, LogFlushed, SettingChanged, SendersChanged, NodeKilled, NodePaused, NodeRemoved, LinkCut,
+})  # fmt: skip
+"""Events after which a write may be waiting for followers that can't answer."""
 
 JUDGED_EVENTS = 20_000
 """How far back the judges of a long run remember everything, in events."""
@@ -499,6 +510,8 @@ class Run:
             patches = patches + self.feed.amend(self.projection, event)
             telling = self.feed.marked(event, telling)
         findings = self.judges.observe(event)
+        if (hanging := self.judges.availability.hanging) is not None or type(event) in _MAY_HANG:
+            self.judges.note_hanging(hanging_write(self.state, hanging.operation if hanging else None))
         for finding in findings:
             if finding.promise == "durable":
                 self._note_loss(finding, event.sequence)

@@ -516,14 +516,27 @@ class RingKeyState(RingPointState):
     has_moved: bool
 
 
+class LoadPointState(TypedDict):
+    """The load at one moment. Rates are requests a second."""
+
+    at_us: int
+    offered: float
+    served: float
+    """Averaged over the last 2.5 s."""
+    queued: int
+    """The longest queue at any node."""
+
+
 class GaugesState(TypedDict):
     """The measurements that only lessons draw."""
 
     leases: dict[str, LeaseState]
     outage_us: list[int]
-    """The first outage so far: the times of the crash, the election, the new leader and the next OK."""
+    """The first outage so far: when the leader failed, that was noticed, the next one started and said OK."""
     ring_points: list[RingPointState]
     ring_keys: dict[str, RingKeyState]
+    load: list[LoadPointState]
+    """Two points a second under heavy traffic, oldest first."""
 
 
 class ShardState(TypedDict):
@@ -676,6 +689,8 @@ class ClusterState(TypedDict):
     """Only in a lesson that has a gauge."""
     pace: NotRequired[PaceState]
     """Only in a run in real time, where it sets the speed of playback instead of `moment`."""
+    timing: NotRequired[PaceState]
+    """Only for a sentence of an interview answer, where it sets the speed instead of `pace` and `moment`."""
     moment: MomentState | None
     """The newest key moment. It may already be over."""
     summary: NotRequired[SummaryState]

@@ -98,7 +98,8 @@ def test_settings_are_tried_until_one_does_what_is_asked(tmp_path: Path) -> None
     assert "more" not in document(play)["done"]
     play = tried(found, "yes", play.memory)
     assert document(play)["items"]["no"]["held"]
-    assert document(play)["items"]["yes"] == {"held": True, "says": "`0`", "why": "It waits.", "solves": True}
+    told = {"held": True, "says": "`0`", "number": None, "why": "It waits.", "solves": True}
+    assert document(play)["items"]["yes"] == told
     assert "more" in document(play)["done"]
 
 

@@ -159,6 +159,11 @@ def test_plurals() -> None:
         ("{n} entries were dropped.", "1", "`1` entry was dropped."),
         ("Client {n} reads x, {other} writes.", "1", "Client `1` reads x, `{other}` writes."),
         ("{n} writes it.", "A", "`A` writes it."),
+        ("{n} acknowledged write was lost.", "3", "`3` acknowledged writes were lost."),
+        ("{n} more leaders think so.", "1", "`1` more leader thinks so."),
+        ("{n} weren't on B.", "1", "`1` wasn't on B."),
+        ("x = {n} is on B.", "2", "x = `2` is on B."),
+        ("Shard {n} has a leader.", "2", "Shard `2` has a leader."),
     ],
 )
 def test_a_lessons_noun_agrees_with_what_was_measured(template: str, value: str, sentence: str) -> None:

@@ -320,7 +320,7 @@ export class Store {
 
   /** The time at which the run's pace may change next, as far as is known. */
   get paceEndsUs() {
-    if (!this.follows) return Infinity;
+    if (!this.follows && !this.newest?.timing) return Infinity;
     return this.#hurriedUntilUs ?? cueAt(paceOf(this.newest), this.nowUs)?.until_us ?? Infinity;
   }
 
@@ -396,7 +396,7 @@ export function cueAt(cue, us) {
 }
 
 /** Return the cues that set the speed of playback. @param {ClusterState | null} state @returns {PaceState | null} */
-export const paceOf = (state) => state?.pace ?? state?.moment ?? null;
+export const paceOf = (state) => state?.timing ?? state?.pace ?? state?.moment ?? null;
 
 /** @type {((state: ClusterState) => Skin) | undefined} */
 let findSkin;
@@ -517,6 +517,10 @@ export function difference(ours, theirs) {
   const shared = Math.min(last, end, Math.max(first, ours[0]?.index ?? 1) - 1);
   return { missing: last - shared, extra: end - shared };
 }
+
+/** Return how many of a log's last entries are writes: a new leader's empty one isn't. @param {Entry[]} log @param {number} count */
+export const writesAmong = (log, count) =>
+  count > 0 ? count - log.slice(-count).filter(({ key }) => key === null).length : 0;
 
 /** Compare a node's log with the leader's. Without a leader there is no difference. @param {ClusterState} state @param {string} node */
 export function apart(state, node) {

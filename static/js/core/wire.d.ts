@@ -453,13 +453,25 @@ interface RingKeyState {
   has_moved: boolean;
 }
 
+/** The load at one moment. Rates are requests a second. */
+interface LoadPointState {
+  at_us: number;
+  offered: number;
+  /** Averaged over the last 2.5 s. */
+  served: number;
+  /** The longest queue at any node. */
+  queued: number;
+}
+
 /** The measurements that only lessons draw. */
 interface GaugesState {
   leases: Record<string, LeaseState>;
-  /** The first outage so far: the times of the crash, the election, the new leader and the next OK. */
+  /** The first outage so far: when the leader failed, that was noticed, the next one started and said OK. */
   outage_us: number[];
   ring_points: RingPointState[];
   ring_keys: Record<string, RingKeyState>;
+  /** Two points a second under heavy traffic, oldest first. */
+  load: LoadPointState[];
 }
 
 /** The traffic and keys of one shard. Rates are operations a second, averaged over 2.5 s. */
@@ -602,6 +614,8 @@ interface ClusterState {
   gauges?: GaugesState;
   /** Only in a run in real time, where it sets the speed of playback instead of `moment`. */
   pace?: PaceState;
+  /** Only for a sentence of an interview answer, where it sets the speed instead of `pace` and `moment`. */
+  timing?: PaceState;
   /** The newest key moment. It may already be over. */
   moment: MomentState | null;
   /** The narrator's sentence between key moments, from the first leader on. */

@@ -7,7 +7,7 @@
  * client was told OK. A red, dashed and labelled cell is an acknowledged write that was lost.
  */
 import { assignments } from "../core/phrases.js";
-import { apart, lastIndex, replicaOf, skinOf, wordsOf } from "../core/store.js";
+import { apart, lastIndex, replicaOf, skinOf, wordsOf, writesAmong } from "../core/store.js";
 import { CELL_HEIGHT, CELL_PITCH, LOG_LINE_HEIGHT, LOG_TERMS_HEIGHT, POSITION_PITCH } from "./layout.js";
 import {
   clamp,
@@ -263,16 +263,16 @@ function drawLog(figure, node, state, layout, common) {
 /** This many unapplied entries mean that a node is slow to apply. With fewer, the label would only flicker. */
 const SLOW_APPLY_US = 100_000;
 
-/** Return how many received entries a node still has to apply, if applying is slow. @param {ClusterState} state @param {string} node */
+/** Return how many received writes a node still has to apply, if applying is slow. @param {ClusterState} state @param {string} node */
 function unapplied(state, node) {
   const { settings, state: condition } = state.nodes[node];
   if (condition === "dead" || Number(settings.apply ?? state.settings.apply) < SLOW_APPLY_US) return 0;
   const replica = replicaOf(state, node);
-  return lastIndex(replica) - replica.applied_index;
+  return writesAmong(replica.log, lastIndex(replica) - replica.applied_index);
 }
 
 /**
- * Describe both kinds of lag: `3 behind, 2 extra`, or `1 not received, 38 not applied`. Empty if there is
+ * Describe both kinds of lag in writes: `3 behind, 2 extra`, or `1 not received, 38 not applied`. Empty if there is
  * none.
  * @param {ClusterState} state @param {string} node
  */
@@ -285,7 +285,9 @@ const lagWords = (lags) => lags.map(({ count, what }) => `${count} ${what}`).joi
 
 /** @param {ClusterState} state @param {string} node @param {boolean} isPlain @returns {Lag[]} */
 function lagsOf(state, node, isPlain) {
-  const { missing, extra } = apart(state, node);
+  const entries = apart(state, node);
+  const missing = writesAmong(replicaOf(state, state.leaders[0] ?? node).log, entries.missing);
+  const extra = writesAmong(replicaOf(state, node).log, entries.extra);
   const waiting = unapplied(state, node);
   const isOnItsWay = isPlain && waiting > 0 && missing <= 2; // They're only just being sent.
   return [

@@ -3,7 +3,7 @@
  * The data behind the charts: follower lag, times without a leader, and operations by outcome. It is built
  * up from steps, like the lifelines, and sampled for a window when drawn.
  */
-import { difference, firstAfter } from "../core/store.js";
+import { difference, firstAfter, writesAmong } from "../core/store.js";
 
 /** @typedef {{ at_us: number, value: number | null }} Sample a value from `at_us` on; null if there is none */
 /** @typedef {{ at_us: number, latency_us: number, isRead: boolean, isAnswered: boolean, operation: number }} Ending */
@@ -30,7 +30,7 @@ export class Series {
   /** @type {Ending[]} operations, ordered by end */
   endings = [];
 
-  /** @type {Map<string, { places: LogPlace[], applied: number, isDead: boolean }>} */
+  /** @type {Map<string, { places: Entry[], applied: number, isDead: boolean }>} */
   #logs = new Map();
   /** @type {Map<string, Operation>} operations that haven't ended */
   #pending = new Map();
@@ -119,7 +119,8 @@ export class Series {
       const waiting = log.isDead ? null : (log.places.at(-1)?.index ?? 0) - log.applied;
       note(this.lags, id, us, missing);
       note(this.waiting, id, us, waiting);
-      note(this.behind, id, us, missing === null ? null : missing + (waiting ?? 0));
+      const writes = writesAmong(ours ?? [], missing ?? 0) + writesAmong(log.places, waiting ?? 0);
+      note(this.behind, id, us, missing === null ? null : writes);
     }
     for (const samples of [this.lags, this.waiting, this.behind])
       for (const id of samples.keys()) if (!this.#logs.has(id)) note(samples, id, us, null);

@@ -1,0 +1,48 @@
+"""Rehearses the sentences of interview answers, each once for everybody who plays it."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Iterator
+
+from server.language import Wait, WaitUntil
+from server.lessons.play import LessonPlay
+from server.lessons.session import Act
+from server.lessons.timing import Timing
+
+TIMINGS_KEPT = 1_000
+
+
+class Rehearsals:
+    """The timings of the sentences that have been played."""
+
+    def __init__(self) -> None:
+        self._kept: dict[tuple[object, ...], Timing] = {}
+
+    def opening(self, play: LessonPlay, before: Iterator[None]) -> Iterator[None]:
+        """Play `before`, then give the run its timing if it's a sentence's. Yields after each event."""
+        yield from before
+        if play.sentence is None:
+            return
+        key = (play.session.lesson.revision, play.scenario.seed, play.sentence.id, play.digest)
+        timing = self._kept.get(key) or (yield from _rehearsed(play))
+        self._kept[key] = timing
+        if len(self._kept) > TIMINGS_KEPT:
+            del self._kept[next(iter(self._kept))]
+        play.follow(timing)
+
+
+def _rehearsed(play: LessonPlay) -> Generator[None, None, Timing]:
+    """Play a sentence in a second run, but only as far as its timing is still unknown."""
+    item, session = play.sentence, play.session
+    assert item is not None
+    is_fixed = not any(isinstance(line.action, WaitUntil) or line.caption for line in item.script)
+    length_us = sum(line.action.time_us for line in item.script if isinstance(line.action, Wait))
+    double = LessonPlay(play.lesson_start, session.lesson, session.step, play.library, is_ready=False)
+    yield from double.before
+    double.begin(Act("sentence", item.id, item.script))
+    while double.session.act is not None and double.step():
+        double.take_steps()
+        if is_fixed and double.is_busy:
+            return double.rehearsed(play.now_us + length_us)
+        yield
+    return double.rehearsed(double.now_us)
