@@ -157,7 +157,7 @@ def test_a_partition_has_two_sides(quiet: Visitor) -> None:
     quiet.command("set quorum-check off")
     quiet.settings()
     quiet.press("Isolate")
-    regions = quiet.page.locator(".region:visible")
+    regions = quiet.page.locator(".network-side:visible")
     expect(regions).to_have_text(["no majority", "majority"])
     quiet.play()
     expect(quiet.page.locator(".node.leader")).to_have_count(2)

@@ -158,7 +158,7 @@ def test_a_person_chooses_the_sides(visitor: Visitor) -> None:
     """The picture previews a split, in which its nodes change sides. Nothing is cut until it's confirmed."""
     page = visitor.page
     visitor.hold()
-    sides = page.locator(".region:visible")
+    sides = page.locator(".network-side:visible")
     visitor.do("split")
     expect(sides).to_have_text(["no majority", "majority"])
     page.keyboard.press("Escape")

@@ -125,7 +125,7 @@ def test_the_bar_keeps_to_one_line(quiet: Visitor) -> None:
 
 LOW = """() => {
   const floor = document.querySelector('#diagram').getBoundingClientRect().bottom;
-  return [...document.querySelectorAll('.region rect, .log text, .discarded rect')].filter((part) => part.checkVisibility())
+  return [...document.querySelectorAll('.network-side rect, .log text, .discarded rect')].filter((part) => part.checkVisibility())
     .filter((part) => part.getBoundingClientRect().bottom > floor).map((part) => part.outerHTML);
 }"""
 
@@ -138,7 +138,7 @@ def test_a_partition_is_seen_whole(page: Page, nodes: int) -> None:
         f"/play?v=1&set=nodes:{nodes}&do=500:partition+A!{others}&end=1000&look=1000"
     )
     expect(page.locator(".node")).to_have_count(nodes)
-    expect(page.locator(".region")).to_have_count(2)
+    expect(page.locator(".network-side")).to_have_count(2)
     visitor.hold()
     for width, height in ((1440, 900), (1920, 1080), (1100, 800)):
         page.set_viewport_size({"width": width, "height": height})

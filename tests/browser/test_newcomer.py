@@ -329,7 +329,7 @@ def test_a_client_can_be_isolated_with_its_leader(quiet: Visitor) -> None:
     page = quiet.page
     page.locator(".client").first.click()
     page.get_by_role("menuitem", name="Isolate with A").click()
-    expect(page.locator(".side-name, .region")).not_to_have_count(0)
+    expect(page.locator(".side-name, .network-side")).not_to_have_count(0)
     assert quiet.state()["groups"] == [["A", "1"], ["B", "C", "2"]]
 
 

@@ -6,12 +6,12 @@ import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
 import { clientName, sideLabel, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
-/** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} RegionFigure */
-/** @typedef {{ key: string, x: number, y: number, width: number, height: number, group: number, name: string }} Region */
+/** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} SideFigure */
+/** @typedef {{ key: string, x: number, y: number, width: number, height: number, group: number, name: string }} SideBox */
 
 const OUTER_REACH = 11;
 
-export class Regions {
+export class Sides {
   /** @param {Element} layer */
   constructor(layer) {
     this.figures = new Keyed(() => {
@@ -22,20 +22,20 @@ export class Regions {
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
-    this.figures.update(regionsOf(state, layout), ({ key }) => key, drawRegion);
+    this.figures.update(boxesOf(state, layout), ({ key }) => key, drawSide);
   }
 }
 
-/** @param {RegionFigure} figure @param {Region} region */
-function drawRegion(figure, region) {
-  set(figure.root, { class: `region group-${(region.group % 3) + 1}` });
-  set(figure.area, { x: region.x, y: region.y, width: region.width, height: region.height });
-  write(figure.name, fit(region.name, region.width - 16, `600 11px ${SANS}`));
-  set(figure.name, { x: region.x + 12, y: region.y + region.height - SIDE_NAME_HEIGHT / 2 });
+/** @param {SideFigure} figure @param {SideBox} box */
+function drawSide(figure, box) {
+  set(figure.root, { class: `network-side group-${(box.group % 3) + 1}` });
+  set(figure.area, { x: box.x, y: box.y, width: box.width, height: box.height });
+  write(figure.name, fit(box.name, box.width - 16, `600 11px ${SANS}`));
+  set(figure.name, { x: box.x + 12, y: box.y + box.height - SIDE_NAME_HEIGHT / 2 });
 }
 
-/** Return one box for each run of neighbouring nodes that can reach each other. @param {ClusterState} state @param {Layout} layout @returns {Region[]} */
-function regionsOf(state, layout) {
+/** Return one box for each run of neighbouring nodes that can reach each other. @param {ClusterState} state @param {Layout} layout @returns {SideBox[]} */
+function boxesOf(state, layout) {
   const { groups } = state;
   if (groups === null) return [];
   const { needed } = majority(state);
@@ -44,12 +44,12 @@ function regionsOf(state, layout) {
   const row = order.map(groupOf);
   const sides = [...new Set(row)]; // Numbered from the left.
   const top = layout.sidesY ?? layout.y - layout.radius - 14;
-  /** @type {Region[]} */
-  const regions = [];
+  /** @type {SideBox[]} */
+  const boxes = [];
   for (const node of order) {
     const { x } = layout.nodes[node];
     const group = groupOf(node);
-    const newest = regions[regions.length - 1];
+    const newest = boxes[boxes.length - 1];
     if (group < 0) continue; // It joined after the split, and reaches everyone.
     if (newest && newest.group === group) newest.width = x + layout.column / 2 - 4 - newest.x;
     else {
@@ -69,7 +69,7 @@ function regionsOf(state, layout) {
         row.lastIndexOf(group) - row.indexOf(group) >= row.filter((each) => each === group).length;
       if (isScattered || words.length === 0) words.unshift(number);
       const isNamed = wording.isPlain && clients.length === 1;
-      regions.push({
+      boxes.push({
         key: node,
         group,
         name: isNamed ? sideLabel(state, clients[0]) : words.join(" · "),
@@ -81,11 +81,11 @@ function regionsOf(state, layout) {
     }
   }
   // The outer sides reach into the margin, so that a client's link doesn't run along their border.
-  for (const region of regions) {
-    const left = region.x < layout.nodes[order[0]].x ? OUTER_REACH : 0;
-    const right = region.x + region.width > layout.nodes[order[order.length - 1]].x ? OUTER_REACH : 0;
-    region.x -= left;
-    region.width += left + right;
+  for (const box of boxes) {
+    const left = box.x < layout.nodes[order[0]].x ? OUTER_REACH : 0;
+    const right = box.x + box.width > layout.nodes[order[order.length - 1]].x ? OUTER_REACH : 0;
+    box.x -= left;
+    box.width += left + right;
   }
-  return regions;
+  return boxes;
 }
