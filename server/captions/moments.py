@@ -33,7 +33,7 @@ from server.cluster.phrases import counted, them
 from server.guarantees import Finding
 from server.language.facts import replicas_of
 from server.narration.operation_words import noun_of, some, verb_for, writes_of
-from server.narration.regions import switch
+from server.narration.regions import cut_off, switch
 from server.narration.words import opening
 
 
@@ -58,6 +58,8 @@ class Moments(OperationMoments):
         """The last node that woke up, and when."""
         self._switched: events.RegionSwitched | None = None
         """What the last command did to a region's machines."""
+        self._cut_off: str | None = None
+        """The words for the last command, if it cut a region off."""
         self._waiting = ""
         """The last caption about followers that wait for a silent leader."""
         self._refusal = ""
@@ -103,6 +105,7 @@ class Moments(OperationMoments):
     def _on_command(self, event: events.CommandAccepted) -> None:
         super()._on_command(event)
         self._switched = None
+        self._cut_off = cut_off(event.command, [each["name"] for each in self._state.get("regions", ())])
 
     def _on_region_switched(self, event: events.RegionSwitched) -> None:
         self._switched = event
@@ -170,9 +173,8 @@ class Moments(OperationMoments):
 
     def _on_network_changed(self, event: events.NetworkPartitioned | events.NetworkHealed) -> None:
         self._is_healed = isinstance(event, events.NetworkHealed)
-        text = (
-            "The network is repaired." if self._is_healed else "The network splits. No message gets across."
-        )
+        split = f"{self._cut_off or 'The network splits'}. No message gets across."
+        text = "The network is repaired." if self._is_healed else split
         until_us, topic = event.at_us + self._scaled(HOLD_US), Topic(event.name, event.at_us)
         self._show(event, text, self._state["nodes"], until_us, topic=topic)
 

@@ -241,9 +241,17 @@ def _network_healed(memory: Memory, event: events.NetworkHealed) -> Telling:
     return good("All links work again, at normal speed and with no losses.")
 
 
+def _ends(memory: Memory, event: Any) -> tuple[str, str]:
+    """Return the ends of an event's link, or those of its command if that names a region."""
+    source, target = (getattr(memory.command, end, None) or "" for end in ("source", "target"))
+    if commands.region_named(source) or commands.region_named(target):
+        return source, "the other nodes" if target == "others" else target
+    return event.source, event.target
+
+
 def _once_per_pair(memory: Memory, event: Any) -> bool:
     """Return True for the first of the two directions that one command changes."""
-    key = (event.name, event.cause, *sorted((event.source, event.target)))
+    key = (event.name, event.cause, *sorted(_ends(memory, event)))
     if key in memory.said:
         return False
     memory.said[key] = None
@@ -251,9 +259,12 @@ def _once_per_pair(memory: Memory, event: Any) -> bool:
 
 
 def _between(memory: Memory, event: Any) -> str:
-    if getattr(memory.command, "one_way", False):
-        return f"from {named(event.source)} to {named(event.target)}"
-    return f"between {named(event.source)} and {named(event.target)}"
+    source, target = map(named, _ends(memory, event))
+    return (
+        f"from {source} to {target}"
+        if getattr(memory.command, "one_way", False)
+        else f"between {source} and {target}"
+    )
 
 
 def _link_cut(memory: Memory, event: events.LinkCut) -> Telling | None:

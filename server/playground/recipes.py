@@ -21,6 +21,7 @@ VERBS: dict[str, type[commands.Command]] = {
     "write": commands.Write,
     "read": commands.Read,
     "kill": commands.Kill,
+    "kill-region": commands.Kill,
     "restart": commands.Restart,
     "promote": commands.Promote,
     "split": commands.Partition,

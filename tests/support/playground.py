@@ -74,7 +74,8 @@ class Player:
             "write": [f"write x {self._value} {by}" + (f" to {node}" if node else "")],
             "read": [f"read x {by}" + (f" from {node}" if node else "")],
             "kill": ["kill leader"],
-            "promote": ["promote B", "rejoin C"],
+            "kill-region": ["kill region West"],
+            "promote": ["promote C"] if "regions" in self.state else ["promote B", "rejoin C"],
             "restart": ["restart A"],
             "split": ["partition A client 1 | B C"],
         }[verb])  # fmt: skip

@@ -142,6 +142,7 @@ type Target =
   | { kind: "shard"; id: number }
   | { kind: "client"; id: string }
   | { kind: "actor"; id: string }
+  | { kind: "region"; id: string; action: string | null }
   | { kind: "link"; source: string; target: string }
   | { kind: "message"; id: number };
 

@@ -104,7 +104,7 @@ function placeBelow(layout, text, x) {
   const wide = width + 2 * PADDING.x;
   const bottom = layout.height - GAP;
   const top = bottom - Math.round(size * 1.28) - 2 * PADDING.y;
-  if (top < layout.bottom + GAP || wide > layout.width - 2 * GAP) return null;
+  if (top < layout.bottom + layout.foot + GAP || wide > layout.width - 2 * GAP) return null;
   const left = clamp(GAP, x - wide / 2, layout.width - GAP - wide);
   return { left, right: left + wide, top, bottom, lines, size, tail: "" };
 }

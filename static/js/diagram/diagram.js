@@ -11,7 +11,7 @@ import { layOut } from "./layout.js";
 import { Logs } from "./logs.js";
 import { Messages } from "./messages.js";
 import { isLimited, Nodes } from "./nodes.js";
-import { Regions } from "./regions.js";
+import { Sides } from "./sides.js";
 import { Keyed, set, shape } from "./svg.js";
 import { clientsShown } from "./wording.js";
 
@@ -68,6 +68,10 @@ export class Diagram {
   #overview = null;
   /** Draws what only real systems have; loaded for the first one. @type {{ actors: import("../systems/skin/skin.js").Actors, positions: import("../systems/skin/skin.js").Positions } | null} */
   #extras = null;
+  /** Loaded for the first run that has regions. @type {typeof import("./regions.js") & { figures: import("./regions.js").Regions } | null} */
+  #regions = null;
+  /** @type {(state: ClusterState) => void} */
+  #drawRegions = () => {};
   /** @type {LogStyle} */
   #logStyle = "columns";
   /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
@@ -86,7 +90,8 @@ export class Diagram {
     const layer = (/** @type {SVGElement} */ svg, /** @type {string} */ name) =>
       shape("g", { class: name }, svg);
     this.glow = layer(this.below, "glow");
-    this.regions = new Regions(layer(this.below, "regions"));
+    this.regionLayer = layer(this.below, "regions");
+    this.sides = new Sides(layer(this.below, "network-sides"));
     const links = (this.linkLayer = layer(this.below, "links"));
     this.flowLayer = layer(this.below, "flows");
     const boxes = layer(this.below, "clients");
@@ -242,6 +247,7 @@ export class Diagram {
    */
   draw(state, selected, timeUs, cue = null) {
     if (this.#extras === null && needsSkins(state)) return void this.#loadSkins();
+    if (this.#regions === null && state.regions) return void this.#loadRegions();
     const isStill = (stillness.matches && cue === null) || state.settings.delivery === "by-hand";
     this.#isStale ||= isStill !== this.#isStill;
     this.#isStill = isStill;
@@ -256,6 +262,12 @@ export class Diagram {
     if (!this.#isStill) this.#flows?.move(timeUs);
     this.#turnRings(timeUs);
     if (this.#layout) this.drawGauge?.(state, this.#layout, timeUs);
+  }
+
+  async #loadRegions() {
+    const module = await import("./regions.js");
+    this.#regions ??= { ...module, figures: new module.Regions(this.regionLayer) };
+    this.#refresh();
   }
 
   async #loadSkins() {
@@ -275,7 +287,8 @@ export class Diagram {
     this.#state = state;
     this.#selected = selected;
     this.#isStale = false;
-    this.regions.draw(network, layout);
+    this.#drawRegions(state);
+    this.sides.draw(network, layout);
     this.clients.draw(network, layout);
     this.byRoads.draw(network, layout);
     this.lanes.draw(network, layout);
@@ -340,8 +353,10 @@ export class Diagram {
 
   /** @param {ClusterState} state @returns {Layout} */
   #layoutFor(state) {
+    const row = state.regions && this.#regions?.rowOf(state, clientsShown(state));
     const cast = {
-      nodes: Object.keys(state.nodes),
+      nodes: Object.keys(row?.centres ?? state.nodes),
+      row,
       clients: clientsShown(state),
       others: this.#extras?.actors.castOf(state, this.#size.width),
       positions: skinOf(state)?.positionCount,
@@ -358,6 +373,8 @@ export class Diagram {
     if (this.#layout && !this.#isStale && key === this.#cast) return this.#layout;
     this.#cast = key;
     const layout = layOut(this.#size, cast);
+    const frame = row && this.#regions?.standInRegions(layout, row);
+    this.#drawRegions = (shown) => this.#regions?.figures.draw(shown, frame);
     for (const svg of [this.below, this.above])
       set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": cast.part });
     return (this.#layout = layout);
@@ -403,6 +420,8 @@ function targetOf(element) {
       return { kind: "shard", id: Number(id) };
     case "client":
       return { kind: "client", id };
+    case "region":
+      return { kind: "region", id, action: element.getAttribute("data-action") };
     case "actor":
       return { kind: "actor", id };
     default:

@@ -445,7 +445,7 @@ export class ByRoads {
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
-    const nodes = Object.keys(state.nodes);
+    const nodes = Object.keys(layout.nodes);
     const speakers = new Set(speakersOf(state).map(({ node }) => node));
     const listeners = nodes.filter((node) => !speakers.has(node));
     const pairs = listeners.flatMap((a, position) => listeners.slice(position + 1).map((b) => [a, b]));

@@ -2,7 +2,7 @@
 /**
  * The diagram's layout: where everything stands, and the paths that messages take.
  *
- * The picture fills the box that it's given: `scale` turns its units into CSS pixels. Nodes form one row in letter order, with
+ * The picture fills the box that it's given: `scale` turns its units into CSS pixels. Nodes form one row, by region and letter, with
  * their logs below and the clients above. Whoever addresses all others, a leader or a candidate, has a lane
  * past the whole row, with a drop to each node. A message's place is its address: its lane names the speaker,
  * its column the other node. Lanes lie on both sides of the row, so that two of them never cross.
@@ -37,7 +37,8 @@ import { clamp, scaleToFit } from "./svg.js";
  * @property {number} columns entries shown of each log, for logs drawn as rows
  * @property {number} rowPitch from one node's row to the next, for logs drawn as rows; 0 if they aren't
  * @property {number} [sidesY] top of a partition's sides, if each client stands on its own side
- * @property {Record<string, Point>} nodes
+ * @property {number} foot height of the regions' names and round trips, below `bottom`; 0 without regions
+ * @property {Record<string, Point>} nodes from left to right
  * @property {Record<string, Point & { width: number, height: number }>} clients centres
  * @property {Layout["clients"]} others centres of the other actors
  */
@@ -134,6 +135,7 @@ const BEND = 14;
  * @property {string[]} [others] actors that are neither: a person, a controller, watchers, a store, a proxy
  * @property {number} lanes how many lanes there have to be room for
  * @property {string[][] | null} [sides] the nodes and clients on each side of a partition
+ * @property {import("./region-row.js").Row} [row] the nodes' places, if there are regions
  * @property {boolean} [hasTrays] whether a node has a limited capacity
  * @property {number} [positions] rows wanted below each log, if there's room
  * @property {Part} [part]
@@ -163,7 +165,7 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
     none: 0,
   }[part === "nodes" ? "none" : logs];
   const under = Math.max(lanes > 1 ? lane : 0, LABELS_HEIGHT + (hasTrays ? SHARES_HEIGHT : 0));
-  const cluster = (part === "all" ? boxes : 0) + over + under + SIDE_NAME_HEIGHT;
+  const cluster = (part === "all" ? boxes : 0) + over + under + SIDE_NAME_HEIGHT + (cast.row?.foot ?? 0);
   return { boxes, over, under, log, sum: 2 * EDGE + log + (part === "rows" ? 0 : cluster) };
 }
 
@@ -178,7 +180,8 @@ function measure(room, cast) {
     clients.length * (CLIENT_WIDTH_MIN + CLIENT_GAP) +
     others.length * (CLIENT_WIDTH + CLIENT_GAP) +
     2 * MARGIN;
-  const hasOthersRow = others.length > 0 && rowWidth > room.width;
+  const hasOthersRow = others.length > 0 && (rowWidth > room.width || cast.row?.hasGuests === true);
+  const span = cast.row?.span ?? nodes.length;
   const heightOf = (/** @type {Size} */ size, lanes = cast.lanes) =>
     heightsOf(cast, size, lanes, hasOthersRow).sum;
   // The largest size gives way to the next one while there's a second lane.
@@ -190,7 +193,7 @@ function measure(room, cast) {
   const rowsGrowth =
     logs === "rows" && part !== "nodes" ? nodes.length * (rowPitchFor(nodes.length) - ROW_PITCH.least) : 0;
   const roomy = {
-    width: Math.max(ROOMY.width, circles && nodes.length * ROOMY.column, others.length && rowWidth),
+    width: Math.max(ROOMY.width, circles && span * ROOMY.column, others.length && rowWidth),
     height: steadyHeightOf(SIZES[0]) + circles * ROOMY.radius + rowsGrowth,
   };
   const last = SIZES[SIZES.length - 1];
@@ -201,7 +204,7 @@ function measure(room, cast) {
   );
   const [width, height] = [room.width / scale, room.height / scale];
   const isNarrow = width < NARROW_BELOW;
-  const column = Math.min((width - 2 * MARGIN) / Math.max(1, nodes.length), COLUMN_MAX);
+  const column = Math.min((width - 2 * MARGIN) / Math.max(1, span), COLUMN_MAX);
   const widest = Math.min(column * (column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37), RADIUS_MAX);
   const sizes = SIZES.slice(isNarrow ? 1 : 0);
   const steady =
@@ -217,7 +220,7 @@ function measure(room, cast) {
   const fits = (/** @type {Size} */ each) => heightOf(each) + taken <= height + 0.01;
   const size = sizes.slice(sizes.indexOf(steady)).find(fits) ?? last;
   const rowPitch = logs === "rows" ? ROW_PITCH.least + Math.floor(growth / nodes.length) : 0;
-  return { scale, width, height, isNarrow, size, column, radius, rowPitch, cellRows, hasOthersRow };
+  return { scale, width, height, isNarrow, size, column, radius, rowPitch, cellRows, hasOthersRow, span };
 }
 
 /**
@@ -226,10 +229,11 @@ function measure(room, cast) {
  */
 export function layOut(room, cast) {
   const { nodes, clients, others = [], lanes, logs = "columns", columns = COLUMNS, part = "all" } = cast;
-  const { size, hasOthersRow, ...measures } = measure(room, cast);
+  const { size, hasOthersRow, span, ...measures } = measure(room, cast);
   const { width, height, column, radius, rowPitch, cellRows } = measures;
   const heights = heightsOf(cast, size, lanes, hasOthersRow);
   const [tray, shares] = cast.hasTrays ? [TRAY_HEIGHT, SHARES_HEIGHT] : [0, 0];
+  const foot = cast.row?.foot ?? 0;
   const hasLog = logs === "columns" && part === "all";
   const under = lanes > 1 ? heights.under : gapBelow(radius, column) + shares;
   const rowsGrowth = rowPitch && part !== "nodes" ? nodes.length * (rowPitch - ROW_PITCH.least) : 0;
@@ -252,7 +256,7 @@ export function layOut(room, cast) {
 
   // The rest centres the picture. A part that isn't wanted lies outside the box.
   const toCircles = heights.boxes + approach + heights.over + drop + radius;
-  const toLogs = toCircles + radius + under + lowerDrop + (hasLog ? 2 : SIDE_NAME_HEIGHT);
+  const toLogs = toCircles + radius + under + lowerDrop + (hasLog ? 2 : SIDE_NAME_HEIGHT + foot);
   const start = Math.round(EDGE + spare / 2 - { all: 0, nodes: heights.boxes, rows: toLogs }[part]);
   const [y, logY] = [start + toCircles, start + toLogs];
   const top = start + (hasOthersRow ? size.client + EDGE : 0);
@@ -272,14 +276,15 @@ export function layOut(room, cast) {
     busY: top + size.client + 18,
     busPitch: clamp(3, (start + heights.boxes + approach - top - size.client - 22) / clients.length, 9),
     logY,
-    bottom: hasLog ? Math.min(logY + log + SIDE_NAME_HEIGHT - 2, height - 1) : logY + 2,
+    bottom: hasLog ? Math.min(logY + log + SIDE_NAME_HEIGHT - 2, height - 1 - foot) : logY + 2 - foot,
+    foot,
     positions: hasLog && !size.isBrief && column >= LABELS_BELOW_FROM ? (cast.positions ?? 0) : 0,
     logLines: size.isBrief ? 0 : secondLine ? 2 : 1,
     columns,
     nodes: Object.fromEntries(
       nodes.map((id, place) => [
         id,
-        { x: Math.round(width / 2 + (place - (nodes.length - 1) / 2) * column), y },
+        { x: Math.round(width / 2 + ((cast.row?.centres[id] ?? place + 0.5) - span / 2) * column), y },
       ]),
     ),
     clients: {},
@@ -288,13 +293,14 @@ export function layOut(room, cast) {
   // Clients line up above the first leader, and other actors on the right or, without room, in a row above.
   const edge = Math.min(
     width - MARGIN,
-    width / 2 + Math.max(nodes.length * column, ROOMY.width, 180 * (clients.length + others.length)) / 2,
+    width / 2 + Math.max(span * column, ROOMY.width, 180 * (clients.length + others.length)) / 2,
   );
   const end = edge - (hasOthersRow ? 0 : others.length * (CLIENT_WIDTH + CLIENT_GAP));
   const port = (layout.nodes[nodes[0]]?.x ?? 0) - asideOf(layout);
   layout.clients = lineUp(clients, port, end, top, size.client);
   layout.others = lineUp(others, width, edge, start, size.client);
-  if (cast.sides && others.length === 0 && part === "all") takeSides(layout, cast.sides, top, size.client);
+  if (cast.sides && !cast.row && others.length === 0 && part === "all")
+    takeSides(layout, cast.sides, top, size.client);
   return layout;
 }
 
@@ -331,7 +337,7 @@ const gapBelow = (radius, column) =>
  * Return a row of boxes, with the first as near to `x` as the row's `start` and `end` allow.
  * @param {string[]} names @param {number} x @param {number} end @param {number} top @param {number} height
  */
-function lineUp(names, x, end, top, height, start = MARGIN) {
+export function lineUp(names, x, end, top, height, start = MARGIN) {
   const room = end - start - (names.length - 1) * CLIENT_GAP;
   const width = Math.floor(Math.min(CLIENT_WIDTH, room / names.length));
   const pitch = width + CLIENT_GAP;
@@ -413,9 +419,9 @@ export function lanePath(layout, lane, speaker, node, isAnswer) {
 // --- clients -------------------------------------------------------------------------------------
 
 /** How far left of a node's centre the clients' links pass its hub. @param {Layout} layout */
-function asideOf({ column, tray, sidesY }) {
-  // On a partition's border, a link would look cut.
-  const margin = sidesY === undefined ? 2 : column * 0.16;
+function asideOf({ column, tray, sidesY, foot }) {
+  // On the border of a side or a region, a link would look cut.
+  const margin = sidesY === undefined && !foot ? 2 : column * 0.16;
   return tray > 0 ? Math.min(36, column * 0.36) : Math.min(56, column * 0.5 - margin);
 }
 

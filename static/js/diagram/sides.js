@@ -3,7 +3,7 @@
 import { dialectOf, majority } from "../core/store.js";
 import { SIDE_NAME_HEIGHT } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
-import { clientName, sideLabel, wording } from "./wording.js";
+import { clientName, clientsShown, sideLabel, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} SideFigure */
@@ -40,10 +40,11 @@ function boxesOf(state, layout) {
   if (groups === null) return [];
   const { needed } = majority(state);
   const groupOf = (/** @type {string} */ node) => groups.findIndex((group) => group.includes(node));
-  const order = Object.keys(state.nodes);
+  const order = Object.keys(layout.nodes);
   const row = order.map(groupOf);
   const sides = [...new Set(row)]; // Numbered from the left.
   const top = layout.sidesY ?? layout.y - layout.radius - 14;
+  const inset = layout.foot > 0 ? Math.min(9, 3 + layout.column / 20) : 4; // Clear of a region's border.
   /** @type {SideBox[]} */
   const boxes = [];
   for (const node of order) {
@@ -51,11 +52,11 @@ function boxesOf(state, layout) {
     const group = groupOf(node);
     const newest = boxes[boxes.length - 1];
     if (group < 0) continue; // It joined after the split, and reaches everyone.
-    if (newest && newest.group === group) newest.width = x + layout.column / 2 - 4 - newest.x;
+    if (newest && newest.group === group) newest.width = x + layout.column / 2 - inset - newest.x;
     else {
       const voters = (groups[group] ?? []).filter((member) => state.nodes[member]?.replicas[0]?.voter);
       const isAlive = voters.filter((member) => state.nodes[member].state === "up").length >= needed;
-      const clients = (groups[group] ?? []).filter((member) => member in state.clients);
+      const clients = (groups[group] ?? []).filter((member) => clientsShown(state).includes(member));
       const words = [
         ...(dialectOf(state).needsMajority
           ? [voters.length < needed ? "no majority" : isAlive ? "majority" : "majority, too few up"]
@@ -73,17 +74,18 @@ function boxesOf(state, layout) {
         key: node,
         group,
         name: isNamed ? sideLabel(state, clients[0]) : words.join(" · "),
-        x: x - layout.column / 2 + 4,
+        x: x - layout.column / 2 + inset,
         y: top,
-        width: layout.column - 8,
+        width: layout.column - 2 * inset,
         height: layout.bottom - top,
       });
     }
   }
   // The outer sides reach into the margin, so that a client's link doesn't run along their border.
+  const reach = layout.foot > 0 ? 0 : OUTER_REACH;
   for (const box of boxes) {
-    const left = box.x < layout.nodes[order[0]].x ? OUTER_REACH : 0;
-    const right = box.x + box.width > layout.nodes[order[order.length - 1]].x ? OUTER_REACH : 0;
+    const left = box.x < layout.nodes[order[0]].x ? reach : 0;
+    const right = box.x + box.width > layout.nodes[order[order.length - 1]].x ? reach : 0;
     box.x -= left;
     box.width += left + right;
   }

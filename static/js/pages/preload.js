@@ -5,6 +5,7 @@
  */
 export default await Promise.all([
   import("../diagram/legend.js"),
+  import("../diagram/regions.js"),
   import("../diagram/rows.js"),
   import("../diagram/caption.js"),
   import("../diagram/spotlight.js"),

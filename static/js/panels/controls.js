@@ -104,7 +104,7 @@ export class Panel {
     if (state.run.words && this.#system === undefined) void this.#loadSystem();
     this.#system?.change();
     const { settings, nodes, clients, links, groups, leaders, operations, verdicts } = state;
-    const shown = [settings, nodes, clients, links, groups, leaders, operations, verdicts];
+    const shown = [settings, nodes, clients, links, groups, leaders, operations, verdicts, state.regions];
     const parts = [...shown, run, showsAll, page.selected];
     if (parts.every((part, place) => part === this.#drawn[place])) return;
     this.#drawn = parts;

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Context menus for nodes, links, messages and clients. Actions are data; choosing one sends its commands.
+ * Context menus for nodes, links, messages, clients and regions. Actions are data; choosing one sends its commands.
  * The run pauses while a message's menu is open, because the message would arrive in the meantime.
  */
 import { loadStyles, LOCKED, make } from "../core/dom.js";
@@ -8,6 +8,7 @@ import { capital, counted } from "../core/phrases.js";
 import { duration, roleLabels, seconds, skinOf, slowed, termWords, wordsOf } from "../core/store.js";
 import { clientsShown, numberedLabel } from "../diagram/wording.js";
 import { isolationCommands, spoken } from "./node-actions.js";
+import { moveActions, regionActions } from "./regions.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
 
@@ -20,7 +21,11 @@ export function openTargetMenu(page, target, at, element) {
       return void openMenu(
         page,
         `${capital(wordsOf().node)} ${target.id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[target.id]}`}`,
-        [...page.nodeActions(target.id), ...why(page, ["nodes", target.id], true)],
+        [
+          ...page.nodeActions(target.id),
+          ...moveActions(state, target.id),
+          ...why(page, ["nodes", target.id], true),
+        ],
         at,
         element,
       );
@@ -28,13 +33,20 @@ export function openTargetMenu(page, target, at, element) {
       return void openMenu(
         page,
         numberedLabel(state, target.id) + beliefOf(state, target.id),
-        clientActions(target.id, state),
+        [...clientActions(target.id, state), ...moveActions(state, target.id)],
         at,
         element,
       );
     case "actor": {
       const actions = skinOf(state)?.actorActions(state, target.id) ?? [];
       return void (actions.length > 0 && openMenu(page, element.ariaLabel ?? "", actions, at, element));
+    }
+    case "region": {
+      const region = state.regions?.find(({ name }) => name === target.id);
+      const actions = region ? regionActions(page.store.whole ?? state, region) : [];
+      const pressed = actions.find(({ label }) => label === target.action);
+      if (pressed) return void page.send(...(pressed.commands ?? []));
+      return void openMenu(page, `Region ${target.id}`, actions, at, element);
     }
     case "link":
       return void openMenu(page, linkTitle(target), linkActions(target, state), at, element);

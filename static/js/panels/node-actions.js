@@ -71,7 +71,7 @@ export function partitionCommands(state, groups) {
 }
 
 /** Return the sides that the network has, without the nodes that were removed. A new node joins the last side. @param {ClusterState} state */
-function sidesOf({ groups, nodes, clients, others }) {
+export function sidesOf({ groups, nodes, clients, others }) {
   const isThere = (/** @type {string} */ end) => end in nodes || end in clients || others.includes(end);
   const sides = (groups ?? [[]]).map((group) => group.filter(isThere));
   sides.at(-1)?.push(...Object.keys(nodes).filter((node) => !sides.flat().includes(node)));

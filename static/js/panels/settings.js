@@ -4,6 +4,7 @@ import { byId, setText } from "../core/dom.js";
 import { CALM, duration, majority } from "../core/store.js";
 import { fill, list, onChange } from "./fields.js";
 import { loadCommands, showLoadLevel } from "./load-level.js";
+import { layoutCommands, LAYOUTS } from "./regions.js";
 import { showNode } from "./selected-node.js";
 
 const LATENCIES_US = [20_000, 100_000, 300_000, 600_000, 1_500_000];
@@ -21,6 +22,7 @@ export class Settings {
     onChange("load", (level) => store.state && set(...loadCommands(store.state, level)));
     onChange("latency", (us) => set(`set latency ${Number(us) / 1000}ms`));
     onChange("loss", (percent) => set(`loss all ${percent}%`));
+    onChange("regions", (layout) => store.whole && set(...layoutCommands(store.whole, layout)));
     onChange("clock", (percent) => set(`set clock ${percent} on ${page.subject()}`));
     byId("heal").addEventListener("click", () => void page.send("heal"));
     document.getElementById("new-seed")?.addEventListener("click", () => {
@@ -75,6 +77,15 @@ function drawNetwork(state) {
   );
   const loss = Math.max(0, ...Object.values(state.links).map((link) => link.loss_percent));
   fillNumbers("loss", LOSSES, loss, (percent) => (percent === 0 ? "none" : `${percent} %`));
+  const names = String(state.regions?.map(({ name }) => name));
+  const ready = Object.keys(LAYOUTS).find((layout) => String(LAYOUTS[layout].names) === names);
+  const current = ready ?? (state.regions ? "your own" : "none");
+  const layouts = [...new Set(["none", ...Object.keys(LAYOUTS), current])];
+  fill(
+    list("regions"),
+    layouts.map((layout) => [layout, layout]),
+    current,
+  );
 }
 
 /** @param {ClusterState} state */

@@ -31,8 +31,8 @@ const OWN = ["opacity", "text-decoration-line"];
 /** Attributes to keep: an element's position and size. */
 const GEOMETRY =
   /^(d|x|y|x1|x2|y1|y2|cx|cy|r|rx|ry|width|height|transform|viewBox|points|dx|dy|id|pathLength|orient|ref[XY]|marker.*|pattern.*|opacity|stroke-dasharray|font-size)$/;
-/** Invisible shapes that only catch the pointer. */
-const UNSEEN = ".grip, .hit";
+/** Invisible shapes that only catch the pointer, and buttons. */
+const UNSEEN = ".grip, .hit, .region-button";
 const PNG_SCALE = 2;
 const CAPTION_HEIGHT = 64;
 

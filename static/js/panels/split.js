@@ -152,7 +152,8 @@ class Chooser {
     block(this.confirm, !isSplit ? "Put someone on each side." : isLocked ? LOCKED : "");
     page.diagram.preview({
       of: (state) => (isSplit ? previewOf(state, groups) : state),
-      choose: (target) => "id" in target && typeof target.id === "string" && this.#move(target.id),
+      choose: (target) =>
+        target.kind !== "region" && "id" in target && typeof target.id === "string" && this.#move(target.id),
     });
   }
 

@@ -19,6 +19,8 @@ export class Verbs {
   #kill = /** @type {HTMLElement} */ (document.querySelector("[data-verb=kill]"));
   /** @type {Repair[]} */
   #repairs = [];
+  /** Loaded for the first run that has regions. @type {typeof import("./regions.js") | undefined} */
+  #regions;
 
   /** @param {Page} page */
   constructor(page) {
@@ -66,7 +68,13 @@ export class Verbs {
   #drawRepairs(state) {
     const { page } = this;
     const host = byId("repairs");
-    this.#repairs = [...firstPromotion(page, state), ...repairs(page, state)];
+    if (state.regions && !this.#regions)
+      page.need(import("./regions.js"), (module) => {
+        this.#regions = module;
+        this.#drawRepairs(page.store.state ?? state);
+      });
+    const ofRegions = this.#regions?.regionVerbs(state, leadersOf(page)[0]) ?? [];
+    this.#repairs = [...ofRegions, ...firstPromotion(page, state), ...repairs(page, state)];
     const labels = this.#repairs.map(({ label }) => label).join();
     if (host.dataset.for !== labels) {
       host.dataset.for = labels;
@@ -134,9 +142,10 @@ function firstPromotion(page, state) {
 
 /** Return one verb for each kind of repair. If several nodes need it, it opens a menu. @param {Page} page @param {ClusterState} state @returns {Repair[]} */
 function repairs(page, state) {
-  const actions = Object.keys(page.store.whole?.nodes ?? {}).flatMap((node) =>
-    page.nodeActions(node).map((action) => ({ node, action })),
-  );
+  const actions = Object.keys(page.store.whole?.nodes ?? {})
+    // A dark region has one verb for all its nodes.
+    .filter((node) => !state.regions?.some((each) => each.state === "dark" && each.members.includes(node)))
+    .flatMap((node) => page.nodeActions(node).map((action) => ({ node, action })));
   const needed = Object.entries(REPAIRS).flatMap(([kind, verb]) => {
     // A textbook leader that was replaced finds out by itself.
     if (kind === "rejoin" && !state.run.words) return [];

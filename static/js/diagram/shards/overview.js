@@ -5,6 +5,7 @@
  */
 import { drawClient, makeClient } from "../clients.js";
 import { CROWN, cross, isLimited } from "../nodes.js";
+import { Regions, rowOf } from "../regions.js";
 import {
   clamp,
   fit,
@@ -62,6 +63,7 @@ export class Overview {
   constructor(host) {
     this.root = shape("svg", { class: "overview" }, host);
     this.headline = shape("text", { class: "headline", x: 14, y: 18 }, this.root);
+    this.regions = new Regions(shape("g", {}, this.root));
     this.ring = shape("rect", { class: "emphasis", rx: 10 }, this.root); // A request may reach across it.
     const [wires, clients, machines, rows] = [0, 1, 2, 3].map(() => shape("g", {}, this.root));
     this.wires = new Wires(wires);
@@ -76,7 +78,8 @@ export class Overview {
       this.#box = { ...size, isExcerpt: getComputedStyle(this.root).getPropertyValue("--excerpt") !== "" };
     const grid = (this.#grid = gridOf(state, size, this.#box.isExcerpt));
     const { width, height } = grid;
-    set(this.root, { viewBox: `0 0 ${width} ${height}` });
+    set(this.root, { viewBox: `0 0 ${width} ${height + (grid.frame?.row.foot ?? 0)}` });
+    this.regions.draw(state, grid.frame);
     this.root.classList.toggle("narrow", grid.isNarrow);
     set(this.headline, { class: state.resharding ? "headline" : "headline idle" });
     write(this.headline, fit(headline(state), width - 28, `14px ${SANS}`));
@@ -124,17 +127,19 @@ export class Overview {
 function gridOf(state, size, isExcerpt) {
   const [nodes, count] = [Object.keys(state.nodes), state.shards.length];
   const clients = clientsShown(state);
-  const least = HEAD_MIN + ROW_SQUEEZED * count;
+  const places = state.regions && rowOf(state, []);
+  const { span = nodes.length, foot = 0 } = places ?? {};
+  const least = HEAD_MIN + ROW_SQUEEZED * count + foot;
   const hasClients = !isExcerpt && size.height >= SCALE_WITH_CLIENTS_MIN * (least + CLIENTS_HEIGHT);
   const above = HEADLINE_HEIGHT + (hasClients ? CLIENTS_HEIGHT : 0);
-  const roomy = { width: 760, height: above + 110 + ROW_MIN * count };
+  const roomy = { width: 760, height: above + 110 + ROW_MIN * count + foot };
   const scale = scaleToFit(size, roomy, least + above - HEADLINE_HEIGHT);
   // A picture that's narrower than its box is centred.
-  const width = Math.min(size.width / scale, Math.max(roomy.width, 246 + 160 * nodes.length));
-  const room = size.height / scale - above;
+  const width = Math.min(size.width / scale, Math.max(roomy.width, 246 + 160 * span));
+  const room = size.height / scale - above - foot;
   const isNarrow = width < 640;
   const left = isNarrow ? 108 : 240;
-  const column = Math.min(190, (width - left - 6) / nodes.length);
+  const column = Math.min(190, (width - left - 6) / span);
   const radius = clamp(12, 0.38 * column, clamp(16, (room - ROW_MIN * count) / 4, 38));
   const centre = above + radius;
   const top = centre + radius + (column < WORDS_FROM ? 24 : 42);
@@ -156,7 +161,10 @@ function gridOf(state, size, isExcerpt) {
     /** True if a row has its bar below its name. */
     hasTwoLines: isNarrow && row >= ROW_MIN,
     dot: Math.min(14, 0.3 * Math.min(row, column)),
-    x: Object.fromEntries(nodes.map((node, place) => [node, left + (place + 0.5) * column])),
+    x: Object.fromEntries(
+      nodes.map((node, place) => [node, left + (places?.centres[node] ?? place + 0.5) * column]),
+    ),
+    frame: places && { row: places, left, column, bottom: top + count * row, topOf: () => above - 5 },
   };
 }
 

@@ -26,8 +26,8 @@ export class Actors {
   }
 
   /** Return the actors that need a place. @param {ClusterState} state @param {number} width of the diagram */
-  castOf({ run, others, settings, clients }, width) {
-    const hasRoom = width >= PERSON_FROM && Object.keys(clients).length < 4;
+  castOf({ run, others, settings, clients, regions }, width) {
+    const hasRoom = width >= PERSON_FROM && Object.keys(clients).length < 4 && !regions;
     return run.words && others.length === 0 && settings.failover === "manual" && hasRoom ? ["you"] : others;
   }
 
