@@ -85,7 +85,9 @@ def _unchanged(scenes: Scenes, lesson: Lesson, stored: Mapping[str, Any]) -> set
     if "values" not in stored:  # Only c73e251 left this out, and its simulator played runs differently.
         return set()
     now = digests_of(scenes, lesson)
-    then = stored.get("digests", now)  # 2c5d221 stored none.
+    # 2c5d221 stored no digests. Its sentences had no `number`, so one that has a number has been rewritten.
+    rewritten = {f"item:{item.id}" for step in lesson.steps for item in step.sentences if item.number}
+    then = stored.get("digests", {name: digest for name, digest in now.items() if name not in rewritten})
     return {name for name, digest in now.items() if then.get(name) == digest}
 
 

@@ -342,17 +342,21 @@ class LessonPlay(Run):
             )
 
     def _following(self, name: str) -> Step:
-        """Return the next step if it can continue this run. Raises `CommandRefused`."""
+        """Return a later step if it can continue this run. Raises `CommandRefused`.
+
+        It may pass over steps that leave the run alone: a stored room can be older than they are."""
         step = self.session.lesson.step(name)
-        if step is None or not self.can_go_on(step):
+        if step is None or not self.can_go_on(step, may_pass=True):
             raise CommandRefused(f"The step {name} doesn't continue this run. Open it instead.")
         return step
 
-    def can_go_on(self, step: Step) -> bool:
+    def can_go_on(self, step: Step, *, may_pass: bool = False) -> bool:
         """Return whether a step can begin in this run: it's the next one, and needs no moment of its own."""
         steps = self.session.lesson.steps
-        place = steps.index(self.session.step)
-        is_next = place + 1 < len(steps) and steps[place + 1] is step
+        ahead = iter(steps[steps.index(self.session.step) + 1 :])
+        if may_pass:
+            ahead = (each for each in ahead if each is step or each.setup or each.task or each.experiments)
+        is_next = next(ahead, None) is step
         needs_own = step.setup is not None and (step.setup.is_fresh or step.setup.is_still)
         return is_next and not needs_own and self.session.is_home
 

@@ -9,6 +9,7 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.lessons import results
 from server.lessons.blocks.questions import Tolerance
+from server.lessons.carry_over import carried_over
 from server.lessons.loader import read_lesson
 from server.lessons.play import LessonPlay
 from server.lessons.requests import start_of
@@ -481,3 +482,14 @@ def test_a_sentence_tells_what_its_run_measured(tmp_path: Path) -> None:
     kept = start_of(question, step, play.memory)
     again = LessonPlay(kept, question, step, library(tmp_path))
     assert document(again)["items"] == document(play)["items"]
+
+
+def test_values_without_digests_dont_fill_a_rewritten_sentence(tmp_path: Path) -> None:
+    """The second release's values were measured for other words than a sentence with a `number` has."""
+    stored = {"items": {"one": True}, "values": {"one": ["A", "1"]}}
+    rewritten = INTERVIEW.replace("measured:", 'number: "{lost} writes"\n    measured:')
+    kept = [
+        carried_over(library(tmp_path), read_lesson(text, "ask.md", "interview"), stored).items
+        for text in (INTERVIEW, rewritten)
+    ]
+    assert kept == [{"one": True}, {}]
