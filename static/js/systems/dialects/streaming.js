@@ -68,6 +68,8 @@ export const streaming = {
       rows: [
         row("state", "state"),
         row("sync_state", "mode"),
+        row("sent", "sent"),
+        row("write", "received"),
         row("flush", "flushed"),
         row("replay", "replayed"),
       ],
