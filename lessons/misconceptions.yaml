@@ -280,3 +280,33 @@ M-SYNC-STANDBY-SAME:
   tempting: Their settings have similar names, and they behave alike while nothing is broken.
   lesson: synchronous-commit
   step: bet
+M-LEADERS-COMPARE-NOTES:
+  belief: If two leaders get conflicting writes, one of the clients gets an error.
+  tempting: That's what happens when two clients race on one database.
+  lesson: how-many-leaders
+  step: bet
+M-MAJORITY-IS-SPREAD:
+  belief: If a majority has a write, it survives the loss of a region.
+  tempting: It does survive the loss of any one node.
+  lesson: region-fails
+  step: bet
+M-BACKLOG-STANDS-STILL:
+  belief: The time to catch up is the backlog divided by the replica's speed.
+  tempting: It would be, if nobody wrote anything in the meantime.
+  lesson: add-a-replica
+  step: bet
+M-SHARDS-SHARE-ORDER:
+  belief: If I can read a write, I can also read every write that came before it.
+  tempting: That's true as long as all writes go through one log.
+  lesson: answer-before-question
+  step: bet
+M-WEAKEST-PART:
+  belief: A system is as available as its least available part.
+  tempting: A chain is as strong as its weakest link.
+  lesson: count-nines
+  step: bet
+M-COPIES-ADD-UPTIME:
+  belief: Every extra replica makes a system more available.
+  tempting: It does, as long as no request has to wait for that replica.
+  lesson: count-nines
+  step: bet
