@@ -34,6 +34,10 @@ class Waits:
         """Return the mean, or None if nothing was answered."""
         return self.total_us // self.count if self.count else None
 
+    def histogram(self) -> list[tuple[int, int]]:
+        """Return each time in microseconds with how many took about that long, shortest first."""
+        return sorted(self._counts.items())
+
     def percentile_us(self, percent: float) -> int | None:
         """Return the time within which this share was answered, or None if nothing was."""
         left = percent * self.count / 100

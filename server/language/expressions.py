@@ -9,14 +9,13 @@ from __future__ import annotations
 
 import copyreg
 from collections.abc import Callable
-from functools import partial
+from operator import methodcaller
 from typing import Any, NamedTuple
 
 from server.cluster.messages import ACTORS
 from server.cluster.settings import NODE_LETTERS, SETTINGS
 from server.language import evaluation
 from server.language.evaluation import COMPARISONS, Expression, Part, Run, Watch, constant
-from server.language.facts import Facts
 from server.language.spellings import ROLES
 from server.language.typography import text_of
 from server.language.vocabulary import (
@@ -533,7 +532,7 @@ class ExpressionReader(TokenReader):
             says = "latency(…) takes mean or a percentage from 1% to 100%."
             raise LanguageError(says, share.text or None, share.at, ("mean", "95%"))
         self._expect(")", f"{source}, {share.text}")
-        run = partial(Facts.latency, kind=kind.text, percent=percent)
+        run = methodcaller("latency", kind.text, percent)  # A design case has a method of its own.
         return Part(TIME, run, token.at, f"{source}, {share.text})")
 
     def _quantified(self, token: Token) -> Part:

@@ -81,6 +81,7 @@ def index_page(library: Library, kind: str, language: str | None) -> dict[str, A
     """Return the values for the page that lists one kind."""
     return {
         **indexes(library, language),
+        "cases": case_index(library),
         "languages": languages(library, library.of_kind(kind).values()),
         "language": language,
         "broken": broken(library),
@@ -98,6 +99,18 @@ def index(library: Library, kind: str, language: str | None = None) -> list[dict
         {**summary(library.translated(lesson, language)), "formerly": library.former_steps(lesson)}
         for lesson in library.of_kind(kind).values()
     ]
+
+
+def case_index(library: Library) -> list[dict[str, Any]]:
+    """Return the index entries of the design cases, in order."""
+    return [
+        {
+            "id": case.id, "number": case.number, "rev": case.rev, "title": case.title,
+            "minutes": case.minutes, "about": case.about,
+            "skills": [{"id": skill.id, "name": skill.name} for skill in case.skills],
+        }
+        for case in library.design_cases.values()
+    ]  # fmt: skip
 
 
 def languages(library: Library, lessons: Iterable[Lesson]) -> list[dict[str, str]]:

@@ -14,6 +14,8 @@ from pathlib import Path
 from typing import TypeVar
 
 from server.cluster.commands import CommandRefused
+from server.lessons.cases.loader import load_case
+from server.lessons.cases.records import Case
 from server.lessons.loader import load_glossary, load_lesson, load_misconceptions
 from server.lessons.moved import MOVED, Successor, load_moved
 from server.lessons.opening import Scenes
@@ -50,6 +52,7 @@ class Broken:
 
 
 CASES = "systems/*/*.yaml"
+DESIGN_CASES = "cases/*.yaml"
 RECORDINGS = "recordings/*.jsonl"
 STORIES = "stories/*.yaml"
 CORRECTIONS = "corrections.yaml"
@@ -71,6 +74,8 @@ class Library:
         self.scenarios: dict[str, Scenario] = {}
         self.cases: dict[str, Scenario] = {}
         """The scenarios that show how a real system behaves, as `postgresql-async-loss`."""
+        self.design_cases: dict[str, Case] = {}
+        """The interviews in which a candidate's own design is run."""
         self.playable: dict[str, Scenario] = {}
         """Scenes, cases, and the scenarios that only corrections use."""
         self.stories: dict[str, SystemsStory] = {}
@@ -105,6 +110,19 @@ class Library:
             known = ", ".join([*self.lessons, *self.interview, *self.challenges]) or "none"
             raise CommandRefused(f"There's no lesson called {name}. Lessons: {known}.")
         return self.translated(lesson, language)
+
+    def find_case(self, name: str) -> Case:
+        """Return a design case. Raises `CommandRefused` if there's none with this id."""
+        if name in self.design_cases:
+            return self.design_cases[name]
+        fault, known = self.case_fault(name), ", ".join(self.design_cases) or "none"
+        raise CommandRefused(fault.says if fault else f"There's no case called {name}. Cases: {known}.")
+
+    def case_fault(self, name: str) -> Broken | None:
+        """Return the broken file that should have provided the design case `name`, or `None`."""
+        return next(
+            (each for each in self.broken if is_case(each.path) and scene_id(each.path) == name), None
+        )
 
     def _any(self, name: str) -> Lesson | None:
         return self.lessons.get(name) or self.interview.get(name) or self.challenges.get(name)
@@ -204,6 +222,10 @@ class Library:
         self.broken = []
         self.scenarios = self._all("scenes/*.yaml", _scene) | self._all(RECORDINGS, _scene)
         self.cases = self._all(CASES, _case)
+        designs = self._all(DESIGN_CASES, lambda path: (scene_id(path), load_case(path))).values()
+        self.design_cases = {
+            each.id: each for each in sorted(designs, key=lambda each: (each.number, each.id))
+        }
         self._read_stories()
         for kind, pattern in KINDS.items():
             found = self._all(pattern, lambda path, kind=kind: _named(load_lesson(path, kind)))  # type: ignore[misc]
@@ -254,7 +276,7 @@ class Library:
     def _patterns(self) -> list[str]:
         about_systems = [RECORDINGS, CASES, STORIES, CORRECTIONS, DISPROOFS]
         tables = ["misconceptions.yaml", "glossary.yaml", MOVED]
-        return ["scenes/*.yaml", *about_systems, *KINDS.values(), *tables]
+        return ["scenes/*.yaml", *about_systems, *KINDS.values(), DESIGN_CASES, *tables]
 
     def _all(self, pattern: str, read: Callable[[Path], tuple[str, T]]) -> dict[str, T]:
         found: dict[str, T] = {}
@@ -336,10 +358,17 @@ def overlay_files(folder: Path) -> list[tuple[str, Path]]:
 def folder_of(path: Path) -> Path:
     """Return the lessons folder that a file belongs to, above any folder for its kind or language."""
     folder = path.resolve().parent
+    if is_case(path):
+        return folder.parent
     if folder.name in OWN_FOLDERS:
         folder = folder.parent
     is_overlay = path.suffix == ".yaml" and LOCALE.fullmatch(folder.name)
     return folder.parent if is_overlay else folder
+
+
+def is_case(path: Path) -> bool:
+    """Return whether a file is a design case, which its folder determines."""
+    return path.resolve().match(DESIGN_CASES)
 
 
 def scene_id(path: Path) -> str:

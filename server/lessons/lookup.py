@@ -6,6 +6,7 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.lessons import documents
+from server.lessons.cases.records import Case
 from server.lessons.library import Broken, Library, scene_id
 from server.lessons.records import Lesson
 from server.lessons.stories.story import SystemsStory
@@ -36,6 +37,15 @@ def find_lesson(library: Library, kind: str, name: str) -> Lesson:
         _raise_if_broken(library, kind, name)
         raise NoSuchPage(f"There is no {_noun(kind)} called {name[:60]} here.")
     return lesson
+
+
+def find_case(library: Library, name: str) -> Case:
+    """Return a design case as it's on disk now. Raises `NoSuchPage` or `BrokenFile`."""
+    library.refresh()
+    if name in library.design_cases:
+        return library.design_cases[name]
+    fault = library.case_fault(name)
+    raise left_out("case", fault) if fault else NoSuchPage(f"There is no case called {name[:60]} here.")
 
 
 def find_story(library: Library, name: str) -> SystemsStory:

@@ -1,4 +1,4 @@
-"""Carries out what a visitor does in the present: commands, playback, new runs and lesson steps."""
+"""Carries out what a visitor does in the present: commands, playback, new runs, lesson steps and cases."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from typing import Any
 
 from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
+from server.lessons.cases.play import CaseRun, stored_request
+from server.lessons.cases.requests import CaseRequest
 from server.lessons.requests import LessonRequest, Plan
 from server.playground.cures import find_result
 from server.rooms.broadcast import Delivery, Tab
@@ -142,8 +144,13 @@ class Actions:
             run = self._catalogue.start_run(start)
         room = Room(old.key, start, run, self._table.limits, wall=wall, seen_at=wall)
         room.skip_opening()
-        # A lesson has its own ways back, and real servers have none.
-        if old.start.lesson is None and start.lesson is None and old.run.real_now_us is None:
+        # Lessons and cases have their own ways back, and real servers have none.
+        if (
+            old.start.lesson is None
+            and start.lesson is None
+            and start.case is None
+            and old.run.real_now_us is None
+        ):
             old.undo.push(old.undo_point(ANOTHER_RUN, press), old.start)
             room.undo = old.undo
         self._table.replace(old, room)
@@ -211,6 +218,31 @@ class Actions:
 
     def _plan_lesson(self, room: Room, request: LessonRequest) -> Plan:
         return self._catalogue.plan_lesson(request, room.run, room.start.kept)
+
+    # --- design cases ---
+
+    def case(self, connection: str, request: CaseRequest) -> list[Delivery]:
+        """Show a part of a design case, in the current run if it leads there. Raises `CommandRefused`."""
+        with self._table.lock:
+            room = self._table.room_for(connection)
+            case = self._catalogue.library.find_case(request.case)
+            run = room.run if isinstance(room.run, CaseRun) and not room.is_over else None
+            if run is not None and run.leads_to(case, request):
+                run.go_to(request)
+                room.start = replace(room.start, case=stored_request(case, request, run.report))
+                self._saver.save_whole(room)
+            else:
+                before = None if run is None else run.report
+                room = self._begin(room, Start(case=stored_request(case, request, before)))
+            assert isinstance(room.run, CaseRun)
+            room.speed, room.wall, room.target_us = room.run.speed, self._table.clock(), room.run.now_us
+            room.playing, room.is_held, room.notice = not room.run.awaits_delivery, False, None
+            if room.replay is not None or room.run.is_behind(finish=request.finish):
+                room.replay = Replay(room.run.catch_up(finish=request.finish), playing=not request.finish)
+                room.playing = False
+                room.resync_tabs()
+                self._ticker.work_safely(room)
+            return self._ticker.flush(room)
 
     def _longer_slice(self) -> Slice:
         """Return a longer slice, for work that a person is waiting for."""

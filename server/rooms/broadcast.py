@@ -11,6 +11,8 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from server.cluster.commands import CommandRefused
+from server.lessons.cases.play import CaseRun
+from server.lessons.cases.schema import CaseReport
 from server.rooms import slow_motion
 from server.rooms.limits import RoomLimits
 from server.rooms.rate_limit import Bucket, Pace
@@ -72,6 +74,7 @@ class Broadcaster:
     shown_lesson: dict[str, Any] | None = None
     """The lesson progress last sent to the tabs."""
     shown_undo: UndoFrame | None = None
+    shown_report: CaseReport | None = None
     recent: deque[Narrated] = field(default_factory=deque)
     """The narrated events for the next keyframe."""
 
@@ -84,10 +87,12 @@ class Broadcaster:
         shown = (room.playing, room.speed, _notice(room), room.run.script_done)
         lesson, shown_lesson = room.run.lesson, self.shown_lesson
         is_due = bool(steps) or is_urgent or is_quiet or shown != self.shown or lesson is not shown_lesson
+        report, shown_report = _report(room), self.shown_report
+        is_due = is_due or report is not shown_report
         is_hidden = room.replay is not None and not room.replay.is_shown
         if is_hidden or not (is_due or any(tab.needs_keyframe for tab in room.tabs.values())):
             return []
-        self.flushed_at, self.shown, self.shown_lesson = wall, shown, lesson
+        self.flushed_at, self.shown, self.shown_lesson, self.shown_report = wall, shown, lesson, report
         shown_undo, self.shown_undo = self.shown_undo, room.undo_frame()
         deliveries = []
         keyframes = 0
@@ -110,6 +115,8 @@ class Broadcaster:
                 frame = _frame(room, tab, steps)
                 if lesson is not shown_lesson:
                     frame["lesson"] = lesson
+                if report is not None and report is not shown_report:
+                    frame["case"] = report
                 if self.shown_undo != shown_undo:
                     frame["undo"] = self.shown_undo
                 deliveries.append(Delivery(tab.connection, "frame", frame))
@@ -163,6 +170,8 @@ class Broadcaster:
             "lesson": room.run.lesson,
             "undo": room.undo_frame(),
         }
+        if (report := _report(room)) is not None:
+            keyframe["case"] = report
         _add_notes(room, keyframe)
         return Delivery(tab.connection, "keyframe", keyframe)
 
@@ -184,6 +193,10 @@ def _frame(room: Room, tab: Tab, steps: list[StepFrame]) -> Frame:
     if room.run.script_broken:
         frame["script_broken"] = room.run.script_broken
     return frame
+
+
+def _report(room: Room) -> CaseReport | None:
+    return room.run.report if isinstance(room.run, CaseRun) else None
 
 
 def _add_notes(room: Room, frame: Frame | Keyframe) -> None:

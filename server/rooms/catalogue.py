@@ -11,6 +11,8 @@ from typing import Any
 from server import language, paths
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings
+from server.lessons.cases.play import CaseRun
+from server.lessons.cases.requests import CaseRequest
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson
@@ -32,7 +34,7 @@ LIVE = "live-"
 
 
 class Catalogue:
-    """Starts runs from scenarios, lessons, links and settings."""
+    """Starts runs from scenarios, lessons, cases, links and settings."""
 
     def __init__(self, library: Library) -> None:
         self.library = library
@@ -56,6 +58,9 @@ class Catalogue:
     def _start_one(self, start: Start) -> Run:
         if start.lesson is not None:
             return self.start_lesson(start, start.lesson)
+        if start.case is not None:
+            request = CaseRequest(**start.case["request"])
+            return CaseRun(self.library.find_case(request.case), request, start.case["carried"])
         name = start.scenario or ""
         real = self.live.get(name.removesuffix(TWIN)) or self.scenarios.get(name.removesuffix(TWIN))
         if real is not None and real.tape is not None:

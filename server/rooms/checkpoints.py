@@ -18,6 +18,8 @@ from typing import Any
 from server.cluster.commands import CommandRefused
 from server.language.vocabulary import Kind
 from server.lessons.blocks.questions import Measure, Option, Question
+from server.lessons.cases.expressions import CaseExpression
+from server.lessons.cases.records import Case, CaseStep
 from server.lessons.library import Library
 from server.lessons.records import Lesson, Step
 from server.run.branches import Branches, TimedCommand
@@ -25,7 +27,7 @@ from server.run.comparison import AnyRun
 from server.run.recording import Recording
 from server.run.start import Start
 
-SHARED = (Library, Lesson, Step, Question, Option, Measure, Recording, Kind)
+SHARED = (Library, Lesson, Step, Question, Option, Measure, Recording, Kind, Case, CaseStep, CaseExpression)
 """Types whose objects no run changes, so that all copies of a run can share them."""
 NEWEST_KEPT = 4
 """The newest checkpoints of a branch are all kept. Of the older ones, only one in this many is."""

@@ -10,6 +10,7 @@ from typing import Annotated, Any, NamedTuple, NotRequired, TypedDict
 
 from server.cluster.commands import CommandRefused
 from server.language.words import close_word
+from server.lessons.cases.requests import CaseRequest
 from server.lessons.requests import LessonRequest
 from server.rooms import requests
 from server.rooms.broadcast import Delivery
@@ -88,6 +89,8 @@ class Dispatcher:
             case LessonRequest():
                 asked = yield from rooms.prepare(connection, request)
                 deliveries = rooms.lesson(connection, request, asked)
+            case CaseRequest():
+                deliveries = rooms.case(connection, request)
             case requests.RestartRequest():
                 deliveries = rooms.restart(connection, request)
             case requests.ResyncRequest():

@@ -12,6 +12,7 @@ FIRST_COMPARISON = Start(
 )
 RECORDING = "real-postgresql"
 OWN_ROOMS: dict[str, Start | None] = {
+    "case": None,
     "compare": FIRST_COMPARISON,
     "home": Start(scenario="first-write"),
     "lesson": None,

@@ -6,12 +6,13 @@ from contextlib import suppress
 from dataclasses import replace
 
 from server.cluster.commands import CommandRefused
+from server.lessons.cases.play import CaseRun
 from server.rooms import resuming
 from server.rooms.catalogue import Catalogue
 from server.rooms.checkpoints import CachedRun, RunCopy
 from server.rooms.limits import RoomLimits
 from server.rooms.persistence import RoomSaver
-from server.rooms.room import Room
+from server.rooms.room import Replay, Room
 from server.rooms.storage import StoredRoom
 from server.run.branches import Branches
 from server.run.start import Start
@@ -66,6 +67,9 @@ class RoomLoader:
             return self._replacement(stored, wall, str(problem))
         room = Room(stored.key, stored.start, run, self.limits, wall=wall, seen_at=wall, speed=stored.speed)
         room.number = self.take_number()
+        if isinstance(run, CaseRun):  # Its file may have changed, so the stored position means nothing.
+            room.replay, room.playing = Replay(run.catch_up(finish=True), playing=False), False
+            return room
         branches = Branches(stored.branches, stored.branch)
         for number, commands in stored.commands.items():
             branches.own[number] = list(commands)

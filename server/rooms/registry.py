@@ -67,7 +67,7 @@ class Rooms:
         self.tick = self.ticker.tick
         self.command, self.playback, self.resync = actions.command, actions.playback, actions.resync
         self.restart, self.retry, self.begin = actions.restart, actions.retry, actions.begin
-        self.lesson, self.prepare = actions.lesson, actions.prepare
+        self.lesson, self.prepare, self.case = actions.lesson, actions.prepare, actions.case
         self.branch, self.enter, self.undo = timelines.branch, timelines.enter, timelines.undo
         self.history, self.track, self.cure = past.history, past.track, past.cure
 

@@ -11,6 +11,7 @@ from typing import Annotated, Literal
 from annotated_types import Interval, Len, MaxLen
 
 from server.cluster.settings import LIMITS
+from server.lessons.cases.requests import CaseRequest
 from server.lessons.requests import LessonRequest
 from server.run.frames import SPEED_MAX, SPEED_MIN
 
@@ -160,6 +161,7 @@ Request = (
     | UndoRequest
     | LessonRequest
     | RetryRequest
+    | CaseRequest
 )
 
 REQUESTS: dict[str, type[Request]] = {
@@ -178,5 +180,6 @@ REQUESTS: dict[str, type[Request]] = {
     "undo": UndoRequest,
     "lesson": LessonRequest,
     "retry": RetryRequest,
+    "case": CaseRequest,
 }
 """Every message a browser can send, by its event name."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Annotated, Any, NotRequired, TypedDict
 
 SPEED_MIN = 0.05
@@ -15,6 +16,8 @@ State = Annotated[dict[str, Any], "ClusterState"]
 """The visible state, as `document.py` describes it."""
 Lesson = Annotated[dict[str, Any], "LessonState"]
 """A learner's progress, as `lessons/schema.py` describes it."""
+CaseReport = Annotated[Mapping[str, Any], "CaseReport"]
+"""What the run of a design has shown, as `lessons/cases/schema.py` describes it."""
 Tone = Annotated[str, "Tone"]
 
 
@@ -114,6 +117,8 @@ class Frame(TypedDict):
     """The lines whose expectation failed, if any, counted from 0."""
     undo: NotRequired[UndoFrame]
     """Sent when it changed."""
+    case: NotRequired[CaseReport]
+    """The report of a design case, when it changed."""
 
 
 class Keyframe(TypedDict):
@@ -142,4 +147,6 @@ class Keyframe(TypedDict):
     """The learner's progress, when the room is in a lesson."""
     undo: NotRequired[UndoFrame]
     """Missing in a recording."""
+    case: NotRequired[CaseReport]
+    """The report, when the room is in a design case."""
     notice: NotRequired[str]

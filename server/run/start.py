@@ -38,3 +38,5 @@ class Start:
     """The language of the lesson; `None` for the original."""
     version: int = VERSION
     """The newest defaults there were when the run started."""
+    case: dict[str, Any] | None = None
+    """The design case, the design and the step, if the run is part of one: see `stored_request`."""

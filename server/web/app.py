@@ -30,7 +30,18 @@ from server.run.track import TrackFrame
 from server.sharing import exchange
 from server.sharing.pieces import written
 from server.systems.loader import worded_by_system
-from server.web import experiments, lessons, pages, progress, real, reviews, sharing, static_files, systems
+from server.web import (
+    cases,
+    experiments,
+    lessons,
+    pages,
+    progress,
+    real,
+    reviews,
+    sharing,
+    static_files,
+    systems,
+)
 from server.web.middleware import RequestFilter
 from server.web.scheduler import RETRY_SECONDS, Busy, Scheduler
 from server.web.sockets import Sockets, make_socketio
@@ -82,6 +93,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
         app.add_url_rule(address, name, lambda name=name: pages.page(visitors, f"{name}.html"))
     _add_data(app, rooms, catalogue, visitors)
     lessons.add_routes(app, catalogue.library, visitors)
+    cases.add_routes(app, catalogue.library, visitors)
     experiments.add_routes(app, catalogue.library, visitors)
     systems.add_routes(app, catalogue.library, visitors)
     progress.add_routes(app, rooms, visitors)

@@ -7,6 +7,8 @@ from typing import is_typeddict
 import pytest
 
 from server.lessons import schema as shown
+from server.lessons.cases import schema as cases
+from server.lessons.cases.requests import CaseRequest
 from server.lessons.requests import LessonRequest
 from server.lessons.schema import LessonState
 from server.lessons.stories import film
@@ -43,10 +45,10 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 KINDS = {
     CALLED.get(name, name): kind
-    for module in (document, frames, stops, track, verdict, shown, film, dispatcher, cures)
+    for module in (document, frames, stops, track, verdict, shown, film, dispatcher, cures, cases)
     for name, kind in vars(module).items()
-    if is_typeddict(kind) and kind.__module__ == module.__name__
-} | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest}
+    if is_typeddict(kind) and kind.__module__ == module.__name__ and not name.startswith("_")
+} | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest, "CaseRequest": CaseRequest}
 
 
 def test_the_pages_types_are_made_from_the_servers(pytestconfig: pytest.Config) -> None:

@@ -45,7 +45,13 @@ def _interface(name: str, kind: type, named: dict[type, str]) -> str:
     documented = dict(_field_notes(kind))
     lines = []
     defaults = (
-        {each.name for each in fields(kind) if each.default is not MISSING} if is_dataclass(kind) else set()
+        {
+            each.name
+            for each in fields(kind)
+            if each.default is not MISSING or each.default_factory is not MISSING
+        }
+        if is_dataclass(kind)
+        else set()
     )
     for field, hint in hints.items():
         is_optional = get_origin(hint) is NotRequired or field in defaults

@@ -14,7 +14,9 @@ from typing import TextIO
 from server import paths
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital
+from server.lessons.cases.loader import load_case
 from server.lessons.check.advice import check_advice
+from server.lessons.check.cases import check_case
 from server.lessons.check.player import Player, all_findings, play_lesson
 from server.lessons.check.rules import BrokenRule, check_course, check_text, rules_of
 from server.lessons.check.templates import LESSON, STARTERS
@@ -28,7 +30,7 @@ from server.lessons.check.translating import (
 )
 from server.lessons.fields import IDENTIFIER
 from server.lessons.legacy import LEGACY_WRITTEN
-from server.lessons.library import Library, folder_of, scenes_of
+from server.lessons.library import Library, folder_of, is_case, scenes_of
 from server.lessons.loader import load_lesson
 from server.lessons.records import Lesson
 from server.systems.versions import VERSION
@@ -88,6 +90,9 @@ def check(files: list[Path], folder: Path | None, out: TextIO) -> int:
         for lesson in library.everything():
             count, failed = _check_lesson(library, lesson, out)
             total, failures = total + count, failures + (failed if lesson.status == "ready" else 0)
+        for case in library.design_cases.values():
+            count, failed = check_case(library, case, out, is_strict=_is_ours(case.path))
+            total, failures = total + count, failures + failed
         course, warnings = _sorted_out(list(check_course(library)), is_strict=folder is None)
         failures += len(course)
         for finding in course:
@@ -108,6 +113,8 @@ def _check_file(library: Library, path: Path, out: TextIO) -> tuple[int, int]:
     if language is not None:
         return check_overlay_file(library, path, language, out)
     try:
+        if is_case(path):
+            return check_case(library, load_case(path), out, is_strict=_is_ours(path))
         lesson = load_lesson(path, kind_of(path))
     except CommandRefused as problem:
         print(f"✗ {problem}", file=out)
@@ -141,7 +148,11 @@ def _check_lesson(library: Library, lesson: Lesson, out: TextIO) -> tuple[int, i
 
 
 def _is_shipped(lesson: Lesson) -> bool:
-    return lesson.path is not None and folder_of(lesson.path) == paths.folder("lessons").resolve()
+    return lesson.path is not None and _is_ours(lesson.path)
+
+
+def _is_ours(path: Path) -> bool:
+    return folder_of(path) == paths.folder("lessons").resolve()
 
 
 def _sorted_out(findings: list[BrokenRule], *, is_strict: bool) -> tuple[list[BrokenRule], list[BrokenRule]]:
@@ -176,17 +187,18 @@ def new_path(name: Path, folder: Path | None) -> Path:
 
 
 def new(names: list[Path], folder: Path | None, out: TextIO) -> int:
-    """Create files from a template that passes its check: a lesson, interview question or challenge."""
+    """Create files from a template that passes its check: a lesson, question, challenge or case."""
     for name in names:
-        stem = name.name.removesuffix(".md")
+        suffix = ".yaml" if name.absolute().parent.name == "cases" else ".md"
+        stem = name.name.removesuffix(".md").removesuffix(suffix)
         number, _, rest = stem.partition("-")
         identifier = rest if number.isdecimal() and rest else stem
         if not IDENTIFIER.fullmatch(identifier):
             print(f"{stem!r} isn't a valid name for a lesson. Use one like 17-my-lesson.", file=sys.stderr)
             return BAD_USE
-        path = new_path(name.with_name(f"{stem}.md"), folder)
+        path = new_path(name.with_name(f"{stem}{suffix}"), folder)
         if folder is not None and not path.is_relative_to(folder.absolute()):
-            says = "Use a name like 17-mine, interview/23-mine or challenges/11-mine."
+            says = "Use a name like 17-mine, interview/23-mine, challenges/11-mine or cases/04-mine."
             print(f"{name} is outside the lessons folder {folder}. {says}", file=sys.stderr)
             return BAD_USE
         if path.exists():

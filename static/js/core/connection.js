@@ -116,6 +116,7 @@ export function connect(listener, page = document.body.dataset.page) {
         ...(operation === undefined ? {} : { operation }),
       }),
     lesson: (request) => ask("lesson", request),
+    case: (request) => ask("case", request),
     open: (link) => ask("open", { link }),
     share: (look_us) => ask("share", look_us === undefined ? {} : { look_us }),
     branch: (at_us, text) => ask("branch", { at_us, text, press, resumes: text !== undefined }),

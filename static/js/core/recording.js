@@ -154,6 +154,7 @@ export function connect(listener) {
     command: refuse,
     restart: refuse,
     lesson: refuse,
+    case: refuse,
     branch: refuse,
     enter: refuse,
     undo: refuse,

@@ -134,6 +134,8 @@ export class Store {
   script = null;
   /** Progress in the room's current lesson. @type {LessonState | null} */
   lesson = null;
+  /** What the run of a design case has shown. @type {CaseReport | null} */
+  case = null;
   /** The server's notice about the room, such as why it is paused; empty if there is none. */
   notice = "";
   /** @type {Step[]} */
@@ -203,6 +205,7 @@ export class Store {
     this.script = keyframe.script;
     this.notice = keyframe.notice ?? "";
     this.lesson = keyframe.lesson ?? null;
+    this.case = keyframe.case ?? null;
     this.run = keyframe.run;
     this.branches = keyframe.branches;
     this.branch = keyframe.branch;
@@ -250,6 +253,7 @@ export class Store {
     this.#number = frame.number;
     this.notice = frame.notice ?? "";
     if (frame.lesson !== undefined) this.lesson = frame.lesson;
+    if (frame.case !== undefined) this.case = frame.case;
     this.#tickScript(frame.script_done ?? 0, frame.script_broken ?? []);
     this.newest = this.#fold(this.newest, frame.steps);
     if (this.steps.length > STEPS_MAX) this.#forgetOldest();

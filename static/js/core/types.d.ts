@@ -117,6 +117,8 @@ interface Connection {
   why(sequence: number | null, operation?: number): Promise<Answer>;
   /** An action of the learner in a lesson. */
   lesson(request: LessonRequest): Promise<Answer>;
+  /** Show a part of a design case. */
+  case(request: CaseRequest): Promise<Answer>;
   /** Start the run that a link describes. */
   open(link: string): Promise<Answer>;
   /** Ask for a link to the current run, or to a moment of it. */

@@ -710,6 +710,8 @@ interface Frame {
   script_broken?: number[];
   /** Sent when it changed. */
   undo?: UndoFrame;
+  /** The report of a design case, when it changed. */
+  case?: CaseReport;
 }
 
 /** The whole visible state, for a page that has just opened. */
@@ -737,6 +739,8 @@ interface RunKeyframe {
   lesson: LessonState | null;
   /** Missing in a recording. */
   undo?: UndoFrame;
+  /** The report, when the room is in a design case. */
+  case?: CaseReport;
   notice?: string;
 }
 
@@ -1102,6 +1106,213 @@ interface Cure {
   says: string;
 }
 
+/** One of the six stages. */
+interface CaseStage {
+  id: string;
+  title: string;
+  minutes: number;
+}
+
+/** Something that the candidate can ask. */
+interface CaseFact {
+  id: string;
+  ask: string;
+  say: string;
+  /** For the whiteboard; empty if the answer is of no use. */
+  big: string;
+  small: string;
+  /** For the debrief, if it wasn't asked; may be empty. */
+  missed: string;
+}
+
+/** One answer to a choice. */
+interface CaseOption {
+  id: string;
+  text: string;
+}
+
+/** One decision of a design. */
+interface CaseChoice {
+  id: string;
+  ask: string;
+  /** A fact. If the candidate didn't ask for it, the interviewer says `unasked` instead of `ask`. */
+  needs: string | null;
+  unasked: string;
+  default: string;
+  options: CaseOption[];
+}
+
+/** A lesson or a question that trains a skill. */
+interface CasePractice {
+  kind: string;
+  title: string;
+  minutes: number;
+  /** Its address below the site's root. */
+  path: string;
+}
+
+/** One row of the debrief. */
+interface CaseSkill {
+  id: string;
+  name: string;
+  /** The stage in which the candidate speaks about it. */
+  stage: string;
+  practise: CasePractice[];
+}
+
+/** What the candidate predicts. It's always a time. */
+interface CaseEstimateQuestion {
+  ask: string;
+  label: string;
+}
+
+/** The words before the crash. */
+interface CaseBreakQuestion {
+  ask: string;
+  hint: string;
+  before: string;
+}
+
+/** The most that's acceptable, and the fact that says so. */
+interface CaseLimit {
+  fact: string | null;
+  value: number;
+  text: string;
+}
+
+/** A measured number. */
+interface CaseResult {
+  label: string;
+  text: string;
+  value: number;
+  unit: "us" | "count";
+  /** Whether it's within its limit, if it has one. */
+  ok: boolean | null;
+  limit: CaseLimit | null;
+  /** `bar` for a time on a scale, `dots` for a count. */
+  draw: string | null;
+  note: string;
+}
+
+/** The measured answer to the estimate. */
+interface CaseEstimate {
+  value_us: number;
+  text: string;
+  caption: string;
+  /** Pairs of a time in microseconds and how many operations took about that long. */
+  histogram: number[][];
+  limit: CaseLimit | null;
+  /** Where the time goes. */
+  sum: CaseResult[];
+  says: string;
+}
+
+/** What happened in one step of the break. */
+interface CaseCaption {
+  say: string;
+  tone: "info" | "bad";
+  /** The time since the first step ended. */
+  since_us: number;
+  since: string;
+}
+
+/** A follow-up question for this design. */
+interface CaseProbe {
+  id: string;
+  skill: string;
+  ask: string;
+  hint: string;
+  /** Empty if the probe has a run, because the answer depends on it. */
+  answer: string;
+  has_run: boolean;
+}
+
+/** What three candidates might say about this design. */
+interface CaseSamples {
+  id: string;
+  junior: string;
+  senior: string;
+  staff: string;
+}
+
+/** The last stage. */
+interface CaseDebrief {
+  opening: string;
+  results: CaseResult[];
+  skills: CaseSamples[];
+}
+
+/** Everything that follows from the break. */
+interface CaseOutcome {
+  verdict: string;
+  holds: boolean;
+  results: CaseResult[];
+  probes: CaseProbe[];
+  debrief: CaseDebrief;
+}
+
+/** What a probe's own run showed. */
+interface CaseExperiment {
+  probe: string;
+  say: string;
+  answer: string;
+  note: string;
+  results: CaseResult[];
+}
+
+/** What the run of a design has shown so far. */
+interface CaseReport {
+  case: string;
+  revision: string;
+  design: Record<string, string>;
+  part: "design" | "estimate" | "break" | "probe";
+  step: number;
+  probe: string | null;
+  is_playing: boolean;
+  /** The load and the speed of what's playing, in words. */
+  scale: string;
+  caption: string;
+  /** The nodes that have a write when it's confirmed. */
+  holders: string[];
+  holders_label: string;
+  steps_count: number;
+  estimate: CaseEstimate | null;
+  steps: CaseCaption[];
+  outcome: CaseOutcome | null;
+  experiment: CaseExperiment | null;
+  /** Why the file's commands stopped early, if they did. */
+  problem: string | null;
+}
+
+/** The distance between two regions. */
+interface CaseRegionLink {
+  ends: string[];
+  round_trip_us: number;
+}
+
+/** A case as its page gets it: everything that doesn't depend on a design. */
+interface CaseDocument {
+  break: CaseBreakQuestion;
+  id: string;
+  number: number;
+  rev: number;
+  title: string;
+  minutes: number;
+  about: string;
+  revision: string;
+  opening: string;
+  first_turn: string;
+  stages: CaseStage[];
+  questions_max: number;
+  facts: CaseFact[];
+  choices: CaseChoice[];
+  /** The regions that every design has, for the whiteboard before there's a node. */
+  regions: string[];
+  region_links: CaseRegionLink[];
+  estimate: CaseEstimateQuestion;
+  skills: CaseSkill[];
+}
+
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
   action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";
@@ -1128,4 +1339,17 @@ interface StartOptions {
   /** The moment at which the new run is paused, or None to play it from the start. */
   look_us?: number | null;
   press?: number | null;
+}
+
+/** Show one part of a case for a design. The room continues its run if it can, or else starts another. */
+interface CaseRequest {
+  case: string;
+  part: "design" | "estimate" | "break" | "probe";
+  /** The chosen options by choice. An open choice has its default. */
+  design?: Record<string, string>;
+  /** The step of the break. Without one, that's the first, or the last with `finish`. */
+  step?: number | null;
+  probe?: string | null;
+  /** True to go to the end of the part without showing it. */
+  finish?: boolean;
 }

@@ -1,0 +1,84 @@
+"""Builds the JSON of a case that pages get: everything that doesn't depend on a design."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from server.cluster.commands import REGION, AddRegion, SetLatency
+from server.lessons.cases.records import STAGES, Case, Choice, Skill
+from server.lessons.cases.schema import CaseChoice, CaseDocument, CaseRegionLink, CaseSkill
+from server.lessons.documents import FOLDERS
+from server.lessons.library import Library
+
+QUESTIONS_MAX = 6
+"""How many facts a candidate may ask for."""
+
+
+def document(library: Library, case: Case) -> CaseDocument:
+    """Return a case for its page."""
+    commands = [line.action for line in case.setup.script]
+    share = case.minutes / sum(minutes for _, minutes in STAGES.values())
+    return {
+        "id": case.id,
+        "number": case.number,
+        "rev": case.rev,
+        "title": case.title,
+        "minutes": case.minutes,
+        "about": case.about,
+        "revision": case.revision,
+        "opening": case.opening,
+        "first_turn": case.first_turn,
+        "stages": [
+            {"id": name, "title": title, "minutes": max(1, round(minutes * share))}
+            for name, (title, minutes) in STAGES.items()
+        ],
+        "questions_max": QUESTIONS_MAX,
+        "facts": [
+            {
+                "id": each.id, "ask": each.ask, "say": each.say, "big": each.big, "small": each.small,
+                "missed": each.missed,
+            }
+            for each in case.facts
+        ],
+        "choices": [_choice(each) for each in case.choices],
+        "regions": [each.region for each in commands if isinstance(each, AddRegion)],
+        "region_links": list(_region_links(commands)),
+        "estimate": {"ask": case.estimate.ask, "label": case.estimate.result.label},
+        "break": {"ask": case.break_ask, "hint": case.break_hint, "before": case.break_before},
+        "skills": [_skill(library, each) for each in case.skills],
+    }  # fmt: skip
+
+
+def _region_links(commands: Iterable[object]) -> Iterator[CaseRegionLink]:
+    for each in commands:
+        if isinstance(each, SetLatency) and each.target is not None and each.target.startswith(REGION):
+            ends = [end.removeprefix(REGION) for end in (each.source, each.target)]
+            yield {"ends": ends, "round_trip_us": 2 * each.latency_us}
+
+
+def _choice(choice: Choice) -> CaseChoice:
+    return {
+        "id": choice.id,
+        "ask": choice.ask,
+        "needs": choice.needs,
+        "unasked": choice.unasked,
+        "default": choice.default,
+        "options": [{"id": each.id, "text": each.text} for each in choice.options.values()],
+    }
+
+
+def _skill(library: Library, skill: Skill) -> CaseSkill:
+    known = {each.id: each for each in library.everything()}
+    found = [known[name] for name, _ in skill.practise if name in known]
+    return {
+        "id": skill.id,
+        "name": skill.name,
+        "stage": skill.stage,
+        "practise": [
+            {
+                "kind": each.kind, "title": each.title, "minutes": each.minutes,
+                "path": f"{FOLDERS[each.kind]}/{each.id}",
+            }
+            for each in found
+        ],
+    }  # fmt: skip

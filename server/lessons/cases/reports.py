@@ -1,0 +1,186 @@
+"""Puts what a design's run has measured into the case's words."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from server.cluster.commands import CommandRefused
+from server.cluster.phrases import capital, plural
+from server.cluster.settings import SECOND
+from server.language.vocabulary import TIME, Kind
+from server.lessons.cases import schema
+from server.lessons.cases.expressions import CaseExpression
+from server.lessons.cases.records import Case, CaseStep, Estimate, Probe, Result, Text
+from server.lessons.cases.tally import CaseFacts
+from server.lessons.fields import Place
+from server.lessons.measured import filled
+from server.lessons.measures import spoken
+
+PROBES_PER_SKILL = 2
+"""How many probes of one skill are asked before any skill gets more."""
+MINUTE, HOUR = 60 * SECOND, 3600 * SECOND
+
+Fault = tuple[Place, str]
+"""A mistake in the file that only a run can show."""
+
+
+def worded(value: Any, kind: Kind) -> str:
+    """Format a value as a person would say it: 1,480, 40 ms, 10 min, 3 h."""
+    if kind is TIME and value is not None and value >= MINUTE:
+        if value < 1.5 * MINUTE and value != MINUTE:
+            return spoken(value, kind)
+        return f"{value / MINUTE:.0f} min" if value < 1.5 * HOUR else f"{value / HOUR:.0f} h"
+    if kind is TIME and value is not None and 0 < value < 10_000:
+        return f"{value / 1000:.2g} ms"
+    return f"{value:,}" if type(value) is int and kind is not TIME else spoken(value, kind)
+
+
+def scale(speed: float, rates: Mapping[str, float]) -> str:
+    """Describe the load, by kind of operation and second, and how much slower or faster it's shown."""
+    counts = {kind: int(float(f"{rate:.2g}")) for kind, rate in rates.items() if rate >= 1}
+    load = " and ".join(f"{count:,} {plural(count, kind)}" for kind, count in counts.items())
+    times = f"{float(f'{max(speed, 1 / speed):.3g}'):,g} times {'faster' if speed > 1 else 'slower'}"
+    pace = "in real time" if speed == 1 else f"shown {times}"
+    return capital(f"{load} a second, {pace}" if load else pace)
+
+
+class Reporter:
+    """Fills a case's texts from the facts of one moment. What it can't fill goes into `faults`."""
+
+    def __init__(self, facts: CaseFacts, faults: list[Fault]) -> None:
+        self.facts = facts
+        self.faults = faults
+        self.filled_count = 0
+
+    def holds(self, condition: CaseExpression | None) -> bool:
+        """Return whether a condition is true or absent."""
+        return condition is None or condition.holds(self.facts)
+
+    def value(self, expression: CaseExpression, place: Place | None = None) -> Any:
+        """Return an expression's value. With a `place`, it's a fault there if it has none."""
+        try:
+            value = expression.evaluate(self.facts)
+        except CommandRefused:
+            value = None
+        if value is None and place is not None:
+            says = f"{expression.text} has no value here. Measure it earlier, or add a `when`."
+            self.faults.append((place, says))
+        return value
+
+    def text(self, text: Text) -> str:
+        """Return the variant that fits, with its values filled in."""
+        variant = next((each for each in text if self.holds(each.when)), None)
+        if variant is None:
+            return ""
+        self.filled_count += 1
+        values = {
+            written: worded(self.value(each, variant.place), each.kind)
+            for written, each in variant.values.items()
+        }
+        # Here, backticks mean code: the author's stay, and those around the values go.
+        return "`".join(filled(piece, values).replace("`", "") for piece in variant.template.split("`"))
+
+    def results(self, results: Iterable[Result]) -> list[schema.CaseResult]:
+        """Return the results that apply to this design."""
+        return [self.result(each) for each in results if self.holds(each.when)]
+
+    def result(self, result: Result) -> schema.CaseResult:
+        """Return a measured number, held against its limit."""
+        kind, value = result.value.kind, self.value(result.value, result.place)
+        most = None if result.limit is None else self.value(result.limit, result.place)
+        limit: schema.CaseLimit | None = None
+        if most is not None:
+            limit = {"fact": result.fact, "value": most, "text": worded(most, kind)}
+        return {
+            "label": result.label,
+            "text": worded(value, kind),
+            "value": value or 0,
+            "unit": "us" if kind is TIME else "count",
+            "ok": None if most is None or value is None else value <= most,
+            "limit": limit,
+            "draw": result.draw,
+            "note": self.text(result.note),
+        }
+
+    def estimate(self, estimate: Estimate, result: schema.CaseResult) -> schema.CaseEstimate:
+        """Return the answer to the estimate."""
+        parts = self.results(estimate.parts)
+        rest_us = result["value"] - sum(part["value"] for part in parts)
+        if parts and rest_us > 0:
+            rest = worded(rest_us, TIME)
+            parts.append(
+                {**result, "label": estimate.rest, "text": rest, "value": rest_us, "ok": None, "limit": None}
+            )
+        return {
+            "value_us": result["value"],
+            "text": result["text"],
+            "caption": self.text(estimate.step.say),
+            "histogram": [list(pair) for pair in self.facts.tally.waits[estimate.of].histogram()],
+            "limit": result["limit"],
+            "sum": parts,
+            "says": self.text(estimate.remark),
+        }
+
+    def caption(self, step: CaseStep, since_us: int) -> schema.CaseCaption:
+        """Return what happened in a step of the break."""
+        return {
+            "say": self.text(step.say),
+            "tone": "bad" if step.bad is not None and self.holds(step.bad) else "info",
+            "since_us": since_us,
+            "since": f"+{worded(since_us, TIME)}" if since_us else "",
+        }
+
+    def outcome(self, case: Case, estimated: schema.CaseResult) -> schema.CaseOutcome:
+        """Return the verdict, the probes and the debrief."""
+        results = self.results(case.results)
+        samples: list[schema.CaseSamples] = [
+            {
+                "id": each.id, "junior": self.text(each.junior), "senior": self.text(each.senior),
+                "staff": self.text(each.staff),
+            }
+            for each in case.skills
+        ]  # fmt: skip
+        return {
+            "verdict": self.text(case.verdict),
+            "holds": all(each["ok"] is not False for each in (estimated, *results)),
+            "results": results,
+            "probes": [self._probe(each) for each in self._asked(case)],
+            "debrief": {
+                "opening": self.text(case.debrief),
+                "results": [estimated, *results],
+                "skills": samples,
+            },
+        }
+
+    def _asked(self, case: Case) -> list[Probe]:
+        """Return the first probes that fit, spread over the skills."""
+        first, rest, counts = list[Probe](), list[Probe](), Counter[str]()
+        for probe in case.probes:
+            if self.holds(probe.when):
+                counts[probe.skill] += 1
+                (first if counts[probe.skill] <= PROBES_PER_SKILL else rest).append(probe)
+        return (first + rest)[: case.probes_count]
+
+    def _probe(self, probe: Probe) -> schema.CaseProbe:
+        has_run = probe.experiment is not None
+        return {
+            "id": probe.id,
+            "skill": probe.skill,
+            "ask": self.text(probe.ask),
+            "hint": self.text(probe.hint),
+            "answer": "" if has_run else self.text(probe.answer),
+            "has_run": has_run,
+        }
+
+    def experiment(self, probe: Probe) -> schema.CaseExperiment:
+        """Return what a probe's own run showed."""
+        assert probe.experiment is not None
+        return {
+            "probe": probe.id,
+            "say": self.text(probe.experiment.step.say),
+            "answer": self.text(probe.answer),
+            "note": self.text(probe.experiment.note),
+            "results": self.results(probe.experiment.results),
+        }

@@ -1,0 +1,239 @@
+"""The types of a design case and of its run's report, as pages get them.
+
+`static/js/core/wire.d.ts` is generated from these types.
+"""
+
+from __future__ import annotations
+
+from typing import Literal, TypedDict
+
+CasePart = Literal["design", "estimate", "break", "probe"]
+
+
+class CaseStage(TypedDict):
+    """One of the six stages."""
+
+    id: str
+    title: str
+    minutes: int
+
+
+class CaseFact(TypedDict):
+    """Something that the candidate can ask."""
+
+    id: str
+    ask: str
+    say: str
+    big: str
+    """For the whiteboard; empty if the answer is of no use."""
+    small: str
+    missed: str
+    """For the debrief, if it wasn't asked; may be empty."""
+
+
+class CaseOption(TypedDict):
+    """One answer to a choice."""
+
+    id: str
+    text: str
+
+
+class CaseChoice(TypedDict):
+    """One decision of a design."""
+
+    id: str
+    ask: str
+    needs: str | None
+    """A fact. If the candidate didn't ask for it, the interviewer says `unasked` instead of `ask`."""
+    unasked: str
+    default: str
+    options: list[CaseOption]
+
+
+class CasePractice(TypedDict):
+    """A lesson or a question that trains a skill."""
+
+    kind: str
+    title: str
+    minutes: int
+    path: str
+    """Its address below the site's root."""
+
+
+class CaseSkill(TypedDict):
+    """One row of the debrief."""
+
+    id: str
+    name: str
+    stage: str
+    """The stage in which the candidate speaks about it."""
+    practise: list[CasePractice]
+
+
+class CaseEstimateQuestion(TypedDict):
+    """What the candidate predicts. It's always a time."""
+
+    ask: str
+    label: str
+
+
+class CaseBreakQuestion(TypedDict):
+    """The words before the crash."""
+
+    ask: str
+    hint: str
+    before: str
+
+
+class CaseLimit(TypedDict):
+    """The most that's acceptable, and the fact that says so."""
+
+    fact: str | None
+    value: int | float
+    text: str
+
+
+class CaseResult(TypedDict):
+    """A measured number."""
+
+    label: str
+    text: str
+    value: int | float
+    unit: Literal["us", "count"]
+    ok: bool | None
+    """Whether it's within its limit, if it has one."""
+    limit: CaseLimit | None
+    draw: str | None
+    """`bar` for a time on a scale, `dots` for a count."""
+    note: str
+
+
+class CaseEstimate(TypedDict):
+    """The measured answer to the estimate."""
+
+    value_us: int | float
+    text: str
+    caption: str
+    histogram: list[list[int]]
+    """Pairs of a time in microseconds and how many operations took about that long."""
+    limit: CaseLimit | None
+    sum: list[CaseResult]
+    """Where the time goes."""
+    says: str
+
+
+class CaseCaption(TypedDict):
+    """What happened in one step of the break."""
+
+    say: str
+    tone: Literal["info", "bad"]
+    since_us: int
+    """The time since the first step ended."""
+    since: str
+
+
+class CaseProbe(TypedDict):
+    """A follow-up question for this design."""
+
+    id: str
+    skill: str
+    ask: str
+    hint: str
+    answer: str
+    """Empty if the probe has a run, because the answer depends on it."""
+    has_run: bool
+
+
+class CaseSamples(TypedDict):
+    """What three candidates might say about this design."""
+
+    id: str
+    junior: str
+    senior: str
+    staff: str
+
+
+class CaseDebrief(TypedDict):
+    """The last stage."""
+
+    opening: str
+    results: list[CaseResult]
+    skills: list[CaseSamples]
+
+
+class CaseOutcome(TypedDict):
+    """Everything that follows from the break."""
+
+    verdict: str
+    holds: bool
+    results: list[CaseResult]
+    probes: list[CaseProbe]
+    debrief: CaseDebrief
+
+
+class CaseExperiment(TypedDict):
+    """What a probe's own run showed."""
+
+    probe: str
+    say: str
+    answer: str
+    note: str
+    results: list[CaseResult]
+
+
+class CaseReport(TypedDict):
+    """What the run of a design has shown so far."""
+
+    case: str
+    revision: str
+    design: dict[str, str]
+    part: CasePart
+    step: int
+    probe: str | None
+    is_playing: bool
+    scale: str
+    """The load and the speed of what's playing, in words."""
+    caption: str
+    holders: list[str]
+    """The nodes that have a write when it's confirmed."""
+    holders_label: str
+    steps_count: int
+    estimate: CaseEstimate | None
+    steps: list[CaseCaption]
+    outcome: CaseOutcome | None
+    experiment: CaseExperiment | None
+    problem: str | None
+    """Why the file's commands stopped early, if they did."""
+
+
+class CaseRegionLink(TypedDict):
+    """The distance between two regions."""
+
+    ends: list[str]
+    round_trip_us: int
+
+
+_Break = TypedDict("_Break", {"break": CaseBreakQuestion})  # A class can't have a field of this name.
+
+
+class CaseDocument(_Break):
+    """A case as its page gets it: everything that doesn't depend on a design."""
+
+    id: str
+    number: int
+    rev: int
+    title: str
+    minutes: int
+    about: str
+    revision: str
+    opening: str
+    first_turn: str
+    stages: list[CaseStage]
+    questions_max: int
+    facts: list[CaseFact]
+    choices: list[CaseChoice]
+    regions: list[str]
+    """The regions that every design has, for the whiteboard before there's a node."""
+    region_links: list[CaseRegionLink]
+    estimate: CaseEstimateQuestion
+    skills: list[CaseSkill]

@@ -1,0 +1,130 @@
+"""Checks a design case by playing every design that it allows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import TextIO
+
+from server.cluster import phrases
+from server.cluster.commands import CommandRefused
+from server.lessons.cases.play import CaseRun
+from server.lessons.cases.records import Case, Design
+from server.lessons.cases.requests import CaseRequest
+from server.lessons.cases.schema import CaseOutcome, CasePart
+from server.lessons.check.translating import counted
+from server.lessons.fields import Place
+from server.lessons.library import Library
+
+EVENTS_MAX = 200_000
+"""The most events in one run. More would keep a candidate waiting after a reload."""
+
+
+@dataclass(slots=True)
+class CaseCheck:
+    """The findings about one case."""
+
+    case: Case
+    checks_count: int = 0
+    runs_count: int = 0
+    outcomes: list[tuple[Design, CaseOutcome]] = field(default_factory=list)
+    faults: dict[tuple[int, str], list[Design]] = field(default_factory=dict)
+    """The designs that show each problem, by its line and its sentence."""
+    claimed: set[int] = field(default_factory=set)
+    """The positions of the claims that have applied to a design."""
+
+    def play(self, designs: Iterable[Design]) -> None:
+        """Play each design: while it's chosen, through its break, and in its probes' own runs."""
+        for design in designs:
+            try:
+                self._play_design(design)
+            except CommandRefused as problem:
+                self._note(self.case.setup.place, f"the settings don't fit together: {problem}", design)
+
+    def _play_design(self, design: Design) -> None:
+        case = self.case
+        self._played(design, "design")
+        run = self._played(design, "break")
+        outcome, reporter = run.report["outcome"], run.reporter()
+        if outcome is None:
+            return
+        self.outcomes.append((design, outcome))
+        self.checks_count += 1
+        if len(outcome["probes"]) < case.probes_count:
+            says = f"fewer than {case.probes_count} probes fit. Add one without a `when`."
+            self._note(case.probes[0].place, says, design)
+        for position, claim in enumerate(case.claims):
+            if reporter.holds(claim.when):
+                self.claimed.add(position)
+                self.checks_count += 1
+                if not reporter.holds(claim.that):
+                    self._note(claim.place, f"{claim.that.text!r} doesn't hold.", design)
+        for probe in outcome["probes"]:
+            if probe["has_run"]:
+                self._played(design, "probe", probe["id"])
+
+    def _played(self, design: Design, part: CasePart, probe: str | None = None) -> CaseRun:
+        run = CaseRun(self.case, CaseRequest(self.case.id, part, design, probe=probe, finish=True))
+        for _ in run.catch_up(finish=True):
+            run.take_steps()
+            if run.event_count > EVENTS_MAX:
+                says = f"the run has more than {EVENTS_MAX:,} events. Lower the load before a long wait."
+                self._note(run.current_step.place, says, design)
+                break
+        self.runs_count += 1
+        self.checks_count += run.checks_count
+        for place, says in run.faults:
+            self._note(place, says, design)
+        return run
+
+    def _note(self, place: Place, says: str, design: Design) -> None:
+        designs = self.faults.setdefault((place.line, says), [])
+        if design not in designs:
+            designs.append(design)
+
+    def unused(self, library: Library) -> list[tuple[int, str]]:
+        """Return the line and a sentence for everything that no design has reached or that leads nowhere."""
+        case, known = self.case, {each.id for each in library.everything()}
+        asked = {probe["id"] for _, outcome in self.outcomes for probe in outcome["probes"]}
+        found = [
+            (probe.place.line, f"no design is asked the probe {probe.id}. Move it up, or remove it.")
+            for probe in case.probes
+            if probe.id not in asked
+        ]
+        found += [
+            (claim.place.line, "no design fits this `when`, so it checks nothing.")
+            for position, claim in enumerate(case.claims)
+            if position not in self.claimed
+        ]
+        return found + [
+            (place.line, f"there's no lesson or question called {name}.")
+            for skill in case.skills
+            for name, place in skill.practise
+            if name not in known
+        ]
+
+
+def check_case(library: Library, case: Case, out: TextIO, *, is_strict: bool) -> tuple[int, int]:
+    """Check a case and print the findings. Return how many checks there were, and how many failures."""
+    check, designs = CaseCheck(case), list(case.designs())
+    check.play(designs)
+    failures = [(line, f"{says} {_which(shown)}") for (line, says), shown in check.faults.items()]
+    warnings = [] if failures else check.unused(library)
+    if is_strict:
+        failures, warnings = failures + warnings, []
+    held = sum(outcome["holds"] for _, outcome in check.outcomes)
+    played = f"{phrases.counted(len(designs), 'design')} in {phrases.counted(check.runs_count, 'run')}"
+    tally = counted(check.checks_count, len(failures), len(warnings))
+    print(
+        f"{'✗' if failures else '✓'} {case.path.name}: {played}, {held} within the limits; {tally}", file=out
+    )
+    for line, says in sorted(failures):
+        print(f"    line {line}: {says}", file=out)
+    for line, says in sorted(warnings):
+        print(f"    line {line}, warning: {says}", file=out)
+    return check.checks_count, len(failures)
+
+
+def _which(designs: list[Design]) -> str:
+    first = ", ".join(f"{choice} {option}" for choice, option in designs[0].items())
+    return f"Design: {first}" + (f"; and {len(designs) - 1} more." if len(designs) > 1 else ".")

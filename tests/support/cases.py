@@ -1,0 +1,66 @@
+"""A small design case for tests, and a room that plays it."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from server.lessons.cases.requests import CaseRequest
+from server.lessons.check.templates import CASE
+from server.web.protocol import read_request
+from tests.support.rooms import Harness
+
+SMALL_CASE = CASE.replace("@VERSION@", "1").replace("@TITLE@", "Small")
+PROBE_WITH_RUN = """\
+probes:
+  - id: slow
+    skill: fail
+    ask: What if B and C are slow?
+    run:
+      do: [latency all 200ms, write x 1, wait until pending == 0]
+      measure: { took: "latency(writes, mean)" }
+      say: It took {took}.
+    answer:
+      - { when: took > 400ms, say: Orders wait for them. }
+      - { say: Nobody notices. }
+"""
+
+
+def write_case(folder: Path, old: str = "", new: str = "") -> Path:
+    """Write the small case into a lessons folder, with one piece of text replaced."""
+    assert old in SMALL_CASE
+    path = folder / "cases" / "09-small.yaml"
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(SMALL_CASE.replace(old, new, 1), encoding="utf-8")
+    return path
+
+
+def ask(harness: Harness, part: str, **fields: Any) -> None:
+    """Send the message `case`, about the small case unless it names another."""
+    request = read_request("case", {"case": "small", "part": part, **fields})
+    assert isinstance(request, CaseRequest)
+    harness.take(harness.rooms.case("tab", request))
+
+
+def report(harness: Harness) -> Any:
+    """Return the report that the page has now."""
+    for delivery in reversed(harness.sent["tab"]):
+        if "case" in delivery.payload or delivery.event == "keyframe":
+            return delivery.payload.get("case")
+    return None
+
+
+def played(harness: Harness, part: str, **fields: Any) -> Any:
+    """Ask for a part, let the room play it, and return the report."""
+    ask(harness, part, **fields)
+    return settled(harness)
+
+
+def settled(harness: Harness) -> Any:
+    """Tick until the room has stopped, and return the report."""
+    for _ in range(5_000):
+        harness.tick()
+        room = harness.rooms.table.by_connection["tab"]
+        if room.replay is None and not room.playing:
+            return report(harness)
+    raise AssertionError("the room never stopped")
