@@ -15,7 +15,7 @@ from typing import TypeVar
 
 from server.cluster.commands import CommandRefused
 from server.lessons.cases.loader import load_case
-from server.lessons.cases.records import Case
+from server.lessons.cases.records import DesignCase
 from server.lessons.loader import load_glossary, load_lesson, load_misconceptions
 from server.lessons.moved import MOVED, Successor, load_moved
 from server.lessons.opening import Scenes
@@ -74,7 +74,7 @@ class Library:
         self.scenarios: dict[str, Scenario] = {}
         self.cases: dict[str, Scenario] = {}
         """The scenarios that show how a real system behaves, as `postgresql-async-loss`."""
-        self.design_cases: dict[str, Case] = {}
+        self.design_cases: dict[str, DesignCase] = {}
         """The interviews in which a candidate's own design is run."""
         self.playable: dict[str, Scenario] = {}
         """Scenes, cases, and the scenarios that only corrections use."""
@@ -111,7 +111,7 @@ class Library:
             raise CommandRefused(f"There's no lesson called {name}. Lessons: {known}.")
         return self.translated(lesson, language)
 
-    def find_case(self, name: str) -> Case:
+    def find_case(self, name: str) -> DesignCase:
         """Return a design case. Raises `CommandRefused` if there's none with this id."""
         if name in self.design_cases:
             return self.design_cases[name]

@@ -6,7 +6,7 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.lessons import documents
-from server.lessons.cases.records import Case
+from server.lessons.cases.records import DesignCase
 from server.lessons.library import Broken, Library, scene_id
 from server.lessons.records import Lesson
 from server.lessons.stories.story import SystemsStory
@@ -39,7 +39,7 @@ def find_lesson(library: Library, kind: str, name: str) -> Lesson:
     return lesson
 
 
-def find_case(library: Library, name: str) -> Case:
+def find_case(library: Library, name: str) -> DesignCase:
     """Return a design case as it's on disk now. Raises `NoSuchPage` or `BrokenFile`."""
     library.refresh()
     if name in library.design_cases:

@@ -19,7 +19,7 @@ from server.cluster.commands import CommandRefused
 from server.language.vocabulary import Kind
 from server.lessons.blocks.questions import Measure, Option, Question
 from server.lessons.cases.expressions import CaseExpression
-from server.lessons.cases.records import Case, CaseStep
+from server.lessons.cases.records import CaseStep, DesignCase
 from server.lessons.library import Library
 from server.lessons.records import Lesson, Step
 from server.run.branches import Branches, TimedCommand
@@ -27,7 +27,19 @@ from server.run.comparison import AnyRun
 from server.run.recording import Recording
 from server.run.start import Start
 
-SHARED = (Library, Lesson, Step, Question, Option, Measure, Recording, Kind, Case, CaseStep, CaseExpression)
+SHARED = (
+    Library,
+    Lesson,
+    Step,
+    Question,
+    Option,
+    Measure,
+    Recording,
+    Kind,
+    DesignCase,
+    CaseStep,
+    CaseExpression,
+)
 """Types whose objects no run changes, so that all copies of a run can share them."""
 NEWEST_KEPT = 4
 """The newest checkpoints of a branch are all kept. Of the older ones, only one in this many is."""

@@ -17,7 +17,7 @@ State = Annotated[dict[str, Any], "ClusterState"]
 Lesson = Annotated[dict[str, Any], "LessonState"]
 """A learner's progress, as `lessons/schema.py` describes it."""
 CaseReport = Annotated[Mapping[str, Any], "CaseReport"]
-"""What the run of a design has shown, as `lessons/cases/schema.py` describes it."""
+"""The results of a design's run, as `lessons/cases/schema.py` describes it."""
 Tone = Annotated[str, "Tone"]
 
 

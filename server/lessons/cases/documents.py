@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from server.cluster.commands import REGION, AddRegion, SetLatency
-from server.lessons.cases.records import STAGES, Case, Choice, Skill
+from server.lessons.cases.records import STAGES, Choice, DesignCase, Skill
 from server.lessons.cases.schema import CaseChoice, CaseDocument, CaseRegionLink, CaseSkill
 from server.lessons.documents import FOLDERS
 from server.lessons.library import Library
@@ -14,7 +14,7 @@ QUESTIONS_MAX = 6
 """How many facts a candidate may ask for."""
 
 
-def document(library: Library, case: Case) -> CaseDocument:
+def document(library: Library, case: DesignCase) -> CaseDocument:
     """Return a case for its page."""
     commands = [line.action for line in case.setup.script]
     share = case.minutes / sum(minutes for _, minutes in STAGES.values())

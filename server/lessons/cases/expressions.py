@@ -28,11 +28,11 @@ def compile_for_case(
     text: str, names: Mapping[str, Kind], *, is_condition: bool = False, has_run: bool = True
 ) -> CaseExpression:
     """Compile an expression. Without `has_run`, it may only use `names`. Raises `LanguageError`."""
-    read = _Reader(text, names, has_run).read(is_condition)
+    read = _NamesReader(text, names, has_run).read(is_condition)
     return CaseExpression(read.text, read.kind, (), read.run, read.weight)
 
 
-class _Reader(ExpressionReader):
+class _NamesReader(ExpressionReader):
     def __init__(self, text: str, names: Mapping[str, Kind], has_run: bool) -> None:
         super().__init__(text)
         self._names = names

@@ -16,19 +16,19 @@ from server.language.vocabulary import NUMBER, TIME, Kind
 from server.lessons.cases.expressions import RESERVED, CaseExpression, compile_for_case
 from server.lessons.cases.records import (
     STAGES,
-    Case,
     CaseStep,
     Choice,
     Claim,
+    DesignCase,
+    DesignOption,
     Estimate,
-    Experiment,
-    Fact,
-    Option,
+    Figure,
     Probe,
-    Result,
+    ProbeRun,
+    Requirement,
     Skill,
     Text,
-    Variant,
+    TextVariant,
 )
 from server.lessons.cases.tally import KINDS
 from server.lessons.fields import IDENTIFIER, Fields, Place, load
@@ -46,7 +46,7 @@ _NAME = re.compile(r"[a-z][a-z0-9_]+")
 _DIRECTIVE = re.compile(r"(wait until|expect) (.+?)( within [^()]+)?")
 
 
-def load_case(path: Path) -> Case:
+def load_case(path: Path) -> DesignCase:
     """Read a case's file. Raises `CommandRefused`."""
     text = read_text(path)
     fields = load(text, path.name, 1, "case")
@@ -59,12 +59,12 @@ class _CaseReader:
     """Reads a file from the top, because an expression can use the names that come before it."""
 
     def __init__(self) -> None:
-        self.facts: dict[str, Fact] = {}
+        self.facts: dict[str, Requirement] = {}
         self.choices: dict[str, Kind] = {}
         self.names: dict[str, Kind] = {}
         """The choices, and the measurements so far."""
 
-    def case(self, fields: Fields, path: Path, revision: str) -> Case:
+    def case(self, fields: Fields, path: Path, revision: str) -> DesignCase:
         version = version_of(fields)
         number, name = re.fullmatch(r"(?:(\d{1,6})-)?(.*)", path.stem, re.DOTALL).groups()  # type: ignore[union-attr]
         if not IDENTIFIER.fullmatch(name) or len(name) > 60:
@@ -82,7 +82,7 @@ class _CaseReader:
         debrief.unique("skills", [each.id for each in skills])
         probes = fields.records("probes", partial(self._probe, tuple(each.id for each in skills)), at_least=1)
         fields.unique("probes", [each.id for each in probes])
-        case = Case(
+        case = DesignCase(
             id=name,
             path=path,
             number=int(number or 0),
@@ -154,9 +154,9 @@ class _CaseReader:
             options=options,
         )
 
-    def _option(self, fields: Fields) -> Option:
+    def _option(self, fields: Fields) -> DesignOption:
         caption = self._text(fields, "caption", is_optional=True, has_run=False)
-        return Option(
+        return DesignOption(
             fields.identifier(), fields.text("text"), caption, fields.settings(), self._script(fields)
         )
 
@@ -235,7 +235,7 @@ class _CaseReader:
         fields.end()
         return estimate
 
-    def _result(self, fields: Fields) -> Result:
+    def _result(self, fields: Fields) -> Figure:
         value = self._expression(fields, "value")
         if value.kind not in (NUMBER, TIME):
             raise fields.error("value", f"this is {value.kind.says}. Use a number or a time.")
@@ -243,7 +243,7 @@ class _CaseReader:
         if limit is not None and limit.kind is not value.kind:
             raise fields.error("limit", f"this must be {value.kind.says}, like the value.")
         shape = "bar" if value.kind is TIME else "dots"
-        return Result(
+        return Figure(
             label=fields.text("label"),
             value=value,
             when=self._condition(fields, "when"),
@@ -262,7 +262,7 @@ class _CaseReader:
             self.names = dict(self.choices)  # It's a run of its own, so the break's measurements are gone.
             step, results = self._step(run), run.records("results", self._result)
             note = self._text(run, "note", is_optional=True)
-            experiment = Experiment(run.settings(), run.words("clients"), step, results, note)
+            experiment = ProbeRun(run.settings(), run.words("clients"), step, results, note)
             run.end()
         answer, self.names = self._text(fields, "answer"), names
         skill = fields.choice("skill", skills, fields.text("skill"))
@@ -313,7 +313,7 @@ class _CaseReader:
             raise variants[-1].place.error("the last variant is for all other designs. Remove its `when`.")
         return variants
 
-    def _variant(self, fields: Fields, name: str, when: CaseExpression | None, has_run: bool) -> Variant:
+    def _variant(self, fields: Fields, name: str, when: CaseExpression | None, has_run: bool) -> TextVariant:
         if isinstance(fields.take(name), Fields):
             raise fields.error(name, "this must be a text. Put quotes around it if it begins with a brace.")
         template = fields.text(name)
@@ -322,12 +322,12 @@ class _CaseReader:
         values = {
             each: self._expression(fields, name, each, has_run=has_run) for each in _BRACES.findall(template)
         }
-        return Variant(when, template, values, fields.at(name))
+        return TextVariant(when, template, values, fields.at(name))
 
 
-def _fact(fields: Fields) -> Fact:
+def _fact(fields: Fields) -> Requirement:
     extras = (fields.text(name, "") for name in ("big", "small", "missed"))
-    return Fact(fields.identifier(), fields.text("ask"), fields.text("say"), *extras)
+    return Requirement(fields.identifier(), fields.text("ask"), fields.text("say"), *extras)
 
 
 def _part(fields: Fields, name: str) -> Fields:

@@ -16,11 +16,11 @@ from server.cluster.events import Event
 from server.cluster.settings import SECOND
 from server.guarantees import Finding
 from server.language import Directive, Expect, WaitUntil, parse
-from server.lessons.cases.records import Case, CaseStep, Probe
+from server.lessons.cases.records import CaseStep, DesignCase, Probe
 from server.lessons.cases.reports import Fault, Reporter, scale
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.cases.schema import CaseReport, CaseResult
-from server.lessons.cases.tally import CaseFacts, Tally
+from server.lessons.cases.tally import CaseFacts, StepTally
 from server.lessons.fields import Place
 from server.narration import Telling
 from server.run.frames import ScriptFrame
@@ -29,14 +29,14 @@ from server.run.scenario import Scenario, ScriptLine, ScriptPlayer
 from server.view.document import Patch
 
 ONE_WRITE = ("write x 1", "wait until not last_write.pending")
-"""What's played while the candidate chooses, to show who has a write when it's confirmed."""
+"""The commands that are played while the candidate chooses, to show who has a write when it's confirmed."""
 FIRST_BREAK = 2
 """The position of the break's first step: it follows the setup and the estimate."""
 CARRIED = ("estimate", "steps", "outcome")
-"""What the parts `design` and `probe`, which have runs of their own, keep of the report before them."""
+"""The fields that the parts `design` and `probe`, which have runs of their own, keep of the last report."""
 
 
-def stored_request(case: Case, request: CaseRequest, before: CaseReport | None) -> dict[str, Any]:
+def stored_request(case: DesignCase, request: CaseRequest, before: CaseReport | None) -> dict[str, Any]:
     """Return what `Start.case` holds: a request, and what earlier runs of the same design have shown.
 
     Raises `CommandRefused` if the case doesn't allow the design."""
@@ -51,7 +51,9 @@ def stored_request(case: Case, request: CaseRequest, before: CaseReport | None) 
 class CaseRun(Run):
     """One design of one case."""
 
-    def __init__(self, case: Case, request: CaseRequest, carried: Mapping[str, Any] | None = None) -> None:
+    def __init__(
+        self, case: DesignCase, request: CaseRequest, carried: Mapping[str, Any] | None = None
+    ) -> None:
         """Open the run. Raises `CommandRefused` if the case doesn't have what the request names."""
         self.case = case
         self.design = case.completed(request.design)
@@ -60,7 +62,7 @@ class CaseRun(Run):
         self.checks_count = 0
         """How many of the file's `expect` and `wait until` lines have been played, and its texts filled."""
         self._named: dict[str, Any] = dict(self.design)
-        self._tally: Tally | None = None
+        self._tally: StepTally | None = None
         self._position = 0
         self._has_ended = False
         self._broken_us = 0
@@ -68,7 +70,7 @@ class CaseRun(Run):
         super().__init__(scenario=self._scenario())
         assert isinstance(self.simulation, Simulation)
         self.pacer = None  # Each step has its own speed.
-        self._tally = Tally(self.simulation, self.judges)
+        self._tally = StepTally(self.simulation, self.judges)
         breaking = [step for step in case.steps if self.reporter().holds(step.when)]
         self._plan = self._steps_to_play(breaking)
         self._report: CaseReport = {
@@ -112,7 +114,7 @@ class CaseRun(Run):
 
     # --- what the room asks ---
 
-    def leads_to(self, case: Case, request: CaseRequest) -> bool:
+    def leads_to(self, case: DesignCase, request: CaseRequest) -> bool:
         """Return whether playing on shows what a request asks for. Raises `CommandRefused`."""
         parts = {request.part, self.request.part}
         is_same_run = parts <= {"estimate", "break"} or (
@@ -166,7 +168,7 @@ class CaseRun(Run):
 
     @property
     def report(self) -> CaseReport:
-        """What the run has shown so far: the same object until something changes."""
+        """The run's results so far: the same object until something changes."""
         return self._report
 
     @property

@@ -29,7 +29,7 @@ STAGES = {
 
 
 @dataclass(frozen=True, slots=True)
-class Variant:
+class TextVariant:
     """One wording of a text."""
 
     when: CaseExpression | None
@@ -39,12 +39,12 @@ class Variant:
     place: Place
 
 
-Text = tuple[Variant, ...]
+Text = tuple[TextVariant, ...]
 """The first variant whose condition holds is used. An optional text that's left out has none."""
 
 
 @dataclass(frozen=True, slots=True)
-class Fact:
+class Requirement:
     """Something that the candidate can ask."""
 
     id: str
@@ -56,7 +56,7 @@ class Fact:
 
 
 @dataclass(frozen=True, slots=True)
-class Option:
+class DesignOption:
     """One answer to a choice, and what it adds to the cluster."""
 
     id: str
@@ -78,7 +78,7 @@ class Choice:
     default: str
     holders: str
     """If this choice decides who has a confirmed write: the legend of that mark."""
-    options: Mapping[str, Option]
+    options: Mapping[str, DesignOption]
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,7 +99,7 @@ class CaseStep:
 
 
 @dataclass(frozen=True, slots=True)
-class Result:
+class Figure:
     """A measured number that's shown large."""
 
     label: str
@@ -120,24 +120,24 @@ class Estimate:
 
     ask: str
     step: CaseStep
-    result: Result
+    result: Figure
     of: str
     """`writes` or `reads`: the operations in the histogram."""
-    parts: tuple[Result, ...]
-    """Where the time goes."""
+    parts: tuple[Figure, ...]
+    """The parts that add up to the time."""
     rest: str
     """The label of the time that the parts leave over."""
     remark: Text
 
 
 @dataclass(frozen=True, slots=True)
-class Experiment:
+class ProbeRun:
     """A probe's own run of the candidate's design."""
 
     settings: Values
     clients: tuple[str, ...]
     step: CaseStep
-    results: tuple[Result, ...]
+    results: tuple[Figure, ...]
     note: Text
 
 
@@ -151,7 +151,7 @@ class Probe:
     ask: Text
     hint: Text
     answer: Text
-    experiment: Experiment | None
+    experiment: ProbeRun | None
     place: Place
 
 
@@ -179,7 +179,7 @@ class Claim:
 
 
 @dataclass(frozen=True, slots=True)
-class Case:
+class DesignCase:
     """One file."""
 
     id: str
@@ -195,7 +195,7 @@ class Case:
     seed: int
     opening: str
     first_turn: str
-    facts: tuple[Fact, ...]
+    facts: tuple[Requirement, ...]
     clients: tuple[str, ...]
     settings: Values
     setup: CaseStep
@@ -205,7 +205,7 @@ class Case:
     break_hint: str
     break_before: str
     steps: tuple[CaseStep, ...]
-    results: tuple[Result, ...]
+    results: tuple[Figure, ...]
     verdict: Text
     probes: tuple[Probe, ...]
     probes_count: int
@@ -229,6 +229,6 @@ class Case:
                 raise CommandRefused(f"The choice {name} has no option called {option}. Options: {known}.")
         return {name: design.get(name, choice.default) for name, choice in choices.items()}
 
-    def options(self, design: Mapping[str, str]) -> list[Option]:
+    def options(self, design: Mapping[str, str]) -> list[DesignOption]:
         """Return the options that a design has chosen, in the order of the choices."""
         return [choice.options[design[choice.id]] for choice in self.choices if choice.id in design]

@@ -12,7 +12,7 @@ from server.cluster.settings import SECOND
 from server.language.vocabulary import TIME, Kind
 from server.lessons.cases import schema
 from server.lessons.cases.expressions import CaseExpression
-from server.lessons.cases.records import Case, CaseStep, Estimate, Probe, Result, Text
+from server.lessons.cases.records import CaseStep, DesignCase, Estimate, Figure, Probe, Text
 from server.lessons.cases.tally import CaseFacts
 from server.lessons.fields import Place
 from server.lessons.measured import filled
@@ -82,11 +82,11 @@ class Reporter:
         # Here, backticks mean code: the author's stay, and those around the values go.
         return "`".join(filled(piece, values).replace("`", "") for piece in variant.template.split("`"))
 
-    def results(self, results: Iterable[Result]) -> list[schema.CaseResult]:
+    def results(self, results: Iterable[Figure]) -> list[schema.CaseResult]:
         """Return the results that apply to this design."""
         return [self.result(each) for each in results if self.holds(each.when)]
 
-    def result(self, result: Result) -> schema.CaseResult:
+    def result(self, result: Figure) -> schema.CaseResult:
         """Return a measured number, held against its limit."""
         kind, value = result.value.kind, self.value(result.value, result.place)
         most = None if result.limit is None else self.value(result.limit, result.place)
@@ -132,7 +132,7 @@ class Reporter:
             "since": f"+{worded(since_us, TIME)}" if since_us else "",
         }
 
-    def outcome(self, case: Case, estimated: schema.CaseResult) -> schema.CaseOutcome:
+    def outcome(self, case: DesignCase, estimated: schema.CaseResult) -> schema.CaseOutcome:
         """Return the verdict, the probes and the debrief."""
         results = self.results(case.results)
         samples: list[schema.CaseSamples] = [
@@ -154,7 +154,7 @@ class Reporter:
             },
         }
 
-    def _asked(self, case: Case) -> list[Probe]:
+    def _asked(self, case: DesignCase) -> list[Probe]:
         """Return the first probes that fit, spread over the skills."""
         first, rest, counts = list[Probe](), list[Probe](), Counter[str]()
         for probe in case.probes:

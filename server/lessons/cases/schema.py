@@ -71,7 +71,7 @@ class CaseSkill(TypedDict):
 
 
 class CaseEstimateQuestion(TypedDict):
-    """What the candidate predicts. It's always a time."""
+    """The question for the estimate, which is always a time."""
 
     ask: str
     label: str
@@ -101,7 +101,7 @@ class CaseResult(TypedDict):
     value: int | float
     unit: Literal["us", "count"]
     ok: bool | None
-    """Whether it's within its limit, if it has one."""
+    """True if it's within its limit; null if it has none."""
     limit: CaseLimit | None
     draw: str | None
     """`bar` for a time on a scale, `dots` for a count."""
@@ -118,12 +118,12 @@ class CaseEstimate(TypedDict):
     """Pairs of a time in microseconds and how many operations took about that long."""
     limit: CaseLimit | None
     sum: list[CaseResult]
-    """Where the time goes."""
+    """The parts that add up to the time."""
     says: str
 
 
 class CaseCaption(TypedDict):
-    """What happened in one step of the break."""
+    """The caption of one step of the break."""
 
     say: str
     tone: Literal["info", "bad"]
@@ -145,7 +145,7 @@ class CaseProbe(TypedDict):
 
 
 class CaseSamples(TypedDict):
-    """What three candidates might say about this design."""
+    """Sample sentences about this design, at three levels."""
 
     id: str
     junior: str
@@ -172,7 +172,7 @@ class CaseOutcome(TypedDict):
 
 
 class CaseExperiment(TypedDict):
-    """What a probe's own run showed."""
+    """The results of a probe's own run."""
 
     probe: str
     say: str
@@ -182,7 +182,7 @@ class CaseExperiment(TypedDict):
 
 
 class CaseReport(TypedDict):
-    """What the run of a design has shown so far."""
+    """Everything that the run of a design has shown so far."""
 
     case: str
     revision: str

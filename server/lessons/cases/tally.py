@@ -1,4 +1,4 @@
-"""What a case measures besides the usual facts: how clients fared during one step."""
+"""Measures what a case needs besides the usual facts: how clients fared during one step."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from server.language.vocabulary import NUMBER, TIME, Kind
 KINDS = ("writes", "reads")
 
 
-class Tally:
+class StepTally:
     """Counts operations as their clients see them."""
 
     def __init__(self, simulation: Simulation, judges: Judges) -> None:
@@ -82,14 +82,14 @@ class Tally:
         return count
 
 
-TALLIED: dict[str, tuple[Kind, Callable[[Tally], int | None]]] = {
+TALLIED: dict[str, tuple[Kind, Callable[[StepTally], int | None]]] = {
     "confirmed": (NUMBER, lambda tally: tally.waits["writes"].count),
     "answered": (NUMBER, lambda tally: tally.waits["reads"].count),
     "stale": (NUMBER, lambda tally: tally.stale),
-    "pending": (NUMBER, Tally.pending),
+    "pending": (NUMBER, StepTally.pending),
     "outage": (TIME, lambda tally: tally.outage_us("writes")),
     "read_outage": (TIME, lambda tally: tally.outage_us("reads")),
-    "missing": (NUMBER, Tally.missing),
+    "missing": (NUMBER, StepTally.missing),
 }
 """The facts that only a case has, by name."""
 
@@ -98,7 +98,12 @@ class CaseFacts(Facts):
     """The facts of a run, with its design and what has been measured so far."""
 
     def __init__(
-        self, state: Mapping[str, Any], judges: Judges, now_us: int, tally: Tally, named: Mapping[str, Any]
+        self,
+        state: Mapping[str, Any],
+        judges: Judges,
+        now_us: int,
+        tally: StepTally,
+        named: Mapping[str, Any],
     ) -> None:
         super().__init__(state, judges, now_us)
         self.tally = tally

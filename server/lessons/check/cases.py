@@ -9,7 +9,7 @@ from typing import TextIO
 from server.cluster import phrases
 from server.cluster.commands import CommandRefused
 from server.lessons.cases.play import CaseRun
-from server.lessons.cases.records import Case, Design
+from server.lessons.cases.records import Design, DesignCase
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.cases.schema import CaseOutcome, CasePart
 from server.lessons.check.translating import counted
@@ -24,7 +24,7 @@ EVENTS_MAX = 200_000
 class CaseCheck:
     """The findings about one case."""
 
-    case: Case
+    case: DesignCase
     checks_count: int = 0
     runs_count: int = 0
     outcomes: list[tuple[Design, CaseOutcome]] = field(default_factory=list)
@@ -104,7 +104,7 @@ class CaseCheck:
         ]
 
 
-def check_case(library: Library, case: Case, out: TextIO, *, is_strict: bool) -> tuple[int, int]:
+def check_case(library: Library, case: DesignCase, out: TextIO, *, is_strict: bool) -> tuple[int, int]:
     """Check a case and print the findings. Return how many checks there were, and how many failures."""
     check, designs = CaseCheck(case), list(case.designs())
     check.play(designs)

@@ -1160,7 +1160,7 @@ interface CaseSkill {
   practise: CasePractice[];
 }
 
-/** What the candidate predicts. It's always a time. */
+/** The question for the estimate, which is always a time. */
 interface CaseEstimateQuestion {
   ask: string;
   label: string;
@@ -1186,7 +1186,7 @@ interface CaseResult {
   text: string;
   value: number;
   unit: "us" | "count";
-  /** Whether it's within its limit, if it has one. */
+  /** True if it's within its limit; null if it has none. */
   ok: boolean | null;
   limit: CaseLimit | null;
   /** `bar` for a time on a scale, `dots` for a count. */
@@ -1202,12 +1202,12 @@ interface CaseEstimate {
   /** Pairs of a time in microseconds and how many operations took about that long. */
   histogram: number[][];
   limit: CaseLimit | null;
-  /** Where the time goes. */
+  /** The parts that add up to the time. */
   sum: CaseResult[];
   says: string;
 }
 
-/** What happened in one step of the break. */
+/** The caption of one step of the break. */
 interface CaseCaption {
   say: string;
   tone: "info" | "bad";
@@ -1227,7 +1227,7 @@ interface CaseProbe {
   has_run: boolean;
 }
 
-/** What three candidates might say about this design. */
+/** Sample sentences about this design, at three levels. */
 interface CaseSamples {
   id: string;
   junior: string;
@@ -1251,7 +1251,7 @@ interface CaseOutcome {
   debrief: CaseDebrief;
 }
 
-/** What a probe's own run showed. */
+/** The results of a probe's own run. */
 interface CaseExperiment {
   probe: string;
   say: string;
@@ -1260,7 +1260,7 @@ interface CaseExperiment {
   results: CaseResult[];
 }
 
-/** What the run of a design has shown so far. */
+/** Everything that the run of a design has shown so far. */
 interface CaseReport {
   case: string;
   revision: string;
