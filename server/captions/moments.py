@@ -57,7 +57,7 @@ class Moments(OperationMoments):
         self._woken = ("", -1)
         """The last node that woke up, and when."""
         self._switched: events.RegionSwitched | None = None
-        """What the last command did to a region's machines."""
+        """The last command's effect on a region's machines."""
         self._cut_off: str | None = None
         """The words for the last command, if it cut a region off."""
         self._waiting = ""
@@ -116,6 +116,12 @@ class Moments(OperationMoments):
         if switched is None or switched.at_us != event.at_us:
             return text, [node]
         return switch(switched), switched.nodes
+
+    def _tell_missed(self, event: events.MessageDropped, names: dict[int | None, str]) -> None:
+        """Say first that a region has gone dark, if that's why the writes don't arrive."""
+        super()._tell_missed(event, names)
+        if self._switched is not None:
+            self._tell_silence(event, event.source, switch(self._switched))
 
     def _on_node_killed(self, event: events.NodeKilled) -> None:
         is_process = family_of(self._state["settings"]).kills_process

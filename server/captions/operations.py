@@ -78,7 +78,7 @@ class OperationMoments(CaptionBase):
         self._carried: dict[int, tuple[LogEntry, ...]] = {}
         """The entries of each message in flight."""
         self._missed_us = -1
-        self._missed: dict[str, list[str]] = {}
+        self._missed: dict[str, dict[int | None, str]] = {}
         """The writes that each follower missed because of the cuts at one moment."""
         self._missed_cue: Cue | None = None
         self._too_few_for: int | None = None
@@ -300,22 +300,22 @@ class OperationMoments(CaptionBase):
         if event.reason == "dead" or (event.reason == "cut" and entries):
             self._tell_stuck(event)
         operations = self._state["operations"]
-        mine = [
-            each.label
+        mine = {
+            each.operation: each.label
             for each in entries
             if operations.get(str(each.operation), {}).get("background") is False
-        ]
+        }
         if mine and event.reason == "cut" and event.cause == self._command:
             self._tell_missed(event, mine)
 
-    def _tell_missed(self, event: events.MessageDropped, names: list[str]) -> None:
+    def _tell_missed(self, event: events.MessageDropped, names: dict[int | None, str]) -> None:
         """Say which writes a cut has kept from the followers; of several cuts, show the one that cost least:
         what it cost is missing everywhere."""
         if self._missed_us != event.at_us:
             self._missed_us, self._missed = event.at_us, {}
-        self._missed.setdefault(event.target, []).extend(names)
-        fewest = min(self._missed.values(), key=len)
-        targets = [target for target, missed in self._missed.items() if missed == fewest]
+        self._missed.setdefault(event.target, {}).update(names)  # A write may have been sent several times.
+        fewest = list(min(self._missed.values(), key=len).values())
+        targets = [target for target, missed in self._missed.items() if list(missed.values()) == fewest]
         text = f"{writes_of(fewest)} {verb_for('do', fewest)}n't reach {some(targets, 'any follower')}."
         if worse := [target for target in self._missed if target not in targets]:
             text += f" {some(worse, 'The others')} {verb_for('miss', worse)} even more."

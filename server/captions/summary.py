@@ -70,7 +70,7 @@ class Summarizer:
         self._struck: list[str] = []
         """The nodes that it names."""
         self._region_deed = ""
-        """What the last command did to a region's machines."""
+        """The last command's effect on a region's machines."""
         self._has_more_cuts = False
         """True if a link was cut at the same moment, just before it."""
         self._leaders: list[str | None] = []

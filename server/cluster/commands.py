@@ -135,7 +135,7 @@ class RemoveNode(Command):
 
 
 @dataclass(frozen=True, slots=True)
-class Place(Command):
+class PlaceInRegion(Command):
     """`place A,B in West`: move nodes, clients or other actors to a region, which may be new."""
 
     ends: tuple[Address, ...]

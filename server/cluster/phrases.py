@@ -9,7 +9,7 @@ the page.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sized
+from collections.abc import Callable, Sequence, Sized
 from functools import lru_cache
 
 from server.cluster.quoting import QUOTED, in_quotes, quoted
@@ -84,6 +84,13 @@ def mention(text: str) -> str:
     """Return a key or value that stands by itself in a sentence: `x`, `cart`, `"leader"`, `"two words"`."""
     is_reserved = not RESERVED.isdisjoint(_WORD.findall(text.lower()))
     return spelled(text, is_reserved or text.endswith((".", ":")))
+
+
+def no_such_region(name: str, known: Sequence[str]) -> str:
+    """Return the refusal of a region that doesn't exist."""
+    if not known:
+        return f"There are no regions yet. To make one: place A in {quoted(name)}."
+    return f"There is no region {mention(name)} here. Regions: {', '.join(map(mention, known))}."
 
 
 def assignment(key: str, value: str) -> str:

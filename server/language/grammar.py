@@ -162,7 +162,7 @@ ROWS = (
     Row("network", commands.SetLoss, "loss <links> <percent>",
         "Set the loss rate of a link, of all links between nodes, or of all links to clients.",
         ("loss A B 20%", "loss all 5%")),
-    Row("regions", commands.Place, "place <ends:placed> in <region>",
+    Row("regions", commands.PlaceInRegion, "place <ends:placed> in <region>",
         "Move nodes or clients to a region. A new name makes a new region.",
         ("place A,B in West", "place client 1 in West")),
     Row("regions", commands.AddRegion, "add region <region>", "Add an empty region.",

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from itertools import chain
 from typing import NamedTuple
 
-from server.cluster.commands import Command
+from server.cluster.commands import Command, PlaceInRegion
 from server.cluster.phrases import capital, conjugated
 
 YOU = "you"
@@ -58,4 +58,6 @@ def spellings(sentence: Sentence, names: Mapping[str, str]) -> dict[str, str]:
 def involves_other_client(command: Command) -> bool:
     """Return whether a command names any client but the first."""
     ends = [getattr(command, field, None) for field in ("client", "source", "target")]
+    if isinstance(command, PlaceInRegion) and all(end.isdigit() for end in command.ends):
+        ends += command.ends  # Along with nodes, a client is only put in place for later.
     return any(end and end.isdigit() and end != "1" for end in chain(ends, *getattr(command, "groups", ())))

@@ -52,7 +52,7 @@ class Memory:
         """The interval of background traffic, by client and kind."""
         self.regions: list[str] = []
         self.switched: events.RegionSwitched | None = None
-        """What the last command did to a region's machines."""
+        """The last command's effect on a region's machines."""
         self.command: Command | None = None
         """The last command."""
         self.command_sequence = -1

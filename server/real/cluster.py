@@ -237,7 +237,7 @@ class RealCluster(ABC):
     def check(cls, command: Command) -> None:
         """Raise `CommandRefused` if this system can never carry out a command."""
         word = "set" if isinstance(command, commands.SetSetting) else print_command(command).split()[0]
-        if isinstance(command, commands.Place | commands.AddRegion | commands.RemoveRegion):
+        if isinstance(command, commands.PlaceInRegion | commands.AddRegion | commands.RemoveRegion):
             cls.cannot("regions")
         if type(command) not in _ACTIONS or word in cls.refusals:
             cls.cannot(word)

@@ -31,6 +31,8 @@ class RegionFold(Fold):
         """Return whether no message gets from a region to a node outside it, or back."""
         nodes, links = self.state["nodes"], self.state["links"]
         inside = [name for name in members if name in nodes] or members
+        if self.state["groups"] and set(inside) <= set(self.state["groups"][-1]):
+            return False  # The last side is the rest of the cluster, from which the others are cut off.
         outside = [name for name in nodes if name not in members]
         outside = outside or [name for name in self.state["clients"] if name not in members]
         names = [name for one in inside for other in outside for name in (f"{one}>{other}", f"{other}>{one}")]
@@ -75,7 +77,7 @@ class RegionFold(Fold):
         self._show(regions)
 
     @on(events.NodeAdded, events.NodeKilled, events.NodeRestarted, events.NodePaused, events.NodeResumed,
-        events.LinkCut, events.LinkHealed)  # fmt: skip
+        events.LinkCut, events.LinkHealed, events.NetworkPartitioned)  # fmt: skip
     def _on_fault(self, event: events.Event) -> None:
         if "regions" in self.state:
             self._show(self._regions())

@@ -185,7 +185,7 @@ class RegionState(TypedDict):
     state: Literal["up", "dark", "paused"]
     """`dark` if it has nodes and all are dead; `paused` if none runs and some are paused."""
     is_cut_off: bool
-    """True if all links between its nodes and the other nodes are cut."""
+    """True if all its links to the other nodes are cut, unless it's a partition's last side."""
 
 
 class Load(TypedDict):

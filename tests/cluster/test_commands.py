@@ -39,7 +39,7 @@ EXAMPLES: dict[type[Command], tuple[Sequence[Command], Command, str]] = {
     commands.Pause: ((), commands.Pause("followers"), "node.paused"),
     commands.Resume: ((commands.Pause("B"),), commands.Resume("B"), "node.resumed"),
     commands.AddNode: ((), commands.AddNode("D"), "node.added"),
-    commands.Place: ((), commands.Place(("A", "1"), "West"), "region.entered"),
+    commands.PlaceInRegion: ((), commands.PlaceInRegion(("A", "1"), "West"), "region.entered"),
     commands.AddRegion: ((), commands.AddRegion("West"), "region.added"),
     commands.RemoveRegion: ((commands.AddRegion("West"),), commands.RemoveRegion("west"), "region.removed"),
     commands.RemoveNode: ((), commands.RemoveNode("C"), "node.dismissed"),

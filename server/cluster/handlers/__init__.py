@@ -41,7 +41,7 @@ HANDLERS: dict[type[Command], Callable[[Simulation, Any], None]] = {
     commands.Resume: machines.resume,
     commands.AddNode: membership.add_node,
     commands.RemoveNode: membership.remove_node,
-    commands.Place: regions.place,
+    commands.PlaceInRegion: regions.place,
     commands.AddRegion: regions.add_region,
     commands.RemoveRegion: regions.remove_region,
     commands.Cut: links.cut,

@@ -31,7 +31,7 @@ def remove_region(simulation: Simulation, command: commands.RemoveRegion) -> Non
     simulation.network.regions.remove(region)
 
 
-def place(simulation: Simulation, command: commands.Place) -> None:
+def place(simulation: Simulation, command: commands.PlaceInRegion) -> None:
     """Move nodes, clients or other actors to a region, and name it if it's new."""
     regions = simulation.network.regions
     addresses = tuple(dict.fromkeys(each for end in command.ends for each in find_ends(simulation, end)))

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from itertools import permutations
 from typing import TYPE_CHECKING
 
 from server.cluster.commands import refuse, region_named
 from server.cluster.messages import ACTORS, Address
-from server.cluster.phrases import conjugated, mention
-from server.cluster.quoting import quoted
+from server.cluster.phrases import conjugated, mention, no_such_region
 
 if TYPE_CHECKING:
     from server.cluster.client import Client
@@ -85,13 +84,6 @@ def find_region(simulation: Simulation, name: str) -> str:
     """Return a region's name as it was first written."""
     regions = simulation.network.regions
     return regions.find(name) or refuse(no_such_region(name, regions.names))
-
-
-def no_such_region(name: str, known: Sequence[str]) -> str:
-    """Return the refusal of a region that doesn't exist."""
-    if not known:
-        return f"There are no regions yet. To make one: place A in {quoted(name)}."
-    return f"There is no region {mention(name)} here. Regions: {', '.join(map(mention, known))}."
 
 
 def find_ends(simulation: Simulation, end: Address) -> list[Address]:

@@ -166,7 +166,7 @@ interface RegionState {
   latencies: DistanceState[];
   /** `dark` if it has nodes and all are dead; `paused` if none runs and some are paused. */
   state: "up" | "dark" | "paused";
-  /** True if all links between its nodes and the other nodes are cut. */
+  /** True if all its links to the other nodes are cut, unless it's a partition's last side. */
   is_cut_off: boolean;
 }
 

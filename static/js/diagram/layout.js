@@ -205,7 +205,10 @@ function measure(room, cast) {
   const [width, height] = [room.width / scale, room.height / scale];
   const isNarrow = width < NARROW_BELOW;
   const column = Math.min((width - 2 * MARGIN) / Math.max(1, span), COLUMN_MAX);
-  const widest = Math.min(column * (column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37), RADIUS_MAX);
+  const widest = Math.min(
+    column * (column < 70 ? 0.42 : isNarrow ? 0.33 : 0.37),
+    cast.row ? Math.min(column / 2 - 6, RADIUS_MAX) : RADIUS_MAX,
+  );
   const sizes = SIZES.slice(isNarrow ? 1 : 0);
   const steady =
     sizes.find((each) => steadyHeightOf(each) + circles * Math.min(widest, each.radius) <= height) ?? last;

@@ -86,26 +86,42 @@ function drawRegion(figure, region, state, { left, right, top, y }) {
   const trouble = troubleOf(region);
   const name = isolated(region.name);
   const whole = trouble ? `${name} · ${trouble.words}` : name;
-  const padding = Math.max(2, Math.min(PADDING, (width - textWidth(whole, NAME_FONT)) / 2));
-  const room = width - 2 * padding;
-  const isTight = textWidth(whole, NAME_FONT) > room + 0.01;
+  const room = width - 4;
+  const isTight = textWidth(whole, NAME_FONT) > room - 8;
   const sign = trouble ? ` ${trouble.sign}` : "";
   const short = () => fit(name, room - textWidth(sign, SMALL_FONT), SMALL_FONT) + sign;
   const words = !isTight || textWidth(whole, SMALL_FONT) <= room ? whole : short();
+  const wordsWidth = textWidth(words, isTight ? SMALL_FONT : NAME_FONT);
+  const padding = Math.min(PADDING, (width - wordsWidth) / 2);
   write(figure.name, words);
   set(figure.name, { class: "name", x: left + padding, y: y + 17, "font-size": isTight ? 11 : 13 });
-  const strip = { y, height: NAME_HEIGHT, rx: 9, "data-id": region.name };
-  set(figure.grip, { ...strip, x: left, width, "aria-label": describe(region, state) });
+  set(figure.grip, {
+    x: left,
+    y,
+    width,
+    height: NAME_HEIGHT,
+    rx: 9,
+    "data-id": region.name,
+    "aria-label": describe(region, state),
+  });
   offerWhole(figure.grip, words, whole);
-
   const hasNodes = region.members.some((member) => member in state.nodes);
-  const verbs = [region.is_cut_off ? "Reconnect" : "Cut off", region.state === "dark" ? "Restart" : "Kill"];
-  const widths = verbs.map((verb) => Math.ceil(textWidth(verb, SMALL_FONT)) + 14);
-  let x = right - PADDING - widths[0] - widths[1] - 4;
-  const hasRoom = hasNodes && x > left + PADDING + textWidth(whole, NAME_FONT) + 4;
+  drawButtons(figure, region, hasNodes ? left + padding + wordsWidth : right, right - padding, y);
+}
+
+/** Draw the buttons that fit beside a region's name. The menu behind the name has them all. @param {RegionFigure} figure @param {RegionState} region @param {number} left @param {number} right @param {number} y */
+function drawButtons(figure, region, left, right, y) {
+  const both = [region.is_cut_off ? "Reconnect" : "Cut off", region.state === "dark" ? "Restart" : "Kill"];
+  const widthOf = (/** @type {string} */ verb) => Math.ceil(textWidth(verb, SMALL_FONT)) + 14;
+  const roomFor = (/** @type {string[]} */ verbs) => verbs.reduce((sum, verb) => sum + widthOf(verb) + 4, 0);
+  const one = both[region.is_cut_off && region.state !== "dark" ? 0 : 1];
+  const shown = [both, [one]].find((verbs) => roomFor(verbs) <= right - left) ?? [];
+  const strip = { height: NAME_HEIGHT, rx: 9, "data-id": region.name };
+  let x = right - roomFor(shown) + 4;
   figure.buttons.forEach(({ root, box, label, grip }, place) => {
-    const [verb, width] = [verbs[place], widths[place]];
-    show(root, hasRoom);
+    const [verb, width] = [both[place], widthOf(both[place])];
+    show(root, shown.includes(verb));
+    if (!shown.includes(verb)) return;
     set(box, { x, y: y + 2, width, height: NAME_HEIGHT - 7 });
     write(label, verb);
     set(label, { x: x + width / 2, y: y + 15.5 });

@@ -7,7 +7,7 @@ import { loadStyles, LOCKED, make } from "../core/dom.js";
 import { capital, counted } from "../core/phrases.js";
 import { duration, roleLabels, seconds, skinOf, slowed, termWords, wordsOf } from "../core/store.js";
 import { clientsShown, numberedLabel } from "../diagram/wording.js";
-import { isolationCommands, spoken } from "./node-actions.js";
+import { isolationCommands, spoken, usualLatencyUs } from "./node-actions.js";
 import { moveActions, regionActions } from "./regions.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
@@ -143,7 +143,7 @@ function linkActions({ source, target }, state) {
   const b = spoken(target);
   const there = state.links[`${source}>${target}`];
   const back = state.links[`${target}>${source}`];
-  const slow = slowed(Number(state.settings[source === a ? "latency" : "client-latency"]));
+  const slow = slowed(usualLatencyUs(state, source, target));
   /** @type {Action[]} */
   const actions = [];
   if (!there?.cut || !back?.cut) actions.push({ label: "Cut", commands: [`cut ${a} ${b}`], tone: "danger" });

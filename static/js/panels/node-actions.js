@@ -124,21 +124,28 @@ function separation(state, node) {
   };
 }
 
+/** Return a link's latency unless it has its own: that between the regions of its ends, or the setting. @param {ClusterState} state @param {string} source @param {string} target */
+export function usualLatencyUs({ regions, settings, clients }, source, target) {
+  const [from, to] = [source, target].map((end) => regions?.find(({ members }) => members.includes(end)));
+  const between = from?.latencies.find(({ region }) => region === to?.name);
+  return between?.latency_us ?? Number(settings[source in clients ? "client-latency" : "latency"]);
+}
+
 /** @param {string} node @param {string[]} others @param {ClusterState} state @returns {Action[]} */
 function slowActions(node, others, state) {
   const spoken = (/** @type {string} */ name) => `${Number(state.settings[name]) / 1000}ms`;
-  const links = (/** @type {number} */ us) =>
-    others.map((other) => `latency ${node} ${other} ${us / 1000}ms`);
+  const links = (/** @type {(us: number) => number} */ change) =>
+    others.map((other) => `latency ${node} ${other} ${change(usualLatencyUs(state, node, other)) / 1000}ms`);
   const usual = ["flush", "apply"].map((name) => `set ${name} ${spoken(name)} on ${node}`);
   const latencyUs = Number(state.settings.latency);
   return [
     {
       label: "Slow network",
-      commands: links(slowed(latencyUs)),
-      about: `${duration(slowed(latencyUs))} to every other node`,
+      commands: links(slowed),
+      about: `${duration(slowed(latencyUs))}${state.regions ? " or more" : ""} to every other node`,
     },
     sends("slow", "Slow disk", `set flush 1s on ${node}`, "a flush takes 1 s"),
     sends("slow", "Slow to apply", `set apply 1s on ${node}`, "takes 1 s to apply each entry"),
-    { label: "Normal speed", commands: [...links(latencyUs), ...usual] },
+    { label: "Normal speed", commands: [...links((us) => us), ...usual] },
   ];
 }

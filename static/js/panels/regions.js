@@ -90,7 +90,7 @@ function separation(state, { members, is_cut_off }, named) {
     .map((side) => side.filter((end) => !members.includes(end)))
     .filter((side) => side.length > 0);
   if (is_cut_off) {
-    const [home, ...others] = rest.reverse().sort((a, b) => b.length - a.length);
+    const [others, home] = [rest.slice(0, -1), rest.at(-1) ?? []];
     const commands =
       others.length > 0 ? partitionCommands(state, [...others, [...home, ...members]]) : ["heal"];
     return { label: "Reconnect", commands };
