@@ -10,6 +10,7 @@ from server.language.facts import replicas_of
 from server.narration.client_names import Naming, Sentence
 from server.narration.operation_words import NAMES_MAX, ending, noun_of, request_of, some, verb_for, writes_of
 from server.narration.words import listed, opening
+from server.view.waiting import awaited_by
 
 Record = Mapping[str, Any]
 
@@ -84,30 +85,40 @@ def hanging_write(state: Record, known: int | None) -> int | None:
     """Return a write that the leader can't confirm: `known` if that still hangs, or a client's newest."""
     for number in (known, *(client["last"] for client in state["clients"].values())):
         write = state["operations"].get(str(number))
-        is_stuck = write is not None and _hangs(state, write) and write["shard"] < len(state["leaders"])
-        if is_stuck and write["target"] == state["leaders"][write["shard"]]:
+        if write and write["outcome"] == "pending" and write["index"] is not None and _hangs(state, write):
             return number
     return None
 
 
-def _hangs(state: Record, operation: Record) -> bool:
-    """Return whether a write waits for more followers than can answer."""
-    awaited = operation["waits_for"]
-    if awaited is None or operation["outcome"] != "pending":
+def _hangs(state: Record, write: Record) -> bool:
+    """Return whether the leader waits for more followers than have confirmed a write, or still can."""
+    leader, shard, awaited = write["target"], write["shard"], write["waits_for"]
+    is_healthy = not state["links"] and all(node["state"] == "up" for node in state["nodes"].values())
+    if is_healthy and (awaited is None or awaited["more"] <= len(awaited["nodes"])):
         return False
-    return bool(len(awaited["nodes"]) - len(_silent(state, operation)) < awaited["more"])
+    if state["leaders"][shard : shard + 1] != [leader]:
+        return False
+    progress = state["nodes"][leader]["replicas"][shard]["progress"]
 
+    def may_confirm(name: str) -> bool:
+        if _talk(state, leader, name) or (name in progress and progress[name]["held"] >= write["index"]):
+            return True
+        return name in holders(state, write) and any(
+            (each["source"], each["target"], each["dropped_us"]) == (name, leader, None)
+            for each in state["messages"].values()
+        )
 
-def _silent(state: Record, write: Record) -> list[str]:
-    return [name for name in write["waits_for"]["nodes"] if not _talk(state, write["target"], name)]
+    return awaited_by(state, write, may_confirm) is not None
 
 
 def _pending(state: Record, operation: Record) -> Status:
-    client, target = operation["client"], operation["target"]
-    if _hangs(state, operation) and (silent := _silent(state, operation)):
-        has = f"{target} has {noun_of(operation)}"
-        text = f"{has}, but {some(silent, 'the others')} can't answer, so the OK has to wait."
-        return Status(text, "bad", operation["id"])
+    client, target, awaited = operation["client"], operation["target"], operation["waits_for"]
+    if awaited is not None:
+        silent = [name for name in awaited["nodes"] if not _talk(state, target, name)]
+        if silent and len(awaited["nodes"]) - len(silent) < awaited["more"]:
+            has = f"{target} has {noun_of(operation)}"
+            text = f"{has}, but {some(silent, 'the others')} can't answer, so the OK has to wait."
+            return Status(text, "bad", operation["id"])
     trouble = ""
     if not reaches(state, client, target):
         condition = state["nodes"].get(target, {"state": "gone"})["state"]

@@ -22,6 +22,8 @@ _PLACE = re.compile(
     rf"(?:(?P<adjectives>{_ADJECTIVES}) (?P<noun>{'|'.join(_SINGULARS)})\b(?![-'’]))?"
     rf"(?: (?P<verb>{'|'.join(_PLURAL_VERBS)})(?P<negation>n't)?\b)?"
 )
+_PART = re.compile(r"\{([^{}]+)\} of $")
+"""The first count of `1 of 3 writes was lost`, which the verb agrees with."""
 
 
 def filled(template: str, values: Mapping[str, str]) -> str:
@@ -39,7 +41,9 @@ def filled(template: str, values: Mapping[str, str]) -> str:
             return f"`{value}`{place[0].removeprefix(braces)}"
         count = int(digits)
         noun = f"{place['adjectives']} {plural(count, _SINGULARS[place['noun']])}" if place["noun"] else ""
-        verb = f" {conjugated(count, _PLURAL_VERBS[place['verb']])}" if place["verb"] else ""
+        part = _PART.search(template, 0, place.start())
+        subjects = 1 if part and values.get(part[1]) == "1" else count
+        verb = f" {conjugated(subjects, _PLURAL_VERBS[place['verb']])}" if place["verb"] else ""
         return f"`{value}`{noun}{verb}{place['negation'] or ''}"
 
     return _PLACE.sub(fill, template)

@@ -26,6 +26,7 @@ from server.cluster.events import (
     LinkCut,
     LinkHealed,
     LogFlushed,
+    MessageDropped,
     NetworkPartitioned,
     NodeAdded,
     NodeKilled,
@@ -91,6 +92,7 @@ _AMENDED = frozenset({CommandAccepted, ReadAnswered, SettingChanged, NodeAdded})
 
 _MAY_HANG = frozenset({
     EntryAppended, LogFlushed, SettingChanged, SendersChanged, NodeKilled, NodePaused, NodeRemoved, LinkCut,
+    MessageDropped,
 })  # fmt: skip
 """Events after which a write may be waiting for followers that can't answer."""
 

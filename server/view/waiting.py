@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
+from typing import Any
+
 from server.cluster import events
 from server.cluster.acknowledge import Awaited, Condition, SemiSync, condition_of, policy_and_level
 from server.cluster.events import Event
 from server.language.facts import replicas_of
-from server.view.document import Document
 from server.view.fold import Fold, on
 
 _CHANGE_WAITING = frozenset(
@@ -37,38 +39,43 @@ class WaitingFold(Fold):
             operation = self.state["operations"].get(str(client["last"]))
             if operation is None or operation["index"] is None:
                 continue
-            found = self._awaited(operation) if operation["outcome"] == "pending" else None
+            found = awaited_by(self.state, operation) if operation["outcome"] == "pending" else None
             waits_for = None if found is None else {"more": found.more, "nodes": list(found.nodes)}
             if waits_for != operation["waits_for"]:
                 self.document.set(["operations", str(operation["id"]), "waits_for"], waits_for)
 
-    def _awaited(self, operation: Document) -> Awaited | None:
-        """Return what an appended write waits for; None if its entry has no leader any more."""
-        settings, nodes, shard = self.state["settings"], self.state["nodes"], operation["shard"]
-        leader = self.state["leaders"][shard]
-        if leader is None:
-            return None
-        settings = {**settings, **own} if (own := nodes[leader]["settings"]) else settings
-        replication, level = policy_and_level(settings, operation["replication"])
-        mark = {"flushed": "flushed_index", "applied": "applied_index"}.get(level)
 
-        def holds(node: str, mark: str | None = mark) -> bool:
-            replica = nodes[node]["replicas"][shard]
-            log, index = replica["log"], operation["index"]
-            position = index - log[0]["index"] if log else 0
-            has_entry = 0 <= position < len(log) and log[position]["term"] == operation["term"]
-            return has_entry and (mark is None or index <= replica[mark])
+def awaited_by(
+    state: Mapping[str, Any], operation: Mapping[str, Any], counts: Callable[[str], bool] | None = None
+) -> Awaited | None:
+    """Return what an appended write waits for; None if its entry has no leader any more.
 
-        if not holds(leader, mark and "flushed_index"):
-            return None
-        followers = tuple(
-            name for name, each in replicas_of(self.state, shard).items() if each["voter"] and name != leader
-        )
-        rule = SemiSync(settings["semi-sync-followers"], settings["semi-sync-nodes"])
-        shown = nodes[leader]["replicas"][shard]["semi_sync"]
-        adjusted = None if shown is None else Condition(shown["needed"], tuple(shown["nodes"]))
-        condition = condition_of(replication, followers, rule, adjusted)
-        return condition.awaited([name for name in followers if holds(name)])
+    `counts` says which followers count towards the OK. By default, those that have the write do."""
+    settings, nodes, shard = state["settings"], state["nodes"], operation["shard"]
+    leader = state["leaders"][shard]
+    if leader is None:
+        return None
+    settings = {**settings, **own} if (own := nodes[leader]["settings"]) else settings
+    replication, level = policy_and_level(settings, operation["replication"])
+    mark = {"flushed": "flushed_index", "applied": "applied_index"}.get(level)
+
+    def holds(node: str, mark: str | None = mark) -> bool:
+        replica = nodes[node]["replicas"][shard]
+        log, index = replica["log"], operation["index"]
+        position = index - log[0]["index"] if log else 0
+        has_entry = 0 <= position < len(log) and log[position]["term"] == operation["term"]
+        return has_entry and (mark is None or index <= replica[mark])
+
+    if not holds(leader, mark and "flushed_index"):
+        return None
+    followers = tuple(
+        name for name, each in replicas_of(state, shard).items() if each["voter"] and name != leader
+    )
+    rule = SemiSync(settings["semi-sync-followers"], settings["semi-sync-nodes"])
+    shown = nodes[leader]["replicas"][shard]["semi_sync"]
+    adjusted = None if shown is None else Condition(shown["needed"], tuple(shown["nodes"]))
+    condition = condition_of(replication, followers, rule, adjusted)
+    return condition.awaited([name for name in followers if (counts or holds)(name)])
 
 
 FOLDS = (WaitingFold,)

@@ -157,7 +157,7 @@ def test_a_word_with_two_readings_keeps_its_old_one(tmp_path: Path, old: str, ne
 def test_a_newer_rule_never_stops_a_file_from_loading(text: str, kind: str, says: str) -> None:
     """The file loads, and the rule is a warning."""
     file = "01-small.md" if kind == "lesson" else "ask.md"
-    (finding,) = check_advice(lesson(with_front(text, "version: 1"), file, kind))
+    finding, *_ = check_advice(lesson(with_front(text, "version: 1"), file, kind))
     assert says in finding.says
     assert finding.is_warning
 

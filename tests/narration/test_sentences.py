@@ -161,6 +161,7 @@ def test_plurals() -> None:
         ("{n} writes it.", "A", "`A` writes it."),
         ("{n} acknowledged write was lost.", "3", "`3` acknowledged writes were lost."),
         ("{n} more leaders think so.", "1", "`1` more leader thinks so."),
+        ("{one} of {n} writes were lost.", "3", "`1` of `3` writes was lost."),
         ("{n} weren't on B.", "1", "`1` wasn't on B."),
         ("x = {n} is on B.", "2", "x = `2` is on B."),
         ("Shard {n} has a leader.", "2", "Shard `2` has a leader."),
@@ -168,7 +169,7 @@ def test_plurals() -> None:
 )
 def test_a_lessons_noun_agrees_with_what_was_measured(template: str, value: str, sentence: str) -> None:
     """Only a count changes the noun after it."""
-    assert filled(template, {"n": value}) == sentence
+    assert filled(template, {"n": value, "one": "1"}) == sentence
 
 
 # --- sentences that are put together wrongly -----------------------------------------------------

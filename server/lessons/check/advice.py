@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from server.lessons.check.answers import written_faults
 from server.lessons.check.rules import ADVICE, BrokenRule
 from server.lessons.legacy import LEGACY_SETTINGS, LEGACY_WRITTEN
 from server.lessons.records import Lesson
@@ -15,7 +16,7 @@ from server.lessons.records import Lesson
 
 def check_advice(lesson: Lesson) -> Iterator[BrokenRule]:
     """Check a lesson's text against the newer rules."""
-    for check in (_legacy, _means, _measured):
+    for check in (_legacy, _means, _measured, written_faults):
         for line, says in check(lesson):
             yield BrokenRule(lesson.file, line, ADVICE, says)
 

@@ -135,7 +135,7 @@ def _check_lesson(library: Library, lesson: Lesson, out: TextIO) -> tuple[int, i
     for finding in found:
         print(f"    line {finding.line}: {finding.says}", file=out)
     _explain(found, out)
-    if player.findings and _passes_as_legacy(library, lesson):
+    if _has_errors(player.findings) and _passes_as_legacy(library, lesson):
         says = f"Its claims hold with the first release's behaviour: add {LEGACY_WRITTEN} to `settings`."
         print(f"    Hint: {says}", file=out)
     for finding in warnings:
@@ -166,7 +166,11 @@ def _passes_as_legacy(library: Library, lesson: Lesson) -> bool:
     """Return whether a lesson could be c73e251's, and its claims hold under that release's behaviour."""
     if lesson.has_version or lesson.is_legacy or _is_shipped(lesson):
         return False
-    return not play_lesson(library, replace(lesson, is_legacy=True))[1]
+    return not _has_errors(play_lesson(library, replace(lesson, is_legacy=True))[1])
+
+
+def _has_errors(findings: list[BrokenRule]) -> bool:
+    return not all(each.is_warning for each in findings)
 
 
 def _explain(findings: list[BrokenRule], out: TextIO) -> None:

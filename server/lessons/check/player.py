@@ -18,8 +18,9 @@ from server.lessons.blocks.questions import Option, Question
 from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.sentences import Sentence
 from server.lessons.blocks.task import Nudge, Task
+from server.lessons.check.answers import played_claims
 from server.lessons.check.challenges import check_impossible, check_par
-from server.lessons.check.rules import BrokenRule
+from server.lessons.check.rules import ADVICE, BrokenRule
 from server.lessons.check.verdicts import LINGER_US, WHERE, Outcome, Where, said_where, verdicts
 from server.lessons.fields import Commands
 from server.lessons.library import Library
@@ -92,16 +93,12 @@ class Player:
                     self._sentence(step, item, seed)
                 for question in step.questions:
                     self._shows(step, question, seed)
-            before = self.assertions
-            measured = self._walk(seed, 0)
-            truths.append((Where(seed), measured))
-            if self._faults or any(map(_lingers, self.lesson.steps)):
+            truths.append((Where(seed), self._walk(seed, 0)))
+            # Where time stands still until the learner acts, one who waits gets the very same run.
+            if any(map(_lingers, self.lesson.steps)):
                 self._is_late = True
-                measured = self._walk(seed, LINGER_US)
+                truths.append((Where(seed, True), self._walk(seed, LINGER_US)))
                 self._is_late = False
-            else:  # Time stands still until the learner acts, so one who waits gets the very same run.
-                self.assertions += self.assertions - before
-            truths.append((Where(seed, True), measured))
         for question in self.lesson.questions():
             if question.measure is not None:
                 self._question(question, truths)
@@ -270,6 +267,9 @@ class Player:
         for name, value in zip(item.values, play.session.memory.values[item.id], strict=True):
             says = f"{item.id}: {WHERE}, {{{name}}} has no value at the end."
             self.hold(item.line, 4, value != "none", says, seed)
+        if play.sentence is not None and seed == self.lesson.seeds[0]:  # The only one that learners see.
+            for is_kept, says in played_claims(play):
+                self.hold(item.line, ADVICE, is_kept, f"{item.id}: {says}")
 
     def _shows(self, step: Step, question: Question, seed: int) -> None:
         for option in question.options:
@@ -377,8 +377,9 @@ class Player:
         self._is_late = False
         for line, says in verdicts(question, outcomes, self.lesson):
             self.hold(line, 4, False, says, because=self._stages(question))
-        # Every option is compared with every measurement.
-        self.assertions += len(outcomes) * max(1, len(question.options))
+        # Every `match` is compared with every measurement. An order or a number is compared as a whole.
+        matches = sum(option.match is not None for option in question.options)
+        self.assertions += len(outcomes) * max(1, matches)
 
     def _stages(self, question: Question) -> tuple[str, ...]:
         """Return the stages in which a question is measured, and those that lead to them."""

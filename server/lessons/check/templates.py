@@ -114,7 +114,7 @@ Replication takes messages, and messages take time.
 ```short_answer
 sentences:
   - id: later
-    say: "A follower gets a write one message after its leader: under a millisecond in one data centre."
+    say: "A follower gets a write one message after its leader, so the delay depends on the network."
     covers: [number]
     play: [ "write x 1", "wait until lag(B) == 1", "wait until lag(B) == 0" ]
     expect: "store(A).x == 1 and log(B) == log(A)"
@@ -136,7 +136,7 @@ sentences:
     before: [ "latency A -> C 5s" ]
     play: [ "write x 1", "write y 2", "wait 3s" ]
     expect: "lag(C) == 2"
-    number: "{lag(C)} writes"
+    number: "{behind(C)} writes"
     measured: "were still on their way to C."
 ```
 
@@ -150,7 +150,7 @@ points:
     before: [ "cut A C" ]
     play: [ "write x 1", "wait 3s" ]
     expect: "lag(B) == 0 and lag(C) == 1"
-    number: "{lag(C)} writes"
+    number: "{behind(C)} writes"
     measured: "never reached C."
 ```
 

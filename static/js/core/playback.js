@@ -183,7 +183,8 @@ export class Playback {
       if (us + ms * pace < borderUs) return us + ms * pace;
       ms -= (borderUs - us) / pace;
       us = borderUs;
-      for (; steps[position]?.at_us <= us; position++) moment = begunBy(steps[position]) ?? moment;
+      for (; steps[position]?.at_us <= us; position++)
+        moment = store.newest?.timing ?? begunBy(steps[position]) ?? moment;
     }
   }
 

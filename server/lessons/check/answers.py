@@ -1,0 +1,88 @@
+"""Checks that an interview answer is complete, can be said in time, and can be watched.
+
+Like those in `server.lessons.check.advice`, these rules are warnings for authors and errors in our own files.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from server.cluster.phrases import counted
+from server.lessons.blocks.sentences import VALUE, Sentence
+from server.lessons.play import LessonPlay
+from server.lessons.records import Lesson
+from server.lessons.timing import NEEDED_SECONDS_MAX, SHOWN_SECONDS
+
+PARAGRAPH_WORDS_MAX = 200
+"""The most words that can be said calmly in the 90 s that a question gets."""
+EVENTS_MAX = 100_000
+"""The most events that a room plays in the time of a sentence."""
+_ENTRIES_AS_WRITES = re.compile(
+    r"\{(lag\([^{}()]*\)|(?:log|node)\([^{}()]*\)\.(?:last|last_index|lag))\} (?:\w+ed )?writes?\b"
+)
+_PICTURES = {
+    "outage": ("outage_us", "no leader crashes, freezes or is cut off by a partition"),
+    "load": ("load", "no client sends at least 5 requests a second"),
+    "ring": ("ring_points", "the keys aren't sharded by consistent hashing"),
+}
+"""For each picture: the gauge that it draws, and what the run lacks if that's empty."""
+
+Claim = tuple[bool, str]
+"""Whether a rule is kept, and what to say if it isn't."""
+
+
+def written_faults(lesson: Lesson) -> Iterator[tuple[int, str]]:
+    """Yield each fault in the text of an interview answer, with its line."""
+    yield from _rubric(lesson)
+    if (words := len(lesson.paragraph.split())) > PARAGRAPH_WORDS_MAX:
+        says = f"the short answer has {words} words; at most {PARAGRAPH_WORDS_MAX} can be said in 90 s."
+        yield lesson.short_answer[0].line, says
+    # One without any value is told so by `advice`.
+    if bare := [item for item in lesson.said if item.values and not item.number]:
+        says = 'give each sentence the one `number` to show large, such as "{lost} writes".'
+        yield bare[0].line, f"{', '.join(item.id for item in bare)}: {says}"
+    for item in lesson.said:
+        for says in _sentence(item):
+            yield item.line, f"{item.id}: {says}"
+
+
+def _rubric(lesson: Lesson) -> Iterator[tuple[int, str]]:
+    rubric = lesson.rubric
+    points = [point["id"] for point in rubric.points] if rubric else []
+    for item in lesson.said:
+        for name in item.covers:
+            if name not in points:
+                known = ", ".join(points) or "none"
+                yield item.line, f"{item.id}: the rubric has no point {name!r}. Points: {known}."
+    covered = {name for item in lesson.short_answer for name in item.covers}
+    if rubric and (missing := [name for name in points if name not in covered]):
+        says = "Say it there, and list the point in that sentence's `covers`."
+        yield rubric.line, f"no sentence of the short answer covers {', '.join(missing)}. {says}"
+
+
+def _sentence(item: Sentence) -> Iterator[str]:
+    count = len(VALUE.findall(item.number)) - item.number.count("} of {")  # `2 of 3` is one number.
+    if item.number and count != 1:
+        yield f"`number` needs exactly one measured value in braces, but has {count}."
+    if found := _ENTRIES_AS_WRITES.search(f"{item.number} {item.measured}"):
+        cure = "behind(B)" if "lag" in found[1] else "log(B).writes"
+        yield f"{{{found[1]}}} counts empty entries too. To count writes, use the form {cure}."
+    if sum(bool(line.caption) for line in item.script) > 1:
+        yield "only the first caption is shown. Leave out the others."
+
+
+def played_claims(play: LessonPlay) -> Iterator[Claim]:
+    """Yield the rules about what a learner sees of a sentence that has just been played."""
+    item = play.sentence
+    assert item is not None
+    needed = play.rehearsed(play.now_us).needed_seconds
+    says = f"`play` takes {needed:.0f} s to follow, but gets {SHOWN_SECONDS:.0f} s."
+    yield needed <= NEEDED_SECONDS_MAX, f"{says} Move its lead-in to `before`, or end it sooner."
+    events = counted(play.sentence_events, "event")
+    says = f"`play` has {events}; a room keeps up with {EVENTS_MAX:,}. Shorten it, or lower the load."
+    yield play.sentence_events <= EVENTS_MAX, says
+    if item.picture in _PICTURES:
+        gauge, lacks = _PICTURES[item.picture]
+        is_drawn = bool(play.state.get("gauges", {}).get(gauge))
+        yield is_drawn, f"the picture `{item.picture}` stays empty: {lacks}."

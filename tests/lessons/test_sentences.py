@@ -1,0 +1,270 @@
+"""The sentences of an interview answer: their fields, their timing, their pictures and their rules."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server.captions.cues import cue_at
+from server.lessons import documents, handout
+from server.lessons.check.advice import check_advice
+from server.lessons.check.player import Player
+from server.lessons.fields import LessonError
+from server.lessons.library import Library
+from server.lessons.play import LessonPlay
+from server.lessons.requests import start_of
+from server.lessons.translation import texts_of
+from server.rooms.catalogue import Catalogue, ours
+from server.view.schema import ClusterState
+from tests.support.lesson_rooms import say, shown
+from tests.support.real_rooms import real_harness
+from tests.support.small_lesson import INTERVIEW, folder, lesson
+from tests.support.wire_types import misfits
+
+ELECTED = '"wait until leader != none within 60s"'
+LOSS = f"""
+    before: [ "cut A B", "cut A C", "write x 1", "wait until last_write.ok" ]
+    play: [ "wait 100ms", "kill A", {ELECTED} ]
+    set: {{ replication: async }}
+    expect: "lost == 1 and ever(last_write.pending)"
+    covers: [ number ]
+    number: "{{lost}} writes"
+    measured: "were only on A, not on {{leader}}."
+"""
+FAILOVERS = ", ".join([f'"write x 1", "wait 3s", "kill leader", {ELECTED}'] * 3 + ['"write y 2", "wait 3s"'])
+
+
+def text_of(fields: str) -> str:
+    """Return a question whose one sentence has these fields."""
+    head, rest = INTERVIEW.split("\n    play:")
+    return f"{head}{fields.rstrip()}\n```{rest.partition('```')[2]}"
+
+
+def playing(script: str, more: str = "") -> str:
+    """Return the fields of a sentence that plays this script and always holds."""
+    return f'\n    play: [ {script} ]\n    expect: "time >= 0s"\n    number: "{{time}}"\n    {more}'
+
+
+def library_of(path: Path, text: str) -> Library:
+    """Return a library with this question, in a scene that elects its leaders."""
+    (folder(path, interview__ask=text) / "scenes/plain.yaml").write_text("title: Plain\n", "utf-8")
+    found = Library([path])
+    assert found.broken == []
+    return found
+
+
+def played(path: Path, fields: str) -> LessonPlay:
+    """Open the sentence as a room does, and play it to its end."""
+    found = library_of(path, text_of(fields))
+    question = found.interview["ask"]
+    play = Catalogue(found).start_lesson(start_of(question, question.steps[0], {}, "item:one"), "ask")
+    play.command("lesson sentence one")
+    while play.session.act is not None:
+        play.step()
+    assert misfits(play.state, ClusterState) == []
+    return play
+
+
+def captions(play: LessonPlay) -> list[str]:
+    """Return the texts of all captions so far."""
+    patches = [patch for step in play.take_steps() for patch in step["patches"]]
+    return [patch[2]["text"] for patch in patches if patch[1] == ["moment"] and patch[2]]
+
+
+# --- the fields ----------------------------------------------------------------------------------
+
+
+def test_a_sentence_opens_after_its_lead_in_and_ends_with_its_number(tmp_path: Path) -> None:
+    """`before` has been played when the run opens, `ever` has seen it, and the verb agrees with the count."""
+    found = library_of(tmp_path, text_of(LOSS))
+    question = found.interview["ask"]
+    play = LessonPlay(
+        start_of(question, question.steps[0], {}, "item:one"), question, question.steps[0], found
+    )
+    assert play.evaluate("last_write.ok and node(A).up")
+    play = played(tmp_path, LOSS)
+    result = play.session.document()["items"]["one"]
+    assert (result["held"], result["number"]) == (True, "1 write")
+    assert result["says"] == f"was only on A, not on `{play.state['leaders'][0]}`."
+    assert texts_of(question)["sentence.one.number"] == "{lost} writes"
+
+
+def test_the_index_and_the_handout_have_the_answer(tmp_path: Path) -> None:
+    """The drill gets paragraph, rubric and follow-ups from the index, and the key has measured numbers."""
+    found = library_of(tmp_path, text_of(LOSS))
+    [entry] = documents.index(found, "interview")
+    assert (entry["topic"], entry["first"]) == ("More questions", False)
+    assert entry["paragraph"] == "One node orders writes."
+    assert [point["id"] for point in entry["rubric"]] == entry["sentences"][0]["covers"] == ["number"]
+    assert entry["follow_ups"] == [{"ask": "Why?", "answer": "Order."}]
+    work = handout.Handouts(found).truths(found.interview["ask"])
+    with pytest.raises(StopIteration) as end:  # noqa: PT012
+        while True:
+            next(work)
+    assert handout.answers(found.interview["ask"], end.value.value)["sentences"]["one"]["number"] == "1 write"
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "says"),
+    [
+        ("covers: [ number ]", "marks: [ colours ]", "marks: 'colours' isn't one of logs, terms"),
+        ("covers: [ number ]", "marks: [ load, outage ]", "one picture: choose outage or load"),
+        ('"{lost} writes"', "{lost}", "number: put quotes around"),
+        ('"{lost} writes"', '"{lsot} writes"', "There is no fact called"),
+        ('"cut A B"', '"cut A"', r"before\[1\]"),
+    ],
+)
+def test_a_mistake_in_a_sentence_names_its_line(old: str, new: str, says: str) -> None:
+    """The message has the file, the line and the cure."""
+    with pytest.raises(LessonError, match=rf"ask.md, line \d+, .*{says}"):
+        lesson(text_of(LOSS.replace(old, new)), "ask.md", "interview")
+
+
+# --- timing --------------------------------------------------------------------------------------
+
+TIMED = {
+    "a failover": (LOSS, 9),
+    "a millisecond": (playing('"write x 1", "wait until store(B).x == 1"', "set: { system: mysql }"), 7),
+    "two minutes": (playing('"kill B", "write x 1", "wait 120s"', "set: { system: postgresql }"), 10),
+    "load": (playing('"load writes 5/s", "wait 2s"', "marks: [ load ]"), 10),
+    "too much": (playing(FAILOVERS, "set: { nodes: 7 }"), 10),
+}
+
+
+@pytest.mark.parametrize("what", TIMED)
+def test_a_sentence_takes_about_ten_seconds(
+    what: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """On a room's clock, whatever the run's length and whatever the visitor chose in the playground."""
+    fields, seconds = TIMED[what]
+    monkeypatch.setattr(ours(), "library", library_of(tmp_path, text_of(fields)))
+    harness = real_harness()
+    harness.open()
+    say(harness, "open", lesson="ask")
+    room = harness.rooms._rooms["key"]
+    room.speed, room.skips_idle = 0.25, True
+    began = harness.clock.now
+    say(harness, "sentence", item="one")
+    while shown(harness)["playing"] is not None and harness.clock.now < began + 30:
+        harness.tick()
+    assert shown(harness)["items"]["one"]["held"]
+    assert harness.clock.now - began == pytest.approx(seconds, abs=1.2)
+
+
+def test_a_long_script_starts_near_its_end(tmp_path: Path) -> None:
+    """Without `before`, playback jumps over the first failover, and keeps the last command in view."""
+    play = played(tmp_path, TIMED["too much"][0])
+    jump = play.state["timing"]
+    kills_us = [each.at_us for each in play.commands if each.text.startswith("kill")]
+    assert (jump["until_us"] - jump["from_us"]) / jump["rate"] < 100_000
+    assert kills_us[0] < jump["until_us"] < play.commands[-1].at_us
+
+
+def test_messages_get_more_time_than_a_wait_that_is_far_longer(tmp_path: Path) -> None:
+    """A write of a millisecond isn't lost beside two minutes of nothing."""
+    play = played(tmp_path, TIMED["two minutes"][0])
+    sending, waiting = (cue_at(play.state["timing"], at_us) for at_us in (0, 60_000_000))
+    assert sending is not None
+    assert waiting is not None
+    assert sending["rate"] < 0.01
+    assert waiting["rate"] > 20
+
+
+def test_a_sentence_has_one_caption(tmp_path: Path) -> None:
+    """It's the loss, not the crash or the election, and it's still there at the end. The author's wins."""
+    play = played(tmp_path, LOSS)
+    assert captions(play) == [f"x=1 got an OK, but isn't in {play.state['leaders'][0]}'s log."]
+    assert cue_at(play.state["moment"], play.now_us) is not None
+    own = played(tmp_path, LOSS.replace('within 60s"', 'within 60s # Nobody answers."'))
+    assert captions(own) == ["Nobody answers."]
+    assert cue_at(own.state["moment"], own.now_us) is None
+
+
+# --- pictures ------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("settings", "fault", "noticed_s", "has_vote"),
+    [
+        ("system: etcd", '"kill A"', (0.9, 2.1), True),
+        ("system: kafka", '"kill A"', (6, 11), False),
+        ("system: postgresql", '"kill A", "wait 20s", "promote B"', (20, 20.1), False),
+        ("replication: quorum", '"pause A"', (1, 7), True),
+        ("replication: quorum", '"partition A | B C client 1"', (1, 7), True),
+    ],
+)
+def test_the_outage_bar_has_its_parts_in_every_system(
+    settings: str, fault: str, noticed_s: tuple[float, float], has_vote: bool, tmp_path: Path
+) -> None:
+    """It reaches from the fault to the new leader's first OK. A follower's crash doesn't start it."""
+    before = 'before: [ "kill C", "restart C", "wait 12s" ]'
+    script = (
+        f'{fault}, "wait until leader != none and leader != A within 60s", "write x 1 to leader", "wait 5s"'
+    )
+    play = played(tmp_path, playing(script, f"set: {{ {settings} }}\n    marks: [ outage ]\n    {before}"))
+    failed, noticed, elected, served = play.state["gauges"]["outage_us"]
+    assert failed == 12_000_000
+    assert noticed_s[0] <= (noticed - failed) / 1e6 <= noticed_s[1]
+    assert noticed < elected if has_vote else noticed <= elected
+    assert served == play.evaluate("last_write.returned")
+
+
+def test_the_load_picture_shows_what_an_overloaded_leader_serves(tmp_path: Path) -> None:
+    """Offered is what was asked for, served stays below the capacity, and the queue grows."""
+    near = "latency: 1ms, client-latency: 1ms, flush: 0ms, apply: 0ms"
+    settings = (
+        f"set: {{ capacity: 20/s, outstanding: none, replication: async, {near} }}\n    marks: [ load ]"
+    )
+    play = played(tmp_path, playing('"load writes 40/s", "wait 3s"', settings))
+    points: list[Any] = play.state["gauges"]["load"]
+    assert [point["at_us"] for point in points][:3] == [500_000, 1_000_000, 1_500_000]
+    assert {point["offered"] for point in points} == {40}
+    assert 10 < points[-1]["served"] <= 20
+    assert points[-1]["queued"] > points[0]["queued"] > 0
+
+
+# --- rules ---------------------------------------------------------------------------------------
+
+
+def warnings(path: Path, text: str) -> list[str]:
+    """Check a question, and return what's wrong with its answer."""
+    found = library_of(path, text)
+    player = Player(found, found.interview["ask"])
+    player.play()
+    findings = [*check_advice(found.interview["ask"]), *player.findings]
+    assert all(each.is_warning for each in findings)
+    return [each.says for each in findings]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "says"),
+    [
+        ("covers: [ number ]", "", "no sentence of the short answer covers number."),
+        ("[ number ]", "[ number, nubmer ]", "the rubric has no point 'nubmer'. Points: number."),
+        ("One node orders writes.", "word " * 201, "has 201 words; at most 200"),
+        ('number: "{lost} writes"', "", "one: give each sentence the one `number`"),
+        ("{lost} writes", "one write", "exactly one measured value in braces, but has 0"),
+        ("{lost} writes", "{lost} and {lost} of {acknowledged}", "but has 2"),
+        ("{lost} writes", "{log(B).last} writes", "use the form log(B).writes"),
+        ('"wait 100ms"', '"wait 1ms # One.", "wait 1ms # Two."', "only the first caption"),
+        ("covers:", "marks: [ load ]\n    covers:", "the picture `load` stays empty"),
+        (ELECTED, ", ".join([ELECTED, *['"read x from C", "wait 1s"'] * 15]), "Move its lead-in"),
+    ],
+)
+def test_each_rule_for_an_answer_is_a_warning(old: str, new: str, says: str, tmp_path: Path) -> None:
+    """The question is otherwise sound, so that's the only finding."""
+    [found] = warnings(tmp_path, text_of(LOSS).replace(old, new))
+    assert says in found
+
+
+def test_the_check_counts_only_what_it_checks(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """An experiment in a run of its own is played once, so its `expect` counts once."""
+    run = '```run\nuse: plain\ndo: [ "write x 1", "expect lost == 0" ]\n```\n'
+    found = library_of(tmp_path, text_of(LOSS) + run)
+    made, hold = [], Player.hold
+    monkeypatch.setattr(Player, "hold", lambda *given, **named: made.append(1) or hold(*given, **named))  # type: ignore[func-returns-value]
+    player = Player(found, found.interview["ask"])
+    player.play()
+    assert player.assertions == len(made) > 0
