@@ -20,7 +20,7 @@ const STAGES = [
   { id: "follow-up", name: "Follow-up" },
 ];
 
-/** @typedef {import("./compare.js").ModelAnswer & { title: string, question: string | null, follow_ups: { ask: string, answer: string }[] }} Asked */
+/** @typedef {import("./compare.js").ModelAnswer & { title: string, question: string | null, follow_ups: { ask: string, answer: string }[], steps: { id: string, blocks: { kind: string }[] }[] }} Asked */
 /**
  * @typedef {object} Sitting one visit to the drill. It's kept in the browser's history, so it survives a reload and Back.
  * @property {number} sinceMs
@@ -151,11 +151,7 @@ function drill(question) {
   let followed;
 
   const onward = (/** @type {HTMLElement[]} */ ...others) => {
-    const play = make(
-      "a",
-      { className: "button", href: address(`interview/${question.id}${query}`) },
-      "Study this question",
-    );
+    const play = make("a", { className: "button", href: playAddress(question) }, "Play this answer");
     const isLastWanted = sitting.asked.length === sitting.wanted.length;
     const more = makeButton("Next question", () => (compared?.finish(), next()), {
       className: isLastWanted ? "button" : "button primary",
@@ -202,6 +198,14 @@ function drill(question) {
     put(heading(words), answer, QUESTION_SECONDS, candidate ? reasonFor(candidate, last) : "");
   }
   stages = { compare, "follow-up": follow };
+}
+
+/** Return the address at which a question's paragraph is played. @param {Asked} question */
+function playAddress({ id, steps }) {
+  const page = new URL(address(`interview/${id}${query}`));
+  const step = steps.find(({ blocks }) => blocks.some(({ kind }) => kind === "short_answer"));
+  if (step) page.searchParams.set("step", step.id);
+  return page.href;
 }
 
 /** Point out what the last answer left out. @param {HTMLElement} compared @param {string[]} missed ids of points */
