@@ -5,7 +5,7 @@ import { awaited, isFlow, operationWords, seconds, wordsOf } from "../core/store
 import { isWalled, makeLink, tagBoxes, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { clientLabel, clientsShown, numberedLabel, wording } from "./wording.js";
+import { clientLabel, clientsShown, drawsEachRequest, numberedLabel, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
@@ -65,8 +65,8 @@ export function linkOf(state, layout, client) {
   } = state.clients[client];
   if (last === null) return null; // A client without operations has no link yet.
   const operation = state.operations[last];
-  if (trafficWords(state, client, operation) !== null && !troubleBetween(state, client, knows ?? "").isCut)
-    return null;
+  const hasFlow = trafficWords(state, client, operation) !== null && !drawsEachRequest(state);
+  if (hasFlow && !troubleBetween(state, client, knows ?? "").isCut) return null;
   const isPending = operation?.outcome === "pending";
   const hasRead = operation?.kind === "read" && operation.outcome === "ok" && !operation.background;
   // After a timeout, a line to the client's next guess would put the blame on the wrong link.
@@ -246,7 +246,7 @@ function lastWords(operation, state, hasAsked) {
   // Under load, the state soon lets go of an old operation.
   if (operation === undefined)
     return { texts: hasAsked ? ["idle"] : ["no requests yet", "idle"], class: "idle" };
-  const what = operationWords(operation);
+  const what = wording.isSketch ? operation.kind : operationWords(operation);
   if (operation.outcome === "pending") {
     const missing = awaitedWords(state, operation);
     const trouble =
@@ -262,7 +262,9 @@ function lastWords(operation, state, hasAsked) {
   if (operation.outcome === "unknown") return { texts: [`${what}: no answer`, `${what} ?`], class: "doubt" };
   if (operation.outcome === "failed")
     return { texts: [`${what} failed${at}`, `${what} failed`, "failed"], class: "bad" };
-  if (operation.kind !== "read") return { texts: [`${what} OK${at}`, `${what} OK`, "OK"], class: "good" };
+  if (operation.kind !== "read" || (wording.isSketch && !operation.stale))
+    return { texts: [`${what} OK${at}`, `${what} OK`, "OK"], class: "good" };
+  if (wording.isSketch) return { texts: ["stale read"], class: "doubt" };
   const key = spelled(operation.key);
   const found = operation.result === null ? `${key}: nothing` : `${key} is ${spelled(operation.result)}`;
   return operation.stale === true

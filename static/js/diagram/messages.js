@@ -12,7 +12,7 @@ import { linkOf, tagAt } from "./clients.js";
 import { sharedCutX, tagBoxes } from "./lanes.js";
 import { clientPath, hubWidth, isClient, lanePath, measuresOf, pointOn, portOf } from "./layout.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { messageWords, wording } from "./wording.js";
+import { drawsEachRequest, messageWords, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Pick<Token, "path" | "isCut" | "exit">} Route */
@@ -200,6 +200,7 @@ export class Messages {
 /** Return whether a message is a part of a flow. @param {ClusterState} state @param {MessageState} message */
 function isInFlow(state, { kind, source, target, operation, dropped_us }) {
   if (dropped_us !== null) return false; // Lost messages are always drawn.
+  if (drawsEachRequest(state)) return false;
   const client = [source, target].find(isClient);
   if (client === undefined) {
     const isCopy = ["append", "reply", "fetch", "records"].includes(kind);

@@ -12,6 +12,8 @@ export const wording = {
   isPlain: false,
   /** True if the logs also leave out their lag, and the labels of empty entries. */
   isBare: false,
+  /** True if keys and values mean nothing to the reader: requests are dots, and a client only says how its last one went. */
+  isSketch: false,
   /** False if clients keep their numbers even if they have names: commands need the numbers. */
   hasNames: true,
   /** True if a named client's box also has its number, because a text beside it uses numbers. */
@@ -19,6 +21,9 @@ export const wording = {
   /** True if every client but the first is left out until it has something to do. */
   hidesIdleClients: false,
 };
+
+/** Return whether even fast traffic is drawn request by request: in slow motion, a sketch would wait long for its first flow. @param {ClusterState} state */
+export const drawsEachRequest = ({ traffic }) => wording.isSketch && !traffic?.flows.length;
 
 /** Return the clients to draw. While there's only "you", the others have no part yet. @param {ClusterState} state */
 export function clientsShown({ clients, run }) {
@@ -49,7 +54,7 @@ export const sentenceOf = ({ text, named }) => (wording.hasNames && named) || te
 
 /** Return the words on a message, or nothing for one that isn't news. @param {MessageState} message */
 export function messageWords({ kind, label, source, success, count, routine, first, more = 0, value }) {
-  if (routine || kind === "heartbeat") return "";
+  if (routine || kind === "heartbeat" || (wording.isSketch && !kind.startsWith("vote"))) return "";
   if (kind === "append") {
     if (count === 0) return ""; // One that only repeats an earlier message says nothing new.
     if (label === EMPTY_ENTRY) return wording.isBare ? "" : `${source} leads`;
