@@ -1,0 +1,177 @@
+// @ts-check
+/** Debrief: what was measured, what wasn't asked, and the candidate's words beside three sample sentences. */
+import { address } from "../../core/connection.js";
+import { isConfirmed, make, makeButton } from "../../core/dom.js";
+import { capital, counted } from "../../core/phrases.js";
+import { caseScorer } from "../../lessons/progress.js";
+import { LEVELS, weakestFirst } from "./attempt.js";
+import { filledIn, pickText } from "./choose.js";
+import { figure, paragraph, quietButton, section, words } from "./parts.js";
+import { measuring } from "./probes.js";
+
+/** @typedef {import("./interview.js").Interview} Interview */
+
+const MISSED_MAX = 3;
+const PRACTISE_MAX = 3;
+/** About four lines of the candidate's words. More is folded away. */
+const FOLDED_FROM = 130;
+const HOW =
+  "In each row, choose the sentence that sounds most like you. That’s saved with your progress. Your own words are gone when you close this tab.";
+const NOT_SAVED = "This browser couldn’t save your levels. Print this page to keep them.";
+
+/** @param {Interview} interview @returns {import("./interview.js").Screen} */
+export function debrief(interview) {
+  const outcome = interview.report?.outcome;
+  const waiting = measuring(interview);
+  if (!outcome) return waiting;
+  // The cluster goes to the end of the crash here too, because that's the run that the playground gets.
+  return { ...waiting, turn: "debrief", talk: () => sheet(interview, outcome), isWide: true };
+}
+
+/** @param {Interview} interview @param {CaseOutcome} outcome */
+function sheet(interview, outcome) {
+  const practise = make("ul", {}, ...practiseLinks(interview, outcome));
+  const note = make("p", { className: "talk-text", role: "status" }, HOW);
+  const save = caseScorer(interview.case.id, interview.attempt.isSaved);
+  const rate = (/** @type {import("./attempt.js").Attempt["levels"]} */ levels) => {
+    note.textContent = save(levels) ? HOW : NOT_SAVED;
+    interview.update({ levels, isSaved: true });
+    practise.replaceChildren(...practiseLinks(interview, outcome));
+  };
+  if (!interview.attempt.isSaved) queueMicrotask(() => rate(interview.attempt.levels));
+  const picks = interview.case.choices.map((choice) => `${pickText(interview, choice)}.`);
+  const design = interview.report?.caption || picks.join(" ");
+  const summary = make(
+    "div",
+    {},
+    make("h1", { className: "talk-says", tabIndex: -1 }, ...words(outcome.debrief.opening)),
+    make(
+      "dl",
+      { className: "debrief-results" },
+      ...outcome.debrief.results.flatMap((each) => [
+        figure("dt", each),
+        make("dd", {}, ...words(each.label)),
+      ]),
+    ),
+    list("Your design", [design]),
+    filledIn(interview),
+    list("What you didn’t ask", missed(interview)),
+  );
+  const ratings = make(
+    "div",
+    { className: "debrief-ratings" },
+    note,
+    levelTable(interview, outcome, rate),
+    section("practise-next", "Practise next", practise),
+  );
+  return [make("div", { className: "debrief" }, summary, ratings, ways(interview))];
+}
+
+/** @param {string} title @param {string[]} texts */
+const list = (title, texts) =>
+  texts.length === 0
+    ? ""
+    : section("debrief-list", title, make("ul", {}, ...texts.map((text) => make("li", {}, ...words(text)))));
+
+/** @param {Interview} interview */
+const missed = ({ case: { facts }, attempt }) =>
+  facts
+    .flatMap(({ id, missed: why }) => (why && !attempt.asked.includes(id) ? why : []))
+    .slice(0, MISSED_MAX);
+
+/** @param {Interview} interview @param {CaseOutcome} outcome */
+function practiseLinks(interview, { probes }) {
+  const links = weakestFirst(interview.case.skills, probes, interview.attempt).flatMap(({ practise }) =>
+    practise.slice(0, 1),
+  );
+  return [...new Map(links.map((link) => [link.path, link])).values()]
+    .slice(0, PRACTISE_MAX)
+    .map(({ kind, title, minutes, path }) => {
+      const about = make("span", {}, `${capital(kind)} · ${minutes} min`);
+      return make("li", {}, make("a", { href: address(path) }, title, " ", about));
+    });
+}
+
+/** Return what the candidate can do with this case now. @param {Interview} interview */
+function ways(interview) {
+  const status = make("p", { className: "talk-text", role: "status" });
+  const playground = makeButton("Open in the playground", async () => {
+    status.textContent = "Preparing your run…";
+    const { link, error, says } = await interview.run.share();
+    if (!status.isConnected) return;
+    status.textContent = link ? "" : `Couldn’t open this run. ${error?.says ?? says ?? ""}`;
+    if (link) location.assign(address(`play?${link}`));
+  });
+  const over = quietButton("Start over", () => {
+    if (isConfirmed(over, "Delete your words and start over?")) interview.startOver();
+  });
+  return make(
+    "div",
+    { className: "answer-buttons debrief-ways" },
+    makeButton("Try another design", () => interview.tryAnotherDesign(), { className: "button primary" }),
+    playground,
+    makeButton("Print", () => print()),
+    over,
+    status,
+  );
+}
+
+/** @param {Interview} interview @param {CaseOutcome} outcome @param {(levels: import("./attempt.js").Attempt["levels"]) => void} rate */
+function levelTable(interview, outcome, rate) {
+  const rows = interview.case.skills.map((skill) => {
+    const samples = outcome.debrief.skills.find(({ id }) => id === skill.id);
+    const cells = LEVELS.map((level) => {
+      const checked = interview.attempt.levels[skill.id] === level;
+      const input = make("input", { type: "radio", name: skill.id, value: level, checked });
+      input.addEventListener("change", () => rate({ ...interview.attempt.levels, [skill.id]: level }));
+      const sample = words(`“${samples?.[level] ?? ""}”`);
+      const text = make("span", {}, make("b", {}, `${capital(level)}: `), ...sample);
+      return make("td", {}, make("label", {}, input, text));
+    });
+    const head = make("th", { scope: "row" }, skill.name, ...ownWords(interview, outcome, skill));
+    return make("tr", {}, head, ...cells);
+  });
+  const titles = ["What you said", ...LEVELS.map(capital)].map((text) => make("th", { scope: "col" }, text));
+  return make(
+    "table",
+    { className: "debrief-levels", "aria-label": "Your words beside three sample answers" },
+    make("thead", {}, make("tr", {}, ...titles)),
+    make("tbody", {}, ...rows),
+  );
+}
+
+/** Return what the candidate said where a skill shows. @param {Interview} interview @param {CaseOutcome} outcome @param {CaseSkill} skill */
+function ownWords(interview, { probes }, { id, stage }) {
+  const { asked, guessMs } = interview.attempt;
+  /** @type {Record<string, string[]>} */
+  const names = {
+    clarify: ["questions"],
+    choose: interview.case.choices.map((choice) => `why-${choice.id}`),
+    break: ["break"],
+  };
+  const probed = probes.flatMap((probe) => (probe.skill === id ? `probe-${probe.id}` : []));
+  const answers = [...(names[stage] ?? []), ...probed].map((name) => interview.said(name));
+  const quoted = answers.flatMap(({ text }) => (text ? `“${text}”` : [])).join("\n");
+  const players = answers.flatMap(({ voice }) => voice?.playback() ?? []);
+  const measured = interview.report?.estimate;
+  /** @type {Record<string, string>} */
+  const facts = {
+    clarify: asked.length === 0 ? "You asked nothing." : `You asked ${counted(asked.length, "question")}.`,
+    estimate:
+      guessMs === null
+        ? "You gave no number."
+        : `You said ${guessMs} ms.${measured ? ` It was ${measured.text}.` : ""}`,
+  };
+  const fact = facts[stage] ?? (quoted || players.length > 0 ? "" : "You didn’t type or record anything.");
+  return [fact && paragraph("", fact), ...(quoted ? folded(quoted) : []), ...players];
+}
+
+/** Return the candidate's words: four lines of them, and a button for the rest. @param {string} text */
+function folded(text) {
+  const isLong = text.length > FOLDED_FROM || text.split("\n").length > 4;
+  const shown = make("p", { className: isLong ? "folded" : "" }, text);
+  const more = quietButton("Show all", () => {
+    more.textContent = shown.classList.toggle("folded") ? "Show all" : "Show less";
+  });
+  return isLong ? [shown, more] : [shown];
+}

@@ -1,0 +1,103 @@
+// @ts-check
+/** Probes: questions about this design and its run. A strong answer appears only after the candidate's own. */
+import { make, makeButton } from "../../core/dom.js";
+import { stillness } from "../../diagram/diagram.js";
+import { strongAnswer } from "../answer.js";
+import * as parts from "./parts.js";
+
+/** @typedef {import("./interview.js").Interview} Interview */
+/** @typedef {import("./interview.js").Screen} Screen */
+
+const SCORES = ["I missed it", "I got the main point", "I said all of it"];
+
+/** Return the screen for a stage that needs the crash's outcome, until that has been measured. @param {Interview} interview @returns {Screen} */
+export const measuring = ({ design }) => ({
+  wish: { part: "break", design, finish: true },
+  turn: "measuring",
+  talk: () => parts.interviewer("One moment, I’m looking at how your design did."),
+});
+
+/** @param {Interview} interview @returns {Screen} */
+export function probes(interview) {
+  const { design, report, attempt } = interview;
+  if (!report?.outcome) return measuring(interview);
+  const { probes: all, results } = report.outcome;
+  const place = Math.min(attempt.probe, all.length - 1);
+  const probe = all[place];
+  const usual = {
+    wish: { part: /** @type {const} */ ("design"), design },
+    caption: parts.words(report.caption),
+    board: [parts.resultFigures(results), parts.knownFacts(interview)],
+  };
+  if (probe === undefined) {
+    const finish = parts.primaryButton("How did I do?", () => interview.goOn());
+    const talk = () => [...parts.interviewer("I have no more questions."), parts.talkEnd("", finish)];
+    return { ...usual, turn: "none", talk };
+  }
+  const isAnswered = attempt.answered.includes(probe.id);
+  const experiment = report.experiment?.probe === probe.id ? report.experiment : null;
+  const strong = probe.has_run ? experiment?.answer : probe.answer;
+  const talk = {
+    turn: `${probe.id} ${isAnswered} ${isAnswered && strong !== undefined}`,
+    talk: () => [
+      ...parts.interviewer(probe.ask),
+      ...(isAnswered ? comparing(interview, probe, strong) : [answerTo(interview, probe).element]),
+      footer(interview, place, all.length, isAnswered),
+    ],
+  };
+  if (!probe.has_run || !isAnswered) return { ...usual, ...talk };
+  const measured = experiment
+    ? [parts.resultFigures(experiment.results), parts.paragraph("board-note", experiment.note)]
+    : [];
+  return {
+    ...talk,
+    wish: { part: "probe", design, probe: probe.id, finish: stillness.matches },
+    caption: parts.words(experiment?.say ?? "Let’s try it on your design."),
+    board: [...measured, parts.knownFacts(interview)],
+    isPictureFirst: true,
+  };
+}
+
+/** @param {Interview} interview @param {CaseProbe} probe */
+const answerTo = (interview, { id, hint }) =>
+  interview.answer(`probe-${id}`, {
+    done: () => interview.update({ answered: [...interview.attempt.answered, id] }),
+    pass: "I don’t know",
+    hint: hint.replaceAll("`", ""),
+    rows: 4,
+  });
+
+/** Return the candidate's answer, the strong one once it's known, and the buttons to compare them. @param {Interview} interview @param {CaseProbe} probe @param {string | undefined} strong */
+function comparing(interview, probe, strong) {
+  const own = answerTo(interview, probe).shown();
+  if (strong === undefined) return [own];
+  const buttons = SCORES.map((text, score) => {
+    const press = () => {
+      buttons.forEach((button, each) => (button.ariaPressed = String(each === score)));
+      interview.update({ scores: { ...interview.attempt.scores, [probe.id]: score } });
+    };
+    return makeButton(text, press, { "aria-pressed": interview.attempt.scores[probe.id] === score });
+  });
+  const question = "How close were you?";
+  return [
+    own,
+    strongAnswer("A strong answer", ...parts.words(strong)),
+    parts.paragraph("talk-text", question),
+    make("div", { className: "answer-buttons", role: "group", "aria-label": question }, ...buttons),
+  ];
+}
+
+/** @param {Interview} interview @param {number} place @param {number} count @param {boolean} isAnswered */
+function footer(interview, place, count, isAnswered) {
+  const back = parts.quietButton("← Back", () => interview.update({ probe: place - 1 }));
+  const onward =
+    place + 1 < count
+      ? parts.primaryButton("Next question", () => interview.update({ probe: place + 1 }))
+      : parts.primaryButton("How did I do?", () => interview.goOn());
+  const row = parts.talkEnd(
+    parts.paragraph("talk-text", `${place + 1} of ${count}`),
+    isAnswered ? onward : "",
+  );
+  if (place > 0) row.prepend(back);
+  return row;
+}
