@@ -86,7 +86,7 @@ def _load(before: list[LoadPointState], at_us: int, state: Mapping[str, Any]) ->
             "at_us": each["at_us"],
             "offered": traffic["demand"]["offered"] if traffic["demand"] else _total(each, "started"),
             "served": _total(each, "answered"),
-            "queued": max(node["queue"] for node in state["nodes"].values()),
+            "queued": max(node["requests_waiting"] for node in state["nodes"].values()),
         }
         for each in sorted(samples, key=lambda each: each["at_us"])
     ]

@@ -524,7 +524,7 @@ class LoadPointState(TypedDict):
     served: float
     """Averaged over the last 2.5 s."""
     queued: int
-    """The longest queue at any node."""
+    """The most requests that wait at any node."""
 
 
 class GaugesState(TypedDict):

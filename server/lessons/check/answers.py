@@ -29,7 +29,7 @@ _PICTURES = {
 """For each picture: the gauge that it draws, and what the run lacks if that's empty."""
 
 Claim = tuple[bool, str]
-"""Whether a rule is kept, and what to say if it isn't."""
+"""A rule's result, with what to say if it's broken."""
 
 
 def written_faults(lesson: Lesson) -> Iterator[tuple[int, str]]:

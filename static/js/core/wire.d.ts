@@ -459,7 +459,7 @@ interface LoadPointState {
   offered: number;
   /** Averaged over the last 2.5 s. */
   served: number;
-  /** The longest queue at any node. */
+  /** The most requests that wait at any node. */
   queued: number;
 }
 
