@@ -12,6 +12,9 @@ import { minutesOf, nameOf, readDays, reviewOf, schedule, shareOfToday } from ".
 /** @typedef {import("../lessons/progress-format.js").Progress} Progress */
 /** @typedef {import("../lessons/progress-format.js").PlanRecord} PlanRecord */
 
+/** A long plan folds the days after these. */
+const DAYS_LISTED = 6;
+
 const form = /** @type {HTMLFormElement} */ (byId("plan-form"));
 const field = /** @type {HTMLInputElement} */ (byId("plan-days"));
 /** The page's rows, by the names of their tasks. */
@@ -156,6 +159,16 @@ function laterDays(days, today) {
   const parts = study.map((day, place) =>
     folded(heading("summary", named(place), contents(day), duration(minutesOf(day))), taskList(day)),
   );
+  if (study.length > DAYS_LISTED + 1) {
+    const later = study.slice(DAYS_LISTED);
+    const summary = heading(
+      "summary",
+      "After that",
+      `${later.length} more days like these`,
+      duration(minutesOf(later.flat())),
+    );
+    parts.push(folded(summary, make("div", { className: "plan-days" }, ...parts.splice(DAYS_LISTED))));
+  }
   const [from, last] = [study.length, days.length - 1];
   /** @type {HTMLElement[]} */
   const light = [];
