@@ -1,65 +1,221 @@
-"""Tests of interview questions in the browser: each sentence of an answer plays on the cluster."""
+"""Test the page of an interview question: answer, compare, play, and follow-ups."""
 
 from __future__ import annotations
 
 import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
 
-from playwright.sync_api import Page, expect
+import pytest
+from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.learner import LONG_MS, Learner
+from tests.support.browser.looks import VIOLATIONS, sideways
+from tests.support.browser.visitor import hurry, until
+from tests.support.serving import ROOT, Server
+
+TYPED = "It's <b>copied</b>."
+DONE_STEPS = """() => Object.entries(JSON.parse(localStorage.progress).steps)
+  .filter(([, record]) => record.done).map(([key]) => key)"""
 
 
-def play_sentence(page: Page, number: int) -> None:
-    """Play one sentence of the short answer to the end at high speed."""
-    page.locator(".step:not([hidden]) .play-it").nth(number).click()
-    expect(page.locator(".caption")).to_be_visible()
-    Learner(page).hurry()
-    expect(page.locator(".caption .measured")).to_be_visible(timeout=LONG_MS)
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a copy of the sample questions."""
+    return shutil.copytree(ROOT / "tests/support/questions", tmp_path_factory.mktemp("questions") / "own")
 
 
-def test_on_a_phone_the_sentence_stays_over_the_cluster(make_context: MakeContext) -> None:
-    """On a phone, the cluster stays visible while each sentence plays and shows its result."""
+@pytest.fixture(scope="module")
+def server(folder: Path) -> Iterator[Server]:
+    """Start a server with the sample questions, which other tests' plans and lists shouldn't see."""
+    with Server(program=("-m", "tests.support.browser.pausable"), flags=("--lessons", str(folder))) as server:
+        yield server
+
+
+def button(page: Page, name: str) -> Locator:
+    return page.get_by_role("button", name=name, exact=True)
+
+
+def result_of(page: Page, sentence: str) -> Locator:
+    """Wait until a sentence is the caption and has been played to its end. Return what it measured."""
+    expect(page.locator(".sentence-caption")).to_have_text(sentence)
+    hurry(page)
+    expect(page.locator(".sentence-result")).not_to_be_empty(timeout=LONG_MS)
+    return page.locator(".sentence-result")
+
+
+def test_a_question_is_answered_compared_and_played(page: Page) -> None:
+    Learner(page).open("/interview/usual")
+    expect(page.get_by_role("timer")).to_have_text(re.compile(r"^1:[0-3]\d$"))
+    for hidden in (page.locator("#diagram"), page.get_by_text("A follower can lag.")):
+        expect(hidden).to_be_hidden()
+    assert page.evaluate(DONE_STEPS) == []
+    page.get_by_role("textbox", name="Your answer").fill(TYPED)
+    button(page, "That’s my answer").press("Enter")
+
+    expect(page.get_by_role("checkbox", checked=False)).to_have_count(2)
+    page.get_by_role("checkbox", name="I mentioned lag.").check()
+    expect(page.locator(".model-answer .lit")).to_have_text(["A follower can lag.2"])
+    assert page.evaluate("JSON.parse(localStorage.progress).drills.usual.missed") == ["failure"]
+    assert page.evaluate(DONE_STEPS) == ["usual/say@1"]
+    page.reload()
+    expect(page.locator(".own-answer p")).to_have_text(TYPED)
+    expect(page.get_by_role("checkbox", checked=True)).to_have_count(1)
+
+    button(page, "Play this answer").press("Enter")
+    expect(result_of(page, "A follower can lag.").locator("b")).to_have_text("2 writes")
+    expect(page.locator('.log[data-log="C"] .lag')).to_have_text("2 behind")
+    expect(page.locator(".client")).to_have_count(1)
+    button(page, "Next sentence").press("Enter")
+    result_of(page, "A leader can die.")
+    expect(page.locator(".outage")).to_contain_text("Electing")
+    expect(page.locator(".log, .rows")).to_have_count(0)
+    expect(button(page, "Play, done")).to_be_visible()
+    expect(page.locator("#go-on")).to_have_text("Next: What it hides")
+    assert "kill A" not in page.locator("#main").inner_text()
+
+
+def test_a_strong_answer_comes_only_after_a_try(page: Page) -> None:
+    Learner(page).open("/interview/usual?step=more")
+    expect(page.get_by_role("timer")).to_have_text(re.compile(r"^(1:00|0:\d\d)$"))
+    expect(page.locator(".strong-answer:visible, .senior:visible, #go-on:visible")).to_have_count(0)
+    button(page, "I don’t know").press("Enter")
+    expect(page.locator(".strong-answer:visible p")).to_have_text("I'd compare the logs.")
+    button(page, "Next follow-up").press("Enter")
+    expect(page.get_by_role("heading", name="And then?")).to_be_focused()
+    expect(page.locator(".strong-answer:visible")).to_have_count(0)
+    page.get_by_role("textbox", name="Your answer").fill(TYPED)
+    page.reload()
+    expect(page.get_by_role("heading", name="And then?")).to_be_visible()
+    expect(page.get_by_role("textbox", name="Your answer")).to_have_value(TYPED)
+
+
+@pytest.mark.night
+def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
+    learner = Learner(page).open("/interview/usual?step=more&at=when")
+    learner.try_all(page.locator(".quiz"))
+    learner.open("/interview/usual")
+    field = page.get_by_role("textbox", name="Your answer")
+    field.fill(TYPED)
+    button(page, "Start over").click()
+    with page.expect_navigation():
+        button(page, "Clear all answers?").click()
+    expect(field).to_have_value("")
+
+
+@pytest.mark.night
+def test_the_clock_pauses_and_counts_on_after_zero(page: Page) -> None:
+    page.clock.install()
+    Learner(page).open("/interview/usual")
+    button(page, "Pause").click()
+    before = page.get_by_role("timer").inner_text()
+    page.clock.fast_forward(10_000)
+    button(page, "Resume").click()
+    button(page, "Pause").click()
+    assert int(before[2:]) - int(page.get_by_role("timer").inner_text()[2:]) < 10
+    page.evaluate("sessionStorage.setItem('interview:question:usual:answer:ms', 95000)")
+    other = page.context.expect_page()
+    with other as opened:
+        page.evaluate("open(location.href)")  # A window that a page opens starts with a copy of its storage.
+    expect(opened.value.get_by_role("timer")).to_have_text(re.compile(r"^\+0:\d\d$"))
+    expect(opened.value.get_by_role("textbox", name="Your answer")).to_be_editable()
+
+
+@pytest.mark.night
+def test_an_older_file_opens_whatever_the_order_of_its_steps(page: Page) -> None:
+    """The bare question comes first even so, and a task has the controls that it needs."""
+    learner = Learner(page).open("/interview/older")
+    expect(page.locator(".stage-bar nav button")).to_have_text(
+        ["Answer", "Compare", "Try it", "Follow-ups", "Play"]
+    )
+    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
+    learner.open("/interview/older?step=first")
+    button(page, "Kill leader").click()
+    expect(page.locator(".tally")).to_have_text("1 of 1 done")
+    button(page, "Next: Follow-ups").click()
+    button(page, "I don’t know").click()
+    button(page, "Play this answer").click()
+    expect(result_of(page, "The others vote.").locator("b")).to_have_count(0)
+
+
+@pytest.mark.night
+def test_a_sentence_is_played_again_after_exploring(page: Page) -> None:
+    Learner(page).open("/interview/usual?step=answer")
+    result_of(page, "A follower can lag.")
+    button(page, "Explore freely").click()
+    expect(button(page, "Kill leader")).to_be_visible()
+    button(page, "Back to the question").click()
+    result_of(page, "A follower can lag.")
+    expect(button(page, "Kill leader")).to_be_hidden()
+
+
+@pytest.mark.night
+def test_on_a_phone_the_sentence_its_evidence_and_the_way_on_share_the_screen(
+    make_context: MakeContext,
+) -> None:
     page = make_context(viewport={"width": 390, "height": 844}).new_page()
-    Learner(page).open("/interview/handle-failover?step=answer")
-    first, second, *_ = page.locator(".step:not([hidden]) .sentences li > p:first-child").all_text_contents()
-    play_sentence(page, 0)
-    caption, diagram = page.locator(".caption"), page.locator("#diagram")
-    expect(diagram).to_be_visible()
-    expect(caption).to_contain_text(first)
-    expect(caption.locator(".measured")).to_have_text(re.compile(r"^✓ .*\d\.\d+\ss"))
-    measured = caption.locator(".measured").inner_text()
-    caption.get_by_role("button", name="Next sentence").click()
-    expect(caption).to_contain_text(second)
-    expect(diagram).to_be_visible()
-    page.get_by_role("tab", name="Question").click()
-    expect(page.locator('[data-item="detect"]')).to_contain_text(measured)
+    Learner(page).open("/interview/usual?step=hidden")
+    result_of(page, "A leader has a limit.")
+    expect(page.locator(".load-gauge")).to_contain_text(re.compile(r"20/s offered\s*(9|10)/s served"))
+    for part in (".sentence-caption", "#diagram", ".sentence-result", ".load-gauge", "#go-on"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
+    page.get_by_role("combobox", name="Stage").select_option(label="Follow-ups · 5 of 6")
+    expect(page.get_by_role("timer")).to_be_visible()
+    button(page, "← Back").click()
+    expect(page.locator(".sentence-caption")).to_be_visible()
 
 
-def test_a_question_about_lag_shows_both_lags(page: Page) -> None:
-    """Replication lag and apply lag each have their own chart, and the diagram counts unapplied entries."""
-    Learner(page).open("/interview/diagnose-lag?step=answer")
-    for name in ("Replication lag", "Apply lag"):
-        expect(page.get_by_role("slider", name=name)).to_be_visible()
-    expect(page.get_by_role("slider", name="Throughput")).to_be_hidden()
-    play_sentence(page, 2)
-    expect(page.locator('.log[data-log="C"]')).to_contain_text(re.compile(r"\d+ not applied"))
+@pytest.mark.night
+@pytest.mark.parametrize(("width", "theme"), [(360, "dark"), (1280, "light")])
+def test_the_checker_finds_nothing_on_any_screen(
+    make_context: MakeContext, axe: str, width: int, theme: str
+) -> None:
+    page = make_context(viewport={"width": width, "height": 800}, color_scheme=theme).new_page()
+    for query in ("say&at=compare", "answer&at=fails", "hidden", "more", "more&at=senior", "more&at=when"):
+        Learner(page).open(f"/interview/usual?step={query}")
+        if page.locator("body[data-screen=sentence]").count():
+            result_of(page, page.locator(".sentences [aria-current]").inner_text())
+        page.evaluate(axe)
+        assert (page.evaluate(VIOLATIONS), sideways(page)) == ([], 0), query
 
 
-def test_a_restored_scene_keeps_no_arrows(page: Page) -> None:
-    """Restoring the scene hides the clients' arrows, because no client has sent a request yet."""
-    Learner(page).open("/interview/explain-leader-follower?step=answer")
-    play_sentence(page, 2)
-    ways = page.locator('.diagram .link[data-id^="1-"], .diagram .link[data-id^="2-"]')
-    expect(ways.first).to_be_visible()
-    page.locator("#restore").click()
-    expect(page.locator(".client").first).to_contain_text("no requests yet")
-    for way in ways.all():
-        expect(way).to_be_hidden()
+@pytest.mark.night
+def test_a_clicker_plays_the_sentences_on_the_wall(page: Page) -> None:
+    page.goto("/interview/usual?present&step=answer")
+    expect(page.locator(".sentences.due")).to_be_visible()
+    for key, sentence in [
+        ("PageDown", "A follower can lag."),
+        ("PageDown", "A leader can die."),
+        ("PageUp", "A follower can lag."),
+    ]:
+        page.keyboard.press(key)
+        expect(result_of(page, sentence)).to_be_in_viewport()
+    page.keyboard.press("PageUp")
+    expect(page.locator(".sentences.due")).to_be_visible()
 
 
-def test_the_short_answer_can_be_read_as_one_paragraph(page: Page) -> None:
-    Learner(page).open("/interview/handle-failover?step=answer")
-    sentences = page.locator(".step:not([hidden]) .sentences li > p:first-child").all_inner_texts()
-    page.get_by_text("Read it as one paragraph").click()
-    expect(page.locator(".one-breath p:visible")).to_have_text(" ".join(sentences))
+@pytest.mark.night
+def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: Path) -> None:
+    question = folder / "interview/90-usual.md"
+    subprocess.run([sys.executable, "-m", "server", "lessons", "translate", "de", question], check=True)
+    (texts,) = folder.rglob("90-usual.yaml")
+    german = "Ein Follower kann zurückliegen."
+    written = re.sub(r'(sentence\.lags:\n.*\n *text: )""', rf'\1"{german}"', texts.read_text("utf-8"))
+    texts.write_text(written, "utf-8")
+
+    def is_translated() -> bool:
+        return "Ein Follower" in page.request.get("/interview/usual?language=de").text()
+
+    until(page, is_translated)
+    Learner(page).open("/embed/usual?language=de")
+    button(page, "Skip").click()
+    expect(page.locator(".model-answer [lang=de]")).to_contain_text(german)
+    button(page, "Play this answer").click()
+    result_of(page, german)
+    expect(page.locator(".sentence-caption")).to_have_attribute("lang", "de")
+    page.goto("/interview/usual/print?answers&language=de")
+    expect(page.locator(".sheet-sentences li").first).to_have_text(f"{german} 2 writes never reached C.")

@@ -12,7 +12,7 @@ from playwright.sync_api import Page, WebSocketRoute, expect
 from tests.browser.conftest import MakeContext
 from tests.support import tiers
 from tests.support.browser.course import shipped
-from tests.support.browser.learner import LESSONS, LONG_MS, Learner
+from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
 from tests.support.browser.looks import OVERLAPS, VIOLATIONS, sideways
 from tests.support.browser.visitor import each_look, hurry, until
 
@@ -72,21 +72,6 @@ def test_every_lesson_can_be_completed_by_keyboard(learner: Learner, lesson: str
     expect(entry).to_have_attribute("data-state", "done")
     assert covered
     assert {number: pairs for number, pairs in covered.items() if pairs} == {}
-
-
-def test_an_interview_answer_can_be_played_sentence_by_sentence(learner: Learner) -> None:
-    """Each sentence of an interview answer can be played, and the rubric keeps a score."""
-    learner.open("/interview/explain-leader-follower?step=answer")
-    items = learner.step.locator("[data-item]")
-    for item in items.all():
-        learner.start(item.get_by_role("button"))
-        expect(item.locator(".measured")).to_have_text(re.compile(r"^✓ .*\w"), timeout=LONG_MS)
-    until(learner.page, lambda: learner.is_done(learner.number()))
-    learner.open("/interview/explain-leader-follower?step=more")
-    learner.page.get_by_role("checkbox").first.check()
-    expect(learner.page.locator(".score")).to_have_text("1 of 4")
-    learner.page.goto("/interview")
-    expect(learner.page.locator('[data-entry="explain-leader-follower"]')).to_contain_text("scored 1 of 4")
 
 
 def place_bet(learner: Learner) -> None:
@@ -381,7 +366,7 @@ def test_the_checker_finds_nothing_on_the_new_pages(
     for path in PAGES:
         page.goto(path)
         if page.locator("#lesson").count() > 0:
-            expect(page.locator(".steps [aria-current]")).to_have_count(1)
+            expect(page.locator(CURRENT)).to_have_count(1)
         page.evaluate(axe)
         assert page.evaluate(VIOLATIONS) == [], path
         assert sideways(page) <= 0, path
@@ -502,5 +487,6 @@ def test_on_a_phone_two_dead_neighbours_keep_their_words_apart(phone: Learner) -
 
 def test_a_question_leads_to_the_next_question(learner: Learner) -> None:
     """An interview question links to the next question, not to a lesson."""
-    learner.open("/interview/explain-leader-follower?step=more")
+    last = shipped("explain-leader-follower", "interview").steps[-1]
+    learner.open(f"/interview/explain-leader-follower?step={last.id}&at={last.questions[-1].id}")
     expect(learner.page.locator("#go-on")).to_have_text("Next question →")

@@ -47,6 +47,8 @@ LOOK = """() => {
   const head = document.querySelector(".wall-head"), end = document.querySelector(".wall-end");
   if (head.scrollHeight > head.clientHeight) faults.push("the title is cut off");
   if (isOver && end.scrollHeight > end.clientHeight) faults.push("the end is cut off");
+  const [caption, result] = [...document.querySelectorAll(".sentence-caption, .sentence-result")].filter(part => part.checkVisibility());
+  if (caption && (box(result).bottom > innerHeight || box(document.getElementById("diagram")).height < innerHeight / 3)) faults.push("a sentence leaves no room for its picture");
   const asked = parts.filter(part => part.matches(".question") && !part.dataset.result);
   if (asked.length > 1) faults.push("two questions are open at once");
   return { faults, isOver, title: document.querySelector(".wall-title").textContent,
@@ -65,6 +67,7 @@ class Rehearsal:
         self.step = lesson.steps[0]
         self.memory = LearnerRecord()
         self.playing: dict[str, Any] | None = None
+        self.place: str | None = None
         self.solved: set[str] = set()
         self.keyframe: dict[str, Any] = {}
         self.socket: WebSocketRoute | None = None
@@ -96,6 +99,8 @@ class Rehearsal:
 
     def _act(self, request: Mapping[str, Any]) -> None:
         steps = self.lesson.steps
+        if request["action"] != "answer":
+            self.place = f"item:{request['item']}" if request["action"] == "sentence" else None
         match request["action"]:
             case "next":
                 self.step = steps[steps.index(self.step) + 1]
@@ -123,7 +128,7 @@ class Rehearsal:
             return
         session = Session(self.lesson, self.step, self.memory, is_home=True)
         told = deepcopy(document(session))
-        told["playing"] = self.playing
+        told |= {"playing": self.playing, "place": self.place}
         if self.playing is not None and self.playing["kind"] == "run":
             told["runs"][self.playing["id"]] = "playing"
         if self.step.id in self.solved:
@@ -224,7 +229,7 @@ def walk(page: Page, lesson: Lesson) -> tuple[list[str], list[str]]:
             look()
             rehearsal.playing = None
             rehearsal.show()
-            expect(page.locator("#played")).to_be_hidden()
+            expect(page.locator("body[data-film]")).to_have_count(0)
     raise AssertionError(f"{lesson.id} has no end.")
 
 

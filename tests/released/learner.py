@@ -45,7 +45,7 @@ def choose(page: Page) -> None:
 def open_lesson(page: Page, client: Client, address: str) -> Tab:
     """Open a lesson's page, and return a second tab on its room. The page stores what that tab achieves."""
     open_cluster(page, address)
-    expect(page.locator(".step:not([hidden])")).to_be_visible()
+    expect(page.locator("#lesson-body")).to_be_visible()
     tab = Tab(client, "lesson")
     tab.until(lambda keyframe: keyframe["lesson"] and address.endswith(f"/{keyframe['lesson']['id']}"))
     return tab
@@ -59,7 +59,12 @@ def take_lesson(page: Page, client: Client, address: str, *, is_whole: bool) -> 
                 tab.call("lesson", action="next")
             take_step(tab, step)
             done = tab.look()["lesson"]["done"]
-            expect(page.locator("[data-to].done")).to_have_count(len(done))
+            if address.startswith("/lessons/"):
+                expect(page.locator("[data-to].done")).to_have_count(len(done))
+            else:  # A question's page has stages instead of a list of steps.
+                shown = page.locator(".step:not([hidden])")
+                expect(shown).to_have_attribute("data-step", step["id"])
+                expect(shown.locator(".quiz:not([data-result=right])")).to_have_count(0)
             if done and not is_whole:
                 return
 

@@ -3,16 +3,17 @@
 
 const sheet = new CSSStyleSheet();
 document.adoptedStyleSheets.push(sheet);
+/** The gauge asked for last. Imports of a module that is still loading may finish in any order. */
+let gauge = "";
 
 /** @param {Element | null} focus an element that names the targets; null for none @param {Page["diagram"]} diagram */
 export function point(focus, diagram) {
   const style = focus?.getAttribute("data-logs") ?? "columns";
   const entries = Number(focus?.getAttribute("data-entries")) || undefined;
   void diagram.showLogs(/** @type {import("../diagram/layout.js").LogStyle} */ (style), entries);
+  gauge = focus?.getAttribute("data-gauge") ?? "";
   if (document.querySelector("[data-gauge]"))
-    void import("./gauges.js").then(({ showGauge }) =>
-      showGauge(diagram, focus?.getAttribute("data-gauge") ?? ""),
-    );
+    void import("./gauges.js").then(({ showGauge }) => showGauge(diagram, gauge));
   const targets = (focus?.getAttribute("data-focus") ?? "")
     .split(" ")
     .filter((target) => /^(node|log|client|link):[\w-]+$/.test(target));

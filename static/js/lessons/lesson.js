@@ -106,7 +106,7 @@ export class Panel {
     button("restore").addEventListener("click", () => void this.act({ action: "restore" }));
     button("explore").addEventListener("click", () => void this.act({ action: "explore" }));
     document.getElementById("again")?.addEventListener("click", () => void this.beginAgain(button("again")));
-    button("back-home").addEventListener("click", () => void this.#goHome());
+    button("back-home").addEventListener("click", () => void this.goHome());
     // The verdict is written anew once its replay is over.
     document.addEventListener("lesson:replayed", () => {
       if (this.#drawn !== null) void this.#drawProof(this.current.element, this.#drawn);
@@ -187,7 +187,8 @@ export class Panel {
     if (before) await this.open(before.dataset.step ?? "");
   }
 
-  async #goHome() {
+  /** Put the step's own run back on the stage. */
+  async goHome() {
     if (this.page.store.lesson?.id === this.id) await this.act({ action: "restore" });
     else
       await this.act({
@@ -291,6 +292,7 @@ export class Panel {
   }
 
   #sayAbsent() {
+    byId("away").toggleAttribute("data-absent", true);
     byId("away").hidden = false;
     byId("away-says").textContent = "The cluster is running something else now.";
   }
@@ -407,6 +409,7 @@ export class Panel {
     setPlain(this.#isPlain && place !== "explore" && !needsControls);
     const says = placeWords(place, playing, this.current.element, (id) => this.#questions.get(id));
     byId("away").hidden = says === "";
+    byId("away").removeAttribute("data-absent");
     byId("away-says").replaceChildren(...words(says));
     byId("stopped").hidden = stopped === null;
     byId("stopped").textContent = stopped === null ? "" : `The experiment stopped: ${stopped}`;

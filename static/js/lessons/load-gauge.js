@@ -16,7 +16,7 @@ export function loadCharts(diagram) {
   diagram.host.after(make("div", { className: "gauge load-gauge" }, rates.root, queue.root));
   /** @type {unknown} */
   let drawn = null;
-  return (/** @type {{ gauges?: any }} */ { gauges }) => {
+  return ({ gauges }) => {
     if (gauges?.load === drawn) return;
     drawn = gauges?.load;
     for (const { draw } of [rates, queue]) draw(gauges?.load ?? []);

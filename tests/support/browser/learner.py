@@ -12,6 +12,8 @@ from tests.support.serving import ROOT
 
 LESSONS = [re.sub(r"^\d+-", "", path.stem) for path in sorted((ROOT / "lessons").glob("[0-9]*.md"))]
 
+CURRENT = ":is(.steps, .stage-bar) [aria-current]"
+"""The current step of a lesson, or stage of an interview question."""
 LONG_MS = 300_000
 """An experiment with heavy load takes many seconds of processor time, and the machine may be busy."""
 
@@ -27,7 +29,7 @@ class Learner:
         """Open a page and wait until its first step is shown."""
         self.page.goto(path)
         expect(self.page.locator("body[data-connection=open]")).to_be_attached()
-        expect(self.page.locator(".steps [aria-current]")).to_have_count(1)
+        expect(self.page.locator(CURRENT)).to_have_count(1)
         self.hurry()
         return self
 

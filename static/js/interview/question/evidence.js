@@ -95,7 +95,10 @@ export class Evidence {
     const verdicts = Object.entries((isWanted && this.page.store.state?.verdicts) || {});
     const broken = verdicts.filter(([, { held }]) => held === false);
     const kept = verdicts.filter(([name, { held }]) => held && ["durable", "available"].includes(name));
-    const lines = (broken.length > 0 ? broken : kept).map(([, { held, headline }]) => ({ held, headline }));
+    const lines = (broken.length > 0 ? broken : kept).map(([, { held, headline, label }]) => ({
+      held,
+      headline: headline || label,
+    }));
     const drawn = JSON.stringify(lines);
     if (drawn === this.#drawn.promises) return;
     this.#drawn.promises = drawn;

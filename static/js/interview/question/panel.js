@@ -22,6 +22,11 @@ export class Panel extends LessonPanel {
     if (!(await this.walkthrough?.move(-1))) await super.back();
   }
 
+  async goHome() {
+    await super.goHome();
+    await this.walkthrough?.playAgain();
+  }
+
   /** @param {LessonState} lesson */
   doneSteps(lesson) {
     return this.walkthrough?.doneSteps(lesson) ?? lesson.done;

@@ -5,9 +5,9 @@
  */
 
 /**
- * A block of a step, as far as it matters here. `activity` is a prediction, an experiment or a task.
+ * A block of a step, as far as it matters here. `activity` is a prediction or an experiment.
  * @template Part
- * @typedef {{ kind: "text" | "short_answer" | "hides" | "follow-up" | "senior" | "quiz" | "activity", ids: string[], part: Part }} Block
+ * @typedef {{ kind: "text" | "short_answer" | "hides" | "follow-up" | "senior" | "quiz" | "activity" | "task", ids: string[], part: Part }} Block
  */
 /**
  * @template Part
@@ -46,16 +46,17 @@ function screensOfStep({ id: step, blocks }, isLast) {
   let isActivity = false;
   const senior = blocks.find(({ kind }) => kind === "senior")?.part;
   for (const { kind, ids, part } of blocks) {
-    const joins = kind === "text" || (isActivity && (kind === "activity" || kind === "quiz"));
+    const joins = kind === "text" || (isActivity && ["activity", "task", "quiz"].includes(kind));
     if (!joins && screens.length > 0) parts = [];
     parts.push(part);
     if (joins) continue;
-    isActivity = kind === "activity";
+    isActivity = kind === "activity" || kind === "task";
     const add = (/** @type {Screen<Part>["kind"]} */ shown, /** @type {string} */ stage) =>
       screens.push(...ids.map((id) => ({ kind: shown, step, id, stage, parts })));
     if (kind === "short_answer") add("sentence", "Play");
     else if (kind === "hides") add("sentence", "What it hides");
     else if (kind === "follow-up") add("follow-up", "Follow-ups");
+    else if (kind === "task") add("cluster", "Try it");
     else if (kind === "senior") add("senior", WRAP_UP);
     else if (kind === "quiz" && senior !== undefined) {
       parts.push(senior);

@@ -99,7 +99,7 @@ export class Turns {
     const own = this.#answerOf({ ...screen, kind: "ask" }).shown();
     const { element, finish } = comparison(this.model, own, `${this.prefix}ticks`);
     if (this.isTaken(screen)) this.#finish = finish;
-    this.#host.replaceChildren(element);
+    this.#host.replaceChildren(make("h2", { className: "hidden" }, "Compare"), element);
   }
 
   /** @param {Screen} screen */

@@ -47,7 +47,7 @@ export class Walkthrough {
         event.preventDefault();
         void this.#open(screen);
       });
-    byId("play-again").addEventListener("click", () => this.#screen && this.#open(this.#screen));
+    byId("play-again").addEventListener("click", () => void this.playAgain());
   }
 
   /** Go to the next or the previous screen, and return whether there is one. @param {1 | -1} by */
@@ -55,6 +55,11 @@ export class Walkthrough {
     const screen = this.#screen && this.screens[this.screens.indexOf(this.#screen) + by];
     if (screen) await this.#open(screen);
     return Boolean(screen);
+  }
+
+  /** Play the screen's sentence from its start, if it has one. */
+  async playAgain() {
+    if (this.#screen?.kind === "sentence") await this.#play(this.#screen);
   }
 
   /** Return the steps that are done. The server can't know of answers that never leave the page. @param {LessonState} lesson */
@@ -122,10 +127,10 @@ export class Walkthrough {
     if (screen === this.#firstOf(screen.step)) asked.delete("at");
     else asked.set("at", screen.id);
     history.replaceState(null, "", `?${asked}`);
-    scrollTo(0, 0);
+    if (!isSameText) byId("lesson-body").scrollTop = 0;
+    linkTo(screen)?.scrollIntoView({ block: "nearest" });
+    scrollTo(0, 0); // On a phone, the picture comes first.
     if (isSameText) return;
-    byId("lesson-body").scrollTop = 0;
-    // The step's heading has just been given the focus, if the step is new.
     if (takesFocus) this.#headingOf(screen)?.focus({ preventScroll: true });
   }
 
@@ -136,7 +141,9 @@ export class Walkthrough {
   }
 
   /** @param {Screen} screen @param {LessonState} lesson */
-  #isDone(screen, { items, done, questions, runs }) {
+  #isDone(screen, { items, questions, runs }) {
+    // The server's list: a task is solved even if a turn in its step was skipped.
+    const done = this.panel.page.store.lesson?.done ?? [];
     const { kind, id, step, parts } = screen;
     if (kind === "sentence") return Boolean(items[id]);
     if (isTurn(screen)) return this.turns.isTaken(screen);
@@ -146,7 +153,9 @@ export class Walkthrough {
         (block === "quiz" ? questions[question].result?.right : questions[question].answer !== null)) &&
       (experiment === undefined || runs[experiment] === "done") &&
       (task === undefined || done.includes(step));
-    return parts.every(isFinished);
+    const tries = parts.flatMap((part) => [...part.querySelectorAll(".tries [data-item]")]);
+    const isSolved = tries.some((each) => items[each.getAttribute("data-item") ?? ""]?.solves);
+    return parts.every(isFinished) && (tries.length === 0 || isSolved);
   }
 
   /** Draw the stage bar and the way on. @param {LessonState} lesson */
@@ -209,7 +218,8 @@ function blockOf(part) {
   }
   if (followUp !== undefined) return { kind: "follow-up", ids: [`follow-up-${followUp}`], part };
   if (part.matches(".senior")) return { kind: "senior", ids: ["senior"], part };
-  const id = question ?? experiment ?? task ?? (part.matches(".tries") ? "try" : undefined);
+  if (task !== undefined || part.matches(".tries")) return { kind: "task", ids: [task ?? "try"], part };
+  const id = question ?? experiment;
   if (id === undefined) return { kind: "text", ids: [], part };
   return { kind: block === "quiz" ? "quiz" : "activity", ids: [id], part };
 }
