@@ -27,7 +27,7 @@ class Candidate:
         self.page = page
         self.case: dict[str, Any] = page.request.get(f"/interview/cases/{name}.json").json()
         self.sent: list[str] = []
-        self.says = page.get_by_role("heading", level=1)
+        self.says = page.locator("#talk h2").first
         self.ticks = page.locator(".holder:not([display])")
         page.on("websocket", lambda socket: socket.on("framesent", lambda text: self.sent.append(str(text))))
         page.goto(f"/interview/cases/{name}")

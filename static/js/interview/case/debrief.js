@@ -44,7 +44,7 @@ function sheet(interview, outcome) {
   const summary = make(
     "div",
     {},
-    make("h1", { className: "talk-says", tabIndex: -1 }, ...words(outcome.debrief.opening)),
+    make("h2", { className: "talk-says", tabIndex: -1 }, ...words(outcome.debrief.opening)),
     make(
       "dl",
       { className: "debrief-results" },

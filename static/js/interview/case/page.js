@@ -86,11 +86,11 @@ function showProblem() {
 /** @param {string} stage @param {Screen} screen */
 function showTalk(stage, screen) {
   const [isFirst, isNewStage] = [shown.stage === "", stage !== shown.stage];
-  const before = talk.querySelector("h1")?.textContent;
+  const before = talk.querySelector("h2")?.textContent;
   shown = { stage, turn: screen.turn };
   talk.replaceChildren(...screen.talk());
   void interview.stopRecording();
-  const heading = talk.querySelector("h1");
+  const heading = talk.querySelector("h2");
   if (isFirst || heading === null) return;
   // Someone who's paging through the crash keeps the focus there, and hears the verdict.
   if (isNewStage || document.activeElement === document.body) heading.focus({ preventScroll: true });

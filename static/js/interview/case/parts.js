@@ -24,7 +24,7 @@ export function interviewer(first, ...more) {
   const className = more.length === 0 && first.length > LONG_FROM ? "talk-says long" : "talk-says";
   return [
     paragraph("talk-who", "Interviewer"),
-    make("h1", { className, tabIndex: -1 }, ...words(first)),
+    make("h2", { className, tabIndex: -1 }, ...words(first)),
     ...more.filter(Boolean).map((text) => paragraph(className, text)),
   ];
 }
