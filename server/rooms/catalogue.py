@@ -194,10 +194,16 @@ def describe_language() -> dict[str, Any]:
 
 
 def complete(
-    text: str, nodes: Sequence[str], clients: Sequence[str], system: str = TEXTBOOK.name
+    text: str,
+    nodes: Sequence[str],
+    clients: Sequence[str],
+    system: str = TEXTBOOK.name,
+    regions: Sequence[str] = (),
 ) -> language.Completion:
-    """Return the words that could come next in a command, given the run's nodes and clients.
+    """Return the words that could come next in a command, given the run's nodes, clients and regions.
 
     `add` names a node that doesn't exist yet, so it's offered every letter."""
     is_adding = text.split()[:1] == ["add"]
-    return language.complete(text, NODE_LETTERS if is_adding else nodes, clients, system_named(system))
+    return language.complete(
+        text, NODE_LETTERS if is_adding else nodes, clients, system_named(system), regions
+    )

@@ -118,7 +118,8 @@ class Dispatcher:
                 nodes, clients = list(run.state.get("nodes", ())), list(run.state.get("clients", ()))
                 nodes += run.state.get("others", ())
                 system = str(run.start["settings"].get("system", TEXTBOOK.name))
-                completion = complete(request.text, nodes, clients, system)
+                regions = [each["name"] for each in run.state.get("regions", ())]
+                completion = complete(request.text, nodes, clients, system, regions)
                 return {"ok": True, "completions": list(completion.words), "hint": completion.hint}
             case requests.LedgerRequest():
                 return {"ok": True, "lines": run.ledger()}
