@@ -94,7 +94,7 @@ class Player:
                 for question in step.questions:
                     self._shows(step, question, seed)
             truths.append((Where(seed), self._walk(seed, 0)))
-            # Where time stands still until the learner acts, one who waits gets the very same run.
+            # If time stands still until the learner acts, one who waits gets the very same run.
             if any(map(_lingers, self.lesson.steps)):
                 self._is_late = True
                 truths.append((Where(seed, True), self._walk(seed, LINGER_US)))
