@@ -45,6 +45,7 @@ export function offerPanes() {
 function offerWayBack(show) {
   /** @type {Element | null} */
   let verdict = null;
+  const noun = "interview" in document.body.dataset ? "question" : "lesson";
   const hide = () => (button.hidden = true);
   const goBack = () => {
     hide();
@@ -56,7 +57,7 @@ function offerWayBack(show) {
   for (const name of ["lesson:watch", "lesson:step"]) document.addEventListener(name, hide);
   document.addEventListener("lesson:played", (event) => {
     verdict = /** @type {CustomEvent<Element | null>} */ (event).detail;
-    button.textContent = verdict === null ? "Back to the lesson" : "See what happened";
+    button.textContent = verdict === null ? `Back to the ${noun}` : "See what happened";
     button.hidden = document.body.dataset.pane === "lesson";
     button.scrollIntoView({ block: "nearest" });
   });
