@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from itertools import chain
 from typing import Any, Protocol
 
 from server.captions.cues import Cue
@@ -53,11 +52,12 @@ from server.language import (
     print_command,
 )
 from server.language.facts import Facts
-from server.narration import Narrator, Telling, course, describe
+from server.narration import Narrator, Telling
 from server.narration.client_names import YOU, involves_other_client
 from server.narration.words import joined
 from server.run.branches import TimedCommand
 from server.run.calm import begins_calmly
+from server.run.causes import Causes
 from server.run.frames import ScriptFrame, StartFrame, StepFrame
 from server.run.recorded_source import RecordedSource
 from server.run.scenario import Scenario, ScriptPlayer
@@ -71,10 +71,6 @@ from server.view.traffic import Meter
 
 LEDGER_LINES = 100
 """The most writes in a ledger."""
-CHAIN_MAX = 100
-"""The most links in the chain of causes of an event."""
-COURSE_HEAD, COURSE_TAIL = 60, 40
-"""How many events are shown from the beginning and the end of a write's story."""
 END_US = 24 * 3600 * 1_000_000
 """A run ends after a day of virtual time."""
 OPENING_STEPS_MAX = 50
@@ -396,75 +392,12 @@ class Run:
         If you pass an operation, or if a write was lost at this event, return the story of that write.
         Raises `CommandRefused` if there is no such event or write.
         """
-        if sequence is not None:
-            self._check_known(sequence)
-        if operation is None and sequence is not None:
-            operation = next((each for each, at in self._lost_at.items() if at == sequence), None)
-        if operation is not None:
-            return self._why_write(operation)
-        links: list[dict[str, Any]] = []
-        each = sequence
-        while each is not None and len(links) < CHAIN_MAX:
-            event = self.event(each)
-            if event is None:
-                break
-            links.append(self._link(event) | {"asked": each == sequence})
-            each = event.cause
-        return links[::-1]
+        return Causes(self, self._tellings, self._lasting, self._lost_at).why(sequence, operation)
 
     def event(self, sequence: int) -> Event | None:
         """Return an event that has happened, or None if the run has let go of it."""
         position = sequence - self.simulation.first_sequence
         return self.simulation.trace[position] if position >= 0 else self._lasting.get(sequence)
-
-    def _check_known(self, sequence: int) -> None:
-        if sequence >= self.event_count:
-            raise CommandRefused(f"There is no event {sequence} yet; the newest is {self.event_count - 1}.")
-        if self.event(sequence) is None:
-            raise CommandRefused(self._too_long_ago())
-
-    def _too_long_ago(self) -> str:
-        return "That was too long ago: a long run keeps only its newest events."
-
-    def _why_write(self, operation: int) -> list[dict[str, Any]]:
-        lives = self.judges.ledger.lives
-        if not 0 < operation <= next(reversed(lives), 0):
-            raise CommandRefused(f"There is no operation {operation} yet.")
-        if operation not in lives or self.event(lives[operation].called_sequence) is None:
-            raise CommandRefused(self._too_long_ago())
-        first_sequence = self.simulation.first_sequence
-        earlier = [event for event in self._lasting.values() if event.sequence < first_sequence]
-        trace = chain(earlier, self.simulation.trace)
-        lost_at = self._lost_at.get(operation)
-        end = self.event_count - 1 if lost_at is None else lost_at
-        links = course(trace, operation, lives[operation].shard, end, lost_at is not None)
-        because = self.judges.lost.get(operation, "")
-        asked = links[-1][0] if lost_at is None and links else lost_at
-        told = []
-        for each, more in links[:COURSE_HEAD] + links[COURSE_HEAD:][-COURSE_TAIL:]:
-            event = self.event(each)
-            if event is None:
-                continue
-            link: dict[str, Any] = self._link(event) | {"asked": each == asked}
-            extra = [self.system.wording.say(text) for text in (more, because if each == lost_at else "")]
-            for words in ("plain", "precise"):
-                fresh = [sentence for sentence in extra if sentence and sentence not in link[words]]
-                link[words] = " ".join([link[words], *fresh])
-            told.append(link)
-        return told
-
-    def _link(self, event: Event) -> dict[str, Any]:
-        """Return one event with its plain and its precise caption."""
-        told = self._tellings.get(event.sequence) or describe(event)
-        if self.feed is not None and event.sequence not in self._tellings:
-            told = self.feed.marked(event, told) or told
-        plain, precise = map(self.system.wording.say, (told.plain, told.precise))
-        if isinstance(event, CommandAccepted):
-            plain = precise = f"Command: {print_command(event.command)}."
-        return {
-            "sequence": event.sequence, "at_us": event.at_us, "name": event.name,
-            "plain": plain, "precise": precise,
-        }  # fmt: skip
 
     # --- watching -----------------------------------------------------------------------------------
 

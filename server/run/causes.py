@@ -1,0 +1,101 @@
+"""Explains why something happened in a run: the causes of an event, or the story of a write."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from itertools import chain
+from typing import TYPE_CHECKING, Any
+
+from server.cluster.commands import CommandRefused
+from server.cluster.events import CommandAccepted, Event
+from server.language import print_command
+from server.narration import Telling, course, describe
+
+if TYPE_CHECKING:
+    from server.run.run import Run
+
+CHAIN_MAX = 100
+"""The most links in the chain of causes of an event."""
+COURSE_HEAD, COURSE_TAIL = 60, 40
+"""How many events are shown from the beginning and the end of a write's story."""
+TOO_LONG_AGO = "That was too long ago: a long run keeps only its newest events."
+
+
+@dataclass(frozen=True, slots=True)
+class Causes:
+    """A run, with the records that it keeps for explanations."""
+
+    run: Run
+    tellings: Mapping[int, Telling]
+    """The captions, by event."""
+    lasting: Mapping[int, Event]
+    """Events that outlive the trace, by sequence number."""
+    lost_at: Mapping[int, int]
+    """The event at which each lost write was lost, by operation."""
+
+    def why(self, sequence: int | None, operation: int | None) -> list[dict[str, Any]]:
+        """Answer `Run.why`."""
+        if sequence is not None:
+            self._check_known(sequence)
+        if operation is None and sequence is not None:
+            operation = next((each for each, at in self.lost_at.items() if at == sequence), None)
+        if operation is not None:
+            return self._why_write(operation)
+        links: list[dict[str, Any]] = []
+        each = sequence
+        while each is not None and len(links) < CHAIN_MAX:
+            event = self.run.event(each)
+            if event is None:
+                break
+            links.append(self._link(event) | {"asked": each == sequence})
+            each = event.cause
+        return links[::-1]
+
+    def _check_known(self, sequence: int) -> None:
+        if sequence >= self.run.event_count:
+            raise CommandRefused(
+                f"There is no event {sequence} yet; the newest is {self.run.event_count - 1}."
+            )
+        if self.run.event(sequence) is None:
+            raise CommandRefused(TOO_LONG_AGO)
+
+    def _why_write(self, operation: int) -> list[dict[str, Any]]:
+        lives = self.run.judges.ledger.lives
+        if not 0 < operation <= next(reversed(lives), 0):
+            raise CommandRefused(f"There is no operation {operation} yet.")
+        if operation not in lives or self.run.event(lives[operation].called_sequence) is None:
+            raise CommandRefused(TOO_LONG_AGO)
+        first_sequence = self.run.simulation.first_sequence
+        earlier = [event for event in self.lasting.values() if event.sequence < first_sequence]
+        trace = chain(earlier, self.run.simulation.trace)
+        lost_at = self.lost_at.get(operation)
+        end = self.run.event_count - 1 if lost_at is None else lost_at
+        links = course(trace, operation, lives[operation].shard, end, lost_at is not None)
+        because = self.run.judges.lost.get(operation, "")
+        asked = links[-1][0] if lost_at is None and links else lost_at
+        told = []
+        for each, more in links[:COURSE_HEAD] + links[COURSE_HEAD:][-COURSE_TAIL:]:
+            event = self.run.event(each)
+            if event is None:
+                continue
+            link: dict[str, Any] = self._link(event) | {"asked": each == asked}
+            extra = [self.run.system.wording.say(text) for text in (more, because if each == lost_at else "")]
+            for words in ("plain", "precise"):
+                fresh = [sentence for sentence in extra if sentence and sentence not in link[words]]
+                link[words] = " ".join([link[words], *fresh])
+            told.append(link)
+        return told
+
+    def _link(self, event: Event) -> dict[str, Any]:
+        """Return one event with its plain and its precise caption."""
+        told = self.tellings.get(event.sequence) or describe(event)
+        if self.run.feed is not None and event.sequence not in self.tellings:
+            told = self.run.feed.marked(event, told) or told
+        plain, precise = map(self.run.system.wording.say, (told.plain, told.precise))
+        if isinstance(event, CommandAccepted):
+            plain = precise = f"Command: {print_command(event.command)}."
+        return {
+            "sequence": event.sequence, "at_us": event.at_us, "name": event.name,
+            "plain": plain, "precise": precise,
+        }  # fmt: skip
