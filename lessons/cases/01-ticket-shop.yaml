@@ -287,8 +287,7 @@ break:
       say: Ten minutes after the crash, the engineer promotes {leader} and tells it to stop waiting for A and B.
 
     # A sale like this sells out, so a confirmed seat that's free on the new leader gets a second buyer.
-    - do: [load stop, wait 1.5s]
-      speed: 1
+    - do: [load stop]
       measure: { twice: missing }
       bad: lost > 0
       say:

@@ -10,6 +10,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `browser.py`: time from click to paint and frames per second, compared with the bare pages of `echo.py`.
 - `sweeping.py`: how long a sweep takes on two cores.
 - `crowd.py`: how late events are when many rooms are open, and what a very busy one costs.
+- `cases.py`: how soon the run of a design case starts, and what it costs while it plays.
 - `real.py`: how fast real PostgreSQL starts, and how fast its events reach the page.
 - `measure.py`, `report.py`: alternate the measurements and format the table.
 """
@@ -19,7 +20,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Sequence
 
-from . import browser, checking, core, crowd, real, sweeping
+from . import browser, cases, checking, core, crowd, real, sweeping
 from .report import Row, format_table
 
 PARTS: dict[str, Callable[[], list[Row]]] = {
@@ -31,6 +32,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "rooms": crowd.rooms,
     "sweep": sweeping.sweep,
     "shards": crowd.shards,
+    "case": cases.case,
     "real": real.real,
 }
 """The parts of the benchmark, by name."""

@@ -176,7 +176,7 @@ class _CaseReader:
         return CaseStep(
             script=script,
             place=fields.place,
-            speed=speed or max(SPEED_MIN, float(f"{waits_us / SECOND / STEP_SECONDS:.1g}")),
+            speed=speed or float(f"{waits_us / SECOND / STEP_SECONDS:.1g}") or 1.0,
             client=client,
             measures=self._measures(fields),
             say=self._text(fields, "say"),

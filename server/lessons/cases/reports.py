@@ -9,6 +9,7 @@ from typing import Any
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital, plural
 from server.cluster.settings import SECOND
+from server.language import read_time
 from server.language.vocabulary import TIME, Kind
 from server.lessons.cases import schema
 from server.lessons.cases.expressions import CaseExpression
@@ -20,6 +21,8 @@ from server.lessons.measures import spoken
 
 PROBES_PER_SKILL = 2
 """How many probes of one skill are asked before any skill gets more."""
+PRECISION = 0.02
+"""The share of a measured latency that can be an error of rounding."""
 MINUTE, HOUR = 60 * SECOND, 3600 * SECOND
 
 Fault = tuple[Place, str]
@@ -108,8 +111,12 @@ class Reporter:
         """Return the answer to the estimate."""
         parts = self.results(estimate.parts)
         rest_us = result["value"] - sum(part["value"] for part in parts)
-        if parts and rest_us > 0:
-            rest = worded(rest_us, TIME)
+        if rest_us < -PRECISION * result["value"]:
+            self.faults.append((estimate.parts[0].place, "these parts add up to more than the measured time."))
+        if parts and rest_us > PRECISION * result["value"]:
+            # The figures that are shown must add up, although each is rounded.
+            shown_us = [read_time(each["text"].replace(" ", "")) or 0 for each in (result, *parts)]
+            rest = worded(max(0, shown_us[0] - sum(shown_us[1:])), TIME)
             parts.append(
                 {**result, "label": estimate.rest, "text": rest, "value": rest_us, "ok": None, "limit": None}
             )
