@@ -152,7 +152,7 @@ def add_lesson_actions(teaching: argparse.ArgumentParser) -> None:
         metavar="NAME",
         nargs="+",
         type=Path,
-        help="for example 17-mine, interview/23-mine or challenges/11-mine",
+        help="for example 17-mine, interview/23-mine, challenges/11-mine or cases/04-mine",
     )
     action.add_argument(
         "--lessons",

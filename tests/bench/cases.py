@@ -1,4 +1,4 @@
-"""Part `case`: how soon the ticket shop's run starts, and whether it keeps up. Frames are encoded, not sent."""
+"""Part `case`: how soon the ticket shop starts, and whether it keeps up. Frames are encoded, not sent."""
 
 from __future__ import annotations
 

@@ -143,6 +143,8 @@ class CaseRun(Run):
             return 1
         count = self._report["steps_count"]
         step = request.step if request.step is not None else max(0, count - 1) if request.finish else 0
+        if count == 0:
+            raise CommandRefused("No step of the break fits this design. Add one without a `when`.")
         if step >= count:
             raise CommandRefused(f"This design has no step {step}: its break has {count}, counted from 0.")
         return FIRST_BREAK + step

@@ -112,7 +112,9 @@ class Reporter:
         parts = self.results(estimate.parts)
         rest_us = result["value"] - sum(part["value"] for part in parts)
         if rest_us < -PRECISION * result["value"]:
-            self.faults.append((estimate.parts[0].place, "these parts add up to more than the measured time."))
+            self.faults.append(
+                (estimate.parts[0].place, "these parts add up to more than the measured time.")
+            )
         if parts and rest_us > PRECISION * result["value"]:
             # The figures that are shown must add up, although each is rounded.
             shown_us = [read_time(each["text"].replace(" ", "")) or 0 for each in (result, *parts)]

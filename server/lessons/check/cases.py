@@ -39,7 +39,7 @@ class CaseCheck:
             try:
                 self._play_design(design)
             except CommandRefused as problem:
-                self._note(self.case.setup.place, f"the settings don't fit together: {problem}", design)
+                self._note(self.case.setup.place, f"this can't be played. {problem}", design)
 
     def _play_design(self, design: Design) -> None:
         case = self.case
