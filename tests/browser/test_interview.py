@@ -219,3 +219,15 @@ def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: P
     expect(page.locator(".sentence-caption")).to_have_attribute("lang", "de")
     page.goto("/interview/usual/print?answers&language=de")
     expect(page.locator(".sheet-sentences li").first).to_have_text(f"{german} 2 writes never reached C.")
+
+
+@pytest.mark.night
+def test_the_picture_of_all_shards_shows_a_sentences_lag_or_load(page: Page) -> None:
+    Learner(page).open("/interview/shards?step=answer")
+    lags = page.locator(".overview .lag:visible").filter(has_text="behind")
+    result_of(page, "One shard can lag.")
+    expect(lags).to_have_text(["1 behind"])
+    button(page, "Next sentence").click()
+    result_of(page, "Both take writes.")
+    expect(page.locator(".load-gauge figcaption").first).to_contain_text("/s offered")
+    expect(lags).to_have_count(0)

@@ -27,7 +27,9 @@ const GAUGES = {
 export function showGauge(diagram, name) {
   document.querySelector(".stage .gauge")?.remove();
   diagram.drawGauge = GAUGES[name]?.(diagram) ?? null;
-  diagram.drawShardsGauge = name === "ring" ? hashRing(diagram) : null;
+  // The load is the whole cluster's, so it's also drawn under all shards.
+  const load = name === "load" ? /** @type {Diagram["drawShardsGauge"]} */ (diagram.drawGauge) : null;
+  diagram.drawShardsGauge = name === "ring" ? hashRing(diagram) : load;
   diagram.listener.redraw();
 }
 

@@ -24,7 +24,7 @@ import {
 import { clientsShown } from "../wording.js";
 import { drawLevel } from "../work.js";
 import { assignment, capital, counted, isolated } from "../../core/phrases.js";
-import { countedAs, operationWords, wordsOf } from "../../core/store.js";
+import { countedAs, difference, operationWords, wordsOf, writesAmong } from "../../core/store.js";
 import { perSecond } from "../../core/traffic.js";
 import { Wires } from "./wires.js";
 import { headline, holdersOf, leadCount, rolesOf } from "./words.js";
@@ -271,6 +271,7 @@ function makeReplica(layer) {
     body: shape("circle", {}, root),
     sign: shape("path", {}, root),
     doubt: shape("text", { y: 4.5 }, root),
+    lag: shape("text", { class: "lag" }, root),
   };
 }
 
@@ -298,9 +299,10 @@ function drawRow(figure, shard, state, { x, top, row, width, dot, isNarrow, hasT
     first_key === null || isNarrow ? "" : fit(`from “${isolated(first_key)}”`, 70, `11px ${SANS}`),
   );
   set(figure.tie, { d: `M${x[holders[0]]},0H${x[holders[holders.length - 1]]}` });
-  figure.replicas.update(holders, String, ({ root, body, sign, doubt }, name) => {
+  const newest = (leader !== null && state.nodes[leader].replicas[shard]?.log) || [];
+  figure.replicas.update(holders, String, ({ root, body, sign, doubt, lag }, name) => {
     const { state: condition, replicas } = state.nodes[name];
-    const { role, voter } = /** @type {Replica} */ (replicas[shard]);
+    const { role, voter, log } = /** @type {Replica} */ (replicas[shard]);
     const isDead = condition === "dead";
     set(root, {
       class: `replica ${isDead ? "dead" : role}${voter ? "" : " learner"}`,
@@ -312,6 +314,9 @@ function drawRow(figure, shard, state, { x, top, row, width, dot, isNarrow, hasT
       doubt,
       condition !== "up" || name === leader ? "" : { candidate: "?", leader: "!", follower: "" }[role],
     );
+    const behind = writesAmong(newest, difference(newest, log).missing);
+    write(lag, behind > 0 ? `${behind} behind` : "");
+    set(lag, { y: dot + 15 });
   });
   // Without a leader, the crown fades where it was, and glides on from there.
   set(figure.crown, { opacity: leader === null ? 0 : 1 });

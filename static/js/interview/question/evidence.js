@@ -64,6 +64,7 @@ export class Evidence {
       "data-focus": kept?.focus ?? "",
       "data-gauge": kept?.gauge ?? gauge,
       "data-logs": this.#logStyle(marks, focus?.dataset.logs),
+      "data-entries": focus?.dataset.entries ?? "",
     });
     point(own, this.page.diagram);
   }
