@@ -17,6 +17,7 @@ const ENTRIES = [
   "js/pages/experiments/experiment.js",
   "js/systems/story.js",
   "js/systems/vocabulary.js",
+  "js/interview/case/page.js",
   "js/interview/drill.js",
   "js/interview/plan-box.js",
   "js/lessons/index.js",
