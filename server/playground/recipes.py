@@ -85,6 +85,8 @@ class Recipe:
     about: str
     variants: Mapping[str, Variant]
     """By system. Any other system switches to the first one."""
+    is_in_menu: bool = False
+    """True if it's listed with the scenarios, because the card has no room for another button."""
 
     @property
     def first_system(self) -> str:
@@ -103,7 +105,7 @@ def _load(path: Path) -> Recipe:
         for row in file["variants"]
         for system in row["systems"]
     }  # fmt: skip
-    return Recipe(name, file["title"], file["about"], variants)
+    return Recipe(name, file["title"], file["about"], variants, file.get("is_in_menu", False))
 
 
 RECIPES = [_load(path) for path in sorted(Path(__file__).with_suffix("").glob("*.toml"))]

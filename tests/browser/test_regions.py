@@ -50,6 +50,16 @@ def test_menus_move_things_and_undo_takes_a_whole_layout_back(quiet: Visitor) ->
 
 
 @pytest.mark.night
+def test_the_recipe_points_at_each_press_and_loses_a_write(visitor: Visitor) -> None:
+    visitor.scenarios()
+    visitor.page.get_by_role("menuitem", name="Lose a region").click()
+    for verb in ("write", "kill-region", "promote"):
+        visitor.page.locator(f"[data-pointed][data-verb={verb}]").click()
+    expect(region(visitor, "West, dark")).to_be_visible()
+    expect(visitor.page.locator("#card")).to_contain_text("then lost")
+
+
+@pytest.mark.night
 def test_reconnecting_one_region_leaves_another_cut_off(quiet: Visitor) -> None:
     page = quiet.page
     quiet.command('place A in "<b>x</b>"', "place B in Central", "place C in East")

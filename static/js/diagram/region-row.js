@@ -85,8 +85,9 @@ export function standInRegions(layout, row) {
   const { column, clients, others } = layout;
   const left = (layout.width - span * column) / 2;
   const { y, height } = Object.values(clients)[0];
+  const aboveNodes = layout.y - layout.radius - layout.tray - 19;
   const tops = blocks.map((block, place) => {
-    if (!hasGuests) return layout.y - layout.radius - layout.tray - 19;
+    if (!hasGuests) return aboveNodes;
     const margin = Math.min(11, 3 + column / 25);
     const [start, end] = [left + block.from * column + margin, left + block.to * column - margin];
     Object.assign(clients, lineUp(block.clients, start, end, y - height / 2 + 3, height, start));
@@ -94,7 +95,8 @@ export function standInRegions(layout, row) {
     // An actor's box keeps its width, because it lists the nodes.
     if (actor)
       actor.x = Math.max(actor.width / 2, Math.min((start + end) / 2, layout.width - actor.width / 2));
-    return (actor?.y ?? y) - height / 2 - 4;
+    const top = (actor?.y ?? y) - height / 2 - 4;
+    return top < 0 ? aboveNodes : top; // An excerpt leaves the clients out.
   });
   return { row, left, column, bottom: layout.bottom, topOf: (place) => tops[place] };
 }

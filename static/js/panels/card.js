@@ -31,7 +31,8 @@ export class Card {
       this.#dismissed = keyOf(page.store.whole?.result);
       this.change();
     });
-    for (const id of ["scenarios", "other-scenarios"]) press(id, () => this.#showMenu([], byId(id)));
+    const unlisted = this.#items.filter(({ hidden }) => hidden);
+    for (const id of ["scenarios", "other-scenarios"]) press(id, () => this.#showMenu(unlisted, byId(id)));
     press("more-tries", () => this.#showMenu(this.#items.slice(2), byId("more-tries")));
     press("close-card", () => this.#setOpen(false, byId("open-card")));
     press("open-card", () => this.#setOpen(true, byId("close-card")));

@@ -8,17 +8,18 @@ await loadStyles(new URL("../../css/script.css", import.meta.url));
 /** Return whether a scenario demonstrates something, and so checks its outcome several times. A plain cluster checks at most that it's ready. @param {Scenario} scenario */
 const isDemo = ({ expects }) => expects > 1;
 
-/** Offer all scenarios. With `items`, offer those buttons of the card first. @param {Page} page @param {HTMLElement[]} items @param {HTMLElement} button */
+/** Offer all scenarios. The card's `items` that aren't in view come first. @param {Page} page @param {HTMLElement[]} items @param {HTMLElement} button */
 export async function chooseScenario(page, items, button) {
   const scenarios = await listScenarios(page).catch(() => null);
   if (scenarios === null) return page.say("Couldn’t load the scenarios. Try again.", "bad");
-  if (items.length === 0) return page.menu("Start a scenario", scenarios, button);
   const tries = items.map((item) => {
     const [label, ...about] = [...item.querySelectorAll(":not([hidden])")].map(
       (line) => line.textContent ?? "",
     );
     return { label, about: about.join(" "), run: () => item.click() };
   });
+  if (items.every(({ hidden }) => hidden))
+    return page.menu("Start a scenario", [...tries, ...scenarios], button);
   page.menu("Try this", [...tries, { label: "All scenarios", more: scenarios }], button);
 }
 

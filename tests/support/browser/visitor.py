@@ -154,7 +154,8 @@ class Visitor:
             page.locator("#more-tries").click()
             page.get_by_role("menuitem", name="All scenarios").click()
         else:
-            self.press("All scenarios…")
+            page.locator("#scenarios").click()
+            self.see()
 
     def scenario(self, title: str) -> None:
         """Choose a scenario by part of its title."""
