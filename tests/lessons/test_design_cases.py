@@ -124,7 +124,8 @@ def test_values_are_worded_as_a_person_says_them() -> None:
 def test_the_obvious_ticket_shop_really_sells_those_seats_again() -> None:
     """Offer every confirmed seat again, on condition that it's free, and count the second sales."""
     case = ours().library.find_case("ticket-shop")
-    assert document(ours().library, case)["regions"] == ["West", "Central", "East"]
+    choices = document(ours().library, case)["choices"]
+    assert [each["id"] for each in choices if each["is_placement"]] == ["place"]
     run = CaseRun(case, CaseRequest(case.id, "break", OBVIOUS, finish=True))
     for _ in run.catch_up(finish=True):
         pass

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-
-from server.cluster.commands import REGION, AddRegion, SetLatency
+from server.cluster.commands import PlaceInRegion
 from server.lessons.cases.records import STAGES, Choice, DesignCase, Skill
-from server.lessons.cases.schema import CaseChoice, CaseDocument, CaseRegionLink, CaseSkill
+from server.lessons.cases.schema import CaseChoice, CaseDocument, CaseSkill
 from server.lessons.documents import FOLDERS
 from server.lessons.library import Library
 
@@ -16,7 +14,6 @@ QUESTIONS_MAX = 6
 
 def document(library: Library, case: DesignCase) -> CaseDocument:
     """Return a case for its page."""
-    commands = [line.action for line in case.setup.script]
     share = case.minutes / sum(minutes for _, minutes in STAGES.values())
     return {
         "id": case.id,
@@ -41,28 +38,21 @@ def document(library: Library, case: DesignCase) -> CaseDocument:
             for each in case.facts
         ],
         "choices": [_choice(each) for each in case.choices],
-        "regions": [each.region for each in commands if isinstance(each, AddRegion)],
-        "region_links": list(_region_links(commands)),
         "estimate": {"ask": case.estimate.ask, "label": case.estimate.result.label},
         "break": {"ask": case.break_ask, "hint": case.break_hint, "before": case.break_before},
         "skills": [_skill(library, each) for each in case.skills],
     }  # fmt: skip
 
 
-def _region_links(commands: Iterable[object]) -> Iterator[CaseRegionLink]:
-    for each in commands:
-        if isinstance(each, SetLatency) and each.target is not None and each.target.startswith(REGION):
-            ends = [end.removeprefix(REGION) for end in (each.source, each.target)]
-            yield {"ends": ends, "round_trip_us": 2 * each.latency_us}
-
-
 def _choice(choice: Choice) -> CaseChoice:
+    commands = (line.action for option in choice.options.values() for line in option.script)
     return {
         "id": choice.id,
         "ask": choice.ask,
         "needs": choice.needs,
         "unasked": choice.unasked,
         "default": choice.default,
+        "is_placement": any(isinstance(each, PlaceInRegion) for each in commands),
         "options": [{"id": each.id, "text": each.text} for each in choice.options.values()],
     }
 

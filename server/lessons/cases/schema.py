@@ -47,6 +47,8 @@ class CaseChoice(TypedDict):
     """A fact. If the candidate didn't ask for it, the interviewer says `unasked` instead of `ask`."""
     unasked: str
     default: str
+    is_placement: bool
+    """Whether it decides where the nodes stand. Until then, the page shows empty regions."""
     options: list[CaseOption]
 
 
@@ -206,13 +208,6 @@ class CaseReport(TypedDict):
     """Why the file's commands stopped early, if they did."""
 
 
-class CaseRegionLink(TypedDict):
-    """The distance between two regions."""
-
-    ends: list[str]
-    round_trip_us: int
-
-
 _Break = TypedDict("_Break", {"break": CaseBreakQuestion})  # A class can't have a field of this name.
 
 
@@ -232,8 +227,6 @@ class CaseDocument(_Break):
     questions_max: int
     facts: list[CaseFact]
     choices: list[CaseChoice]
-    regions: list[str]
     """The regions that every design has, for the whiteboard before there's a node."""
-    region_links: list[CaseRegionLink]
     estimate: CaseEstimateQuestion
     skills: list[CaseSkill]

@@ -1139,6 +1139,8 @@ interface CaseChoice {
   needs: string | null;
   unasked: string;
   default: string;
+  /** Whether it decides where the nodes stand. Until then, the page shows empty regions. */
+  is_placement: boolean;
   options: CaseOption[];
 }
 
@@ -1284,12 +1286,6 @@ interface CaseReport {
   problem: string | null;
 }
 
-/** The distance between two regions. */
-interface CaseRegionLink {
-  ends: string[];
-  round_trip_us: number;
-}
-
 /** A case as its page gets it: everything that doesn't depend on a design. */
 interface CaseDocument {
   break: CaseBreakQuestion;
@@ -1305,10 +1301,8 @@ interface CaseDocument {
   stages: CaseStage[];
   questions_max: number;
   facts: CaseFact[];
-  choices: CaseChoice[];
   /** The regions that every design has, for the whiteboard before there's a node. */
-  regions: string[];
-  region_links: CaseRegionLink[];
+  choices: CaseChoice[];
   estimate: CaseEstimateQuestion;
   skills: CaseSkill[];
 }

@@ -14,11 +14,18 @@ export function choose(interview) {
     wish: { part: "design", design },
     turn: `choice ${choice}`,
     talk: () => decision(interview),
-    reveals: hasBegun ? "cluster" : "regions",
+    reveals: revealed(interview),
     caption: words(hasBegun ? (interview.run.store.case?.caption ?? "") : "Nothing is decided yet."),
     board: [decided(interview), knownFacts(interview)],
     isPictureFirst: true,
   };
+}
+
+/** Return how much to show. A choice that's still open is run with its default, which the picture mustn't give away. @param {Interview} interview */
+function revealed({ case: { choices }, attempt: { design } }) {
+  const open = choices.filter(({ id }) => !(id in design));
+  if (open.some((choice) => choice.is_placement)) return "regions";
+  return open.length === choices.length ? "nodes" : open.length > 0 ? "links" : "cluster";
 }
 
 /** @param {Interview} interview */

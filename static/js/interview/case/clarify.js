@@ -9,7 +9,9 @@ import { interviewer, knownFacts, paragraph, section, talkEnd, words } from "./p
 /** @param {Interview} interview @returns {import("./interview.js").Screen} */
 export function clarify(interview) {
   const { asked, hasQuestions, design } = interview.attempt;
-  const knowsPlaces = interview.case.choices.some(({ needs }) => needs !== null && asked.includes(needs));
+  const knowsPlaces = interview.case.choices.some(
+    ({ is_placement, needs }) => is_placement && asked.includes(needs ?? ""),
+  );
   const { text } = interview.said("questions");
   const own = section("own-questions", "Your own questions", make("p", {}, text));
   return {

@@ -80,7 +80,7 @@ function asking(interview) {
 function explaining(interview, { text, value_us, sum, says }) {
   const { guessMs } = interview.attempt;
   const response = guessMs === null ? "" : ` You said ${guessMs} ms. ${respondTo(guessMs, value_us / 1000)}`;
-  const rows = [...sum, { label: interview.case.estimate.label, text }].map((row) =>
+  const rows = [...sum, { label: `Total (${interview.case.estimate.label})`, text }].map((row) =>
     make("div", {}, make("dt", {}, ...words(row.label)), make("dd", {}, row.text)),
   );
   return [

@@ -51,7 +51,9 @@ function show() {
 function showBoard({ wish, caption = [], board = [], reveals = "cluster", isCaptionPast }) {
   const { report } = interview;
   const isOwn = run.store.case?.case === interview.case.id;
-  const holders = (reveals === "cluster" && wish.part !== "probe" && !run.problem && report?.holders) || [];
+  const holders =
+    (["links", "cluster"].includes(reveals) && wish.part !== "probe" && !run.problem && report?.holders) ||
+    [];
   picture.show({ reveals: isOwn ? reveals : "nothing", holders, holdersLabel: report?.holders_label ?? "" });
   byId("holders").hidden = holders.length === 0;
   setText(byId("holders-label"), report?.holders_label ?? "");

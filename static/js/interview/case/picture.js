@@ -8,7 +8,7 @@ import { clamp, Keyed, set, shape } from "../../diagram/svg.js";
 import { clientLabel, wording } from "../../diagram/wording.js";
 import { Painter } from "../../pages/painter.js";
 
-/** @typedef {"nothing" | "regions" | "cluster"} Reveal how much of the cluster the candidate has earned */
+/** @typedef {"nothing" | "regions" | "nodes" | "links" | "cluster"} Reveal how much the candidate has earned: each includes the one before */
 /** @typedef {{ reveals: Reveal, holders: string[], holdersLabel: string }} View */
 
 export class Picture {
@@ -49,7 +49,7 @@ export class Picture {
     if (state === null || this.diagram.host.offsetParent === null) return;
     this.diagram.isPlaying = isPlaying;
     this.diagram.draw(state, null, this.#clock.read(atMs));
-    if (isPlaying && this.#view.reveals === "cluster") this.#painter.request();
+    if (isPlaying) this.#painter.request();
   }
 
   /** Draw the ticks, and say what the picture shows. */
@@ -72,7 +72,10 @@ export class Picture {
         set(root, { "data-node": node, transform: `translate(${x + reach},${y - reach}) scale(${scale})` });
       },
     );
-    setText(byId("picture-clients"), clientLabel(state, "1"));
+    setText(
+      byId("picture-clients"),
+      Object.keys(state.clients).length > 1 ? "Clients" : clientLabel(state, "1"),
+    );
     set(frame, { "aria-label": describe(state, { ...this.#view, reveals }) });
   }
 }

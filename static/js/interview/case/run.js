@@ -74,12 +74,12 @@ export class CaseRun {
     void this.#send();
   }
 
-  /** Ask for a link to the end of the run, once its part has played. */
+  /** Ask for a link to the run, once its part has played. */
   async share() {
     if (this.problem) this.retry();
     if (!this.#shows(this.store.case, this.#wish) || this.store.case?.is_playing)
       await new Promise((ended) => this.#waiting.push(() => ended(null)));
-    return this.connection.share(this.store.nowUs);
+    return this.connection.share();
   }
 
   retry() {
