@@ -6,6 +6,7 @@ from typing import is_typeddict
 
 import pytest
 
+from server.lectures.slides import schema as slides
 from server.lessons import schema as shown
 from server.lessons.cases import schema as cases
 from server.lessons.cases.requests import CaseRequest
@@ -45,7 +46,7 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 KINDS = {
     CALLED.get(name, name): kind
-    for module in (document, frames, stops, track, verdict, shown, film, dispatcher, cures, cases)
+    for module in (document, frames, stops, track, verdict, shown, film, dispatcher, cures, cases, slides)
     for name, kind in vars(module).items()
     if is_typeddict(kind) and kind.__module__ == module.__name__ and not name.startswith("_")
 } | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest, "CaseRequest": CaseRequest}

@@ -1307,6 +1307,128 @@ interface CaseDocument {
   skills: CaseSkill[];
 }
 
+/** Ties a time of a run to a position of its playback. Between two beats, time passes evenly. */
+interface SlideBeat {
+  at_us: number;
+  position_ms: number;
+}
+
+/** A stretch of a run. A still has no steps, and one beat. */
+interface SlideRecording {
+  /** The visible state at the first beat; for a comparison, that of all its runs. */
+  state: ClusterState;
+  /** Their sequence numbers rise, with gaps. In a busy run, one step stands for many events. */
+  steps: Step[];
+  /** The pace of playback, with its slow motion and the time to read captions. */
+  beats: SlideBeat[];
+  start: StartFrame;
+}
+
+/** How a lesson wants its diagram drawn: the fields of its `focus` block. */
+interface SlideFocus {
+  targets: string[];
+  dim: boolean;
+  logs: string;
+  entries: number | null;
+  gauge: string;
+}
+
+/** The picture on a slide. It plays on a `run` slide, and stands still on all others. */
+interface SlidePicture {
+  kind: "cluster" | "comparison" | "story";
+  /** The key of a `SlideRecording` or, for a story, of a `Film`. */
+  recording: string;
+  /** True for the picture of a plain lesson. */
+  is_plain?: boolean;
+  focus?: SlideFocus;
+  /** What to draw on the diagram, for a sentence of an interview answer. */
+  marks?: string[];
+  /** The picture that goes under the diagram, for such a sentence. */
+  below?: string;
+  /** The place that shows what happened, such as `lost` or `log:B:6`. */
+  proof?: string;
+  /** The part of a story's film to show. A still has the same position twice. */
+  from_ms?: number;
+  until_ms?: number;
+}
+
+/** A question to the hall. It's the same on its `ask`, `run` and `result` slides. */
+interface SlideQuestion {
+  /** Unique within its item. */
+  id: string;
+  ask: string;
+  /** Numbered from 1. A question that asks for a number has none. */
+  options: string[];
+  /** True if the hall can vote on it, by choosing one option. */
+  is_vote: boolean;
+}
+
+/** The answer to a question. */
+interface SlideAnswer {
+  /** The numbers of the right options; for an order, all of them as they happened. */
+  right: number[];
+  /** For each option, why it's right or wrong; may be empty. */
+  why: string[];
+}
+
+/** One of the presenter's notes. */
+interface SlideNote {
+  /** Such as `Say`, `Ask` or `Watch for`. */
+  label: string;
+  lines: string[];
+}
+
+/** A press of the clicker. */
+interface SlidePress {
+  /** The id of the slide that it leads to. */
+  to: string;
+  /** What it does, such as `Run it: Cut the power`. */
+  says: string;
+}
+
+/** The part of a slide that only the speaker may see. */
+interface SlideSpeaker {
+  notes: SlideNote[];
+  /** The numbers of the right options, from the `ask` slide on. */
+  right: number[];
+  /** `None` on an item's last slide. */
+  next: SlidePress | null;
+  /** Where the next press leads instead if the hall chose a wrong option, by that option's number. */
+  detours: Record<string, SlidePress>;
+  /** The id of the slide before it, leaving out runs and detours; `None` on an item's first slide. */
+  back: string | null;
+}
+
+/** What the wall shows after one press. A `run` slide moves on by itself when its picture has played. */
+interface Slide {
+  /** Unique within its item, such as `bet/ask/bet`. It's made of the ids in the file. */
+  id: string;
+  kind: "poster" | "words" | "ask" | "run" | "result" | "playground" | "join" | "end";
+  /** Where we are, such as `Lag · 2 of 6`. */
+  crumb: string;
+  /** A short line above the title; may be empty. */
+  kicker: string;
+  /** The largest words: a heading, a question, a sentence of an answer, or what happened. */
+  title: string;
+  /** A measured value to show large, such as `2 records`; may be empty. `html` continues it. */
+  number: string;
+  /** The words below the title; may be empty. */
+  html: string;
+  language: string | null;
+  question: SlideQuestion | null;
+  /** The number of the option that is being tried or refuted. */
+  chosen: number | null;
+  /** `None` until the question's result. */
+  answer: SlideAnswer | null;
+  picture: SlidePicture | null;
+  /** The address that opens this run in the playground, once it has played. */
+  link: string | null;
+  /** The recordings that the next presses need. */
+  ahead: string[];
+  /** Missing in what the wall and the phones get. */
+  speaker?: SlideSpeaker;
+}
+
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
   action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";

@@ -1,0 +1,6 @@
+"""Turns anything that can be presented into slides, one for each press, and records their runs."""
+
+from server.lectures.slides.items import Item
+from server.lectures.slides.schema import Slide
+
+__all__ = ["Item", "Slide"]

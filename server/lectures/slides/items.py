@@ -1,0 +1,27 @@
+"""The things that can be presented."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+ItemKind = Literal["lesson", "question", "scenario", "link", "compare", "story", "playground", "join", "end"]
+
+
+@dataclass(frozen=True, slots=True)
+class Item:
+    """One entry of a running order. `Item(**asdict(item))` survives JSON."""
+
+    kind: ItemKind
+    name: str = ""
+    """The id of a lesson, question, scenario or story."""
+    steps: tuple[str, ...] = ()
+    """The steps of a lesson or question to show; all of them if empty."""
+    text: str = ""
+    """The closing sentence of `end`, the file of an author's own scenario, or the address or query of a
+    link, a comparison or the playground's first run."""
+    language: str | None = None
+    """The language of a lesson or question; `None` for the original."""
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "steps", tuple(self.steps))  # JSON has only lists.

@@ -1,0 +1,144 @@
+"""The types of slides and their recordings. `static/js/core/wire.d.ts` is generated from them.
+
+Texts are plain, with values in `backticks`. Only `html` is markup: Markdown that the server has rendered.
+"""
+
+from __future__ import annotations
+
+from typing import Literal, NotRequired, TypedDict
+
+from server.run.frames import StartFrame, State, StepFrame
+
+SlideKind = Literal["poster", "words", "ask", "run", "result", "playground", "join", "end"]
+
+
+class SlideBeat(TypedDict):
+    """Ties a time of a run to a position of its playback. Between two beats, time passes evenly."""
+
+    at_us: int
+    position_ms: int
+
+
+class SlideRecording(TypedDict):
+    """A stretch of a run. A still has no steps, and one beat."""
+
+    state: State
+    """The visible state at the first beat; for a comparison, that of all its runs."""
+    steps: list[StepFrame]
+    """Their sequence numbers rise, with gaps. In a busy run, one step stands for many events."""
+    beats: list[SlideBeat]
+    """The pace of playback, with its slow motion and the time to read captions."""
+    start: StartFrame
+
+
+class SlideFocus(TypedDict):
+    """How a lesson wants its diagram drawn: the fields of its `focus` block."""
+
+    targets: list[str]
+    dim: bool
+    logs: str
+    entries: int | None
+    gauge: str
+
+
+class SlidePicture(TypedDict):
+    """The picture on a slide. It plays on a `run` slide, and stands still on all others."""
+
+    kind: Literal["cluster", "comparison", "story"]
+    recording: str
+    """The key of a `SlideRecording` or, for a story, of a `Film`."""
+    is_plain: NotRequired[bool]
+    """True for the picture of a plain lesson."""
+    focus: NotRequired[SlideFocus]
+    marks: NotRequired[list[str]]
+    """What to draw on the diagram, for a sentence of an interview answer."""
+    below: NotRequired[str]
+    """The picture that goes under the diagram, for such a sentence."""
+    proof: NotRequired[str]
+    """The place that shows what happened, such as `lost` or `log:B:6`."""
+    from_ms: NotRequired[int]
+    """The part of a story's film to show. A still has the same position twice."""
+    until_ms: NotRequired[int]
+
+
+class SlideQuestion(TypedDict):
+    """A question to the hall. It's the same on its `ask`, `run` and `result` slides."""
+
+    id: str
+    """Unique within its item."""
+    ask: str
+    options: list[str]
+    """Numbered from 1. A question that asks for a number has none."""
+    is_vote: bool
+    """True if the hall can vote on it, by choosing one option."""
+
+
+class SlideAnswer(TypedDict):
+    """The answer to a question."""
+
+    right: list[int]
+    """The numbers of the right options; for an order, all of them as they happened."""
+    why: list[str]
+    """For each option, why it's right or wrong; may be empty."""
+
+
+class SlideNote(TypedDict):
+    """One of the presenter's notes."""
+
+    label: str
+    """Such as `Say`, `Ask` or `Watch for`."""
+    lines: list[str]
+
+
+class SlidePress(TypedDict):
+    """A press of the clicker."""
+
+    to: str
+    """The id of the slide that it leads to."""
+    says: str
+    """What it does, such as `Run it: Cut the power`."""
+
+
+class SlideSpeaker(TypedDict):
+    """The part of a slide that only the speaker may see."""
+
+    notes: list[SlideNote]
+    right: list[int]
+    """The numbers of the right options, from the `ask` slide on."""
+    next: SlidePress | None
+    """`None` on an item's last slide."""
+    detours: dict[str, SlidePress]
+    """Where the next press leads instead if the hall chose a wrong option, by that option's number."""
+    back: str | None
+    """The id of the slide before it, leaving out runs and detours; `None` on an item's first slide."""
+
+
+class Slide(TypedDict):
+    """What the wall shows after one press. A `run` slide moves on by itself when its picture has played."""
+
+    id: str
+    """Unique within its item, such as `bet/ask/bet`. It's made of the ids in the file."""
+    kind: SlideKind
+    crumb: str
+    """Where we are, such as `Lag · 2 of 6`."""
+    kicker: str
+    """A short line above the title; may be empty."""
+    title: str
+    """The largest words: a heading, a question, a sentence of an answer, or what happened."""
+    number: str
+    """A measured value to show large, such as `2 records`; may be empty. `html` continues it."""
+    html: str
+    """The words below the title; may be empty."""
+    language: str | None
+    question: SlideQuestion | None
+    chosen: int | None
+    """The number of the option that is being tried or refuted."""
+    answer: SlideAnswer | None
+    """`None` until the question's result."""
+    picture: SlidePicture | None
+    link: str | None
+    """The address that opens this run in the playground, once it has played."""
+    ahead: list[str]
+    """The recordings that the next presses need."""
+    speaker: NotRequired[SlideSpeaker]
+    """Missing in what the wall and the phones get."""
