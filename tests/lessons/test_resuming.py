@@ -184,17 +184,24 @@ def test_a_rewording_keeps_the_whole_run(harness: Harness) -> None:
     assert "notice" not in killed(second).last()
 
 
+def test_a_new_step_that_leaves_the_run_alone_keeps_it(harness: Harness) -> None:
+    """The stored commands pass over the new step."""
+    second = edited(harness, ("## bet:", "## new: New\nHello.\n\n## bet:"))
+    assert second.last()["notice"] == UPDATED.format("lesson")
+    assert (shown(second)["step"], second.last()["now_us"]) == ("bet", harness.last()["now_us"])
+
+
 BOTH = {"bet": "both", "later": "after"}
 EDITS = {
     "an option is renamed": ([("id: both", "id: two")], "bet", {"later": "after"}, ["look"], "done"),
     "a quiz is removed": ([(QUIZ, "")], "bet", {"bet": "both"}, ["look", "bet"], "done"),
     "a hint is removed": ([(', "Write to A."', "")], "bet", BOTH, ["look", "bet"], "done"),
-    "a step is inserted": (
-        [("## bet:", "## new: New\nHello.\n\n## bet:")],
+    "a step with a scene is inserted": (
+        [("## bet:", "## new: New\nHello.\n\n```scene\nspeed: 2\n```\n\n## bet:")],
         "bet",
         BOTH,
-        ["look", "new", "bet"],
-        "done",
+        ["look", "new"],
+        "ready",
     ),
     "the experiment changes": (
         [('"write y 1", ', '"wait 2s", "write y 1", ')],
