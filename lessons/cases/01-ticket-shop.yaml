@@ -381,7 +381,7 @@ probes:
       in West kept buying. What happens to your design?
     hint: Who can still sell on each side of the cut?
     run:
-      set: { clients: 2 }
+      set: { clients: 2, pre-vote: on }
       clients: [the shop in West, the shop in East]
       do:
         - place client 1 in West
@@ -394,6 +394,7 @@ probes:
         - wait 2s
         - heal
         - wait 3s
+        - expect leaders == 1
       speed: 5
       measure:
         west: count(writes.where(ok and client == 1))
