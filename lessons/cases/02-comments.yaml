@@ -11,8 +11,8 @@ facts:
   - id: own
     ask: Do people have to see their own comment at once?
     say: It has to be there when the page reloads. Otherwise people post it again, and then they write to me.
-    big: Always
-    small: your own comment is there
+    big: At once
+    small: you see your own comment
     missed: Does the author have to see their comment at once? It's the one stale read that people notice.
   - id: length
     ask: How long can a comment be?
@@ -165,7 +165,7 @@ estimate:
     unseen: stale
     tries: answered
   say: Mei posted and reloaded {tries} times, while everybody else kept posting. Her slowest post took {post}.
-  result: { label: to post from Asia, value: post, limit: 500ms, fact: speed }
+  result: { label: slowest post from Asia, value: post, limit: 500ms, fact: speed }
   sum:
     - { label: From Asia to the leader and back, value: "2 * link(2, A).delay" }
     - { when: mode == majority and place == spread, label: To Europe and back, value: "2 * link(A, B).delay" }
@@ -187,7 +187,7 @@ break:
         - kill region America
         - load stop by 1
         - load writes 4/s by 2
-        - wait 200ms
+        - wait 10ms
       speed: 0.25
       say:
         - { when: place == together, say: America goes dark. All three nodes were there. }

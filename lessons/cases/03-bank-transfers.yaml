@@ -38,10 +38,10 @@ facts:
     missed: How long can we be down? Two minutes rules out a person with a document.
   - id: places
     ask: Where are the servers?
-    say: Three buildings in one city, about a millisecond there and back.
-    big: 1 ms
+    say: Three buildings in one city, one or two milliseconds there and back.
+    big: 1–2 ms
     small: between three buildings
-    missed: Where are the servers? A millisecond apart, so waiting for a standby costs almost nothing.
+    missed: Where are the servers? A millisecond or two apart, so waiting for a standby costs almost nothing.
   - id: failover
     ask: Who does the failover today?
     say: A person does it. It's in a document, and it takes about ten minutes.
@@ -81,7 +81,7 @@ do:
   - add region South
   - latency region North region Centre 0.5ms
   - latency region Centre region South 0.5ms
-  - latency region North region South 0.7ms
+  - latency region North region South 1ms
   - place A in North
   - place B in Centre
   - place C in South
@@ -95,7 +95,7 @@ choices:
       `synchronous_commit` is `on`, and `synchronous_standby_names` is empty. The standbys are B and C. What would you
       put in that list?
     default: any1
-    holders: has the transfer on disk when it's confirmed
+    holders: has received the transfer when A confirms it
     options:
       - { id: empty, text: Leave it empty, caption: A commit waits for no standby. }
       - id: first1
@@ -136,7 +136,7 @@ estimate:
   speed: 0.1
   measure: { commit: "latency(writes, 50%)" }
   say: "{confirmed} transfers, measured. Half of them took {commit} or less."
-  result: { label: for a transfer, value: commit }
+  result: { label: p50 of a transfer, value: commit }
   sum:
     - { label: From the app to the primary and back, value: "2 * link(1, A).delay" }
     - { label: The primary's disk, value: setting(flush) }
@@ -421,7 +421,7 @@ debrief:
 
 expect:
   - { when: names == empty, that: lost > 0 and commit < 1.5ms }
-  - { when: names != empty, that: commit > 2ms and commit < 3.5ms }
+  - { when: names != empty, that: commit > 2ms and commit < 4ms }
   - { when: names == empty or names == any1, that: stall < 20ms }
   - { when: names == first1, that: stall > 55s and stall < 65s }
   - { when: names == first2, that: stall >= 5min and lost == 0 and down > 2min }

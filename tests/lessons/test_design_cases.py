@@ -147,6 +147,14 @@ def test_the_obvious_ticket_shop_really_sells_those_seats_again() -> None:
     assert len(again) == run.report["outcome"]["results"][2]["value"] > 0
 
 
+def test_the_holders_are_those_of_the_last_write_before_the_crash(tmp_path: Path) -> None:
+    case = load_case(write_case(tmp_path, "cut A B, cut A C, wait 200ms", "cut A B, wait 500ms"))
+    run = CaseRun(case, CaseRequest(case.id, "break", finish=True))
+    for _ in run.catch_up(finish=True):
+        pass
+    assert run.report["holders"] == ["A", "C"]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ours().library.design_cases)
 def test_the_default_design_of_a_shipped_case_holds(name: str) -> None:

@@ -273,12 +273,12 @@ class CaseRun(Run):
         case, probe = self.case, self._probe()
         if probe is not None:
             self._update(experiment=reporter.experiment(probe))
-        elif self._position < FIRST_BREAK:
-            self._tell_holders(reporter)
-            if step is case.estimate.step:
-                self._estimated = reporter.result(case.estimate.result)
-                self._update(estimate=reporter.estimate(case.estimate, self._estimated))
-        else:
+            return
+        self._tell_holders(reporter)
+        if step is case.estimate.step:
+            self._estimated = reporter.result(case.estimate.result)
+            self._update(estimate=reporter.estimate(case.estimate, self._estimated))
+        elif self._position >= FIRST_BREAK:
             if self._position == FIRST_BREAK:
                 self._broken_us = self.now_us
             self._update(

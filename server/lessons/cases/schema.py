@@ -48,7 +48,7 @@ class CaseChoice(TypedDict):
     unasked: str
     default: str
     is_placement: bool
-    """Whether it decides where the nodes stand. Until then, the page shows empty regions."""
+    """True if it decides where the nodes stand. Until then, the page shows empty regions."""
     options: list[CaseOption]
 
 
@@ -197,7 +197,7 @@ class CaseReport(TypedDict):
     """The load and the speed of what's playing, in words."""
     caption: str
     holders: list[str]
-    """The nodes that have a write when it's confirmed."""
+    """The nodes that had the first leader's newest write when it was confirmed."""
     holders_label: str
     steps_count: int
     estimate: CaseEstimate | None

@@ -20,7 +20,7 @@ class StepTally:
 
     def __init__(self, simulation: Simulation, judges: Judges) -> None:
         self.holders: tuple[str, ...] = ()
-        """The nodes that had the newest acknowledged write when it was acknowledged."""
+        """The nodes that had the first leader's newest write when it was acknowledged; that leader first."""
         self._simulation = simulation
         self._judges = judges
         self._open: dict[int, OperationStarted] = {}
@@ -41,7 +41,8 @@ class StepTally:
         if isinstance(event, OperationStarted):
             self._open[event.operation] = event
         elif isinstance(event, WriteAcknowledged):
-            self.holders = event.held_by
+            if not self.holders or self.holders[0] == event.node:
+                self.holders = event.held_by
         elif isinstance(event, OperationEnded):
             started = self._open.pop(event.operation)
             if event.outcome == "ok":

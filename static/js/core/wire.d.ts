@@ -1139,7 +1139,7 @@ interface CaseChoice {
   needs: string | null;
   unasked: string;
   default: string;
-  /** Whether it decides where the nodes stand. Until then, the page shows empty regions. */
+  /** True if it decides where the nodes stand. Until then, the page shows empty regions. */
   is_placement: boolean;
   options: CaseOption[];
 }
@@ -1274,7 +1274,7 @@ interface CaseReport {
   /** The load and the speed of what's playing, in words. */
   scale: string;
   caption: string;
-  /** The nodes that have a write when it's confirmed. */
+  /** The nodes that had the first leader's newest write when it was confirmed. */
   holders: string[];
   holders_label: string;
   steps_count: number;
