@@ -53,6 +53,7 @@ class Broken:
 
 CASES = "systems/*/*.yaml"
 DESIGN_CASES = "cases/*.yaml"
+LECTURES = "lectures/*.yaml"
 RECORDINGS = "recordings/*.jsonl"
 STORIES = "stories/*.yaml"
 CORRECTIONS = "corrections.yaml"
@@ -76,6 +77,8 @@ class Library:
         """The scenarios that show how a real system behaves, as `postgresql-async-loss`."""
         self.design_cases: dict[str, DesignCase] = {}
         """The interviews in which a candidate's own design is run."""
+        self.lecture_files: dict[str, Path] = {}
+        """The running orders by id. `server.lectures` reads them, because they depend on everything else."""
         self.playable: dict[str, Scenario] = {}
         """Scenes, cases, and the scenarios that only corrections use."""
         self.stories: dict[str, SystemsStory] = {}
@@ -226,6 +229,7 @@ class Library:
         self.design_cases = {
             each.id: each for each in sorted(designs, key=lambda each: (each.number, each.id))
         }
+        self.lecture_files = self._all(LECTURES, lambda path: (scene_id(path), path))
         self._read_stories()
         for kind, pattern in KINDS.items():
             found = self._all(pattern, lambda path, kind=kind: _named(load_lesson(path, kind)))  # type: ignore[misc]
@@ -276,7 +280,7 @@ class Library:
     def _patterns(self) -> list[str]:
         about_systems = [RECORDINGS, CASES, STORIES, CORRECTIONS, DISPROOFS]
         tables = ["misconceptions.yaml", "glossary.yaml", MOVED]
-        return ["scenes/*.yaml", *about_systems, *KINDS.values(), DESIGN_CASES, *tables]
+        return ["scenes/*.yaml", *about_systems, *KINDS.values(), DESIGN_CASES, LECTURES, *tables]
 
     def _all(self, pattern: str, read: Callable[[Path], tuple[str, T]]) -> dict[str, T]:
         found: dict[str, T] = {}
@@ -358,7 +362,7 @@ def overlay_files(folder: Path) -> list[tuple[str, Path]]:
 def folder_of(path: Path) -> Path:
     """Return the lessons folder that a file belongs to, above any folder for its kind or language."""
     folder = path.resolve().parent
-    if is_case(path):
+    if is_case(path) or is_lecture(path):
         return folder.parent
     if folder.name in OWN_FOLDERS:
         folder = folder.parent
@@ -369,6 +373,11 @@ def folder_of(path: Path) -> Path:
 def is_case(path: Path) -> bool:
     """Return whether a file is a design case, which its folder determines."""
     return path.resolve().match(DESIGN_CASES)
+
+
+def is_lecture(path: Path) -> bool:
+    """Return whether a file is the running order of a lecture, which its folder determines."""
+    return path.resolve().match(LECTURES)
 
 
 def scene_id(path: Path) -> str:
