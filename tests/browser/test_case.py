@@ -7,7 +7,7 @@ import re
 from typing import Any
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.looks import NOT_THERE, VIOLATIONS, sideways
@@ -203,6 +203,31 @@ def test_a_tab_says_when_another_one_has_taken_its_cluster(make_context: MakeCon
     first.press("Try again")
     expect(page.locator("#banner")).to_be_hidden()
     expect(first.ticks).to_have_count(2)
+
+
+@pytest.mark.night
+def test_a_choice_made_without_the_server_is_shown_once_it_is_back(make_context: MakeContext) -> None:
+    page = calm_page(make_context)
+    lines: list[WebSocketRoute] = []
+    is_reachable = True
+
+    def relay(line: WebSocketRoute) -> None:
+        lines.append(line)
+        if is_reachable:
+            line.connect_to_server()
+
+    page.route_web_socket(re.compile("socket.io"), relay)
+    candidate = Candidate(page)
+    candidate.skip(1)
+    expect(page.locator("#picture")).to_have_attribute("data-reveals", "regions")
+    is_reachable = False
+    lines[0].close()
+    expect(page.locator("#banner")).to_be_visible()
+    candidate.choose(OBVIOUS)
+    is_reachable = True
+    lines[-1].close()
+    expect(candidate.ticks).to_have_count(2, timeout=PATIENCE_MS)
+    expect(page.locator("#banner")).to_be_hidden()
 
 
 @pytest.mark.night

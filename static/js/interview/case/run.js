@@ -44,6 +44,7 @@ export class CaseRun {
         this.outage = says;
         // A request may have been lost with the connection.
         if (status === "lost" && !this.#wasShown) this.#isSent = false;
+        void this.#send();
         changed();
       },
     });
