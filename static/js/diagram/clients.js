@@ -194,7 +194,8 @@ export function drawClient(figure, id, state, layout) {
   const numbered = numberedLabel(state, id);
   const hasNumber = wording.hasNumbers && textWidth(numbered, `600 13px ${SANS}`) <= width - 10;
   const name = hasNumber ? numbered : clientLabel(state, id);
-  write(figure.name, layout.isNarrow && width < 62 ? `Cl. ${id}` : name);
+  const isTight = layout.isNarrow && width < 62 && textWidth(name, `600 13px ${SANS}`) > width - 10;
+  write(figure.name, isTight ? `Cl. ${id}` : name);
   set(figure.name, { y: -height * 0.06, "font-size": 13 });
   write(figure.last, text);
   set(figure.last, { y: height * 0.31, "font-size": 11 });

@@ -98,10 +98,11 @@ export function latencyChart({ limit, measured, guess }, histogram = []) {
 
 /** Return the chart of an outage, from 1 s to 4 h. @param {Marker} outage @param {boolean} isTooLong @param {Marker | null} limit */
 export function outageChart(outage, isTooLong, limit) {
-  const chart = new LogChart(limit ? `${outage.text}. ${limit.text}` : outage.text, SECOND, 4 * HOUR, 36);
+  const base = limit ? 50 : 36; // On a phone, the two labels need a line each.
+  const chart = new LogChart(limit ? `${outage.text}. ${limit.text}` : outage.text, SECOND, 4 * HOUR, base);
   for (const [text, us] of Object.entries(OUTAGE_TICKS)) chart.tick(text, us);
   shape("text", { y: 13 }, chart.root).textContent = outage.text;
   if (outage.value > 0) chart.bar(isTooLong ? "outage too-long" : "outage", SECOND, outage.value, 12, 4);
-  if (limit) chart.mark("limit", limit, 2);
+  if (limit) chart.mark("limit", limit, 17);
   return chart.root;
 }

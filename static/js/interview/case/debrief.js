@@ -87,7 +87,7 @@ function practiseLinks(interview, { probes }) {
   return [...new Map(links.map((link) => [link.path, link])).values()]
     .slice(0, PRACTISE_MAX)
     .map(({ kind, title, minutes, path }) => {
-      const about = make("span", {}, `${capital(kind)} · ${minutes} min`);
+      const about = make("span", {}, `${kind === "interview" ? "Question" : capital(kind)} · ${minutes} min`);
       return make("li", {}, make("a", { href: address(path) }, title, " ", about));
     });
 }
