@@ -62,7 +62,7 @@ function sheet(interview, outcome) {
     { className: "debrief-ratings" },
     note,
     levelTable(interview, outcome, rate),
-    section("practise-next", "Practise next", practise),
+    practise.hasChildNodes() ? section("practise-next", "Practise next", practise) : "",
   );
   return [make("div", { className: "debrief" }, summary, ratings, ways(interview))];
 }

@@ -83,11 +83,14 @@ function explaining(interview, { text, value_us, sum, says }) {
   const rows = [...sum, { label: `Total (${interview.case.estimate.label})`, text }].map((row) =>
     make("div", {}, make("dt", {}, ...words(row.label)), make("dd", {}, row.text)),
   );
+  const table = [
+    paragraph("talk-text", "Here’s where the time goes."),
+    make("dl", { className: "time-sum" }, ...rows),
+  ];
   return [
     ...interviewer(`It’s ${text}.${response}`),
     says && paragraph("talk-says long", says),
-    sum.length > 0 ? paragraph("talk-text", "Here’s where the time goes.") : "",
-    make("dl", { className: "time-sum" }, ...rows),
+    ...(sum.length > 0 ? table : []),
     talkEnd(
       "",
       primaryButton("Go on", () => interview.goOn()),
