@@ -73,7 +73,8 @@ function outageBar(diagram) {
     PARTS.forEach((name, place) => {
       const lengthUs = at(place + 1) - at(place);
       bars[place].style.width = `${(100 * lengthUs) / longestUs}%`;
-      setText(labels[place], lengthUs > 0 ? `${name} ${seconds(lengthUs, 1)}` : "");
+      const length = lengthUs < 50_000 ? `${Math.ceil(lengthUs / 1000)} ms` : seconds(lengthUs, 1);
+      setText(labels[place], lengthUs > 0 ? `${name} ${length}` : "");
     });
   };
 }

@@ -50,8 +50,8 @@ function chart(names, words) {
       setText(labels[place], words(name, rounded(points.at(-1)?.[name] ?? 0)));
     });
     setText(top, rounded(highest));
-    setText(from, seconds(firstUs, 0));
-    setText(to, seconds(lastUs, 0));
+    setText(from, seconds(firstUs, 1));
+    setText(to, seconds(lastUs, 1));
   }
   return { root, draw };
 }
