@@ -19,14 +19,24 @@ LOAD_POINTS_MAX = 120
 
 
 def read_gauges(
-    before: GaugesState | None, event: events.Event, simulation: Simulation, state: Mapping[str, Any]
+    before: GaugesState | None,
+    event: events.Event,
+    simulation: Simulation,
+    state: Mapping[str, Any],
+    *,
+    times_any_fault: bool = False,
 ) -> GaugesState:
-    """Return the gauges after an event that has just happened. Leases and outage are the first shard's."""
+    """Return the gauges after an event that has just happened. Leases and outage are the first shard's.
+
+    The outage begins with a crash or, with `times_any_fault`, also with a pause or a partition."""
     before = before or {"leases": {}, "outage_us": [], "ring_points": [], "ring_keys": {}, "load": []}
     points = _ring_points(simulation.router.routing)
+    outage_us = before["outage_us"]
+    if outage_us or times_any_fault or isinstance(event, events.NodeKilled):
+        outage_us = _outage(outage_us, event, simulation)
     return {
         "leases": _leases(before["leases"], simulation),
-        "outage_us": _outage(before["outage_us"], event, simulation),
+        "outage_us": outage_us,
         "ring_points": points,
         "ring_keys": _ring_keys(before["ring_keys"], event) if points else {},
         "load": _load(before["load"], event.at_us, state),

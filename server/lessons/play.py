@@ -86,7 +86,10 @@ class LessonPlay(Run):
         super()._watch_event(event)
         if self._has_gauges and isinstance(self.simulation, Simulation):
             before = self.state.get("gauges")
-            if (gauges := read_gauges(before, event, self.simulation, self.state)) != before:
+            gauges = read_gauges(
+                before, event, self.simulation, self.state, times_any_fault=self.sentence is not None
+            )
+            if gauges != before:
                 self._steps[-1]["patches"].append(self.projection.amend(["gauges"], gauges))
 
     def _first_names(self) -> dict[str, str]:
