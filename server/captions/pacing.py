@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from server.captions.cues import Cue, cue_at
+from server.captions.cues import Cue, cue_at, pace
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
@@ -92,9 +92,25 @@ class Pacer:
             self._motion = slowest([self._motion, _stretch(from_us, until_us, rate)], from_us)
 
 
+def playback_cue(state: Mapping[str, Any], moment: Cue | None, at_us: int, speed: float) -> Cue | None:
+    """Return the newest cue that may set a run's pace. A run in real time slows down at any speed."""
+    timing: Cue | None = state.get("timing")
+    if cue_at(timing, at_us) is not None:
+        return timing
+    return state.get("pace") or (moment if speed <= 1 else None)
+
+
+def playback_rate(state: Mapping[str, Any], cue: Cue | None, at_us: int, speed: float) -> float:
+    """Return how many virtual seconds pass in a second during a cue."""
+    if cue is None:
+        return speed
+    is_exact = "pace" in state or cue_at(state.get("timing"), at_us) is not None
+    return speed * float(cue["rate"]) if is_exact else pace(cue, speed)
+
+
 def slowest(paces: Iterable[Pace | Cue | None], from_us: int) -> Pace:
     """Combine paces from a moment on: at any time, the slowest one applies."""
-    current = [cue for pace in paces if (cue := cue_at(pace, from_us)) is not None]
+    current = [cue for each in paces if (cue := cue_at(each, from_us)) is not None]
     if not current:
         return _stretch(from_us, from_us, 1.0)
     until_us = min(cue["until_us"] for cue in current)

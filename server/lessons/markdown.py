@@ -11,7 +11,9 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from markdown_it import MarkdownIt
+from markdown_it.renderer import RendererHTML
 from markdown_it.token import Token
+from markdown_it.tree import SyntaxTreeNode
 
 from server.files.text import FILE_BYTES_MAX as FILE_BYTES_MAX
 from server.files.yaml_repairs import ODD_SPACES
@@ -48,11 +50,24 @@ def _reader() -> MarkdownIt:
     return MarkdownIt("commonmark", {"html": False}).enable("table")
 
 
+_OPTIONS = _reader().options
+
+
 def render(text: str) -> tuple[str, int]:
     """Render Markdown; return the HTML and the number of words."""
     reader = _reader()
     tokens = reader.parse(text)
     return str(reader.renderer.render(tokens, reader.options, {})), _words(tokens)
+
+
+def parsed(text: str) -> SyntaxTreeNode:
+    """Return Markdown as a tree."""
+    return SyntaxTreeNode(_reader().parse(text))
+
+
+def rendered(node: SyntaxTreeNode) -> str:
+    """Return a part of such a tree as HTML."""
+    return str(RendererHTML().render(node.to_tokens(), _OPTIONS, {}))
 
 
 def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[RawStep]]:

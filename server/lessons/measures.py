@@ -81,6 +81,11 @@ class Gauge:
             case _:
                 return _plain(self._value if self.measure.form != "lasted" else (self._value or 0))
 
+    def result(self, facts: Facts) -> Value:
+        """Return the value at the end of a run: `None` for an order that isn't clear."""
+        value = self.value(facts)
+        return None if self.measure.form == "order" and not self.is_clear() else value
+
     def _answer(self, facts: Facts) -> Any:
         assert self._asked is not None
         try:

@@ -48,7 +48,8 @@ class LessonPlay(Run):
         """Open the run. With `is_ready` false, the caller must exhaust `before` first.
 
         Raises `CommandRefused` if the lesson doesn't have what `start` names."""
-        self._is_ready = False
+        self.is_ready = False
+        """True once the scene has been played, and `session` exists."""
         self._subtitles: Subtitles | None = None
         self._rehearsal: Rehearsal | None = None
         self._timing: Timing | None = None
@@ -129,9 +130,11 @@ class LessonPlay(Run):
         return self._rehearsal.timing(end_us, is_steady=self.is_busy)
 
     def follow(self, timing: Timing) -> None:
-        """Play the sentence with this timing. Call it before anybody takes the run's steps."""
+        """Play the sentence with this timing. Call it before a page is sent the run's steps."""
         self._timing = timing
-        self._steps[-1]["patches"].append(self.projection.amend(["timing"], timing.pace))
+        patch = self.projection.amend(["timing"], timing.pace)
+        if self._steps:
+            self._steps[-1]["patches"].append(patch)
 
     # --- what the room asks ---
 
@@ -225,7 +228,7 @@ class LessonPlay(Run):
         record = carried_over(self.library, lesson, start.memory)
         self.session = Session(lesson, step, record, self.opening.is_home)
         self.session.place = start.place
-        self._is_ready = True
+        self.is_ready = True
         self.attach(self.session)
         self.session.counts = False
         for earlier in self.opening.prelude:
@@ -283,7 +286,7 @@ class LessonPlay(Run):
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:
         super()._play_script(until_us, steps_max)
-        if not self._is_ready or self.session.act is None:
+        if not self.is_ready or self.session.act is None:
             return
         self.session.progress(self.script.next_line)
         if self.script.is_done:

@@ -21,7 +21,7 @@ from server.lessons.blocks.sentences import Sentence
 from server.lessons.clauses import TaskWatch, WatchedCondition
 from server.lessons.fields import Commands
 from server.lessons.limits import locked, refusal
-from server.lessons.measures import Gauge, ReplayWatch, Value, measured
+from server.lessons.measures import Gauge, ReplayWatch, measured
 from server.lessons.records import Lesson, Step
 
 ANSWER_MAX = 1e12
@@ -227,9 +227,7 @@ class Session:
 
     def _record(self, stage: str, gauges: list[Gauge], facts: Facts) -> None:
         for gauge in gauges:
-            value: Value = gauge.value(facts)
-            if gauge.measure.form == "order" and not gauge.is_clear():
-                value = None
+            value = gauge.result(facts)
             found = self.memory.measured.setdefault(gauge.question.id, {})
             if self.counts or stage not in found:
                 found[stage] = value

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.captions.cues import Cue, cue_at, pace
+from server.captions.cues import Cue, cue_at
+from server.captions.pacing import playback_cue, playback_rate
 from server.run.run import Run
 
 if TYPE_CHECKING:
@@ -25,7 +26,7 @@ def pacing_cue(room: Room) -> Cue | None:
         return None
     if isinstance(room.run, Run) and room.run.pacer is not None and is_hurried(room):
         return room.run.pacer.pace  # Its messages would be too fast to see.
-    return room.run.state.get("pace") or (room.run.moment if room.speed <= 1 else None)
+    return playback_cue(room.run.state, room.run.moment, room.run.now_us, room.speed)
 
 
 def is_hurried(room: Room) -> bool:
@@ -45,11 +46,9 @@ def rate(room: Room, at_us: float) -> float:
     if room.run.real_now_us is not None:
         return 1.0
     cue = cue_at(pacing_cue(room), at_us)
-    if cue is None:
-        return room.speed
-    if "pace" in room.run.state or timing(room) is not None:
-        return room.speed * float(cue["rate"])
-    return max(pace(cue, room.speed), room.speed if is_hurried(room) else 0)
+    paced = playback_rate(room.run.state, cue, room.run.now_us, room.speed)
+    is_free = cue is not None and "pace" not in room.run.state and timing(room) is None
+    return max(paced, room.speed) if is_free and is_hurried(room) else paced
 
 
 def hurried_until_us(room: Room) -> int | None:

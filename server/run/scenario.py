@@ -99,6 +99,10 @@ class Scenario:
     """The events of real servers, if the run plays those instead of simulating."""
     version: int = FIRST_VERSION
     """The version whose defaults apply to whatever `settings` leaves out."""
+    stops: tuple[int, ...] = ()
+    """Where a presenter's clicker takes over: the number of lines before each `stop`."""
+    source: str = field(default="", compare=False, repr=False)
+    """The text of its file, if that has a `predict` block. Only slides read the block."""
 
     @property
     def first_settings(self) -> Settings:
@@ -177,7 +181,8 @@ def reading_scenario(text: str, name: str, *, is_saved: bool = False) -> Generat
     if is_saved and isinstance(document.get("settings"), dict):
         document["settings"] = dict(document["settings"])  # Only settings with line numbers count as repeats.
     with in_file(name):
-        return (yield from building_scenario(document, is_saved=is_saved))
+        scenario = yield from building_scenario(document, ("predict",), is_saved=is_saved)
+    return replace(scenario, source=text) if "predict" in document else scenario
 
 
 def reading_fields(text: str, name: str, *, is_saved: bool = False) -> Generator[None, None, dict[str, Any]]:
@@ -239,7 +244,7 @@ def building_scenario(
     with at_line_of(document, "system"):
         system = system_named(read_word(document.get("system", TEXTBOOK.name), "system"))
     with at_line_of(document, "script"):
-        script = yield from _script(
+        script, stops = yield from _script(
             document.get("script", []), partial(parse_saved if is_saved else parse, system=system)
         )
     with at_line_of(document, "seed"):
@@ -253,6 +258,7 @@ def building_scenario(
         settings=settings,
         script=script,
         version=version,
+        stops=stops,
     )
 
 
@@ -334,14 +340,21 @@ def _setting(name: str, text: str, system: System, is_saved: bool) -> tuple[str,
         return read_setting(name, text.replace(problem.word or "", problem.saved, 1), system)
 
 
-def _script(entries: Any, read: Parser) -> Generator[None, None, tuple[ScriptLine, ...]]:
+def _script(
+    entries: Any, read: Parser
+) -> Generator[None, None, tuple[tuple[ScriptLine, ...], tuple[int, ...]]]:
+    """Return a script's lines, and how many of them come before each `stop`."""
     if not isinstance(entries, list) or len(entries) > LINES_MAX:
         raise CommandRefused(
             f"script: this must be a list of at most {LINES_MAX} commands, each after a dash and a space."
         )
     lines: list[ScriptLine] = []
+    stops = []
     watched = weight = 0
     for number, entry in enumerate(entries, 1):
+        if entry == "stop":
+            stops.append(len(lines))
+            continue
         with at_line_of(entries, number - 1):
             fresh = yield from _lines(number, entry, LINES_MAX - len(lines), read)
             lines += fresh
@@ -354,7 +367,7 @@ def _script(entries: Any, read: Parser) -> Generator[None, None, tuple[ScriptLin
                     f"is checked after every event, so a script can have {WATCHED_MAX}, or fewer if they "
                     "search through operations. Remove some."
                 )
-    return tuple(lines)
+    return tuple(lines), tuple(stops)
 
 
 def _lines(number: int, entry: Any, lines_max: int, read: Parser) -> Generator[None, None, list[ScriptLine]]:

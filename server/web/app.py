@@ -18,6 +18,7 @@ from werkzeug.exceptions import HTTPException
 from server import paths
 from server.cluster import phrases
 from server.cluster.commands import CommandRefused
+from server.lectures.slides import Decks
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.playground import recipes
 from server.playground.cures import CureFrame
@@ -37,6 +38,7 @@ from server.web import (
     pages,
     progress,
     real,
+    recordings,
     reviews,
     sharing,
     static_files,
@@ -96,6 +98,8 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     cases.add_routes(app, catalogue.library, visitors)
     experiments.add_routes(app, catalogue.library, visitors)
     systems.add_routes(app, catalogue.library, visitors)
+    decks = app.extensions["decks"] = Decks(catalogue)
+    recordings.add_routes(app, decks, visitors)
     progress.add_routes(app, rooms, visitors)
     reviews.add_routes(app, catalogue.library)
     sharing.add_routes(app, rooms, catalogue, sockets)

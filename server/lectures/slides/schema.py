@@ -49,6 +49,8 @@ class SlidePicture(TypedDict):
     """The key of a `SlideRecording` or, for a story, of a `Film`."""
     is_plain: NotRequired[bool]
     """True for the picture of a plain lesson."""
+    topics: NotRequired[list[str]]
+    """What its lesson needs and teaches. A plain picture draws no other concepts."""
     focus: NotRequired[SlideFocus]
     marks: NotRequired[list[str]]
     """What to draw on the diagram, for a sentence of an interview answer."""
@@ -59,6 +61,10 @@ class SlidePicture(TypedDict):
     from_ms: NotRequired[int]
     """The part of a story's film to show. A still has the same position twice."""
     until_ms: NotRequired[int]
+    question: NotRequired[str]
+    """What each frame of a story answers, such as `The client was told`."""
+    columns: NotRequired[list[str]]
+    """The titles of the cells in each frame's row."""
 
 
 class SlideQuestion(TypedDict):

@@ -1340,6 +1340,8 @@ interface SlidePicture {
   recording: string;
   /** True for the picture of a plain lesson. */
   is_plain?: boolean;
+  /** What its lesson needs and teaches. A plain picture draws no other concepts. */
+  topics?: string[];
   focus?: SlideFocus;
   /** What to draw on the diagram, for a sentence of an interview answer. */
   marks?: string[];
@@ -1350,6 +1352,10 @@ interface SlidePicture {
   /** The part of a story's film to show. A still has the same position twice. */
   from_ms?: number;
   until_ms?: number;
+  /** What each frame of a story answers, such as `The client was told`. */
+  question?: string;
+  /** The titles of the cells in each frame's row. */
+  columns?: string[];
 }
 
 /** A question to the hall. It's the same on its `ask`, `run` and `result` slides. */

@@ -1,0 +1,181 @@
+"""Finds what an item names, and makes its deck."""
+
+from __future__ import annotations
+
+import gzip
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from typing import NamedTuple
+
+from server.cluster.commands import CommandRefused
+from server.lectures.slides.clips import Clips, fingerprint
+from server.lectures.slides.deck import Deck, Draft
+from server.lectures.slides.items import Item
+from server.lectures.slides.lessons import LessonLayout
+from server.lectures.slides.recorder import Work
+from server.lectures.slides.scenarios import prediction_of, scenario_drafts
+from server.lectures.slides.stories import story_drafts
+from server.lessons.lookup import BrokenFile, NoSuchPage, find_story
+from server.lessons.records import Lesson, Step
+from server.lessons.stories.cache import VOCABULARY
+from server.lessons.stories.story import SystemsStory
+from server.narration.words import listed
+from server.rooms.catalogue import Catalogue
+from server.run.comparison import AnyRun, Lanes
+from server.run.run import Run
+from server.run.scenario import Scenario, read_settings
+from server.run.start import Start
+from server.sharing import links
+from server.sharing.exchange import own_scenario
+from server.systems import SYSTEMS
+
+COMPARED = ("power-failure", "async,quorum,sync")
+"""The scenario and the runs of a comparison that names none."""
+MINUTES = {"scenario": 4, "link": 3, "compare": 4, "story": 5, "playground": 5, "join": 2, "end": 1}
+"""How long each kind of item usually takes. Lessons and questions say it themselves."""
+
+
+class Summary(NamedTuple):
+    """What a running order shows of an item."""
+
+    title: str
+    minutes: int
+
+
+class Decks:
+    """Makes decks. One serves all halls, so that they share its recordings."""
+
+    def __init__(self, catalogue: Catalogue, clips: Clips | None = None) -> None:
+        self.library = catalogue.library
+        self.clips = clips or Clips()
+
+    def describe(self, item: Item) -> Summary:
+        """Check an item without playing anything. Raises `CommandRefused`."""
+        match item.kind:
+            case "lesson" | "question":
+                lesson, steps = self._lesson(item)
+                return Summary(lesson.title, max(1, round(lesson.minutes * len(steps) / len(lesson.steps))))
+            case "scenario" | "link" | "compare":
+                scenario, start = self._scenario(item)
+                prediction_of(scenario)
+                start()
+                title = scenario.title
+            case "story":
+                title = self._story(item)[1].title
+            case "playground":
+                if query := _query(item.text):
+                    links.read_link(query)
+                title = "Playground"
+            case _:
+                title = "Join with your phone" if item.kind == "join" else "The end"
+        return Summary(title, MINUTES[item.kind])
+
+    def deck(self, item: Item) -> Work[Deck]:
+        """Return an item's slides. A lesson's runs are played later, others' now. Raises `CommandRefused`."""
+        title = self.describe(item).title
+        match item.kind:
+            case "lesson" | "question":
+                lesson, steps = self._lesson(item)
+                drafts = LessonLayout(self.library, lesson, steps).drafts
+                former = {
+                    name.partition("/")[2]: now for name, now in self.library.former_steps(lesson).items()
+                }
+                return Deck(self.clips, title, drafts, {step.id: step.title for step in steps}, former)
+            case "scenario" | "link" | "compare":
+                scenario, start = self._scenario(item)
+                name = (item.kind, fingerprint(item.text, scenario))
+                drafts = yield from scenario_drafts(self.clips, name, scenario, start)
+            case "story":
+                drafts = yield from story_drafts(self.clips, *self._story(item))
+            case "playground":
+                fields = {
+                    "title": title,
+                    "link": f"/play?{query}" if (query := _query(item.text)) else "/play",
+                }
+                drafts = [Draft("playground", "playground", "Open the playground", fields)]
+            case "join":
+                drafts = [Draft("join", "join", "Show how to join", {"title": title})]
+            case _:
+                drafts = [Draft("end", "end", "Show the last slide", {"title": item.text or "Thank you."})]
+        return Deck(self.clips, title, drafts)
+
+    def recording(self, key: str) -> Work[bytes | None]:
+        """Return a recording as JSON, or `None` if no slide has named this key."""
+        data = yield from self.clips.file(key)
+        return None if data is None else gzip.decompress(data)
+
+    def _lesson(self, item: Item) -> tuple[Lesson, list[Step]]:
+        lesson, steps = self.library.find(item.name, item.language), dict[str, Step]()
+        for name in item.steps:
+            found = self.library.locate(lesson, name, item.language)
+            if found is None or found[0].id != lesson.id:
+                known = ", ".join(step.id for step in lesson.steps)
+                raise CommandRefused(f"The lesson {lesson.id} has no step {name[:60]}. Steps: {known}.")
+            steps[found[1].id] = found[1]
+        return lesson, list(steps.values() or lesson.steps)
+
+    def _story(self, item: Item) -> tuple[str, SystemsStory]:
+        name = item.name or next((name for name in self.library.stories if name != VOCABULARY), "")
+        try:
+            return name, find_story(self.library, name)
+        except NoSuchPage as problem:
+            raise CommandRefused(f"{problem} Stories: {', '.join(self.library.stories)}.") from None
+        except BrokenFile as problem:
+            raise CommandRefused(problem.fault) from None
+
+    def _scenario(self, item: Item) -> tuple[Scenario, Callable[[], AnyRun]]:
+        """Return an item's scenario, and a function that starts its run."""
+        if item.kind == "compare":
+            return self._comparison(_query(item.text))
+        if item.kind == "link":
+            scenario = _linked(_query(item.text))
+        else:
+            scenario = own_scenario(item.text) if item.text else self._named(item.name)
+        return scenario, partial(Run, scenario=scenario)
+
+    def _named(self, name: str) -> Scenario:
+        if name in self.library.playable:
+            return self.library.playable[name]
+        fault = next((each.says for each in self.library.broken if each.is_scene(name)), None)
+        known = ", ".join(self.library.scenarios)
+        raise CommandRefused(fault or f"There's no scenario called {name[:60]}. Scenarios: {known}.")
+
+    def _comparison(self, query: str) -> tuple[Scenario, Callable[[], AnyRun]]:
+        """Read `runs=async,quorum`, with `scenario=<id>` or with the fields of a link."""
+        fields = {
+            name: value for name, _, value in (each.partition("=") for each in query.split("&") if each)
+        }
+        words = fields.pop("runs", COMPARED[1]).replace("%2C", ",").split(",")
+        name = fields.pop("scenario", None)
+        if fields and (name is not None or "v" not in fields):
+            raise CommandRefused(
+                "Write a comparison as scenario=power-failure&runs=async,quorum, or add runs to a link."
+            )
+        link = "&".join(f"{name}={value}" for name, value in fields.items())
+        scenario = _linked(link) if link else self._named(name or COMPARED[0])
+        if scenario.tape is not None:
+            raise CommandRefused("A recording of real servers can't be played under other settings.")
+        lanes: list[dict[str, Any]] = [
+            {"system": word} if word in SYSTEMS else read_settings({"replication": word}) for word in words
+        ]
+        plain = replace(scenario, about="", source="")  # Both speak of the scenario's own settings.
+
+        def start_run(start: Start) -> Run:
+            return Run(scenario=replace(plain, settings={**plain.settings, **start.settings}))
+
+        start = partial(Lanes, Start(plain.seed, lanes=lanes), start_run)
+        return replace(plain, title=listed([lane.title for lane in start().lanes]) + ", side by side"), start
+
+
+def _query(text: str) -> str:
+    """Return the query of an address, or a text that is one already."""
+    text = text.strip().partition("#")[0]
+    return text.partition("?")[2] if "?" in text or ("=" not in text and "/" in text) else text
+
+
+def _linked(query: str) -> Scenario:
+    shared = links.read_link(query)
+    scenario = links.scenario_of(shared, "A shared run")
+    before = sum(each.at_us < (shared.look_us or 0) for each in shared.commands)
+    return replace(scenario, stops=(before,) if 0 < before < len(shared.commands) else ())

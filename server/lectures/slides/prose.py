@@ -1,0 +1,153 @@
+"""Splits Markdown into pages that fit on the wall in large type."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from html import escape
+from itertools import groupby
+from math import ceil
+from typing import NamedTuple
+
+from markdown_it.tree import SyntaxTreeNode
+
+from server.lessons.markdown import parsed, rendered
+
+
+class Room(NamedTuple):
+    """The space for words on a slide."""
+
+    lines: int
+    characters: int
+    """How many fit on a line."""
+
+
+WITH_PICTURE = Room(4, 85)
+WITHOUT_PICTURE = Room(11, 70)
+BESIDE_OPTIONS_MAX = 200
+"""The characters of an explanation on a slide that also shows a question's options."""
+
+_BREAKS = (re.compile(r"[.?!][”’)]?(</\w+>)*\s+(?=[^a-z])"), re.compile(r"\s+"))
+"""Where a long paragraph can be split: after a sentence or, failing that, after a word."""
+_TAG = re.compile(r"<(/?)(\w+)[^>]*?(/?)>")
+
+
+class _Piece(NamedTuple):
+    """A paragraph, an item or a row, with the markup around it that its neighbours on a page share."""
+
+    html: str
+    lines: int
+    opening: str = ""
+    closing: str = ""
+
+
+def pages(markdown: str, room: Room) -> list[str]:
+    """Return a text as pages of HTML, as few as possible and about equally full."""
+    pieces = [piece for node in parsed(markdown).children for piece in _pieces(node, room)]
+    count = len(_filled(pieces, room.lines))
+    tries = (_filled(pieces, lines) for lines in range(1, room.lines + 1))
+    evenest = next(found for found in tries if len(found) <= count)
+    return [_joined(page) for page in evenest]
+
+
+def paragraph(text: str | None) -> str:
+    """Return a plain text as HTML, with its `backticks` and *stars* set as a lesson's page sets them."""
+    return f"<p>{_inline(text)}</p>" if text else ""
+
+
+def listing(texts: Iterable[str], room: Room) -> list[str]:
+    """Return plain texts as pages of a list."""
+    pieces = [piece for text in texts for piece in _split(_inline(text), "li", room, "<ul>", "</ul>")]
+    return [_joined(page) for page in _filled(pieces, room.lines)]
+
+
+def paragraphs(text: str, room: Room) -> list[str]:
+    """Return a plain text as pages."""
+    return [_joined(page) for page in _filled(list(_split(_inline(text), "p", room)), room.lines)]
+
+
+def _inline(text: str) -> str:
+    parts = escape(text, quote=False).split("`")
+    parts[::2] = [re.sub(r"\B\*+\b([^*]+)\*+", r"<em>\1</em>", part) for part in parts[::2]]
+    parts[1::2] = [f"<code>{part}</code>" for part in parts[1::2]]
+    return "".join(parts)
+
+
+def _pieces(node: SyntaxTreeNode, room: Room) -> Iterator[_Piece]:
+    match node.type:
+        case "paragraph":
+            yield from _split(_inner(node), "p", room)
+        case "bullet_list" | "ordered_list":
+            for number, item in enumerate(node.children, int(node.attrs.get("start", 1))):
+                tag = "li" if node.tag == "ul" else f'li value="{number}"'
+                yield from _split(_inner(item), tag, room, f"<{node.tag}>", f"</{node.tag}>")
+        case "table" if len(node.children) == 2:
+            head, body = node.children
+            opening = f"<table>{rendered(head)}<tbody>"
+            for row in map(rendered, body.children):
+                yield _Piece(row, _lines(row.replace("\n", "  "), room), opening, "</tbody></table>")
+        case "fence" | "code_block":
+            for line in node.content.splitlines():
+                yield _Piece(f"{escape(line)}\n", _lines(escape(line), room), "<pre><code>", "</code></pre>")
+        case "blockquote":
+            for piece in (piece for child in node.children for piece in _pieces(child, room)):
+                yield piece._replace(
+                    opening=f"<blockquote>{piece.opening}", closing=f"{piece.closing}</blockquote>"
+                )
+        case _:
+            yield _Piece(rendered(node), _lines(rendered(node), room))
+
+
+def _inner(node: SyntaxTreeNode) -> str:
+    return "".join(map(rendered, node.children)).strip()
+
+
+def _split(html: str, tag: str, room: Room, opening: str = "", closing: str = "") -> Iterator[_Piece]:
+    """Yield a paragraph or an item, in several pieces if it's longer than a page."""
+    while html:
+        end = len(html) if _lines(html, room) <= room.lines else _break(html, room)
+        text, html = html[:end].rstrip(), html[end:]
+        yield _Piece(f"<{tag}>{text}</{tag.split()[0]}>", _lines(text, room), opening, closing)
+
+
+def _break(html: str, room: Room) -> int:
+    """Return the last place that's outside all markup and leaves at most a page before it."""
+    for pattern in _BREAKS:
+        found = 0
+        for end in (each.end() for each in pattern.finditer(html)):
+            if _lines(html[:end], room) > room.lines:
+                break
+            found = end if _is_closed(html[:end]) else found
+        if found:
+            return found
+    return len(html)
+
+
+def _is_closed(html: str) -> bool:
+    depth = sum(0 if is_void else -1 if is_end else 1 for is_end, _, is_void in _TAG.findall(html))
+    return depth == 0 and html.count("<") == html.count(">")
+
+
+def _lines(html: str, room: Room) -> int:
+    parts = (re.sub(r"&\w+;", "&", _TAG.sub("", part)).strip() for part in re.split(r"<li>|<p>|<br />", html))
+    return max(1, sum(ceil(len(part) / room.characters) for part in parts))
+
+
+def _lines_of(page: list[_Piece]) -> int:
+    has_head = any(piece.opening.startswith("<table>") for piece in page)
+    return sum(piece.lines for piece in page) + has_head
+
+
+def _filled(pieces: list[_Piece], lines: int) -> list[list[_Piece]]:
+    found: list[list[_Piece]] = []
+    for piece in pieces:
+        if found and _lines_of([*found[-1], piece]) <= lines:
+            found[-1].append(piece)
+        else:
+            found.append([piece])
+    return found
+
+
+def _joined(page: list[_Piece]) -> str:
+    groups = groupby(page, lambda piece: (piece.opening, piece.closing))
+    return "".join(f"{start}{''.join(each.html for each in same)}{end}" for (start, end), same in groups)

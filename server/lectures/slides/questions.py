@@ -1,0 +1,134 @@
+"""The slides of a question: asking it, its result, and why each wrong answer fails."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from server.lectures.slides.clips import Clips, Recipe
+from server.lectures.slides.deck import SKIP, Draft, Shot
+from server.lectures.slides.prose import BESIDE_OPTIONS_MAX, paragraph
+from server.lectures.slides.recorder import Work
+from server.lectures.slides.schema import SlideNote, SlideQuestion
+from server.lessons import results
+from server.lessons.blocks.questions import Option, Question
+
+NO_MATCH = "This run matches none of the answers."
+
+
+@dataclass(frozen=True, slots=True)
+class Asked:
+    """A question, with the runs that answer it."""
+
+    question: Question
+    stages: Mapping[str, Recipe]
+    """By stage, as `Measure` names them. Each clip has the values by question under `measured`."""
+
+    @property
+    def shown(self) -> SlideQuestion:
+        """The question as the hall sees it."""
+        question = self.question
+        options = [option.text for option in question.options]
+        return {
+            "id": question.id,
+            "ask": question.ask,
+            "options": options,
+            "is_vote": question.choice == "one",
+        }
+
+    def asking(self, step: str, shot: Shot | None) -> Draft:
+        """Return the slide that asks it."""
+        fields = {"title": self.question.ask, "question": self.shown}
+        return Draft(
+            f"{step}/ask/{self.question.id}", "ask", "Ask the question", fields, shot, self.for_speaker
+        )
+
+    def results(
+        self, step: str, shot: Shot | None, press: str, disproof: Callable[[Option], Shot | None]
+    ) -> list[Draft]:
+        """Return the slide with its answer, and one more if the explanation doesn't fit beside the options.
+
+        `disproof` returns the run that refutes an option, if there is one."""
+        question, name = self.question, f"{step}/answer/{self.question.id}"
+        proved = shot.at(shot.part, proof=question.proof) if shot and question.proof else shot
+        result = Draft(
+            name, "result", press, {"title": question.ask, "question": self.shown}, proved, self._result
+        )
+        for number, option in enumerate(question.options if question.choice == "one" else (), 1):
+            own = disproof(option)
+            if option.id != question.answer and (own is not None or option.why):
+                result.detours[number] = self._refutation(step, option, own or proved)
+        if self._fits:
+            return [result]
+        return [
+            result,
+            Draft(f"{name}/why", "words", "Explain it", {"title": question.ask}, proved, self._why),
+        ]
+
+    @property
+    def _fits(self) -> bool:
+        """True if the explanation of whichever options are right fits on the slide with the result."""
+        question = self.question
+        likely = (
+            each
+            for each in question.options
+            if each.id == question.answer or (question.measure and not each.misconception)
+        )
+        lengths = [len(each.why or "") for each in likely]
+        return (max if question.choice == "one" else sum)([0, *lengths]) <= BESIDE_OPTIONS_MAX
+
+    def _result(self, clips: Clips) -> Work[dict[str, Any]]:
+        fields = yield from self._answered(clips)
+        return fields if self._fits else {**fields, "html": ""}
+
+    def _why(self, clips: Clips) -> Work[dict[str, Any]]:
+        return {"html": (yield from self._answered(clips))["html"]}
+
+    def _refutation(self, step: str, option: Option, shot: Shot | None) -> list[Draft]:
+        """Return the slides that show why an option is wrong: a still, after a run if `shot` plays."""
+        number = self.question.options.index(option) + 1
+        name, press = f"{step}/why-not/{self.question.id}.{option.id}", f"Show why it isn't {number}"
+        fields = {"kicker": f"Why it isn't {number}", "title": option.text, "chosen": number}
+        told = {**fields, "html": paragraph(option.why)}
+        if shot is None or shot.part != "playing":
+            return [Draft(name, "words", press, told, shot)]
+        return [
+            Draft(f"{name}/run", "run", press, fields, shot),
+            Draft(name, "result", SKIP, told, shot.at("after")),
+        ]
+
+    def for_speaker(self, clips: Clips) -> Work[dict[str, Any]]:
+        """Return what the speaker knows before the hall does."""
+        fields = yield from self._answered(clips)
+        coming: list[SlideNote] = [{"label": "Result", "lines": [fields["title"]]}] if self.stages else []
+        return {"right": fields["right"], "notes": coming}
+
+    def _answered(self, clips: Clips) -> Work[dict[str, Any]]:
+        question, fields = self.question, {}
+        correct = [question.answer]
+        if question.measure is not None:
+            values: dict[str, Any] = {}
+            for recipe in self.stages.values():
+                values |= (yield from clips.clip(recipe)).facts.get("measured", {}).get(question.id, {})
+            measured = {question.id: {stage: values[stage] for stage in self.stages if stage in values}}
+            is_known = results.is_measured(question, measured)
+            correct = list(results.matched(question, measured)) if is_known else []
+            says = is_known and (results.detail(question, measured) or results.happened(question, measured))
+            fields = {"kicker": "What happened", "title": says or NO_MATCH}
+        numbers = {option.id: number for number, option in enumerate(question.options, 1)}
+        right = [numbers[name] for name in correct if name in numbers]
+        why = [option.why or "" for option in question.options]
+        return {
+            **fields,
+            "html": paragraph(" ".join(why[number - 1] for number in right).strip()),
+            "answer": {"right": right, "why": why},
+            "right": right,
+            "notes": why_not(why, right),
+        }
+
+
+def why_not(why: Sequence[str], right: Sequence[int]) -> list[SlideNote]:
+    """Return the speaker's note on why the other options are wrong."""
+    lines = [f"{number}: {text}" for number, text in enumerate(why, 1) if text and number not in right]
+    return [{"label": "Why not", "lines": lines}] if lines else []

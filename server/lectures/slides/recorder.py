@@ -1,0 +1,178 @@
+"""Records a stretch of a run as the wall plays it: its steps and their pace, and a still of each end."""
+
+from __future__ import annotations
+
+import hashlib
+import zlib
+from bisect import bisect_right
+from collections.abc import Callable, Generator, Iterable, Mapping
+from copy import deepcopy
+from dataclasses import dataclass
+from itertools import groupby
+from typing import Any, Literal, NamedTuple, TypeVar
+
+from server.captions.cues import cue_at
+from server.captions.pacing import playback_cue, playback_rate
+from server.cluster.commands import CommandRefused
+from server.lectures.slides.merging import merged
+from server.lectures.slides.schema import SlideBeat
+from server.run.comparison import AnyRun
+from server.run.frames import StepFrame
+from server.run.run import Run
+from server.sharing.links import SharedRun, shared_run
+from server.sharing.pieces import json_pieces
+
+Result = TypeVar("Result")
+Work = Generator[None, None, Result]
+"""Long work that pauses regularly."""
+Part = Literal["before", "playing", "after"]
+
+EVENTS_MAX = 150_000
+"""The longest run that slides are made of."""
+EXACT_STEPS_MAX = 2_000
+"""A stretch with more steps is busy: those of each frame are merged."""
+FRAME_MS = 100
+FRAMES_MAX = 600
+"""A busy stretch that plays for longer gets longer frames."""
+REST_MS = 700
+"""How long the last moment stays before the result takes its place."""
+TOO_LONG = f"This run has more than {EVENTS_MAX:,} events, too many for slides. Show it in the playground."
+
+
+class Packed(NamedTuple):
+    """A recording as gzipped JSON."""
+
+    key: str
+    """A digest of its contents, so browsers can keep it for good."""
+    data: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class Stretch:
+    """A recorded stretch of a run."""
+
+    parts: Mapping[Part, Packed]
+    runs: Mapping[Part, SharedRun]
+    """The run up to the end of each part; empty for a comparison."""
+
+
+def packed(document: Mapping[str, Any]) -> Work[Packed]:
+    """Encode and compress a document."""
+    digest, compressor, data = hashlib.sha256(), zlib.compressobj(wbits=31), bytearray()
+    for piece in map(str.encode, json_pieces(document)):
+        digest.update(piece)
+        data += compressor.compress(piece)
+        yield
+    return Packed(digest.hexdigest()[:24], bytes(data + compressor.flush()))
+
+
+def skip(run: AnyRun, work: Iterable[None]) -> Work[None]:
+    """Play a part of a run that nobody sees. Raises `CommandRefused` if the run gets too long."""
+    for _ in work:
+        run.take_steps()
+        _check_length(run)
+        yield
+
+
+def steps_until(run: AnyRun, is_over: Callable[[], bool], until_us: int | None = None) -> Work[None]:
+    """Play a run until a condition holds, nothing is left to happen, or a time has come."""
+    while not is_over():
+        next_us = run.next_at_us()
+        if until_us is not None and (next_us is None or next_us > until_us):
+            run.advance(max(until_us, run.now_us))
+            return
+        if not run.step():
+            return
+        yield
+
+
+class Recorder:
+    """Records a run from where it is now. Call `record` once."""
+
+    def __init__(self, run: AnyRun, speed: float = 1.0) -> None:
+        self.run = run
+        self.position_ms = 0.0
+        """How long the stretch takes to play so far."""
+        self.steps: list[StepFrame] = []
+        self._speed = speed
+        self._at_us = run.now_us
+        self._rate = 0.0
+        self._beats: list[SlideBeat] = []
+        self._cue = playback_cue(run.state, run.moment, run.now_us, speed)
+
+    def record(self, work: Iterable[None]) -> Work[Stretch]:
+        """Record what `work` does to the run. Raises `CommandRefused` if the run gets too long."""
+        run = self.run
+        run.take_steps()
+        state, first = deepcopy(run.state), _shared(run)
+        before = yield from self._packed(state, [], self._still())
+        for _ in work:
+            self._catch_up()
+            yield
+        self._catch_up()
+        self._add_beat()
+        self.position_ms += REST_MS
+        self._add_beat()
+        steps = self.steps if len(self.steps) <= EXACT_STEPS_MAX else (yield from self._frames())
+        playing = yield from self._packed(state, steps, self._beats)
+        after = yield from self._packed(run.state, [], self._still())
+        last = _shared(run)
+        runs: dict[Part, SharedRun] = (
+            {"before": first, "playing": last, "after": last} if first and last else {}
+        )
+        return Stretch({"before": before, "playing": playing, "after": after}, runs)
+
+    def _still(self) -> list[SlideBeat]:
+        return [{"at_us": self.run.now_us, "position_ms": 0}]
+
+    def _packed(
+        self, state: Mapping[str, Any], steps: list[StepFrame], beats: list[SlideBeat]
+    ) -> Work[Packed]:
+        return packed({"state": state, "steps": steps, "beats": beats, "start": self.run.start})
+
+    def _catch_up(self) -> None:
+        """Take the newest steps. The time until then passed at the pace that applied before them."""
+        run = self.run
+        _check_length(run)
+        self.steps += [step for step in run.take_steps() if step["patches"] or step["text"]]
+        while self._at_us < run.now_us:
+            cue = cue_at(self._cue, self._at_us)
+            rate = playback_rate(run.state, cue, self._at_us, self._speed)
+            if rate != self._rate:
+                self._rate = rate
+                self._add_beat()
+            until_us = run.now_us if cue is None else min(run.now_us, cue["until_us"])
+            self.position_ms += (until_us - self._at_us) / 1000 / rate
+            self._at_us = until_us
+        self._cue = playback_cue(run.state, run.moment, run.now_us, self._speed)
+
+    def _add_beat(self) -> None:
+        earliest_ms = self._beats[-1]["position_ms"] + 1 if self._beats else 0
+        self._beats.append({"at_us": self._at_us, "position_ms": max(earliest_ms, round(self.position_ms))})
+
+    def _frames(self) -> Work[list[StepFrame]]:
+        """Return one step for each frame of playback."""
+        beats, frame_ms = self._beats, max(FRAME_MS, self.position_ms / FRAMES_MAX)
+        times_us = [beat["at_us"] for beat in beats]
+
+        def frame_of(step: StepFrame) -> int:
+            place = min(bisect_right(times_us, step["at_us"]), len(beats) - 1)
+            early, late = beats[place - 1], beats[place]
+            share = (step["at_us"] - early["at_us"]) / max(1, late["at_us"] - early["at_us"])
+            return int(
+                (early["position_ms"] + share * (late["position_ms"] - early["position_ms"])) / frame_ms
+            )
+
+        frames = []
+        for _, steps in groupby(self.steps, frame_of):
+            frames.append((yield from merged(list(steps))))
+        return frames
+
+
+def _check_length(run: AnyRun) -> None:
+    if run.event_count > EVENTS_MAX:
+        raise CommandRefused(TOO_LONG)
+
+
+def _shared(run: AnyRun) -> SharedRun | None:
+    return shared_run(run) if isinstance(run, Run) else None

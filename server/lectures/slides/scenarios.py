@@ -1,0 +1,157 @@
+"""The slides of a scenario, a link or a comparison: one press for each of its key moments."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from server.cluster.commands import Command, CommandRefused
+from server.lectures.slides import prose
+from server.lectures.slides.clips import Clip, Clips, Recipe
+from server.lectures.slides.deck import SKIP, Draft, Shot
+from server.lectures.slides.questions import Asked
+from server.lectures.slides.recorder import Recorder, Stretch, Work, skip, steps_until
+from server.lessons.blocks.questions import Question
+from server.lessons.fields import load
+from server.lessons.measures import Gauge
+from server.run.comparison import AnyRun, Lanes
+from server.run.run import Run
+from server.run.scenario import Scenario
+
+STEP = "run"
+MOMENT_MS_MIN = 4_000
+"""A shorter stretch of playback goes on through the next command."""
+MOMENTS_MAX = 12
+AFTERMATH_US = 8_000_000
+"""How long a run goes on after its script, if that ends with a command."""
+
+
+def prediction_of(scenario: Scenario) -> Question | None:
+    """Return a scenario's `predict` block, if it has one. Raises `CommandRefused`."""
+    fields = load(scenario.source, scenario.title, 1, "").mapping("predict") if scenario.source else None
+    if fields is None:
+        return None
+    question = Question.read(fields, "bet", 1)
+    fields.end()
+    assert question.measure is not None
+    if question.measure.stage or question.measure.versus:
+        raise fields.error("measure", "a scenario has only one run: leave out `run`, `do` and `versus`.")
+    return replace(question, block="predict", measure=replace(question.measure, stage=STEP))
+
+
+def scenario_drafts(
+    clips: Clips, name: Hashable, scenario: Scenario, start: Callable[[], AnyRun]
+) -> Work[list[Draft]]:
+    """Play a scenario in the run that `start` returns, and lay it out. Raises `CommandRefused`."""
+    question = prediction_of(scenario)
+    recipe = Recipe(name, partial(_recorded, scenario, start, question))
+    clip = yield from clips.clip(recipe)
+    if not clip.stretches:
+        raise CommandRefused(clip.problem)
+    asked = None if question is None else Asked(question, {STEP: recipe})
+    look, title = {"kind": clip.facts["kind"]}, scenario.title
+    shot = Shot(recipe, "before", look)
+    drafts = [
+        asked.asking(STEP, shot)
+        if asked
+        else Draft(f"{STEP}/start", "words", f"Show “{title}”", {"title": title}, shot)
+    ]
+    for number, moment in enumerate(clip.facts["moments"], 1):
+        shot = Shot(recipe, "playing", look, number - 1)
+        count = f"{number} of {len(clip.stretches)}"
+        press = f"Play {count}: {moment['command']}" if moment["command"] else "Run it"
+        run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot)
+        result = Draft(
+            f"{STEP}/{number}", "result", SKIP, {"title": title, **moment["fields"]}, shot.at("after")
+        )
+        if asked and number == len(clip.stretches):
+            run.fields, run.measured = (
+                {"title": asked.question.ask, "question": asked.shown},
+                asked.for_speaker,
+            )
+            drafts += [run, *asked.results(STEP, result.shot, SKIP, lambda option: None)]
+        else:
+            drafts += [run, result]
+    # `about` tells how it ends, so the hall reads it last.
+    for number, html in enumerate(prose.paragraphs(scenario.about, prose.WITH_PICTURE), 1):
+        drafts.append(
+            Draft(
+                f"{STEP}/about/{number}",
+                "words",
+                "Explain it",
+                {"title": title, "html": html},
+                shot.at("after"),
+            )
+        )
+    for draft in drafts:
+        draft.notes = [{"label": "About", "lines": [scenario.about]}] if scenario.about else []
+    return drafts
+
+
+def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Question | None) -> Work[Clip]:
+    """Record a run from its first `stop`, in stretches that end at the other stops, then at key moments."""
+    run = start()
+    runs = [lane.run for lane in run.lanes] if isinstance(run, Lanes) else [run]
+    first, stops = runs[0], list(scenario.stops)
+    script = first.script
+    if stops:
+        opening = stops.pop(0)
+        yield from skip(run, steps_until(run, lambda: script.next_line >= opening or script.is_done))
+    gauge = None if question is None else Gauge(question, first.facts())
+    if gauge is not None:
+        first.attach(gauge)
+
+    def is_over() -> bool:
+        return first.feed is None and all(each.script.is_done for each in runs)
+
+    def playing(recorder: Recorder, may_rest: bool) -> Work[None]:
+        def has_paused() -> bool:
+            if stops:
+                return script.next_line >= stops[0]
+            return may_rest and recorder.position_ms >= MOMENT_MS_MIN and _is_command_next(first)
+
+        yield from steps_until(run, lambda: is_over() or has_paused())
+        if is_over() and (not scenario.script or isinstance(scenario.script[-1].action, Command)):
+            yield from steps_until(run, lambda: False, run.now_us + AFTERMATH_US)
+
+    stretches, moments = list[Stretch](), list[dict[str, Any]]()
+    while not stretches or not (is_over() or run.next_at_us() is None):
+        recorder, given = Recorder(run), len(first.commands)
+        stretches.append(
+            (
+                yield from recorder.record(
+                    playing(recorder, question is None and len(moments) + 1 < MOMENTS_MAX)
+                )
+            )
+        )
+        command = next((each.text for each in first.commands[given:]), "")
+        moments.append({"command": command, "fields": _outcome(run)})
+        stops = [line for line in stops if line > script.next_line][: max(0, MOMENTS_MAX - len(moments) - 1)]
+    measured = {} if gauge is None else {gauge.question.id: {STEP: gauge.result(first.facts())}}
+    facts = {
+        "kind": "comparison" if isinstance(run, Lanes) else "cluster",
+        "moments": moments,
+        "measured": measured,
+    }
+    return Clip(tuple(stretches), facts, next((each.notice for each in runs if each.notice), None))
+
+
+def _is_command_next(run: Run) -> bool:
+    """Return whether the next thing to happen is a command of the script."""
+    if run.script.is_done:
+        return False
+    line, next_us = run.script.script[run.script.next_line], run.simulation.next_at_us()
+    is_placed = line.after is not None and run.event_count > line.after
+    is_due = line.at_us is None or next_us is None or next_us > line.at_us or is_placed
+    return isinstance(line.action, Command) and is_due
+
+
+def _outcome(run: AnyRun) -> dict[str, str]:
+    """Return the words for how a run stands: its verdict, or its narrator's summary."""
+    if isinstance(run, Lanes):
+        verdict = run.state["verdict"]
+        return {"title": verdict["headline"], "html": prose.paragraph(verdict["detail"])}
+    summary = run.state.get("summary") or {}
+    return {"html": prose.paragraph(summary.get("text"))}

@@ -1,0 +1,98 @@
+"""The slides of a story about real systems: one press for each of its moments, and its outcome last."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+
+from server.cluster.commands import CommandRefused
+from server.lectures.slides import prose
+from server.lectures.slides.clips import Clip, Clips, Recipe, fingerprint
+from server.lectures.slides.deck import SKIP, Draft, Shot
+from server.lectures.slides.recorder import Stretch, Work, packed
+from server.lessons.stories.cache import VOCABULARY
+from server.lessons.stories.film import Film
+from server.lessons.stories.filming import filming
+from server.lessons.stories.findings import TOPICS
+from server.lessons.stories.story import SystemsStory
+
+_EMPHASIS = re.compile(r".*?\*\*.+?\*\*", re.DOTALL)
+"""A story's `about` sets the scene up to the end of its bold words. The rest may tell the outcome."""
+
+
+def story_drafts(clips: Clips, name: str, story: SystemsStory) -> Work[list[Draft]]:
+    """Play a story and lay it out. The vocabulary has a step for each system. Raises `CommandRefused`."""
+    is_tour = name == VOCABULARY
+    parts = (
+        {each.system.name: replace(story, panels=(each,)) for each in story.panels}
+        if is_tour
+        else {"story": story}
+    )
+    drafts: list[Draft] = []
+    for step, part in parts.items():
+        recipe = Recipe(("story", name, step, fingerprint(story)), partial(_filmed, part, is_tour))
+        clip = yield from clips.clip(recipe)
+        if not clip.stretches:
+            raise CommandRefused(f"This story doesn't match its run. {clip.problem}")
+        title = f"{story.title}: {part.panels[0].system.title}" if is_tour else story.title
+        drafts += _laid_out(step, title, part, clip.facts["clock"], recipe, is_tour)
+    return drafts
+
+
+def _filmed(story: SystemsStory, is_tour: bool) -> Work[Clip]:
+    film = yield from filming(story, is_tour=is_tour)
+    file = yield from packed(film)
+    return Clip((Stretch({"playing": file}, {}),), {"clock": {**film, "panels": []}})
+
+
+def _laid_out(
+    step: str, title: str, story: SystemsStory, clock: Film, recipe: Recipe, is_tour: bool
+) -> Iterator[Draft]:
+    look = {
+        "kind": "story",
+        "question": TOPICS[story.topic].question,
+        "columns": [each.title for each in story.columns],
+    }
+
+    def shot(from_ms: int, until_ms: int) -> Shot:
+        return Shot(recipe, "playing", {**look, "from_ms": from_ms, "until_ms": until_ms})
+
+    def words(name: str, text: str, press: str, position_ms: int) -> Iterator[Draft]:
+        for number, html in enumerate(prose.pages(text, prose.WITH_PICTURE) or [""], 1):
+            yield Draft(
+                f"{step}/{name}/{number}",
+                "words",
+                press,
+                {"title": title, "html": html},
+                shot(position_ms, position_ms),
+            )
+
+    scene = found[0] if (found := _EMPHASIS.match(story.about)) else ""
+    yield from words("start", story.about if is_tour else scene, f"Show “{title}”", 0)
+    beats, position_ms = clock["beats"], 0
+    rests = [
+        (each["name"], each["note"], each["rest_ms"])
+        for each in clock["moments"]
+        if each["from_ms"] or is_tour
+    ]
+    for number, (name, note, rest_ms) in enumerate([*rests, ("", "", beats[-1]["position_ms"])], 1):
+        # The film rests at each moment. Here the clicker does, so the next stretch begins after the rest.
+        at_us = next(beat["at_us"] for beat in beats if beat["position_ms"] >= position_ms)
+        from_ms = max(beat["position_ms"] for beat in beats if beat["at_us"] == at_us)
+        press = f"Play until “{name}”" if name else "Play to the end"
+        if from_ms < rest_ms:
+            yield Draft(f"{step}/{number}/run", "run", press, {"title": title}, shot(from_ms, rest_ms))
+        fields = {"title": title, "kicker": name, "html": prose.paragraph(note if is_tour else "")}
+        position_ms = max(position_ms, rest_ms)
+        yield Draft(
+            f"{step}/{number}",
+            "result",
+            SKIP if from_ms < rest_ms else f"Show “{name}”",
+            fields,
+            shot(position_ms, position_ms),
+        )
+    outcome = f"{story.about.removeprefix(scene).strip()}\n\n{story.footnote}".strip()
+    if outcome and not is_tour:
+        yield from words("about", outcome, "Explain it", position_ms)
