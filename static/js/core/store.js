@@ -17,6 +17,9 @@ const STEPS_MAX = 20_000;
 /** The page's newest document. It decides how precise times are, and whose words are used. @type {ClusterState | null} */
 let pageState = null;
 
+/** Use this document's words and precision, on a page that draws several runs. @param {ClusterState} state */
+export const speakOf = (state) => void (pageState = state);
+
 /**
  * Return a copy of `value` that this round of patches may change in place.
  * @param {any} value
@@ -596,3 +599,13 @@ export function isFlow(state, client, kind) {
   const interval = state.clients[client]?.load[kind] ?? null;
   return interval !== null && interval < FOLLOWED_FROM_US;
 }
+
+/** Return the state without its lost marks, as it looks before anyone notices the loss. @param {ClusterState} state @returns {ClusterState} */
+export function withoutLosses(state) {
+  const operations = Object.entries(state.operations).map(([id, operation]) => [
+    id,
+    { ...operation, lost: false, lost_because: null },
+  ]);
+  return { ...state, operations: Object.fromEntries(operations) };
+}
+

@@ -7,7 +7,7 @@
 import { lastIndex, needsSkins, replicaOf, skinOf } from "../core/store.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
-import { layOut } from "./layout.js";
+import { layOut, leastHeight } from "./layout.js";
 import { Logs } from "./logs.js";
 import { Messages } from "./messages.js";
 import { isLimited, Nodes } from "./nodes.js";
@@ -76,6 +76,10 @@ export class Diagram {
   #logStyle = "columns";
   /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
   #columns = undefined;
+  /** What to fit into the box; with null, the style sheet decides. @type {import("./layout.js").Part | null} */
+  part = null;
+  #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
+  #onStillness = () => this.#refresh();
 
   /**
    * @param {HTMLElement} host the container: its size is the space available
@@ -116,14 +120,8 @@ export class Diagram {
 
   /** @param {{ choose(target: Target, at: Point, element: Element): void, redraw(): void }} listener */
   #listen(listener) {
-    new ResizeObserver(([entry]) => {
-      this.#size = {
-        width: Math.floor(entry.contentRect.width),
-        height: Math.floor(entry.contentRect.height),
-      };
-      this.#refresh();
-    }).observe(this.host);
-    stillness.addEventListener("change", () => this.#refresh());
+    this.#sizes.observe(this.host);
+    stillness.addEventListener("change", this.#onStillness);
     const choose = (/** @type {Event} */ event, /** @type {Point | null} */ point) => {
       const found = event.target instanceof Element ? event.target.closest("[data-kind]") : null;
       const element = found?.querySelector(".grip, .link") ?? found;
@@ -148,6 +146,23 @@ export class Diagram {
         choose(event, null);
       }
     });
+  }
+
+  /** Take the host's size. The diagram notices it by itself, but only in the next frame. @param {import("./svg.js").Extent} size */
+  resize({ width, height }) {
+    this.#size = { width: Math.floor(width), height: Math.floor(height) };
+    this.#refresh();
+  }
+
+  /** Load all parts that are otherwise loaded on demand, so that the first drawing is complete. */
+  async loadParts() {
+    await Promise.all([this.#loadPointer(), this.#loadRegions(), this.#loadFlows()]);
+    await this.#loadSkins();
+  }
+
+  close() {
+    this.#sizes.disconnect();
+    stillness.removeEventListener("change", this.#onStillness);
   }
 
   /** @param {string} node */
@@ -329,12 +344,14 @@ export class Diagram {
   #drawFlows(state, layout) {
     this.#work?.draw(state, layout);
     if (this.#flows !== null) return this.#flows.draw(state, layout);
-    if (!state.traffic && layout.tray === 0) return;
-    void Promise.all([import("./flows.js"), import("./work.js")]).then(([{ Flows }, { Work }]) => {
-      this.#flows ??= new Flows(this.flowLayer);
-      this.#work ??= new Work(shape("g", {}, this.below), this.nodes);
-      this.#refresh();
-    });
+    if (state.traffic || layout.tray > 0) void this.#loadFlows();
+  }
+
+  async #loadFlows() {
+    const [{ Flows }, { Work }] = await Promise.all([import("./flows.js"), import("./work.js")]);
+    this.#flows ??= new Flows(this.flowLayer);
+    this.#work ??= new Work(shape("g", {}, this.below), this.nodes);
+    this.#refresh();
   }
 
   /** @param {ClusterState} state @param {MomentState | null} cue */
@@ -351,10 +368,18 @@ export class Diagram {
     );
   }
 
-  /** @param {ClusterState} state @returns {Layout} */
-  #layoutFor(state) {
+  /**
+   * Return the least height at which a part is drawn without being reduced.
+   * @param {ClusterState} state @param {number} width @param {{ logs: LogStyle, part: import("./layout.js").Part }} form
+   */
+  leastHeight(state, width, form) {
+    return leastHeight(width, { ...this.#castOf(state), ...form });
+  }
+
+  /** @param {ClusterState} state */
+  #castOf(state) {
     const row = state.regions && this.#regions?.rowOf(state, clientsShown(state));
-    const cast = {
+    return {
       nodes: Object.keys(row?.centres ?? state.nodes),
       row,
       clients: clientsShown(state),
@@ -362,18 +387,23 @@ export class Diagram {
       positions: skinOf(state)?.positionCount,
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
       hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
-      part: this.#partOf(state),
+      part: this.part ?? this.#partOf(state),
       sides: state.groups,
       logs: /** @type {LogStyle} */ (
         this.logs === NO_LOGS ? "none" : this.logs instanceof Logs ? "columns" : "rows"
       ),
       columns: this.#columns,
     };
+  }
+
+  /** @param {ClusterState} state @returns {Layout} */
+  #layoutFor(state) {
+    const cast = this.#castOf(state);
     const key = JSON.stringify(cast);
     if (this.#layout && !this.#isStale && key === this.#cast) return this.#layout;
     this.#cast = key;
     const layout = layOut(this.#size, cast);
-    const frame = row && this.#regions?.standInRegions(layout, row);
+    const frame = cast.row && this.#regions?.standInRegions(layout, cast.row);
     this.#drawRegions = (shown) => this.#regions?.figures.draw(shown, frame);
     for (const svg of [this.below, this.above])
       set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": cast.part });

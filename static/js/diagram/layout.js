@@ -169,18 +169,30 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
   return { boxes, over, under, log, sum: 2 * EDGE + log + (part === "rows" ? 0 : cluster) };
 }
 
+/** Return whether the actors need a row of their own, above the clients. @param {number} width @param {Cast} cast */
+const needsOthersRow = (width, cast) =>
+  Boolean(cast.others?.length) && (boxesWidth(cast) > width || cast.row?.hasGuests === true);
+
+/** Return the width of all clients and actors in one row. @param {Cast} cast */
+const boxesWidth = ({ clients, others = [] }) =>
+  clients.length * (CLIENT_WIDTH_MIN + CLIENT_GAP) + others.length * (CLIENT_WIDTH + CLIENT_GAP) + 2 * MARGIN;
+
+/** Return the height of a picture's most compact form. In a lower box, it's reduced. @param {number} width @param {Cast} cast */
+export function leastHeight(width, cast) {
+  const { lanes, part = "all" } = cast;
+  const last = SIZES[SIZES.length - 1];
+  const { sum } = heightsOf(cast, last, part === "all" ? Math.max(2, lanes) : lanes, needsOthersRow(width, cast));
+  return sum + (part === "rows" ? 0 : 2 * last.radius);
+}
+
 /**
  * Choose the scale and the sizes. They leave room for a second lane and for the names of a partition's sides,
  * so that nothing shrinks when the network splits.
  * @param {import("./svg.js").Extent} room in CSS pixels @param {Cast} cast
  */
 function measure(room, cast) {
-  const { nodes, clients, others = [], logs = "columns", part = "all" } = cast;
-  const rowWidth =
-    clients.length * (CLIENT_WIDTH_MIN + CLIENT_GAP) +
-    others.length * (CLIENT_WIDTH + CLIENT_GAP) +
-    2 * MARGIN;
-  const hasOthersRow = others.length > 0 && (rowWidth > room.width || cast.row?.hasGuests === true);
+  const { nodes, others = [], logs = "columns", part = "all" } = cast;
+  const hasOthersRow = needsOthersRow(room.width, cast);
   const span = cast.row?.span ?? nodes.length;
   const heightOf = (/** @type {Size} */ size, lanes = cast.lanes) =>
     heightsOf(cast, size, lanes, hasOthersRow).sum;
@@ -193,15 +205,11 @@ function measure(room, cast) {
   const rowsGrowth =
     logs === "rows" && part !== "nodes" ? nodes.length * (rowPitchFor(nodes.length) - ROW_PITCH.least) : 0;
   const roomy = {
-    width: Math.max(ROOMY.width, circles && span * ROOMY.column, others.length && rowWidth),
+    width: Math.max(ROOMY.width, circles && span * ROOMY.column, others.length && boxesWidth(cast)),
     height: steadyHeightOf(SIZES[0]) + circles * ROOMY.radius + rowsGrowth,
   };
   const last = SIZES[SIZES.length - 1];
-  const scale = scaleToFit(
-    room,
-    roomy,
-    Math.max(steadyHeightOf(last), heightOf(last)) + circles * last.radius,
-  );
+  const scale = scaleToFit(room, roomy, leastHeight(room.width, cast));
   const [width, height] = [room.width / scale, room.height / scale];
   const isNarrow = width < NARROW_BELOW;
   const column = Math.min((width - 2 * MARGIN) / Math.max(1, span), COLUMN_MAX);

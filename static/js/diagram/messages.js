@@ -11,7 +11,7 @@ import { isFlow, isIdle, replicaOf, skinOf } from "../core/store.js";
 import { linkOf, tagAt } from "./clients.js";
 import { sharedCutX, tagBoxes } from "./lanes.js";
 import { clientPath, hubWidth, isClient, lanePath, measuresOf, pointOn, portOf } from "./layout.js";
-import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { clamp, fitLabel, Keyed, MONO, print, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { drawsEachRequest, messageWords, wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
@@ -397,7 +397,7 @@ function locate(token, part, strength) {
   if (token.path === null) return;
   token.at = pointOn(token.path, part);
   token.size = Math.min(1, 0.4 + Math.min(part, token.isCut ? 1 : 1 - part) * 8);
-  if (token.message?.dropped_us !== null) token.size = 1;
+  if (token.message?.dropped_us !== null || print.leastSize > 0) token.size = 1;
   token.strength = strength;
   token.count = 1;
   token.isDot = token.words === "" || strength === 0;

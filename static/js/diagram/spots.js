@@ -91,3 +91,16 @@ export class Pointer {
       set(line, { x: box.x - spread, y: box.y - spread, width, height, rx: isRound ? width / 2 : 8 });
   }
 }
+
+/** Return the place that a lesson's file names, such as `log:B:6`. @param {string} place @returns {Spot | { chart: true }} */
+export function spotOf(place) {
+  const [kind, name, index] = place.split(":");
+  if (kind === "chart") return { chart: true };
+  if (kind === "lost") return { lost: true };
+  if (kind === "shard") return { shard: Number(name) };
+  if (kind === "log") {
+    const [first, last = first] = index.split("-").map(Number);
+    return { node: name, index: first, last };
+  }
+  return kind === "client" ? { client: name } : kind === "lane" ? { lane: name } : { node: name };
+}

@@ -10,6 +10,9 @@ export { MONO, SANS, setText as write };
 /** @param {number} low @param {number} value @param {number} high */
 export const clamp = (low, value, high) => Math.max(low, Math.min(high, value));
 
+/** The least size of any text, in a picture's units. A page of large print sets it before it draws. */
+export const print = { leastSize: 0 };
+
 /** The most that a picture is enlarged: enough for a projector. */
 const SCALE_MAX = 2.6;
 
@@ -58,7 +61,8 @@ const GIVEN = Symbol("given");
 export function set(element, attributes) {
   const given = (element[GIVEN] ??= {});
   for (const key in attributes) {
-    if (given[key] !== attributes[key]) element.setAttribute(key, String((given[key] = attributes[key])));
+    const value = key === "font-size" ? Math.max(print.leastSize, Number(attributes[key])) : attributes[key];
+    if (given[key] !== value) element.setAttribute(key, String((given[key] = value)));
   }
 }
 
@@ -84,13 +88,18 @@ export function textWidth(text, font) {
   if (width === undefined) {
     if (widths.size > 4000) widths.clear();
     pen ??= document.createElement("canvas").getContext("2d");
-    if (pen && font !== penFont) Object.assign(pen, { font, textRendering: "geometricPrecision" });
+    if (pen && font !== penFont)
+      Object.assign(pen, { font: asPrinted(font), textRendering: "geometricPrecision" });
     penFont = font;
     width = pen ? pen.measureText(text).width : text.length * 7;
     widths.set(key, width);
   }
   return width;
 }
+
+/** @param {string} font as in CSS */
+const asPrinted = (font) =>
+  font.replace(/[\d.]+(?=px)/, (size) => String(Math.max(print.leastSize, Number(size))));
 
 /** Shorten a text with `…` to fit. @param {string} text @param {number} room @param {string} font */
 export function fit(text, room, font) {

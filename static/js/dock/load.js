@@ -187,7 +187,7 @@ const latencyChart = (kind) => ({
 });
 
 /** @type {Chart[]} */
-const CHARTS = [
+export const CHARTS = [
   ...KINDS.flatMap((kind) => [throughputChart(kind), latencyChart(kind)]),
   {
     name: "staleness",
@@ -201,6 +201,28 @@ const CHARTS = [
   },
 ];
 
+/** @param {Chart} chart */
+export function makeFigure(chart) {
+  const legend = make("span", { className: "load-legend" });
+  const field = make("div", { className: "load-field" });
+  const caption = make("figcaption", {}, make("b", {}, chart.title), legend);
+  const root = make("figure", { "data-chart": chart.name }, caption, field);
+  return { chart, root, legend, field, svg: shape("svg", { "aria-hidden": "true" }, field) };
+}
+
+/** @param {ReturnType<typeof makeFigure>} figure @param {TrafficSample[]} samples @param {number[]} size its field's width and height */
+export function drawFigure({ chart, legend, svg }, samples, [width, height]) {
+  const newest = samples.at(-1);
+  legend.replaceChildren(
+    ...(newest ? chart.says(newest) : []).map(([part, words]) => make("span", { "data-part": part }, words)),
+  );
+  svg.replaceChildren();
+  if (newest === undefined || width === 0) return;
+  const plot = new Plot(svg, samples, width, height);
+  chart.draw(plot);
+  plot.times();
+}
+
 export class LoadTab {
   /** The measurements that were drawn last. @type {TrafficState | null | undefined} */
   #drawn;
@@ -213,12 +235,9 @@ export class LoadTab {
       redraw();
     });
     this.figures = CHARTS.map((chart) => {
-      const legend = make("span", { className: "load-legend" });
-      const field = make("div", { className: "load-field" });
-      const caption = make("figcaption", {}, make("b", {}, chart.title), legend);
-      const root = make("figure", { "data-chart": chart.name }, caption, field);
-      sizes.observe(field);
-      return { chart, root, legend, field, svg: shape("svg", { "aria-hidden": "true" }, field) };
+      const figure = makeFigure(chart);
+      sizes.observe(figure.field);
+      return figure;
     });
     this.note = make("p", { className: "hint" });
     const grid = make(
@@ -244,18 +263,6 @@ export class LoadTab {
     setText(this.note, newest ? "" : missing);
     const zoom = parseFloat(getComputedStyle(this.element).fontSize) / FONT_SIZE;
     const sizes = this.figures.map(({ field }) => [field.clientWidth / zoom, field.clientHeight / zoom]);
-    this.figures.forEach(({ chart, legend, svg }, place) => {
-      const [width, height] = sizes[place];
-      legend.replaceChildren(
-        ...(newest ? chart.says(newest) : []).map(([part, words]) =>
-          make("span", { "data-part": part }, words),
-        ),
-      );
-      svg.replaceChildren();
-      if (newest === undefined || width === 0) return;
-      const plot = new Plot(svg, samples, width, height);
-      chart.draw(plot);
-      plot.times();
-    });
+    this.figures.forEach((figure, place) => drawFigure(figure, samples, sizes[place]));
   }
 }

@@ -25,7 +25,7 @@ const GAUGES = {
 
 /** Replace the gauge. @param {Diagram} diagram @param {string} name empty for none */
 export function showGauge(diagram, name) {
-  document.querySelector(".stage .gauge")?.remove();
+  diagram.host.closest(".stage")?.querySelector(".gauge")?.remove();
   diagram.drawGauge = GAUGES[name]?.(diagram) ?? null;
   // The load is the whole cluster's, so it's also drawn under all shards.
   const load = name === "load" ? /** @type {Diagram["drawShardsGauge"]} */ (diagram.drawGauge) : null;

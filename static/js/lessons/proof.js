@@ -4,6 +4,7 @@
  * part of the run that refutes an answer.
  */
 import { byId } from "../core/dom.js";
+import { spotOf } from "../diagram/spots.js";
 import { clamp, shape } from "../diagram/svg.js";
 import { cueAt } from "../core/store.js";
 
@@ -158,15 +159,3 @@ export class Proof {
   }
 }
 
-/** Return the place that a lesson's file names, such as `log:B:6`. @param {string} place @returns {Spot | { chart: true }} */
-function spotOf(place) {
-  const [kind, name, index] = place.split(":");
-  if (kind === "chart") return { chart: true };
-  if (kind === "lost") return { lost: true };
-  if (kind === "shard") return { shard: Number(name) };
-  if (kind === "log") {
-    const [first, last = first] = index.split("-").map(Number);
-    return { node: name, index: first, last };
-  }
-  return kind === "client" ? { client: name } : kind === "lane" ? { lane: name } : { node: name };
-}

@@ -16,7 +16,7 @@ import { nodeActions } from "../panels/node-actions.js";
 import { keysAreOn, keysOf, pressKey } from "./keys.js";
 import { Painter } from "./painter.js";
 import { Clock, Playback } from "../core/playback.js";
-import { cueAt, ofShard, paceOf, skinOf, Store } from "../core/store.js";
+import { cueAt, ofShard, paceOf, skinOf, Store, withoutLosses } from "../core/store.js";
 
 const TOAST_MS = 7000;
 /** How often the clock is updated during playback: each change costs a layout. */
@@ -285,15 +285,6 @@ function refresh() {
   for (const panel of panels) panel.change();
   showBanner();
   painter.request();
-}
-
-/** Return the state without its lost marks, as it looks before anyone notices the loss. @param {ClusterState} state @returns {ClusterState} */
-function withoutLosses(state) {
-  const operations = Object.entries(state.operations).map(([id, operation]) => [
-    id,
-    { ...operation, lost: false, lost_because: null },
-  ]);
-  return { ...state, operations: Object.fromEntries(operations) };
 }
 
 /** Return whether a cue passes too fast to read its caption. @param {MomentState} cue */

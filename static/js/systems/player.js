@@ -2,23 +2,10 @@
 /** Plays a film that the server has made of a story: the buttons, the keys and the clock. */
 import { byId, isShortcut, setText } from "../core/dom.js";
 import { clamp } from "../diagram/svg.js";
+import { convert, reducedMotion, STEP_MS_MAX } from "./film.js";
 
-/** The longest step between two pictures, so that a hidden tab goes on where it was. */
-const STEP_MS_MAX = 100;
-
-export const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 /** The films of this page. @type {Film[]} */
 export const films = JSON.parse(byId("main").dataset.films ?? "[]");
-
-/** Return a system's frame at a time. @param {FilmPanel} panel @param {number} timeUs */
-export const frameAt = ({ frames }, timeUs) => frames.findLast(({ at_us }) => at_us <= timeUs) ?? frames[0];
-
-/** Show a label in an element, or empty it. @param {HTMLElement} element @param {FilmLabel | null} label */
-export function showLabel(element, label) {
-  setText(element, label?.text ?? "");
-  const mood = label?.mood ?? "plain";
-  if (element.dataset.mood !== mood) element.dataset.mood = mood;
-}
 
 export class Player {
   positionMs = 0;
@@ -50,7 +37,7 @@ export class Player {
   }
 
   get timeUs() {
-    return this.#convert(this.positionMs, "position_ms", "at_us");
+    return convert(this.film.beats, this.positionMs, "position_ms", "at_us");
   }
 
   /** The number of the newest moment, counted from 0. */
@@ -92,7 +79,7 @@ export class Player {
 
   /** Pause at a time. @param {number} timeUs */
   seekTime(timeUs) {
-    this.seek(this.#convert(timeUs, "at_us", "position_ms"));
+    this.seek(convert(this.film.beats, timeUs, "at_us", "position_ms"));
   }
 
   /** Go to the next moment, or to the previous one. @param {1 | -1} direction */
@@ -100,13 +87,5 @@ export class Player {
     const stops = [0, ...this.film.moments.map(({ rest_ms }) => rest_ms), this.end.position_ms];
     if (direction < 0) stops.reverse();
     this.seek(stops.find((stop) => (stop - this.positionMs) * direction > 0) ?? this.positionMs);
-  }
-
-  /** Convert a time to a position, or back. @param {number} value @param {keyof FilmBeat} from @param {keyof FilmBeat} to */
-  #convert(value, from, to) {
-    const number = this.film.beats.findIndex((beat) => beat[from] > value);
-    if (number < 0) return this.end[to];
-    const [before, after] = this.film.beats.slice(number - 1);
-    return before[to] + ((value - before[from]) / (after[from] - before[from])) * (after[to] - before[to]);
   }
 }

@@ -2,7 +2,7 @@
 /** A diagram that's small enough to stand beside three others. It shares the large diagram's styles. */
 import { cross, CROWN } from "../diagram/nodes.js";
 import { clamp, Keyed, scaleToFit, MONO, set, shape, textWidth, write } from "../diagram/svg.js";
-import { frameAt, reducedMotion } from "./player.js";
+import { frameAt, reducedMotion } from "./film.js";
 
 const BOX_HEIGHT = 42;
 const CELL_HEIGHT = 27;
@@ -24,7 +24,7 @@ export class Sketch {
   /** @param {HTMLElement} host @param {() => void} redraw */
   constructor(host, redraw) {
     this.host = host;
-    const svg = shape("svg", { "aria-hidden": "true" }, host);
+    const svg = (this.svg = shape("svg", { "aria-hidden": "true" }, host));
     this.still = shape("g", {}, svg);
     /** @type {Keyed<Record<"pill" | "label", SVGElement>>} */
     this.messages = new Keyed(() => {
@@ -32,19 +32,18 @@ export class Sketch {
       const pill = shape("rect", { class: "pill", y: -12, height: 24, rx: 12 }, root);
       return { root, pill, label: text(root, "", "", 0, 4, 12) };
     });
-    new ResizeObserver(
-      ([
-        {
-          contentRect: { width, height },
-        },
-      ]) => {
-        const scale = scaleToFit({ width, height }, NATURAL) || 1;
-        this.#size = { width: width / scale, height: height / scale };
-        set(svg, { viewBox: `0 0 ${width / scale} ${height / scale}` });
-        this.#drawn = null;
-        redraw();
-      },
-    ).observe(host);
+    new ResizeObserver(([entry]) => {
+      this.resize(entry.contentRect);
+      redraw();
+    }).observe(host);
+  }
+
+  /** @param {import("../diagram/svg.js").Extent} size the host's */
+  resize({ width, height }) {
+    const scale = scaleToFit({ width, height }, NATURAL) || 1;
+    this.#size = { width: width / scale, height: height / scale };
+    set(this.svg, { viewBox: `0 0 ${width / scale} ${height / scale}` });
+    this.#drawn = null;
   }
 
   /** @param {FilmPanel} panel @param {number} timeUs */
@@ -204,7 +203,8 @@ export class Sketch {
 
 /** @param {Element} parent @param {string} words @param {string} look @param {number} x @param {number} y @param {number} size */
 function text(parent, words, look, x, y, size) {
-  const element = shape("text", { class: look, x, y, "font-size": size }, parent);
+  const element = shape("text", { class: look, x, y }, parent);
+  set(element, { "font-size": size });
   element.append(words);
   return element;
 }

@@ -2,7 +2,8 @@
 /** The page of a story: the same failure on several systems, in step. */
 import { makeCopyButton } from "../core/clipboard.js";
 import { byId, make, makeButton, offerTheme, setText } from "../core/dom.js";
-import { films, frameAt, Player, showLabel } from "./player.js";
+import { frameAt, showLabel } from "./film.js";
+import { films, Player } from "./player.js";
 import { Sketch } from "./sketch.js";
 import { brief, StoryTimeline } from "./timeline.js";
 

@@ -1,7 +1,7 @@
 // @ts-check
 /** The timeline inside a story's table: an axis to drag, and a lane of bars for each system. */
 import { byId, make } from "../core/dom.js";
-import { showLabel } from "./player.js";
+import { showLabel } from "./film.js";
 
 const TICKS_MAX = 10;
 const TICKS_US = [200_000, 500_000, 1e6, 2e6, 5e6, 10e6, 60e6];

@@ -42,6 +42,8 @@ const SCALE_WITH_CLIENTS_MIN = 0.8;
 const ROW_MIN = 34;
 /** Where the page can't make room, such as above a question on a phone. */
 const ROW_SQUEEZED = 20;
+/** Enough for a name and the range below it. */
+const ROW_TIGHT = 27;
 const ROW_MAX = 70;
 /** A column this wide has room for words below its machine. */
 const WORDS_FROM = 88;
@@ -121,6 +123,12 @@ export class Overview {
     const y = centre - radius - 6;
     return { x: x[spot.node] - column / 2, y, width: column, height: height - 4 - y };
   }
+}
+
+/** Return the least height at which no row is squeezed. @param {ClusterState} state @param {boolean} hasClients */
+export function overviewHeight(state, hasClients) {
+  const foot = state.regions ? rowOf(state, []).foot : 0;
+  return HEAD_MIN + (hasClients ? CLIENTS_HEIGHT : 0) + ROW_TIGHT * state.shards.length + foot;
 }
 
 /** @param {ClusterState} state @param {{ width: number, height: number }} size @param {boolean} isExcerpt true to leave out the clients */

@@ -7,11 +7,7 @@ import { byId, make } from "../../core/dom.js";
 import { wording } from "../../diagram/wording.js";
 import { point } from "../../lessons/focus.js";
 import { inTongue, told } from "../../lessons/questions.js";
-
-/** The topics of a plain lesson that bring the same marks. @type {Record<string, string>} */
-const TOPICS = { terms: "term", votes: "heartbeat majority", lag: "replay" };
-/** More logs than this don't fit as rows. */
-const ROWS_MAX = 5;
+import { logStyleOf, promiseLines, topicsOf } from "./sentence-marks.js";
 
 export class Evidence {
   #caption = make("p", { className: "sentence-caption", role: "status" });
@@ -52,28 +48,21 @@ export class Evidence {
     if (sentence === null) {
       delete dataset.marks;
       dataset.topics = this.#topics;
-      return point(focus ?? make("span", { "data-logs": this.#logStyle(["logs"]) }), this.page.diagram);
+      return point(focus ?? make("span", { "data-logs": logStyleOf(["logs"], this.page.store.state) }), this.page.diagram);
     }
     const marks = (sentence.dataset.marks ?? "").split(" ");
     dataset.marks = marks.join(" ");
-    dataset.topics = marks.map((mark) => TOPICS[mark] ?? "").join(" ");
+    dataset.topics = topicsOf(marks).join(" ");
     const gauge = sentence.dataset.gauge ?? "";
     // There's room for one picture under the cluster: the sentence's, or else its step's.
     const kept = gauge === "" ? focus?.dataset : undefined;
     const own = make("span", {
       "data-focus": kept?.focus ?? "",
       "data-gauge": kept?.gauge ?? gauge,
-      "data-logs": this.#logStyle(marks, focus?.dataset.logs),
+      "data-logs": logStyleOf(marks, this.page.store.state, focus?.dataset.logs),
       "data-entries": focus?.dataset.entries ?? "",
     });
     point(own, this.page.diagram);
-  }
-
-  /** @param {string[]} marks @param {string} [usual] the step's style */
-  #logStyle(marks, usual) {
-    if (marks.includes("lag")) return "columns"; // Only these say how far behind they are.
-    if (!marks.includes("logs") || usual === "none") return "none";
-    return Object.keys(this.page.store.state?.nodes ?? {}).length > ROWS_MAX ? "columns" : "rows";
   }
 
   /** @param {LessonItem | null} item */
@@ -90,23 +79,12 @@ export class Evidence {
     );
   }
 
-  /** List the broken promises. If there are none, say that the two everyday ones hold. */
   #drawPromises() {
     const isWanted = document.body.matches('[data-marks~="promises"]');
-    const verdicts = Object.entries((isWanted && this.page.store.state?.verdicts) || {});
-    const broken = verdicts.filter(([, { held }]) => held === false);
-    const kept = verdicts.filter(([name, { held }]) => held && ["durable", "available"].includes(name));
-    const lines = (broken.length > 0 ? broken : kept).map(([, { held, headline, label }]) => ({
-      held,
-      headline: headline || label,
-    }));
+    const lines = isWanted ? promiseLines(this.page.store.state) : [];
     const drawn = JSON.stringify(lines);
     if (drawn === this.#drawn.promises) return;
     this.#drawn.promises = drawn;
-    this.#promises.replaceChildren(
-      ...lines.map(({ held, headline }) =>
-        make("li", { "data-tone": held ? "good" : "bad" }, `${held ? "✓" : "✗"} ${headline}`),
-      ),
-    );
+    this.#promises.replaceChildren(...lines.map(({ tone, words }) => make("li", { "data-tone": tone }, words)));
   }
 }

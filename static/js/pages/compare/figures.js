@@ -7,7 +7,7 @@ const duration = (/** @type {number | null} */ us) =>
   us === null ? "–" : us < 1e6 ? `${Number((us / 1000).toPrecision(3))} ms` : seconds(us);
 
 /** Each figure's title, its words, and when it's bad news. @type {[string, (figures: Figures, nowUs: number) => string, ((figures: Figures) => boolean)?][]} */
-const FIGURES = [
+export const FIGURES = [
   ["Writes told OK", ({ acknowledged }) => String(acknowledged)],
   ["Told OK, then lost", ({ lost }) => String(lost), ({ lost }) => lost > 0],
   ["Stale reads", ({ stale_reads }) => String(stale_reads), ({ stale_reads }) => stale_reads > 0],

@@ -113,6 +113,12 @@ function reportOf(state, actor) {
   };
 }
 
+/** Say what an actor knows: `in sync: A B`. @param {ClusterState} state @param {string} actor */
+export function reportWords(state, actor) {
+  const { says, marked } = reportOf(state, actor);
+  return marked ? `${says}: ${marked.join(" ") || "none"}` : says;
+}
+
 /** @param {Element} layer */
 function makeActor(layer) {
   const root = shape("g", {}, layer);
@@ -139,7 +145,7 @@ function drawActor(figure, actor, state, layout) {
   const name = actorName(state, actor);
   const nodes = Object.keys(state.nodes);
   const chips = marked && nodes.length <= CHIPS_MAX ? nodes : [];
-  const whole = marked ? `${says}: ${marked.join(" ") || "none"}` : says;
+  const whole = reportWords(state, actor);
   const size = { x: -width / 2, y: -height / 2, width, height };
   set(figure.root, {
     class: `actor ${actor}${isNeeded ? " needed" : ""}`,

@@ -1,0 +1,28 @@
+// @ts-check
+/** What the marks of a sentence, such as `logs` or `votes`, put on the diagram. */
+
+/** The topics of a plain lesson that bring the same marks. @type {Record<string, string>} */
+const TOPICS = { terms: "term", votes: "heartbeat majority", lag: "replay" };
+/** More logs than this don't fit as rows. */
+const ROWS_MAX = 5;
+
+/** @param {string[]} marks */
+export const topicsOf = (marks) => marks.flatMap((mark) => TOPICS[mark] ?? []);
+
+/** @param {string[]} marks @param {ClusterState | null} state @param {string} [usual] the step's style */
+export function logStyleOf(marks, state, usual) {
+  if (marks.includes("lag")) return "columns"; // Only these say how far behind they are.
+  if (!marks.includes("logs") || usual === "none") return "none";
+  return Object.keys(state?.nodes ?? {}).length > ROWS_MAX ? "columns" : "rows";
+}
+
+/** List the broken promises. If there are none, say that the two everyday ones hold. @param {ClusterState | null} state */
+export function promiseLines(state) {
+  const verdicts = Object.entries(state?.verdicts ?? {});
+  const broken = verdicts.filter(([, { held }]) => held === false);
+  const kept = verdicts.filter(([name, { held }]) => held && ["durable", "available"].includes(name));
+  return (broken.length > 0 ? broken : kept).map(([, { held, headline, label }]) => ({
+    tone: held ? "good" : "bad",
+    words: `${held ? "✓" : "✗"} ${headline || label}`,
+  }));
+}

@@ -1,0 +1,64 @@
+// @ts-check
+/** The runs of a comparison, side by side: each with its name, its diagram, and what it has cost and lost. */
+import { make, setText } from "../../core/dom.js";
+import { FIGURES } from "../../pages/compare/figures.js";
+import { captionOf } from "./cluster.js";
+import { statesOf } from "./recordings.js";
+import { Stage } from "./stage.js";
+
+/** @typedef {ClusterState & { lanes: Record<string, ClusterState>, figures: Record<string, Figures> }} Comparison */
+
+/** There's room for these figures under a diagram. */
+const SHOWN = FIGURES.filter(([title]) => /^(Writes told OK|Told OK, then lost|Median write)$/.test(title));
+/** The height of a run's name and figures. */
+const WORDS_HEIGHT = 80;
+
+export class ComparisonScene {
+  /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} _picture @param {import("./picture.js").Showing} showing */
+  static async of(sheet, recording, _picture, showing) {
+    const scene = new ComparisonScene(sheet, recording, showing);
+    await Promise.all(scene.lanes.map(({ stage }) => stage.load()));
+    return scene;
+  }
+
+  /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {import("./picture.js").Showing} showing */
+  constructor(sheet, recording, showing) {
+    this.stateAt = /** @type {(timeUs: number) => Comparison} */ (statesOf(recording));
+    const [last, first] = [this.stateAt(Infinity), this.stateAt(-Infinity)];
+    sheet.classList.add("side-by-side");
+    this.lanes = Object.keys(last.lanes).map((name) => {
+      const root = sheet.appendChild(make("section", {}, make("h3", {}, last.figures[name].title)));
+      const stage = new Stage(root, { ...showing, isPlaying: true, logs: "columns", isPlain: true });
+      const values = SHOWN.map(() => make("dd"));
+      root.append(make("dl", {}, ...SHOWN.flatMap(([title], place) => [make("dt", {}, title), values[place]])));
+      return { name, stage, values, states: [last.lanes[name], first.lanes[name]] };
+    });
+  }
+
+  /** @param {number} width */
+  heightFor(width) {
+    const heights = this.lanes.map(({ stage, states }) => stage.heightFor(states, width / this.lanes.length));
+    return Math.max(...heights) + WORDS_HEIGHT;
+  }
+
+  async layOut() {
+    for (const { stage, states } of this.lanes) await stage.layOut(states);
+  }
+
+  /** @param {number} timeUs */
+  draw(timeUs) {
+    const { lanes, figures, moment } = this.stateAt(timeUs);
+    for (const { name, stage, values } of this.lanes) {
+      stage.draw(lanes[name], timeUs);
+      SHOWN.forEach(([, say, isBad], place) => {
+        setText(values[place], say(figures[name], timeUs));
+        values[place].classList.toggle("bad", Boolean(isBad?.(figures[name])));
+      });
+    }
+    return captionOf({ moment }, timeUs);
+  }
+
+  close() {
+    for (const { stage } of this.lanes) stage.close();
+  }
+}

@@ -1,0 +1,156 @@
+// @ts-check
+/** A slide's picture in a box: still, playing its recording, or live. Several can stand on one page. */
+import { make } from "../../core/dom.js";
+import { convert, STEP_MS_MAX } from "../../systems/film.js";
+import { ClusterScene } from "./cluster.js";
+import { isReady, makeSheet, ZOOM } from "./print.js";
+import { recordingOf } from "./recordings.js";
+
+/** @typedef {{ kind: "live", page: string }} LiveRoom */
+/** @typedef {{ text: string, tone: string }} Caption */
+/** @typedef {{ isPlaying?: boolean, isAsked?: boolean, redraw(): void }} Showing */
+
+/**
+ * One kind of picture. Lengths are in its own units: see `print.js`.
+ * @typedef {object} Scene
+ * @property {(width: number) => number} heightFor the least height that shows its evidence
+ * @property {() => Promise<void>} layOut choose what to show, once it's on the page
+ * @property {(timeUs: number) => Caption | null} draw
+ * @property {() => void} close
+ */
+
+/** The width of a box that spans the wall, in wall pixels. */
+const FULL_WIDTH = 1760;
+
+/** Fetch a recording before it's needed. @param {string} key */
+export const prefetch = (key) => recordingOf(key).then(Boolean, () => false);
+
+/**
+ * Return the least height at which a box across the wall shows a picture's evidence, in wall pixels; 0 if unknown.
+ * @param {SlidePicture | null} picture
+ */
+export async function heightFor(picture) {
+  if (picture === null || !(await prefetch(picture.recording))) return 0;
+  const scene = await sceneOf(makeSheet(), picture, { redraw() {} });
+  scene.close();
+  return Math.ceil(ZOOM * (scene.heightFor(FULL_WIDTH / ZOOM) + 1));
+}
+
+/** @param {HTMLElement} sheet @param {SlidePicture} picture @param {Showing} showing @returns {Promise<Scene>} */
+async function sceneOf(sheet, picture, showing) {
+  const [recording] = await Promise.all([recordingOf(picture.recording), isReady]);
+  if (picture.kind === "story") return new (await import("./story.js")).StoryScene(sheet, recording, showing);
+  const Kind = picture.kind === "comparison" ? (await import("./comparison.js")).ComparisonScene : ClusterScene;
+  return Kind.of(sheet, recording, picture, showing);
+}
+
+export class Picture {
+  /** The time of the run that's shown. */
+  atUs = 0;
+  /** @type {{ sheet: HTMLElement, scene: Pick<Scene, "close"> } | null} */
+  #shown = null;
+  /** Counts the calls of `show`, so that the latest one wins. */
+  #turn = 0;
+  #isPaused = false;
+  #caption = "";
+  /** Draws the next frame of what's shown. @type {(atMs: number) => void} */
+  #paint = () => {};
+  #request = 0;
+
+  /**
+   * @param {HTMLElement} box an empty, positioned element, measured in wall pixels
+   * @param {{ onCaption?(text: string, tone: string): void, onEnd?(): void }} [listener]
+   */
+  constructor(box, listener = {}) {
+    this.box = box;
+    this.listener = listener;
+  }
+
+  /**
+   * Replace the picture. It resolves once the new one is drawn, and keeps the old one if it's rejected.
+   * @param {SlidePicture | LiveRoom | null} picture
+   * @param {{ still?: boolean, isAsked?: boolean }} [options] `still` shows the last moment without playing;
+   *   `isAsked` hides the marks that would answer a question
+   */
+  async show(picture, { still = false, isAsked = false } = {}) {
+    const turn = ++this.#turn;
+    if (picture === null) return this.#replace(null);
+    if (picture.kind === "live") return this.#showLive(picture, turn);
+    const sheet = makeSheet();
+    const scene = await sceneOf(sheet, picture, { isPlaying: !still, isAsked, redraw: () => this.#redraw() });
+    const { beats } = await recordingOf(picture.recording);
+    if (turn === this.#turn) {
+      sheet.classList.add("unfinished");
+      this.box.append(sheet);
+      await scene.layOut();
+    }
+    if (turn !== this.#turn) {
+      sheet.remove();
+      return scene.close();
+    }
+    this.#replace({ sheet, scene });
+    sheet.classList.remove("unfinished");
+    const untilMs = picture.until_ms ?? beats[beats.length - 1].position_ms;
+    this.#play(scene, beats, still ? untilMs : (picture.from_ms ?? beats[0].position_ms), untilMs, !still);
+  }
+
+  /** @param {LiveRoom} room @param {number} turn */
+  async #showLive({ page }, turn) {
+    const [{ LiveScene }] = await Promise.all([import("./live.js"), isReady]);
+    if (turn !== this.#turn) return;
+    const sheet = make("div");
+    this.#replace(null);
+    this.box.append(sheet);
+    const scene = new LiveScene(sheet, page, (atUs) => (this.atUs = atUs));
+    this.#shown = { sheet, scene };
+  }
+
+  /** @param {Scene} scene @param {FilmBeat[]} beats @param {number} positionMs @param {number} untilMs @param {boolean} isPlaying */
+  #play(scene, beats, positionMs, untilMs, isPlaying) {
+    let beforeMs = performance.now();
+    this.#paint = (atMs) => {
+      const isMoving = isPlaying && !this.#isPaused;
+      if (isMoving) positionMs = Math.min(untilMs, positionMs + Math.min(STEP_MS_MAX, Math.max(0, atMs - beforeMs)));
+      beforeMs = atMs;
+      this.atUs = Math.round(convert(beats, positionMs, "position_ms", "at_us"));
+      const caption = scene.draw(this.atUs);
+      if (!isMoving) return;
+      if (caption !== null) this.#tell(caption); // The newest one stays until there's another.
+      if (positionMs < untilMs) return this.#redraw();
+      isPlaying = false;
+      this.listener.onEnd?.();
+    };
+    this.#paint(beforeMs);
+  }
+
+  /** @param {Caption} caption */
+  #tell({ text, tone }) {
+    if (text !== this.#caption) this.listener.onCaption?.((this.#caption = text), tone);
+  }
+
+  #redraw() {
+    this.#request ||= requestAnimationFrame((atMs) => {
+      this.#request = 0;
+      this.#paint(atMs);
+    });
+  }
+
+  /** @param {{ sheet: HTMLElement, scene: Pick<Scene, "close"> } | null} shown */
+  #replace(shown) {
+    this.#shown?.scene.close();
+    this.#shown?.sheet.remove();
+    this.#shown = shown;
+    this.#paint = () => {};
+    this.#tell({ text: "", tone: "info" });
+  }
+
+  /** Hold a recording where it is, or let it go on. @param {boolean} isPaused */
+  pause(isPaused) {
+    this.#isPaused = isPaused;
+    this.#redraw();
+  }
+
+  close() {
+    void this.show(null);
+  }
+}
