@@ -7,7 +7,9 @@ from server.sharing.exchange import open_link
 
 STARTS = ("visible", "paused")
 """When a frame starts to play: once it's on screen, or when the reader presses *Play*."""
-FRAME_FIELDS = ("theme=", "start=")
+SIZES = ("desk", "wall")
+"""Who a frame is for: one reader, or a hall that needs large print."""
+FRAME_FIELDS = ("theme=", "start=", "size=")
 """Fields of a frame's address that set up the frame and not its run."""
 
 
@@ -18,10 +20,21 @@ def run_link(query: str) -> str:
 
 def read_start(start: str) -> str:
     """Return when a frame starts to play, one of `STARTS`. Raises `CommandRefused` for anything else."""
-    if start not in STARTS:
-        known = " or ".join(f"start={each}" for each in STARTS)
-        raise CommandRefused(f"This frame's address has start={start[:40]}, which isn't valid. Use {known}.")
-    return start
+    return _read_choice("start", start, STARTS)
+
+
+def read_size(size: str) -> str:
+    """Return the size of a frame's print, one of `SIZES`. Raises `CommandRefused` for anything else."""
+    return _read_choice("size", size, SIZES)
+
+
+def _read_choice(field: str, value: str, choices: tuple[str, ...]) -> str:
+    if value not in choices:
+        known = " or ".join(f"{field}={each}" for each in choices)
+        raise CommandRefused(
+            f"This frame's address has {field}={value[:40]}, which isn't valid. Use {known}."
+        )
+    return value
 
 
 def read_look_us(query: str) -> int | None:

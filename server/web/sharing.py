@@ -76,6 +76,7 @@ def _add_frames(app: flask.Flask, catalogue: Catalogue, visitors: Visitors) -> N
         query = flask.request.query_string.decode("ascii", "replace")
         try:
             start = embedding.read_start(flask.request.args.get("start", embedding.STARTS[0]))
+            size = embedding.read_size(flask.request.args.get("size", embedding.SIZES[0]))
             look_us = embedding.read_look_us(query) if is_scenario else None
         except CommandRefused as problem:
             raise BadRequest(str(problem)) from None
@@ -85,6 +86,7 @@ def _add_frames(app: flask.Flask, catalogue: Catalogue, visitors: Visitors) -> N
             scenario=name,
             fixed_theme=fixed_theme(),
             start=start,
+            size=size,
             look_us=look_us,
             link=embedding.run_link(query) if name is None else "",
             **(lesson or {}),

@@ -48,7 +48,7 @@ export function connect(listener, page = document.body.dataset.page) {
   for (const kind of ["click", "keydown", "change"]) addEventListener(kind, () => press++, true);
   // Import by URL, so that the type checker uses `ClientSocket` instead of the client's minified code.
   import(new URL("../../vendor/socket.io.esm.min.js", import.meta.url).href).then(
-    (client) => listen((socket = client.io(options))),
+    (client) => isClosed || listen((socket = client.io(options))),
     () => listener.status("lost", outageWords()),
   );
 
@@ -107,6 +107,10 @@ export function connect(listener, page = document.body.dataset.page) {
     playback: (action, speed) => ask("playback", speed === undefined ? { action } : { action, speed }),
     restart: (options) => ask("restart", { ...options, press }),
     complete: (text) => ask("complete", { text }),
+    close() {
+      isClosed = true;
+      socket?.disconnect();
+    },
     resync: () => void ask("resync", {}),
     ledger: () => ask("ledger", {}),
     evidence: (promise) => ask("evidence", { promise }),

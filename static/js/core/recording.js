@@ -163,6 +163,7 @@ export function connect(listener) {
     track: refuse,
     complete: () => Promise.resolve({ ok: true, completions: [], hint: NOT_LIVE.error.says }),
     resync() {},
+    close() {},
     playback(action, wanted) {
       speed = wanted ?? speed;
       if (action === "follow" || action === "steady") follows = action === "follow";

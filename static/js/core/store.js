@@ -608,4 +608,3 @@ export function withoutLosses(state) {
   ]);
   return { ...state, operations: Object.fromEntries(operations) };
 }
-

@@ -112,6 +112,8 @@ interface Connection {
   restart(options: StartOptions): Promise<Answer>;
   complete(text: string): Promise<Answer>;
   resync(): void;
+  /** Leave the room for good. */
+  close(): void;
   ledger(): Promise<Answer>;
   evidence(promise: string): Promise<Answer>;
   why(sequence: number | null, operation?: number): Promise<Answer>;

@@ -181,7 +181,12 @@ const boxesWidth = ({ clients, others = [] }) =>
 export function leastHeight(width, cast) {
   const { lanes, part = "all" } = cast;
   const last = SIZES[SIZES.length - 1];
-  const { sum } = heightsOf(cast, last, part === "all" ? Math.max(2, lanes) : lanes, needsOthersRow(width, cast));
+  const { sum } = heightsOf(
+    cast,
+    last,
+    part === "all" ? Math.max(2, lanes) : lanes,
+    needsOthersRow(width, cast),
+  );
   return sum + (part === "rows" ? 0 : 2 * last.radius);
 }
 

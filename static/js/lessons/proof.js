@@ -158,4 +158,3 @@ export class Proof {
     ].join(" ");
   }
 }
-

@@ -12,27 +12,32 @@ export class Panel {
   /** @param {Page} page */
   constructor(page) {
     void begin(page);
-    // After a click into the frame, the browser sends all keys here. Pass on those that the slides need for a clicker.
-    document.addEventListener("keydown", ({ key }) => {
-      if (window.parent !== window && (key === "PageDown" || key === "PageUp"))
-        window.parent.postMessage({ from: "follow-the-leader", event: "key", key }, "*");
-    });
+    handBackKeys();
   }
 
   change() {}
 }
 
-/** @param {Page} page */
-async function begin(page) {
+/** After a click into the frame, the browser sends all keys here. Pass on those that the slides need for a clicker. */
+export function handBackKeys() {
+  document.addEventListener("keydown", ({ key }) => {
+    if (window.parent !== window && (key === "PageDown" || key === "PageUp"))
+      window.parent.postMessage({ from: "follow-the-leader", event: "key", key }, "*");
+  });
+}
+
+/** Start the frame's run. @param {import("./opening.js").Opener} page */
+export async function begin(page) {
   const { link = "", scenario = "", look, start } = document.body.dataset;
   const isHeld = look !== undefined || /(^|&)look=/.test(link);
   await whenReady(page);
-  if (scenario !== "") await page.restart({ scenario, look_us: Number(look ?? 0) });
+  if (scenario !== "") page.report(await page.connection.restart({ scenario, look_us: Number(look ?? 0) }));
   else if (link !== "" && !(await openLink(page, isHeld ? link : `${link}&look=0`))) return;
-  if (link === "" && scenario === "" && start === "paused") page.playback("pause");
+  if (link === "" && scenario === "" && start === "paused")
+    page.report(await page.connection.playback("pause"));
   if (isHeld || start === "paused") return;
   await seen();
-  if (!page.store.isPlaying) page.playback("play");
+  if (!page.store.isPlaying) page.report(await page.connection.playback("play"));
 }
 
 /** Resolve once the frame is visible. @returns {Promise<void>} */

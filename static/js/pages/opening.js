@@ -1,7 +1,9 @@
 // @ts-check
 /** Starts the run that a link describes, once the page is ready. The server parses the link, not this page. */
 
-/** Resolve once the first document has arrived. @param {Page} page @returns {Promise<void>} */
+/** @typedef {Pick<Page, "store" | "connection" | "report">} Opener */
+
+/** Resolve once the first document has arrived. @param {Opener} page @returns {Promise<void>} */
 export function whenReady({ store }) {
   return new Promise((resolve) => {
     if (store.newest !== null) return resolve();
@@ -9,7 +11,7 @@ export function whenReady({ store }) {
   });
 }
 
-/** @param {Page} page @param {string} link the query @returns {Promise<boolean>} whether it was a link */
+/** @param {Opener} page @param {string} link the query @returns {Promise<boolean>} whether it was a link */
 export async function openLink(page, link) {
   await whenReady(page);
   return page.report(await page.connection.open(link));

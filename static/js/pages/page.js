@@ -12,11 +12,11 @@ import { Narrator } from "../panels/narrator.js";
 import { Promises } from "../panels/promises.js";
 import { Transport } from "../panels/transport.js";
 import { Undo } from "../panels/undo.js";
-import { nodeActions } from "../panels/node-actions.js";
+import { actionsOf } from "../panels/node-actions.js";
 import { keysAreOn, keysOf, pressKey } from "./keys.js";
 import { Painter } from "./painter.js";
 import { Clock, Playback } from "../core/playback.js";
-import { cueAt, ofShard, paceOf, skinOf, Store, withoutLosses } from "../core/store.js";
+import { cueAt, ofShard, paceOf, Store, withoutLosses } from "../core/store.js";
 
 const TOAST_MS = 7000;
 /** How often the clock is updated during playback: each change costs a layout. */
@@ -157,11 +157,7 @@ const page = {
   },
   inspect: (tab) => inspect.use((dock) => dock.open(tab)),
   judge: (promise) => inspect.use((dock) => dock.open("promises", promise)),
-  nodeActions(node) {
-    const { state } = store;
-    const usual = nodeActions(store, node);
-    return (state?.nodes[node] && skinOf(state)?.nodeActions(state, node, usual)) ?? usual;
-  },
+  nodeActions: (node) => actionsOf(store, node),
   menu(title, actions, at) {
     need(import("../panels/menus.js"), (module) => module.openMenu(page, title, actions, at));
   },

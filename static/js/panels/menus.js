@@ -138,7 +138,7 @@ function clientActions(client, state) {
 const linkTitle = ({ source, target }) => `Link between ${spoken(source)} and ${spoken(target)}`;
 
 /** @param {{ source: string, target: string }} link @param {ClusterState} state @returns {Action[]} */
-function linkActions({ source, target }, state) {
+export function linkActions({ source, target }, state) {
   const a = spoken(source);
   const b = spoken(target);
   const there = state.links[`${source}>${target}`];

@@ -1,10 +1,17 @@
 // @ts-check
 /** The actions for a node of the textbook cluster. */
-import { duration, slowed, wordsOf } from "../core/store.js";
+import { duration, skinOf, slowed, wordsOf } from "../core/store.js";
 import { isWalled } from "../diagram/lanes.js";
 
 /** Return an action that sends one command. @param {string} kind @param {string} label @param {string} command @param {string} [about] @returns {Action} */
 const sends = (kind, label, command, about) => ({ kind, label, commands: [command], about });
+
+/** Return a node's actions, under its system's names. @param {import("../core/store.js").Store} store @param {string} node */
+export function actionsOf(store, node) {
+  const { state } = store;
+  const usual = nodeActions(store, node);
+  return (state?.nodes[node] && skinOf(state)?.nodeActions(state, node, usual)) ?? usual;
+}
 
 /** @param {import("../core/store.js").Store} store @param {string} node @returns {Action[]} */
 export function nodeActions(store, node) {

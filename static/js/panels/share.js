@@ -75,7 +75,14 @@ function linkSection(page) {
   );
   const row = copyRow("Link to this run");
   const frame = copyRow("HTML to embed this run");
-  const embed = make("details", { hidden: true }, make("summary", {}, "Embed it in a web page"), frame.row);
+  const large = make("input", { type: "checkbox" });
+  const embed = make(
+    "details",
+    { hidden: true },
+    make("summary", {}, "Embed it in a web page"),
+    frame.row,
+    make("label", { className: "moment" }, large, make("span", {}, "Large print, for a projector")),
+  );
   const section = make(
     "section",
     {},
@@ -99,9 +106,10 @@ function linkSection(page) {
     }
     says.textContent = `${answer.says} ${isThere ? "It opens paused at that moment. Press Play to continue." : "It starts the run from the beginning."}`;
     row.field.value = address(`play?${link}`);
-    frame.field.value = `<iframe src="${address("embed")}?${link.replaceAll("&", "&amp;")}" width="760" height="620" title="A replication cluster"></iframe>`;
+    const [query, width] = large.checked ? [`${link}&size=wall`, 1200] : [link, 760];
+    frame.field.value = `<iframe src="${address("embed")}?${query.replaceAll("&", "&amp;")}" width="${width}" height="620" title="A replication cluster"></iframe>`;
   };
-  there.addEventListener("change", () => void ask());
+  for (const box of [there, large]) box.addEventListener("change", () => void ask());
   row.row.hidden = true;
   void ask();
   return section;

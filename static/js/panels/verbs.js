@@ -14,6 +14,7 @@ const REPAIRS = {
 };
 
 /** @typedef {Action & { verb: string }} Repair */
+/** @typedef {Pick<Page, "store" | "nodeActions">} Acting */
 
 export class Verbs {
   #kill = /** @type {HTMLElement} */ (document.querySelector("[data-verb=kill]"));
@@ -74,7 +75,7 @@ export class Verbs {
         this.#drawRepairs(page.store.state ?? state);
       });
     const ofRegions = this.#regions?.regionVerbs(state, leadersOf(page)[0]) ?? [];
-    this.#repairs = [...ofRegions, ...firstPromotion(page, state), ...repairs(page, state)];
+    this.#repairs = [...ofRegions, ...neededRepairs(page, state)];
     const labels = this.#repairs.map(({ label }) => label).join();
     if (host.dataset.for !== labels) {
       host.dataset.for = labels;
@@ -96,15 +97,18 @@ export class Verbs {
 }
 
 /** @param {ClusterState} state */
-const isCut = ({ links }) => Object.values(links).some(({ cut }) => cut);
+export const isCut = ({ links }) => Object.values(links).some(({ cut }) => cut);
 
-/** Return the nodes that lead what the picture shows: one shard, or all. @param {Page} page */
-function leadersOf({ store }) {
+/** Return the nodes that lead what the picture shows: one shard, or all. @param {Acting} page */
+export function leadersOf({ store }) {
   const leaders = (store.showsAll ? store.whole : store.state)?.leaders ?? [];
   return [...new Set(leaders.filter((node) => node !== null))].sort();
 }
 
-/** Return a promotion if only a person can give the cluster a working leader. @param {Page} page @param {ClusterState} state one shard @param {number} shard @returns {Repair[]} */
+/** Return what a broken cluster needs next. @param {Acting} page @param {ClusterState} state */
+export const neededRepairs = (page, state) => [...firstPromotion(page, state), ...repairs(page, state)];
+
+/** Return a promotion if only a person can give the cluster a working leader. @param {Acting} page @param {ClusterState} state one shard @param {number} shard @returns {Repair[]} */
 export function promotions(page, state, shard = page.store.shard) {
   if (state.settings.failover !== "manual" || state.others.length > 0) return [];
   const [leader] = state.leaders;
@@ -133,14 +137,14 @@ export function promotions(page, state, shard = page.store.shard) {
   ];
 }
 
-/** Return the promotion for the shard that's shown, or in the overview for the first that needs one. @param {Page} page @param {ClusterState} state */
+/** Return the promotion for the shard that's shown, or in the overview for the first that needs one. @param {Acting} page @param {ClusterState} state */
 function firstPromotion(page, state) {
   const { whole, showsAll } = page.store;
   if (!showsAll || whole === null) return promotions(page, state);
   return whole.shards.flatMap((_, shard) => promotions(page, ofShard(whole, shard), shard)).slice(0, 1);
 }
 
-/** Return one verb for each kind of repair. If several nodes need it, it opens a menu. @param {Page} page @param {ClusterState} state @returns {Repair[]} */
+/** Return one verb for each kind of repair. If several nodes need it, it opens a menu. @param {Acting} page @param {ClusterState} state @returns {Repair[]} */
 function repairs(page, state) {
   const actions = Object.keys(page.store.whole?.nodes ?? {})
     // A dark region has one verb for all its nodes.

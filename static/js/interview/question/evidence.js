@@ -48,7 +48,10 @@ export class Evidence {
     if (sentence === null) {
       delete dataset.marks;
       dataset.topics = this.#topics;
-      return point(focus ?? make("span", { "data-logs": logStyleOf(["logs"], this.page.store.state) }), this.page.diagram);
+      return point(
+        focus ?? make("span", { "data-logs": logStyleOf(["logs"], this.page.store.state) }),
+        this.page.diagram,
+      );
     }
     const marks = (sentence.dataset.marks ?? "").split(" ");
     dataset.marks = marks.join(" ");
@@ -85,6 +88,8 @@ export class Evidence {
     const drawn = JSON.stringify(lines);
     if (drawn === this.#drawn.promises) return;
     this.#drawn.promises = drawn;
-    this.#promises.replaceChildren(...lines.map(({ tone, words }) => make("li", { "data-tone": tone }, words)));
+    this.#promises.replaceChildren(
+      ...lines.map(({ tone, words }) => make("li", { "data-tone": tone }, words)),
+    );
   }
 }

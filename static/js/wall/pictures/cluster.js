@@ -55,7 +55,8 @@ export function captionOf({ moment }, timeUs) {
 
 /** While the leader that accepted a write still leads, nobody knows that it's lost. @param {ClusterState} state */
 const hasTwoLeaders = ({ nodes }) =>
-  Object.values(nodes).filter(({ state, replicas }) => state === "up" && replicas[0]?.role === "leader").length > 1;
+  Object.values(nodes).filter(({ state, replicas }) => state === "up" && replicas[0]?.role === "leader")
+    .length > 1;
 
 /** @param {SlidePicture} picture @param {ClusterState} state @returns {import("./stage.js").Look} */
 function lookOf({ is_plain = false, topics = [], focus, marks, below = "", proof }, state) {

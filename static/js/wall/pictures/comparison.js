@@ -30,7 +30,9 @@ export class ComparisonScene {
       const root = sheet.appendChild(make("section", {}, make("h3", {}, last.figures[name].title)));
       const stage = new Stage(root, { ...showing, isPlaying: true, logs: "columns", isPlain: true });
       const values = SHOWN.map(() => make("dd"));
-      root.append(make("dl", {}, ...SHOWN.flatMap(([title], place) => [make("dt", {}, title), values[place]])));
+      root.append(
+        make("dl", {}, ...SHOWN.flatMap(([title], place) => [make("dt", {}, title), values[place]])),
+      );
       return { name, stage, values, states: [last.lanes[name], first.lanes[name]] };
     });
   }

@@ -1,2 +1,168 @@
 // @ts-check
-export class LiveScene { /** @param {HTMLElement} a @param {string} b @param {(us: number) => void} c */ constructor(a,b,c){ void [a,b,c]; } close(){} }
+/** A live cluster in large print: its picture, one caption, and a row of verbs. Pressing a node puts its actions in that row. */
+import { connect } from "../../core/connection.js";
+import { make, makeButton, replaceKeepingFocus, setText } from "../../core/dom.js";
+import { Clock } from "../../core/playback.js";
+import { Store } from "../../core/store.js";
+import { sentenceOf } from "../../diagram/wording.js";
+import { captionOf } from "./cluster.js";
+import { sizeOf } from "./print.js";
+import { Stage } from "./stage.js";
+import { menuOf, verbsOf } from "./verbs.js";
+
+/** How long a refusal takes the caption's place. */
+const REFUSAL_MS = 6000;
+
+export class LiveScene {
+  store = new Store();
+  #clock = new Clock();
+  #caption = make("p", { className: "picture-caption", role: "status" });
+  #row = make("div", { className: "picture-verbs", role: "group", "aria-label": "Actions" });
+  /** The actions that the row has buttons for. @type {Action[]} */
+  #actions = [];
+  /** Replaces the usual verbs until one of its actions is chosen. @type {Action | null} */
+  #menu = null;
+  /** A refusal, or what's wrong with the connection. */
+  #trouble = { says: "", untilMs: 0 };
+  /** What the stage was laid out for. */
+  #laidOut = "";
+  #isBusy = true;
+  #request = 0;
+
+  /** @param {HTMLElement} sheet @param {string} page whose room to open @param {typeof verbsOf} [verbs] */
+  constructor(sheet, page, verbs = verbsOf) {
+    const { store } = this;
+    this.sheet = sheet;
+    this.verbs = verbs;
+    this.stage = new Stage(sheet, {
+      logs: "columns",
+      isPlaying: true,
+      redraw: () => this.#redraw(),
+      choose: (target) => void menuOf(store, target).then((menu) => this.#open(menu)),
+    });
+    sheet.append(this.#caption, this.#row);
+    sheet.addEventListener(
+      "keydown",
+      (event) => {
+        if (event.key !== "Escape" || this.#menu === null) return;
+        event.stopPropagation();
+        this.#open(null);
+      },
+      true,
+    );
+    this.connection = connect(
+      {
+        keyframe: (keyframe) => store.takeKeyframe(keyframe),
+        frame: (frame) => void (store.takeFrame(frame) || this.connection.resync()),
+        status: (status, says) => this.#warn(status === "open" ? "" : says, Infinity),
+      },
+      page,
+    );
+    store.subscribe(() => {
+      this.#clock.follow(store, performance.now());
+      this.#redraw();
+    });
+    void this.stage.load().then(() => this.#resume());
+  }
+
+  #resume() {
+    this.#isBusy = false;
+    this.#redraw();
+  }
+
+  #redraw() {
+    this.#request ||= requestAnimationFrame((atMs) => {
+      this.#request = 0;
+      if (this.sheet.isConnected) this.#paint(atMs);
+    });
+  }
+
+  /** @param {number} atMs */
+  #paint(atMs) {
+    const { whole, isPlaying } = this.store;
+    const timeUs = this.#clock.read(atMs);
+    this.#drawCaption(whole, timeUs, atMs);
+    if (whole === null || this.#isBusy) return;
+    this.#drawRow();
+    const { nodes, shards, others, regions, traffic } = whole;
+    const cast = JSON.stringify([
+      Object.keys(nodes),
+      shards?.length,
+      others,
+      !regions,
+      !traffic,
+      sizeOf(this.stage.root),
+    ]);
+    if (cast !== this.#laidOut) {
+      [this.#laidOut, this.#isBusy] = [cast, true];
+      return void this.stage.layOut([whole]).then(() => this.#resume());
+    }
+    const selected = this.#menu?.label ?? "";
+    this.stage.draw(whole, timeUs, selected in nodes ? selected : null);
+    if (isPlaying) this.#redraw();
+  }
+
+  /** @param {ClusterState | null} state @param {number} timeUs @param {number} atMs */
+  #drawCaption(state, timeUs, atMs) {
+    const trouble = (atMs < this.#trouble.untilMs && this.#trouble.says) || this.store.notice;
+    const between = { text: state?.summary ? sentenceOf(state.summary) : "", tone: "info" };
+    const { text, tone } = trouble
+      ? { text: trouble, tone: "bad" }
+      : ((state && captionOf(state, timeUs)) ?? between);
+    setText(this.#caption, text);
+    if (this.#caption.dataset.tone !== tone) this.#caption.dataset.tone = tone;
+  }
+
+  #drawRow() {
+    const { store } = this;
+    const pause = () => void this.connection.playback(store.isPlaying ? "pause" : "play");
+    this.#actions = this.#menu?.more
+      ? [...this.#menu.more, { label: "Cancel" }]
+      : [...this.verbs(store), { label: store.isPlaying ? "Pause" : "Play", run: pause }];
+    const labels = JSON.stringify([this.#menu?.label, ...this.#actions.map(({ label }) => label)]);
+    if (labels === this.#row.dataset.for) return;
+    this.#row.dataset.for = labels;
+    this.#row.dataset.title = this.#menu?.label ?? "";
+    // An action is looked up when it's pressed: its commands depend on the cluster's current state.
+    const buttons = this.#actions.map(({ label, tone = "" }, place) =>
+      makeButton(label, () => void this.#act(this.#actions[place]), { className: tone }),
+    );
+    replaceKeepingFocus(this.#row, buttons);
+  }
+
+  /** @param {Action | null} menu */
+  #open(menu) {
+    this.#menu = menu?.more?.length ? menu : null;
+    this.#drawRow();
+    this.#redraw();
+    if (this.#menu) this.#row.querySelector("button")?.focus({ preventScroll: true });
+  }
+
+  /** @param {Action} action */
+  async #act(action) {
+    const { commands = [], run } = action;
+    this.#open(action);
+    run?.();
+    for (const command of commands) if (!this.report(await this.connection.command(command))) return;
+    // A "what if" begins paused, and nothing would come of the command.
+    if (commands.length > 0 && !this.store.isPlaying) void this.connection.playback("play");
+  }
+
+  /** Show an answer if it's a refusal, and return whether it's OK. @param {Answer} answer */
+  report({ ok, error }) {
+    this.#warn(ok ? "" : (error?.says ?? "The server refused this without giving a reason."), REFUSAL_MS);
+    if (!ok) setTimeout(() => this.#redraw(), REFUSAL_MS);
+    return ok;
+  }
+
+  /** @param {string} says @param {number} forMs */
+  #warn(says, forMs) {
+    this.#trouble = { says, untilMs: performance.now() + forMs };
+    this.#redraw();
+  }
+
+  close() {
+    this.connection.close();
+    this.stage.close();
+  }
+}

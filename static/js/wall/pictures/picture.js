@@ -1,6 +1,5 @@
 // @ts-check
 /** A slide's picture in a box: still, playing its recording, or live. Several can stand on one page. */
-import { make } from "../../core/dom.js";
 import { convert, STEP_MS_MAX } from "../../systems/film.js";
 import { ClusterScene } from "./cluster.js";
 import { isReady, makeSheet, ZOOM } from "./print.js";
@@ -40,13 +39,13 @@ export async function heightFor(picture) {
 async function sceneOf(sheet, picture, showing) {
   const [recording] = await Promise.all([recordingOf(picture.recording), isReady]);
   if (picture.kind === "story") return new (await import("./story.js")).StoryScene(sheet, recording, showing);
-  const Kind = picture.kind === "comparison" ? (await import("./comparison.js")).ComparisonScene : ClusterScene;
+  const Kind =
+    picture.kind === "comparison" ? (await import("./comparison.js")).ComparisonScene : ClusterScene;
   return Kind.of(sheet, recording, picture, showing);
 }
 
 export class Picture {
-  /** The time of the run that's shown. */
-  atUs = 0;
+  #atUs = 0;
   /** @type {{ sheet: HTMLElement, scene: Pick<Scene, "close"> } | null} */
   #shown = null;
   /** Counts the calls of `show`, so that the latest one wins. */
@@ -64,6 +63,11 @@ export class Picture {
   constructor(box, listener = {}) {
     this.box = box;
     this.listener = listener;
+  }
+
+  /** The time of the run that's shown. */
+  get atUs() {
+    return this.#atUs;
   }
 
   /**
@@ -98,10 +102,10 @@ export class Picture {
   async #showLive({ page }, turn) {
     const [{ LiveScene }] = await Promise.all([import("./live.js"), isReady]);
     if (turn !== this.#turn) return;
-    const sheet = make("div");
+    const sheet = makeSheet();
     this.#replace(null);
     this.box.append(sheet);
-    const scene = new LiveScene(sheet, page, (atUs) => (this.atUs = atUs));
+    const scene = new LiveScene(sheet, page);
     this.#shown = { sheet, scene };
   }
 
@@ -110,10 +114,11 @@ export class Picture {
     let beforeMs = performance.now();
     this.#paint = (atMs) => {
       const isMoving = isPlaying && !this.#isPaused;
-      if (isMoving) positionMs = Math.min(untilMs, positionMs + Math.min(STEP_MS_MAX, Math.max(0, atMs - beforeMs)));
+      if (isMoving)
+        positionMs = Math.min(untilMs, positionMs + Math.min(STEP_MS_MAX, Math.max(0, atMs - beforeMs)));
       beforeMs = atMs;
-      this.atUs = Math.round(convert(beats, positionMs, "position_ms", "at_us"));
-      const caption = scene.draw(this.atUs);
+      this.#atUs = Math.round(convert(beats, positionMs, "position_ms", "at_us"));
+      const caption = scene.draw(this.#atUs);
       if (!isMoving) return;
       if (caption !== null) this.#tell(caption); // The newest one stays until there's another.
       if (positionMs < untilMs) return this.#redraw();

@@ -57,7 +57,8 @@ export class Stage {
     if (this.chart) this.root.append(this.chart.root);
     else showGauge(this.diagram, look.gauge ?? "");
     const flags = { plain: look.isPlain, film: look.isPlaying, asked: look.isAsked, inert: !look.choose };
-    for (const [name, isSet] of Object.entries(flags)) this.root.toggleAttribute(`data-${name}`, Boolean(isSet));
+    for (const [name, isSet] of Object.entries(flags))
+      this.root.toggleAttribute(`data-${name}`, Boolean(isSet));
     this.root.dataset.topics = look.topics?.join(" ") ?? "";
     if (look.marks) this.root.dataset.marks = look.marks.join(" ");
     if (chart) this.root.dataset.charts = chart;
@@ -153,7 +154,8 @@ export class Stage {
       this.#overview = new Overview(host);
     } else {
       const forms = this.#formsOf(last);
-      const form = forms.find((each) => this.#heightOf(states, width, each) <= height) ?? forms[forms.length - 1];
+      const form =
+        forms.find((each) => this.#heightOf(states, width, each) <= height) ?? forms[forms.length - 1];
       diagram.part = form.part;
       await diagram.showLogs(form.logs, look.entries);
     }

@@ -1,0 +1,66 @@
+// @ts-check
+/** The few verbs of a live cluster on the wall. */
+import { skinOf, wordsOf } from "../../core/store.js";
+import { actionsOf, isolationCommands } from "../../panels/node-actions.js";
+import { isCut, leadersOf, neededRepairs } from "../../panels/verbs.js";
+
+/** @typedef {import("../../core/store.js").Store} Store */
+
+const KEY = "x";
+const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
+
+/** Return what can be done to the cluster as a whole. An action has `commands`, or `more` to choose from. @param {Store} store @returns {Action[]} */
+export function verbsOf(store) {
+  const { state, whole } = store;
+  if (state === null || whole === null) return [];
+  const page = { store, nodeActions: (/** @type {string} */ node) => actionsOf(store, node) };
+  const value = nextValue(whole);
+  const [leader] = leadersOf(page).filter((node) => whole.nodes[node].state !== "dead");
+  const reads = Object.keys(whole.nodes).map((node) => sends(`From ${node}`, `read ${KEY} from ${node}`));
+  /** @type {Action[]} */
+  const verbs = [
+    sends(`Write ${KEY}=${value}`, `write ${KEY} ${value}`),
+    { label: `Read ${KEY}`, more: reads },
+  ];
+  if (leader) verbs.push({ ...sends(`Kill ${wordsOf(state).leader}`, `kill ${leader}`), tone: "danger" });
+  if (isCut(whole)) verbs.push(sends("Heal", "heal"));
+  else if (leader)
+    verbs.push({
+      label: "Split network",
+      commands: isolationCommands(
+        whole,
+        [leader, "1"],
+        ["2"].filter((id) => id in whole.clients),
+      ),
+    });
+  verbs.push(...neededRepairs(page, state));
+  // A real system has parameters of its own.
+  if (!state.run.words)
+    verbs.push({
+      label: `Mode: ${state.settings.replication}`,
+      more: REPLICATIONS.map((name) => sends(name, `set replication ${name}`)),
+    });
+  return verbs;
+}
+
+/** Return what can be done to a part of the picture. @param {Store} store @param {Target} target @returns {Promise<Action | null>} */
+export async function menuOf(store, target) {
+  const { state } = store;
+  if (state === null) return null;
+  if (target.kind === "node") return { label: target.id, more: actionsOf(store, target.id) };
+  if (target.kind === "actor") return { label: "", more: skinOf(state)?.actorActions(state, target.id) };
+  if (target.kind !== "link") return null;
+  const { linkActions } = await import("../../panels/menus.js");
+  return { label: `${target.source}–${target.target}`, more: linkActions(target, state) };
+}
+
+/** @param {string} label @param {string} command @returns {Action} */
+const sends = (label, command) => ({ label, commands: [command] });
+
+/** Return a number that hasn't been written to the key yet. @param {ClusterState} state */
+function nextValue({ operations }) {
+  const written = Object.values(operations).map(({ key, value }) =>
+    key === KEY && /^\d{1,8}$/.test(value ?? "") ? Number(value) : 0,
+  );
+  return Math.max(0, ...written) + 1;
+}
