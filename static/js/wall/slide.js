@@ -1,0 +1,158 @@
+// @ts-check
+/** Draws a slide in a fixed picture of 1920 × 1080, which is scaled as a whole to the width of its host. */
+import { make } from "../core/dom.js";
+import { markAll, words } from "../lessons/marks.js";
+import { fitOptions, fitText } from "./fit.js";
+import { Picture, heightFor } from "./pictures/picture.js";
+import { drawOptions, drawShares } from "./vote.js";
+
+const WIDTH = 1920;
+
+/**
+ * How each layout shares the wall: the largest type of each part, and the height that it may take before its
+ * type shrinks. The picture gets the rest.
+ * @typedef {[sizePx: number, heightPx: number]} Room
+ * @type {Record<string, { title: Room, text: Room, options?: Room }>}
+ */
+const LAYOUTS = {
+  poster: { title: [112, 520], text: [48, 300] },
+  prose: { title: [72, 200], text: [48, 680] },
+  picture: { title: [56, 124], text: [40, 230] },
+  "picture-beside": { title: [56, 280], text: [40, 620] },
+  film: { title: [52, 124], text: [40, 130] },
+  question: { title: [46, 124], text: [32, 84], options: [34, 256] },
+  "question-beside": { title: [42, 240], text: [30, 150], options: [34, 580] },
+  quiz: { title: [68, 270], text: [40, 160], options: [44, 500] },
+};
+const CAPTION = /** @type {Room} */ ([44, 130]);
+
+/** @param {Slide} slide */
+function layoutOf({ kind, question, picture, html, number }) {
+  if (kind !== "run" && question?.options.length) return picture ? "question" : "quiz";
+  if (picture === null) return kind === "poster" || kind === "end" || html === "" ? "poster" : "prose";
+  return kind === "run" || number !== "" ? "film" : "picture";
+}
+
+export class SlideView {
+  #kicker = make("p", { className: "wall-kicker" });
+  #title = make("h2", { className: "wall-title" });
+  #box = make("div", { className: "wall-picture" });
+  #options = make("ol", { className: "wall-options" });
+  #text = make("div", { className: "wall-text" });
+  #caption = make("p", { className: "wall-caption", "aria-live": "polite" });
+  /** The line at the bottom of a question. */
+  foot = make("div", { className: "wall-foot" });
+  /** The whole picture. */
+  root = make(
+    "div",
+    { className: "wall" },
+    make("div", { className: "wall-head" }, this.#kicker, this.#title),
+    this.#box,
+    this.#options,
+    make("div", { className: "wall-below" }, this.#text, this.#caption, this.foot),
+  );
+  #resizing = new ResizeObserver(([{ contentRect }]) => this.#scale(contentRect.width));
+  /** Counts the calls of `show`, so that a later one wins. */
+  #calls = 0;
+  /** The last question that had its picture beside it. Its result keeps that layout. */
+  #besideAsk = "";
+  #drawVotes = () => {};
+
+  /** @param {HTMLElement} host @param {() => void} [onEnd] called when a run has played */
+  constructor(host, onEnd) {
+    host.classList.add("wall-frame");
+    host.replaceChildren(this.root);
+    this.#scale(host.clientWidth);
+    this.#resizing.observe(host);
+    this.picture = new Picture(this.#box, { onCaption: (text) => this.#say(text), onEnd });
+  }
+
+  /**
+   * Draw a slide; with `still`, a run shows its end instead of playing. Resolve to false if the picture couldn't
+   * be loaded. The words are there even so.
+   * @param {Slide} slide @param {{ still?: boolean }} [options]
+   */
+  async show(slide, { still = false } = {}) {
+    const call = ++this.#calls;
+    this.root.ariaBusy = "true";
+    const [neededPx] = await Promise.all([heightFor(slide.picture), fontsLoaded()]);
+    if (call !== this.#calls) return true;
+    this.#write(slide);
+    this.#arrange(slide, neededPx);
+    const showing = { still: still || slide.kind !== "run", isAsked: slide.kind === "ask" };
+    const isDrawn = await this.picture.show(slide.picture, showing).then(
+      () => true,
+      () => false,
+    );
+    if (call !== this.#calls) return true;
+    // An earlier slide's picture would contradict these words.
+    this.#box.toggleAttribute("data-missing", !isDrawn);
+    this.root.ariaBusy = null;
+    return isDrawn;
+  }
+
+  /** Show how the hall voted, on this slide and the following ones. @param {import("./vote.js").Votes | null} votes */
+  showVotes(votes) {
+    this.#drawVotes = () => drawShares(this.#options, votes ?? {});
+    this.#drawVotes();
+  }
+
+  close() {
+    this.#calls += 1;
+    this.#resizing.disconnect();
+    this.picture.close();
+  }
+
+  /** @param {number} width */
+  #scale(width) {
+    this.root.style.setProperty("--scale", String(width / WIDTH));
+  }
+
+  /** @param {Slide} slide */
+  #write(slide) {
+    const hasOptions = LAYOUTS[layoutOf(slide)].options !== undefined;
+    Object.assign(this.root.dataset, { kind: slide.kind, slide: slide.id });
+    this.root.lang = slide.language ?? "en";
+    this.#box.hidden = slide.picture === null;
+    this.#kicker.replaceChildren(...words(hasOptions ? "" : slide.kicker || slide.crumb));
+    this.#title.replaceChildren(...words(slide.title));
+    this.#text.innerHTML = slide.html; // The server has rendered it from Markdown, which escapes tags.
+    markAll(this.#text);
+    if (slide.number !== "") this.#text.prepend(make("b", { className: "wall-number" }, ...words(slide.number)), " ");
+    for (const part of [this.#kicker, this.#title]) part.hidden = part.textContent === "";
+    this.#say("");
+    drawOptions(this.#options, hasOptions ? slide : null);
+    this.#drawVotes();
+  }
+
+  /** Put the words below the picture or, if that leaves it less than `neededPx`, beside it. @param {Slide} slide @param {number} neededPx */
+  #arrange(slide, neededPx) {
+    const layout = layoutOf(slide);
+    const beside = `${layout}-beside`;
+    this.#fit(layout);
+    if (!(beside in LAYOUTS)) return;
+    const ask = slide.question?.ask;
+    if (this.#box.clientHeight >= neededPx && ask !== this.#besideAsk) return;
+    this.#besideAsk = ask ?? this.#besideAsk;
+    this.#fit(beside);
+  }
+
+  /** @param {string} layout */
+  #fit(layout) {
+    const { title, text, options } = LAYOUTS[layout];
+    this.root.dataset.layout = layout;
+    if (options) fitOptions(this.#options, ...options);
+    fitText(this.#title, ...title);
+    fitText(this.#text, ...text);
+  }
+
+  /** @param {string} text */
+  #say(text) {
+    this.#caption.replaceChildren(...(text === "" ? [] : words(text)));
+    if (text !== "") fitText(this.#caption, ...CAPTION);
+  }
+}
+
+/** Text is fitted by measuring it, so it needs its own typefaces first. */
+const fontsLoaded = () =>
+  Promise.allSettled(["Inter", "JetBrains Mono"].map((name) => document.fonts.load(`1em "${name}"`)));
