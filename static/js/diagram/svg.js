@@ -13,6 +13,10 @@ export const clamp = (low, value, high) => Math.max(low, Math.min(high, value));
 /** The least size of any text, in a picture's units. A page of large print sets it before it draws. */
 export const print = { leastSize: 0 };
 
+/** @param {string} attribute @param {string | number} value */
+const printed = (attribute, value) =>
+  attribute === "font-size" ? Math.max(print.leastSize, Number(value)) : value;
+
 /** The most that a picture is enlarged: enough for a projector. */
 const SCALE_MAX = 2.6;
 
@@ -35,7 +39,7 @@ export function scaleToFit(box, roomy, leastHeight = 0) {
  */
 export function shape(name, attributes = {}, parent) {
   const element = document.createElementNS("http://www.w3.org/2000/svg", name);
-  for (const key in attributes) element.setAttribute(key, String(attributes[key]));
+  for (const key in attributes) element.setAttribute(key, String(printed(key, attributes[key])));
   parent?.append(element);
   return /** @type {SVGElement} */ (element);
 }
@@ -61,7 +65,7 @@ const GIVEN = Symbol("given");
 export function set(element, attributes) {
   const given = (element[GIVEN] ??= {});
   for (const key in attributes) {
-    const value = key === "font-size" ? Math.max(print.leastSize, Number(attributes[key])) : attributes[key];
+    const value = printed(key, attributes[key]);
     if (given[key] !== value) element.setAttribute(key, String((given[key] = value)));
   }
 }

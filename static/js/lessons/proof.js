@@ -124,8 +124,7 @@ export class Proof {
     if (this.#shown === null) return "";
     const { spot } = this.#shown;
     const place = this.#placeOf(spot);
-    const isCrowded = narrow.matches || document.body.hasAttribute("data-present");
-    if (!place || isCrowded || this.page.store.viewUs !== null) return "";
+    if (!place || narrow.matches || this.page.store.viewUs !== null) return "";
     const from = this.#shown.from.getBoundingClientRect();
     const frame = byId("lesson-body").getBoundingClientRect();
     const y = Math.round(from.top + from.height / 2);

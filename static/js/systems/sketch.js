@@ -1,7 +1,7 @@
 // @ts-check
 /** A diagram that's small enough to stand beside three others. It shares the large diagram's styles. */
 import { cross, CROWN } from "../diagram/nodes.js";
-import { clamp, Keyed, scaleToFit, MONO, set, shape, textWidth, write } from "../diagram/svg.js";
+import { clamp, Keyed, scaleToFit, MONO, print, set, shape, textWidth, write } from "../diagram/svg.js";
 import { frameAt, reducedMotion } from "./film.js";
 
 const BOX_HEIGHT = 42;
@@ -10,6 +10,8 @@ const LOG_HEIGHT = 72;
 const MARGIN = 12;
 /** In more space than this, the picture is enlarged. */
 const NATURAL = { width: 400, height: 250 };
+/** In large print, a circle needs these radii for its role and its term. */
+const LABELS_FROM = { role: 27, term: 42 };
 const MARKS = { lost: "told OK, lost", errant: "errant", removed: "removed" };
 
 export class Sketch {
@@ -64,7 +66,10 @@ export class Sketch {
         const { x, y } = along(this.#route(flight.source, flight.target), part);
         const width = textWidth(flight.label, `600 12px ${MONO}`) + 18;
         const look = `message ${flight.kind}${flight.is_dropped && flown > 0.5 ? " dropped" : ""}`;
-        set(root, { class: look, transform: `translate(${x},${y})` });
+        set(root, {
+          class: look,
+          transform: `translate(${clamp(width / 2, x, this.#size.width - width / 2)},${y})`,
+        });
         set(pill, { x: -width / 2, width });
         write(label, flight.label);
       },
@@ -80,17 +85,18 @@ export class Sketch {
     const { width, height } = this.#size;
     const top = boxes.length > 0 ? BOX_HEIGHT + 30 : 8;
     const room = height - top - LOG_HEIGHT;
-    const edge = nodes.length > 2 ? 0.18 : 0.23;
+    const edge = nodes.length > 2 ? 0.18 : print.leastSize > 0 ? 0.25 : 0.23;
     this.#column = (width * (1 - 2 * edge)) / (nodes.length - 1);
     this.#radius = Math.min(46, this.#column * 0.33, room / 2);
     const y = top + room / 2;
     this.#places = Object.fromEntries(
       nodes.map(({ name }, number) => [name, { x: width * edge + number * this.#column, y }]),
     );
-    const boxWidth = Math.min(150, (width - 2 * MARGIN + 6) / Math.max(2, boxes.length) - 6);
+    const margin = width < NATURAL.width / 2 ? 2 : MARGIN;
+    const boxWidth = Math.min(150, (width - 2 * margin + 6) / Math.max(2, boxes.length) - 6);
     boxes.forEach((box, number) => {
       const isClient = /^\d/.test(box.address);
-      this.#drawBox(box, isClient ? MARGIN + number * (boxWidth + 6) : width - MARGIN - boxWidth, boxWidth);
+      this.#drawBox(box, isClient ? margin + number * (boxWidth + 6) : width - margin - boxWidth, boxWidth);
     });
     for (const link of links) this.#drawLink(link);
     for (const node of nodes) {
@@ -160,6 +166,8 @@ export class Sketch {
   #drawNode({ name, look, role, term }) {
     const { x, y } = this.#places[name];
     const r = this.#radius;
+    if (print.leastSize > 0 && r < LABELS_FROM.role) role = "";
+    if (print.leastSize > 0 && r < LABELS_FROM.term) term = "";
     const root = shape("g", { class: `node ${look}`, transform: `translate(${x},${y})` }, this.still);
     shape("circle", { class: "body", r }, root);
     if (look === "dead") {
@@ -173,7 +181,7 @@ export class Sketch {
       const transform = `translate(0,${lift - r * 0.44}) scale(${r / 64})`;
       shape("path", { class: "crown", d: CROWN, transform }, root);
     }
-    text(root, name, "letter", 0, lift + r * 0.08, r * 0.52);
+    text(root, name, "letter", 0, lift + r * (role === "" ? 0.36 : 0.08), r * (role === "" ? 0.75 : 0.52));
     text(root, role, "role", 0, lift + r * 0.43, clamp(11, r * 0.29, 13));
     text(root, term, "term", 0, lift + r * 0.72, 11);
   }
@@ -181,8 +189,9 @@ export class Sketch {
   /** @param {FilmNode} node */
   #drawLog({ name, log, cells }) {
     const slots = Math.max(this.#column < 130 ? 2 : 3, cells.length);
-    const pitch = Math.min(44, (this.#column - 4) / slots);
     const { x, y } = this.#places[name];
+    const { width } = this.#size;
+    const pitch = Math.min(44, (Math.min(this.#column, 2 * x, 2 * (width - x)) - 4) / slots);
     const transform = `translate(${x - (slots * pitch) / 2},${y + this.#radius + 24})`;
     const root = shape("g", { transform }, this.still);
     text(root, log, "sketch-log", 1, -6, 12);
@@ -203,8 +212,7 @@ export class Sketch {
 
 /** @param {Element} parent @param {string} words @param {string} look @param {number} x @param {number} y @param {number} size */
 function text(parent, words, look, x, y, size) {
-  const element = shape("text", { class: look, x, y }, parent);
-  set(element, { "font-size": size });
+  const element = shape("text", { class: look, x, y, "font-size": size }, parent);
   element.append(words);
   return element;
 }

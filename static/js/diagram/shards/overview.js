@@ -13,6 +13,7 @@ import {
   Keyed,
   makeGrip,
   MONO,
+  print,
   SANS,
   scaleToFit,
   set,
@@ -146,7 +147,7 @@ function gridOf(state, size, isExcerpt) {
   const width = Math.min(size.width / scale, Math.max(roomy.width, 246 + 160 * span));
   const room = size.height / scale - above - foot;
   const isNarrow = width < 640;
-  const left = isNarrow ? 108 : 240;
+  const left = isNarrow ? (print.leastSize > 0 ? 124 : 108) : 240;
   const column = Math.min(190, (width - left - 6) / span);
   const radius = clamp(12, 0.38 * column, clamp(16, (room - ROW_MIN * count) / 4, 38));
   const centre = above + radius;
@@ -376,7 +377,7 @@ function drawPill({ pill, box, request, replicas }, operation, holders, { x, dot
     .filter((place) => place - half > x[Object.keys(x)[0]] - 2 * dot && place + half < width);
   const free = places.filter((place) => taken.every((each) => Math.abs(each - place) > half + dot));
   // Between narrow columns, it would cover a replica or stand below the wrong machine.
-  const isAbove = isNarrow && row >= PILL_ABOVE_FROM;
+  const isAbove = (isNarrow || free.length === 0) && row >= PILL_ABOVE_FROM;
   const centre = isAbove ? Math.min(at, width - half - 6) : (free[0] ?? places[0] ?? at);
   for (const [node, { doubt }] of replicas.used)
     if (!isAbove && Math.abs(x[node] - centre) < half + 4) write(doubt, "");

@@ -1,5 +1,6 @@
 // @ts-check
 /** The shards in words, for the overview, its table and screen readers. */
+import { print } from "../svg.js";
 import { counted, plural, spelled, withArticle } from "../../core/phrases.js";
 import { wordsOf } from "../../core/store.js";
 
@@ -36,5 +37,6 @@ export function headline({ shards, resharding }) {
     return `The key ${spelled(hottest.top_key ?? "")} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
   if (resharding !== null && resharding.keys > 0)
     return `${resharding.moved.toLocaleString("en")} of ${counted(resharding.keys, "key")} moved (${percent(resharding.moved / resharding.keys)}).`;
+  if (print.leastSize > 0) return ""; // On the wall, nobody can select one.
   return `Select ${withArticle(wordsOf().shard)} to look inside.`;
 }

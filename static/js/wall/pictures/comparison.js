@@ -9,9 +9,11 @@ import { Stage } from "./stage.js";
 /** @typedef {ClusterState & { lanes: Record<string, ClusterState>, figures: Record<string, Figures> }} Comparison */
 
 /** There's room for these figures under a diagram. */
-const SHOWN = FIGURES.filter(([title]) => /^(Writes told OK|Told OK, then lost|Median write)$/.test(title));
-/** The height of a run's name and figures. */
-const WORDS_HEIGHT = 80;
+const SHOWN = FIGURES.filter(([title]) =>
+  /^(Writes told OK|Told OK, then lost|Stale reads|Median write)$/.test(title),
+);
+/** A run's name, its nodes and its figures. Runs need the wall's width more than they need clients and logs. */
+const HEIGHT_MIN = 232;
 
 export class ComparisonScene {
   /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} _picture @param {import("./picture.js").Showing} showing */
@@ -26,9 +28,10 @@ export class ComparisonScene {
     this.stateAt = /** @type {(timeUs: number) => Comparison} */ (statesOf(recording));
     const [last, first] = [this.stateAt(Infinity), this.stateAt(-Infinity)];
     sheet.classList.add("side-by-side");
+    const logs = Object.keys(last.lanes).length > 2 ? "none" : "columns";
     this.lanes = Object.keys(last.lanes).map((name) => {
       const root = sheet.appendChild(make("section", {}, make("h3", {}, last.figures[name].title)));
-      const stage = new Stage(root, { ...showing, isPlaying: true, logs: "columns", isPlain: true });
+      const stage = new Stage(root, { ...showing, isPlaying: true, logs, isPlain: true });
       const values = SHOWN.map(() => make("dd"));
       root.append(
         make("dl", {}, ...SHOWN.flatMap(([title], place) => [make("dt", {}, title), values[place]])),
@@ -37,10 +40,8 @@ export class ComparisonScene {
     });
   }
 
-  /** @param {number} width */
-  heightFor(width) {
-    const heights = this.lanes.map(({ stage, states }) => stage.heightFor(states, width / this.lanes.length));
-    return Math.max(...heights) + WORDS_HEIGHT;
+  heightFor() {
+    return HEIGHT_MIN;
   }
 
   async layOut() {

@@ -3,6 +3,7 @@
 import { make, setText } from "../../core/dom.js";
 import { lastIndex, ofShard, speakOf } from "../../core/store.js";
 import { Diagram } from "../../diagram/diagram.js";
+import { COLUMNS } from "../../diagram/layout.js";
 import { Overview, overviewHeight } from "../../diagram/shards/overview.js";
 import { wording } from "../../diagram/wording.js";
 import { promiseLines } from "../../interview/question/sentence-marks.js";
@@ -27,12 +28,15 @@ import { sizeOf } from "./print.js";
  */
 
 /** The heights that gauges and lines of text need. */
-const HEIGHTS = { ring: 245, outage: 44, status: 100, chart: 150, line: 20 };
+const HEIGHTS = { ring: 260, outage: 44, status: 100, chart: 150, line: 20 };
 /** From this width, a chart stands beside the diagram. The diagram gets `DIAGRAM_SHARE` of it. */
 const BESIDE_FROM = 600;
 const DIAGRAM_SHARE = 0.56;
 /** More logs than this are drawn as rows only if a lesson asks for it. */
 const ROWS_MAX = 5;
+/** Up to these sizes, the cluster and its rows fit beside a slide's words. */
+const NARROW_ENTRIES_MAX = 5;
+const NARROW_ROWS_MAX = 3;
 
 export class Stage {
   #actors = make("p", { className: "picture-line" });
@@ -111,20 +115,25 @@ export class Stage {
     return Math.max(...heights);
   }
 
+  /** Return the forms that the evidence needs. @param {ClusterState[]} states @returns {Form[]} */
+  #formsFor([last]) {
+    const { logs, entries = COLUMNS } = this.look;
+    // These need the wall's width more than they need the clients.
+    if (this.#hasChart) return [{ logs: "none", part: "nodes" }];
+    const isWide =
+      logs === "rows" && (entries > NARROW_ENTRIES_MAX || Object.keys(last.nodes).length > NARROW_ROWS_MAX);
+    if (!isWide) return [{ logs, part: "all" }];
+    return [
+      { logs, part: "rows" },
+      { logs: "none", part: "nodes" },
+    ];
+  }
+
   /** Return the least height that shows the evidence. @param {ClusterState[]} states the last one first @param {number} width */
   heightFor(states, width) {
-    const { gauge, logs, marks } = this.look;
+    const { gauge, marks } = this.look;
     if (gauge === "ring") return HEIGHTS.ring;
-    /** @type {Form[]} */
-    const forms =
-      this.#hasChart || logs === "none"
-        ? [{ logs: "none", part: states[0].traffic ? "nodes" : "all" }]
-        : logs === "rows"
-          ? [
-              { logs, part: "rows" },
-              { logs: "none", part: "nodes" },
-            ]
-          : [{ logs, part: "all" }];
+    const forms = this.#formsFor(states);
     const own = states.some(isSharded)
       ? states.map((state) => overviewHeight(state, false))
       : forms.map((form) => this.#heightOf(states, width, form));

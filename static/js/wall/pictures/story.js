@@ -1,12 +1,12 @@
 // @ts-check
 /** A story of /systems: the same failure on each system, side by side, with its verdict. */
-import { make } from "../../core/dom.js";
+import { make, setText } from "../../core/dom.js";
 import { frameAt, showLabel } from "../../systems/film.js";
 import { Sketch } from "../../systems/sketch.js";
 import { sizeOf } from "./print.js";
 
-/** A system's name, its sketch and its verdict. */
-const HEIGHT_MIN = 290;
+/** A system's name, its sketch and its verdict. With more height, it has a note too. */
+const HEIGHT_MIN = 236;
 
 export class StoryScene {
   /** @param {HTMLElement} sheet @param {Film} film @param {import("./picture.js").Showing} showing */
@@ -15,8 +15,12 @@ export class StoryScene {
     this.takes = film.panels.map((panel) => {
       const host = make("div", { className: "diagram sketch", role: "img" });
       const verdict = make("p", { className: "take-verdict" });
-      sheet.append(make("section", {}, make("h3", {}, panel.title), host, verdict));
-      return { panel, verdict, sketch: new Sketch(host, redraw) };
+      const note = make("p", { className: "take-note" });
+      const root = sheet.appendChild(make("section", {}, make("h3", {}, panel.title), host));
+      // The vocabulary shows one system at a time, and has its notes on the slide.
+      if (film.panels.length > 1) root.append(verdict, note);
+      root.style.flexGrow = String(2 + panel.frames[0].sketch.nodes.length);
+      return { panel, verdict, note, sketch: new Sketch(host, redraw) };
     });
   }
 
@@ -30,9 +34,11 @@ export class StoryScene {
 
   /** @param {number} timeUs */
   draw(timeUs) {
-    for (const { panel, verdict, sketch } of this.takes) {
+    for (const { panel, verdict, note, sketch } of this.takes) {
       sketch.draw(panel, timeUs);
-      showLabel(verdict, frameAt(panel, timeUs).verdict);
+      const frame = frameAt(panel, timeUs);
+      showLabel(verdict, frame.verdict);
+      setText(note, frame.note);
     }
     return null; // The slide's title names the moment.
   }
