@@ -18,6 +18,7 @@ OWN_ROOMS: dict[str, Start | None] = {
     "lesson": None,
     "real": Start(scenario=RECORDING),
     "twin": Start(scenario=RECORDING + TWIN),
+    "wall": None,
 }
 """Pages that get their own room, so that they leave the visitor's main run alone, and the run that each
 starts with. `None` is the run that new visitors see."""

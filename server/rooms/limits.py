@@ -1,4 +1,4 @@
-"""The limits of rooms, in one place."""
+"""The limits of rooms and lecture halls, in one place."""
 
 from __future__ import annotations
 
@@ -70,3 +70,37 @@ class RoomLimits:
     """Past events that a page gets, at least. It can get up to twice as many."""
     note_seconds: float = 5.0
     """How often a running room's position is stored."""
+
+
+@dataclass(frozen=True, slots=True)
+class HallLimits:
+    """Limits for one lecture and for all together. They count by phone and by hall, never by address."""
+
+    halls_max: int = 500
+    """Halls in memory. At this limit, an unused hall is unloaded to make space for a new one."""
+    stored_max: int = 10_000
+    """Halls in the store. Beyond this, the oldest are deleted, first those that no phone has answered in."""
+    phones_max: int = 1_500
+    """Phones connected to one hall. A phone that polls needs two of the server's connections."""
+    connections_max: int = 3_000
+    """Connections to all halls together, beyond which phones are refused. The rest is left for rooms."""
+    phone_connections_max: int = 3
+    """Connections of one phone. A further one replaces the oldest."""
+    screens_max: int = 20
+    """Walls and consoles of one hall."""
+    answers_max: int = 3_000
+    """Phones that can answer one round of a vote."""
+    phone_per_second: float = 3.0
+    phone_burst: float = 15.0
+    """Answers that one phone can send at once, refilled at `phone_per_second`."""
+    speaker_per_second: float = 50.0
+    speaker_burst: float = 100.0
+    """The same for one wall or console."""
+    double_press_seconds: float = 0.5
+    """How soon after a press the same one counts as a bouncing button."""
+    news_seconds: float = 0.25
+    """How often walls and consoles are sent the number of answers."""
+    idle_unload_seconds: float = 1_800.0
+    """How long a hall stays in memory, and its clock runs, after its last screen has left."""
+    forgotten_seconds: float = 30 * 24 * 3600.0
+    """How long a hall and its counts are stored after it was last used."""

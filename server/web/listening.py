@@ -27,6 +27,8 @@ log = logging.getLogger(__name__)
 
 CONNECTIONS_MAX = 4_096
 """Browsers served at once; each open tab holds one connection."""
+BACKLOG = 1_024
+"""Connections that can wait to be accepted. After a restart, a whole lecture hall comes back at once."""
 CONNECTIONS_FEW = 2_000
 """If the process can hold fewer connections than this, it logs a warning."""
 SPARE_FILES = 64
@@ -84,7 +86,7 @@ def listen(host: str, port: int, *, is_private: bool = False) -> socket.socket:
         if os.name == "posix":  # Lets a restarted server reuse its port immediately.
             listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         listener.bind(target)
-        listener.listen(128)
+        listener.listen(BACKLOG)
     except OSError as problem:
         raise OSError(f"Can't use port {port} on {host}: {problem.strerror}.") from problem
     return listener

@@ -63,6 +63,28 @@ MIGRATIONS = (
         code TEXT PRIMARY KEY, kept_at REAL NOT NULL, document TEXT NOT NULL
     );
     """,
+    # 4: lectures being given, and the answers of their phones.
+    """
+    CREATE TABLE hall (
+        code TEXT PRIMARY KEY,
+        speaker TEXT NOT NULL,
+        source TEXT NOT NULL,
+        running_order TEXT NOT NULL,
+        state TEXT NOT NULL,
+        is_ended INTEGER NOT NULL,
+        used_at REAL NOT NULL
+    );
+    CREATE INDEX hall_of_speaker ON hall (speaker, source);
+    CREATE INDEX hall_by_use ON hall (used_at);
+    CREATE TABLE answer (
+        hall TEXT NOT NULL REFERENCES hall (code) ON DELETE CASCADE,
+        vote INTEGER NOT NULL,
+        round INTEGER NOT NULL,
+        phone TEXT NOT NULL,
+        option INTEGER NOT NULL,
+        PRIMARY KEY (hall, vote, round, phone)
+    ) WITHOUT ROWID;
+    """,
 )
 
 

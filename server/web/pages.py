@@ -33,17 +33,15 @@ class LeftOut(HTTPException):
 def page(visitors: Visitors, template: str, **values: Any) -> flask.Response:
     """Return a page, and give the visitor a room cookie if they don't have one."""
     request = flask.request
-    cookie = request.cookies.get(COOKIE)
-    is_known = visitors.key(cookie) is not None
-    if not is_known and request.headers.get("Sec-Fetch-Site") == "cross-site":
-        return _reload_with_cookie()
+    if is_cookie_held_back(visitors):
+        return reload_with_cookie()
     command = paths.command(is_public=True)
     response = flask.make_response(flask.render_template(template, command=command, **values))
     response.cache_control.private = True
     response.cache_control.no_cache = True
     response.set_cookie(
         COOKIE,
-        cookie if is_known and cookie else visitors.new_token(),
+        visitors.page_token(),
         max_age=COOKIE_SECONDS,
         httponly=True,
         samesite="Strict",
@@ -59,7 +57,13 @@ def data(value: object) -> flask.Response:
     return static_files.tagged(response)
 
 
-def _reload_with_cookie() -> flask.Response:
+def is_cookie_held_back(visitors: Visitors) -> bool:
+    """Return whether the visitor may have a cookie that didn't come with this request."""
+    is_known = visitors.key(flask.request.cookies.get(COOKIE)) is not None
+    return not is_known and flask.request.headers.get("Sec-Fetch-Site") == "cross-site"
+
+
+def reload_with_cookie() -> flask.Response:
     """Return a page that reloads itself, so that the browser sends its cookie.
 
     When a visitor follows a link from another site, the browser holds back our `SameSite=Strict` cookie.

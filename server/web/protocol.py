@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import MISSING, fields, is_dataclass
-from typing import Annotated, Any, get_args, get_origin, get_type_hints
+from functools import cache
+from typing import Annotated, Any, TypeVar, Union, get_args, get_origin, get_type_hints
 
 from pydantic import BaseModel, ConfigDict, Field, StringConstraints, ValidationError, create_model
 
 from server.cluster.commands import CommandRefused
 from server.rooms.requests import REQUESTS, Request
 from server.run.frames import SPEED_MAX, SPEED_MIN
+
+Record = TypeVar("Record")
 
 
 class Checked(BaseModel):
@@ -19,6 +23,7 @@ class Checked(BaseModel):
     model_config = ConfigDict(strict=True, extra="forbid", frozen=True, allow_inf_nan=False)
 
 
+@cache
 def checker(kind: type[Any]) -> type[Checked]:
     """Return a model that validates a record's payloads, built from the record's own annotations."""
     hints = get_type_hints(kind, include_extras=True)
@@ -38,27 +43,30 @@ def _translated(hint: Any) -> Any:
     if isinstance(hint, type) and is_dataclass(hint):
         return checker(hint)
     origin: Any = get_origin(hint)
-    return origin[tuple(map(_translated, get_args(hint)))] if origin in (Annotated, dict) else hint
-
-
-CHECKERS = {name: checker(kind) for name, kind in REQUESTS.items()}
+    return origin[tuple(map(_translated, get_args(hint)))] if origin in (Annotated, dict, Union) else hint
 
 
 def read_request(name: object, payload: object) -> Request:
+    """Return a message to a room as a checked record. Raises `CommandRefused`."""
+    return read_message(REQUESTS, name, payload)
+
+
+def read_message(kinds: Mapping[str, type[Record]], name: object, payload: object) -> Record:
     """Return a message as a checked record. Raises `CommandRefused` with a sentence that names the field."""
-    kind = REQUESTS.get(name) if isinstance(name, str) else None
+    kind: Any = kinds.get(name) if isinstance(name, str) else None
     if kind is None:
-        raise CommandRefused(f"Unknown message. Known messages: {', '.join(REQUESTS)}.")
+        raise CommandRefused(f"Unknown message. Known messages: {', '.join(kinds)}.")
     if not isinstance(payload, dict):
         raise CommandRefused(f"The message {name} takes a single JSON object.")
     try:
-        checked = CHECKERS[str(name)].model_validate(payload)
+        checked = checker(kind).model_validate(payload)
     except ValidationError as problem:
         raise CommandRefused(_sentence(str(name), kind, problem)) from None
-    return kind(**{each.name: getattr(checked, each.name) for each in fields(kind)})
+    record: Record = kind(**{each.name: getattr(checked, each.name) for each in fields(kind)})
+    return record
 
 
-def _sentence(name: str, kind: type[Request], problem: ValidationError) -> str:
+def _sentence(name: str, kind: type[Any], problem: ValidationError) -> str:
     """Return a plain sentence about the first error in a payload."""
     error = problem.errors(include_url=False, include_input=False)[0]
     field = ".".join(str(part)[:40] for part in error["loc"][:2]) or name

@@ -61,6 +61,7 @@ def serve(
     catalogue = ours(*([lessons] if lessons is not None else []))
     rooms = open_rooms(storage, catalogue)
     app = create_app(rooms, catalogue, async_mode="eventlet")
+    app.config["LISTENS_ON"] = listener.getsockname()[0]
     if allows_real:
         eventlet.spawn(real.allow(app).keep_sweeping)
     start_playing(app)

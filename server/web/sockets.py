@@ -163,7 +163,7 @@ class Sockets:
         return 0 if transport is None else cast(int, transport.queue.qsize())
 
     def play(self) -> None:
-        """Tick all rooms forever. This is the only background task."""
+        """Tick all rooms forever."""
         for count in itertools.count():
             began_at = self.rooms.wall()
             self.tick()

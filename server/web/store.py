@@ -17,6 +17,7 @@ from weakref import finalize
 from server.rooms.storage import StoredRoom, StoreUnusable
 from server.run.branches import Branch, TimedCommand
 from server.run.start import Start
+from server.web.hall_store import HallStore
 from server.web.migrations import migrate
 
 _SPACE_BYTES = 256 * 1024
@@ -40,6 +41,7 @@ class Store:
             # Callers hold the registry's lock, so threads can share the connection.
             self._database = sqlite3.connect(path, check_same_thread=False, isolation_level=None)
             self._prepare()
+        self.halls = HallStore(self._database, self._guarded)
 
     @contextmanager
     def _guarded(self) -> Iterator[None]:

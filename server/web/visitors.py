@@ -49,6 +49,14 @@ class Visitors:
         key = hashlib.sha256(token.encode()).hexdigest()
         return f"{key}-{page}" if isinstance(page, str) and page in OWN_ROOMS else key
 
+    def page_token(self) -> str:
+        """Return the cookie that the current request's page gets: the visitor's own, or a new one."""
+        cookie = flask.request.cookies.get(COOKIE)
+        if cookie is not None and self.key(cookie) is not None:
+            return cookie
+        token: str = flask.g.setdefault("new_token", self.new_token())
+        return token
+
     def present_key(self) -> str | None:
         """Return the key of the room that the current request is about. `?page=` names the page."""
         return self.key(self.present_token(), flask.request.args.get("page"))

@@ -6,6 +6,7 @@ from typing import is_typeddict
 
 import pytest
 
+from server.lectures import schema as halls
 from server.lectures.slides import schema as slides
 from server.lessons import schema as shown
 from server.lessons.cases import schema as cases
@@ -44,9 +45,10 @@ CALLED = {
     "RestartRequest": "StartOptions",
 }
 """Types with a different name in the page, because the browser already uses some of the names."""
+MODULES = (document, frames, stops, track, verdict, shown, film, dispatcher, cures, cases, slides, halls)
 KINDS = {
     CALLED.get(name, name): kind
-    for module in (document, frames, stops, track, verdict, shown, film, dispatcher, cures, cases, slides)
+    for module in MODULES
     for name, kind in vars(module).items()
     if is_typeddict(kind) and kind.__module__ == module.__name__ and not name.startswith("_")
 } | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest, "CaseRequest": CaseRequest}

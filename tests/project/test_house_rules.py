@@ -55,6 +55,7 @@ ONLY_IN: dict[str, set[str]] = {
     "werkzeug": {"web"},
     "markupsafe": {"web"},
     "pydantic": {"web"},
+    "segno": {"web"},
     "sqlite3": {"web"},
     "secrets": {"web"},
     "socket": {"web", "real"},

@@ -27,28 +27,37 @@ const NO_ANSWER = {
 /** Names the latest click or key press. It starts anywhere, so that two tabs don't share a name. */
 let press = Math.floor(Math.random() * 2 ** 48);
 
-/** @param {ConnectionListener} listener @param {string} [page] whose room to open @returns {Connection} */
-export function connect(listener, page = document.body.dataset.page) {
-  // In another site's frame there are no cookies, so the page comes with a room token.
-  const { room: token } = document.body.dataset;
-  // WebSocket first: it saves the round trips of polling on first load. Polling is the fallback.
-  const auth = token === undefined ? { page } : { room: token, page };
-  const options = {
+/**
+ * Open a socket that reconnects by itself. Rejects if the socket library can't be loaded.
+ * @param {string} namespace @param {object} auth @returns {Promise<ClientSocket>}
+ */
+export async function openSocket(namespace, auth) {
+  // Import by URL, so that the type checker uses `ClientSocket` instead of the client's minified code.
+  const client = await import(new URL("../../vendor/socket.io.esm.min.js", import.meta.url).href);
+  return client.io(namespace, {
     auth,
     path: new URL(address("socket.io/")).pathname,
+    // WebSocket first: it saves the round trips of polling on first load. Polling is the fallback.
     transports: ["websocket", "polling"],
     tryAllTransports: true,
     reconnectionDelay: 500,
     reconnectionDelayMax: 4000,
-  };
+    forceNew: true,
+  });
+}
+
+/** @param {ConnectionListener} listener @param {string} [page] whose room to open @returns {Connection} */
+export function connect(listener, page = document.body.dataset.page) {
+  // In another site's frame there are no cookies, so the page comes with a room token.
+  const { room: token } = document.body.dataset;
+  const auth = token === undefined ? { page } : { room: token, page };
   /** @type {ClientSocket | null} */
   let socket = null;
   let isClosed = false;
   // Undo takes back everything that one press has sent.
   for (const kind of ["click", "keydown", "change"]) addEventListener(kind, () => press++, true);
-  // Import by URL, so that the type checker uses `ClientSocket` instead of the client's minified code.
-  import(new URL("../../vendor/socket.io.esm.min.js", import.meta.url).href).then(
-    (client) => isClosed || listen((socket = client.io(options))),
+  openSocket("/", auth).then(
+    (opened) => (isClosed ? opened.disconnect() : listen((socket = opened))),
     () => listener.status("lost", outageWords()),
   );
 

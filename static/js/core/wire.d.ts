@@ -1435,6 +1435,213 @@ interface Slide {
   speaker?: SlideSpeaker;
 }
 
+/** A vote, as the whole hall may see it. */
+interface WallVote {
+  id: number;
+  round: number;
+  answered: number;
+  /** True while the wall asks for hands. */
+  hands: boolean;
+  picked: number | null;
+  /** Phones and hands for each option: from the split on, if anybody has answered. */
+  counts?: number[];
+  /** The same for the first round, after a second one. */
+  before?: number[];
+}
+
+/** A vote, with its counts from the first answer on. */
+interface ConsoleVote {
+  id: number;
+  round: number;
+  answered: number;
+  hands: boolean;
+  picked: number | null;
+  counts?: number[];
+  before?: number[];
+  phones: number[];
+  hand_counts: number[];
+  advice: string;
+}
+
+/** The room that the wall shows instead of a recording. */
+interface LiveRoom {
+  page: string;
+  what_if: boolean;
+}
+
+/** What the wall and the console have in common. */
+interface SpeakerDocument {
+  /** Rises when the picture changes. A press names it. */
+  number: number;
+  code: string;
+  title: string;
+  item: number;
+  items: number;
+  slide: Slide;
+  /** The keys of the recordings that the next presses need. */
+  ahead: string[];
+  phase: "shown" | "open" | "split" | "run" | "told";
+  blank: boolean;
+  join: boolean;
+  ended: boolean;
+  live: LiveRoom | null;
+  here: number;
+  /** Where to type the code; `None` if phones can't reach the server. */
+  address: string | null;
+  url: string | null;
+  qr: string | null;
+}
+
+/** The fields of the action `go` that lead to a slide. */
+interface HallPlace {
+  item: number;
+  slide: string;
+}
+
+/** A slide that the wall can go on to while the server is away. A result has only its picture. */
+interface SpareSlide {
+  slide: Slide;
+  go: HallPlace;
+}
+
+/** What the wall gets. */
+interface WallDocument {
+  number: number;
+  code: string;
+  title: string;
+  item: number;
+  items: number;
+  slide: Slide;
+  ahead: string[];
+  phase: "shown" | "open" | "split" | "run" | "told";
+  blank: boolean;
+  join: boolean;
+  ended: boolean;
+  live: LiveRoom | null;
+  here: number;
+  address: string | null;
+  url: string | null;
+  qr: string | null;
+  vote: WallVote | null;
+  following: SpareSlide[];
+}
+
+/** A step of an item, and the id of its first slide. */
+interface ConsoleStep {
+  title: string;
+  slide: string;
+}
+
+/** An item of the running order. */
+interface ConsoleEntry {
+  title: string;
+  kind: string;
+  minutes: number;
+  notes: string;
+  /** Empty until they're known. */
+  steps: ConsoleStep[];
+}
+
+/** The lecture's time when the document was sent. */
+interface ConsoleClock {
+  seconds: number;
+  running: boolean;
+  /** When the current item should end. */
+  planned_seconds: number;
+  total_seconds: number;
+}
+
+/** Whether and where phones can reach the server. */
+interface ConsoleReach {
+  addresses: string[];
+  problem: string | null;
+  /** `websocket` or `polling`, once the self-test's phone has got through. */
+  test: string | null;
+  test_url: string | null;
+  test_qr: string | null;
+}
+
+/** A vote that somebody has answered. */
+interface ConsoleResult {
+  question: string;
+  options: string[];
+  rounds: number[][];
+  right: number[];
+  link: string | null;
+}
+
+/** What the console gets. */
+interface ConsoleDocument {
+  number: number;
+  code: string;
+  title: string;
+  item: number;
+  items: number;
+  slide: Slide;
+  ahead: string[];
+  phase: "shown" | "open" | "split" | "run" | "told";
+  blank: boolean;
+  join: boolean;
+  ended: boolean;
+  live: LiveRoom | null;
+  here: number;
+  address: string | null;
+  url: string | null;
+  qr: string | null;
+  vote: ConsoleVote | null;
+  /** What the next press does; `None` on the last slide. */
+  next: string | null;
+  /** Those of the actions `again`, `skip`, `hands` and `leave` that are possible now. */
+  can: string[];
+  upcoming: Slide | null;
+  order: ConsoleEntry[];
+  clock: ConsoleClock;
+  reach: ConsoleReach;
+  results: ConsoleResult[];
+  csv: string;
+  notice: string | null;
+}
+
+/** A vote on a phone. The counts come with the split, and the rest with the result. */
+interface PhoneVote {
+  id: number;
+  round: number;
+  question: string;
+  options: string[];
+  /** The question's picture. */
+  picture: SlidePicture | null;
+  counts?: number[];
+  before?: number[];
+  right?: number[];
+  happened?: string;
+  why?: string[];
+  link?: string | null;
+}
+
+/** A run that the hall has predicted. */
+interface PhoneRun {
+  question: string;
+  link: string;
+}
+
+/** What every phone gets. */
+interface PhoneDocument {
+  number: number;
+  code: string;
+  title: string;
+  phase: "waiting" | "open" | "split" | "run" | "told" | "ended";
+  vote: PhoneVote | null;
+  /** Comes when the lecture has ended. */
+  runs?: PhoneRun[];
+}
+
+/** A phone's answer to one round of a vote. */
+interface OwnAnswer {
+  vote: number;
+  round: number;
+  option: number;
+}
+
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
   action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";

@@ -1,0 +1,67 @@
+"""Finds what a page's address presents: a lecture, or a running order of one item."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from server.lectures.order import Describe, Entry, RunningOrder, completed
+from server.lectures.order_files import EDITOR, find_order
+from server.lectures.slides import Item
+from server.lessons.documents import FOLDERS
+from server.lessons.library import Library
+
+OF_THE_PAGE = ("present", "notes", "step", "language", "theme", "")
+"""The fields of an address that aren't part of a run's link."""
+KINDS = {folder: kind for kind, folder in FOLDERS.items()}
+
+
+class Presented(NamedTuple):
+    """A running order, and the step of its first item to go to."""
+
+    order: RunningOrder
+    step: str | None = None
+
+
+def presented(
+    address: str, library: Library, describe: Describe, *, is_one_step: bool = False
+) -> Presented | None:
+    """Return what an address presents, or None if it isn't such a page, or its step has moved to another.
+
+    With `is_one_step`, a lesson is cut down to the address's step. Raises `CommandRefused`, `NoSuchPage`
+    and `BrokenFile`."""
+    path, _, query = address.partition("?")
+    parts = query.split("&")
+    fields = {name: value for name, _, value in (part.partition("=") for part in parts)}
+    link = "&".join(part for part in parts if part.partition("=")[0] not in OF_THE_PAGE)
+    step = None
+    library.refresh()
+    match path.removeprefix("/").split("/"):
+        case ["teach", name] if name != EDITOR:
+            return Presented(find_order(library, name, describe))
+        case [folder, name] if folder in KINDS and name in library.of_kind(KINDS[folder]):
+            asked, language = fields.get("step", ""), fields.get("language")
+            if library.successor(f"{name}/{asked}") is not None:
+                return None
+            if asked and (is_one_step or library.has(f"{name}/{asked}")):
+                step = asked
+            item = Item(
+                "question" if folder == FOLDERS["interview"] else "lesson",
+                name,
+                (step,) if is_one_step and step else (),
+                language=language if language in library.languages() else None,
+            )
+        case ["play"] if "scenario" in fields:
+            item = Item("scenario", fields["scenario"])
+        case ["play"]:
+            is_link = any(name in fields for name in ("v", "system", "seed", "set", "do", "end"))
+            item = Item("link" if "do" in fields else "playground", text=link * is_link)
+        case ["compare"]:
+            item = Item("compare", text=link)
+        case ["systems"]:
+            item = Item("story")
+        case ["systems", name] if name in library.stories:
+            item = Item("story", name)
+        case _:
+            return None
+    entry = completed(Entry(item), describe)
+    return Presented(RunningOrder(entry.title, entry.minutes, (entry,)), step)

@@ -1,0 +1,189 @@
+"""A hall: one lecture being given, with its position, its votes and the screens that follow it."""
+
+from __future__ import annotations
+
+import hmac
+import re
+from dataclasses import dataclass, field
+
+from server.cluster.commands import CommandRefused
+from server.lectures.order import RunningOrder
+from server.lectures.schema import ConsoleStep, PhoneDocument
+from server.lectures.slides import Slide
+from server.lectures.votes import Vote
+from server.rooms.rate_limit import Bucket
+
+LETTERS = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
+"""Leaves out 0, O, 1, I and L, which are easy to confuse from the last row."""
+CODE_LENGTH = 5
+NOT_SPEAKER = "Only the speaker can do that, in the browser that started this lecture."
+ENDED = "This lecture has ended."
+
+
+def read_code(text: str) -> str:
+    """Return a typed code in its stored form. Raises `CommandRefused` if it can't be a code."""
+    code = re.sub(r"[\s-]", "", text).upper()
+    if len(code) != CODE_LENGTH or set(code) - set(LETTERS):
+        raise CommandRefused(
+            f"That isn't a lecture's code. Codes have {CODE_LENGTH} letters and digits, "
+            "and never 0, O, 1, I or L."
+        )
+    return code
+
+
+@dataclass(slots=True)
+class Clock:
+    """How long the lecture has taken. It keeps running while the server is down, as the lecture does."""
+
+    seconds: float = 0.0
+    """The time before `since`."""
+    since: float | None = None
+    """The wall time at which it was last started; None while it stands."""
+    is_paused: bool = False
+    """True if the speaker stopped it. Otherwise, the next press starts it."""
+
+    def read(self, wall: float) -> float:
+        """Return the seconds so far."""
+        return self.seconds + (0.0 if self.since is None else max(0.0, wall - self.since))
+
+    def start(self, wall: float) -> None:
+        """Let it run, unless it's paused."""
+        if self.since is None and not self.is_paused:
+            self.since = wall
+
+    def stop(self, wall: float) -> None:
+        """Stop it until the next `start`."""
+        self.seconds, self.since = self.read(wall), None
+
+
+@dataclass(slots=True)
+class Position:
+    """Where a lecture is. Together with the votes, it's all that a restart needs."""
+
+    number: int = 0
+    """Rises whenever the wall shows another picture. A press names the number that it was made on."""
+    item: int = 0
+    slide: str = ""
+    vote: str | None = None
+    """The key of the vote that the slide belongs to."""
+    is_asking: bool = False
+    """True on the slide of a question."""
+    is_told: bool = False
+    """True on a slide that shows the right answer."""
+    last_told: str | None = None
+    """The vote whose result stays on the phones while the item goes on without another one."""
+    is_blank: bool = False
+    shows_join: bool = False
+    is_what_if: bool = False
+    is_ended: bool = False
+    live_item: int | None = None
+    """The item whose playground is in the speaker's live room."""
+    address: str | None = None
+    """The one of the server's addresses that the speaker chose for phones."""
+
+
+@dataclass(slots=True)
+class Phone:
+    """A phone that's connected."""
+
+    bucket: Bucket
+    connections: list[str] = field(default_factory=list)
+    """Oldest first. A phone that was locked may come back before its old connection has timed out."""
+
+
+@dataclass(slots=True)
+class Hall:
+    """A lecture being given. The fields up to `votes` are stored."""
+
+    code: str
+    speaker: str
+    """A hash of the speaker's secret."""
+    source: str
+    """Names what it presents, so that the speaker can resume it."""
+    order: RunningOrder
+    used_at: float
+    position: Position = field(default_factory=Position)
+    clock: Clock = field(default_factory=Clock)
+    votes: dict[str, Vote] = field(default_factory=dict)
+
+    slide: Slide | None = None
+    """The slide at the position. After a restart, it isn't made until the speaker is back."""
+    steps: dict[int, list[ConsoleStep]] = field(default_factory=dict)
+    """The steps of each item, as far as they're known."""
+    upcoming: Slide | None = None
+    following: list[tuple[int, Slide]] = field(default_factory=list)
+    """The slides that *Next* visits if nobody votes, with their items."""
+    last_press: tuple[str, float] = ("", 0.0)
+    """The last press that counted, and its wall time."""
+    screens: set[str] = field(default_factory=set)
+    """The connections of walls and consoles."""
+    phones: dict[str, Phone] = field(default_factory=dict)
+    addresses: list[str] = field(default_factory=list)
+    """The URLs under which phones might reach the server, each ending in a slash."""
+    address_problem: str | None = None
+    tested_by: str | None = None
+    """The transport over which the self-test's phone got through."""
+    sent_to_phones: PhoneDocument | None = None
+    sent_at: float = 0.0
+    """When walls and consoles last got their documents."""
+    has_news: bool = False
+    """True if their documents have changed since."""
+    is_stored: bool = False
+
+    @property
+    def vote(self) -> Vote | None:
+        """The vote that the current slide belongs to."""
+        return None if self.position.vote is None else self.votes.get(self.position.vote)
+
+    @property
+    def on_phones(self) -> Vote | None:
+        """The vote that phones show."""
+        return self.votes.get(self.position.vote or self.position.last_told or "")
+
+    @property
+    def asked(self) -> Vote | None:
+        """The vote whose question is on the wall, open or not."""
+        return self.vote if self.position.is_asking else None
+
+    @property
+    def address(self) -> str | None:
+        """The URL of the server that phones are given, or None if they can't reach it."""
+        chosen = self.position.address
+        return chosen if chosen in self.addresses else next(iter(self.addresses), None)
+
+    def check_speaker(self, speaker: str | None) -> None:
+        """Raise `CommandRefused` unless this is the hash of the speaker's secret."""
+        if speaker is None or not hmac.compare_digest(speaker, self.speaker):
+            raise CommandRefused(NOT_SPEAKER)
+
+    def show(self, item: int, slide: Slide) -> None:
+        """Put a slide on the wall. A question opens its vote the first time; its run or result closes it."""
+        position, question, answer = self.position, slide["question"], slide["answer"]
+        self.slide, self.upcoming, self.following = slide, None, []
+        position.number += 1
+        if item != position.item:
+            position.last_told = None
+        elif position.vote is not None:
+            position.last_told = position.vote if position.is_told else None
+        position.item, position.slide = item, slide["id"]
+        position.is_asking, position.is_told = slide["kind"] == "ask", answer is not None
+        position.vote = None
+        if question is None or not question["is_vote"]:
+            return
+        # An author who adds an option during a rehearsal gets a new vote: the old counts wouldn't fit.
+        position.vote = f"{item}/{question['id']}/{len(question['options'])}"
+        if position.is_asking:
+            vote = self.votes.setdefault(position.vote, Vote(position.number, "", [], []))
+            vote.question, vote.options = question["ask"], question["options"]
+            vote.right, vote.picture = slide["speaker"]["right"], slide["picture"]
+        elif (held := self.vote) is not None:
+            held.close()
+            if answer is not None and slide["chosen"] in (None, *answer["right"]):
+                held.right, held.why = answer["right"], answer["why"]
+                held.happened, held.link = slide["title"], slide["link"]
+
+    def start_over(self) -> None:
+        """Forget the votes, the position and the time. The code stays, and so do the phones."""
+        self.position = Position(self.position.number, address=self.position.address)
+        self.clock, self.votes = Clock(), {}
+        self.is_stored = False  # Its stored answers have to go too.

@@ -1,0 +1,343 @@
+"""Carries out what the speaker does. Making a slide may take a while, so these are generators that pause."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Generator, Sequence
+from contextlib import suppress
+from operator import attrgetter
+from typing import Literal, NamedTuple, TypeVar
+
+from server.cluster.commands import CommandRefused
+from server.lectures.hall import ENDED, Clock, Hall
+from server.lectures.requests import ActRequest
+from server.lectures.slides import Deck, Decks, Slide, following
+from server.lectures.votes import Vote
+from server.run.start import CALM, Start
+from server.sharing.exchange import open_link
+
+Value = TypeVar("Value")
+Work = Generator[None, None, Value]
+Choice = Callable[[Deck], str]
+"""Picks the id of one of a deck's slides."""
+
+FIRST: Choice = attrgetter("first")
+LAST: Choice = attrgetter("last")
+SLIDES_AHEAD = 4
+ON_A_PICTURE = ("next", "back", "ran", "again", "skip", "hands", "pick")
+"""The actions that mean something else on another picture, so they're ignored if it has changed."""
+
+
+class Press(NamedTuple):
+    """What *Next* does."""
+
+    does: Literal["uncover", "return", "again", "split", "move"]
+    says: str
+    item: int = 0
+    choose: Choice = FIRST
+
+
+def next_press(hall: Hall) -> Press | None:
+    """Return what *Next* does now, or None on the last slide."""
+    position, vote = hall.position, hall.asked
+    if position.is_blank or position.shows_join:
+        return Press("uncover", "Show the slide again")
+    if position.is_what_if:
+        return Press("return", "Back to the lecture")
+    if vote is not None and vote.is_open and vote.has_answers:
+        return Press("again", "Vote again") if vote.needs_second else Press("split", "Show the split")
+    return next_move(hall)
+
+
+def next_move(hall: Hall) -> Press | None:
+    """Return the press that leads to the next slide, or None on the last one."""
+    assert hall.slide is not None
+    return _move_after(hall, hall.position.item, hall.slide, hall.vote.opinion() if hall.vote else ())
+
+
+def _move_after(hall: Hall, item: int, slide: Slide, counts: Sequence[int] = ()) -> Press | None:
+    entries, press = hall.order.entries, following(slide, counts)
+    if press is not None:
+        return Press("move", press["says"], item, lambda deck: deck.find(press["to"]))
+    return Press("move", f"Next: {entries[item + 1].title}", item + 1) if item + 1 < len(entries) else None
+
+
+def can_leave(hall: Hall) -> bool:
+    """Return whether the slide shows a cluster that a "what if" can start from."""
+    picture = hall.slide and hall.slide["picture"]
+    return picture is not None and picture["kind"] == "cluster" and not hall.position.is_what_if
+
+
+class Presses:
+    """Moves halls from slide to slide."""
+
+    def __init__(self, decks: Decks, go_live: Callable[[str, Start, int | None], None]) -> None:
+        self._decks = decks
+        self._go_live = go_live
+        """Starts a run in a speaker's live room, paused at a moment if one is given."""
+
+    def act(self, hall: Hall, request: ActRequest, wall: float, double_seconds: float) -> Work[bool]:
+        """Do what the speaker asks. Return False if it's ignored. Raises `CommandRefused`."""
+        action, position = request.action, hall.position
+        if position.is_ended and action != "resume":
+            raise CommandRefused(ENDED)
+        if action in ON_A_PICTURE and request.number != position.number:
+            return False
+        match action:
+            case "next" | "back" | "ran":
+                return (yield from self._click(hall, action, wall, double_seconds))
+            case "go":
+                item = position.item if request.item is None else request.item
+                return (yield from self.go(hall, item, request.slide))
+            case "restart":
+                return (yield from self._move(hall, 0, FIRST, first=hall.start_over))
+            case "leave":
+                return (yield from self._leave(hall, request.at_us))
+            case "skip":
+                _asked(hall).offers_second = False
+                return (yield from self._next(hall))
+            case "again" | "hands" | "pick":
+                _change_vote(hall, request)
+            case _:
+                _switch(hall, request, wall)
+        return True
+
+    def go(self, hall: Hall, item: int, name: str | None) -> Work[bool]:
+        """Go to a slide or step of an item, or to its start. Raises `CommandRefused` if there's none."""
+        if item >= len(hall.order.entries):
+            raise CommandRefused("This lecture doesn't have that many parts.")
+        if name is None:
+            return (yield from self._move(hall, item, FIRST))
+        deck = yield from self._deck(hall, item)
+        if name not in deck.ids and all(name != step for step, *_ in deck.steps):
+            raise CommandRefused(f"There's no step called {name[:60]} in {deck.title}.")
+        return (yield from self._move(hall, item, lambda deck: deck.find(name)))
+
+    def begin(self, hall: Hall, step: str | None) -> Work[None]:
+        """Show a new hall's first slide, or a step. Raises `CommandRefused` if it can't be made."""
+        deck = yield from self._deck(hall, 0)
+        yield from deck.slide(deck.first if step is None else deck.find(step))
+        yield from self.go(hall, 0, step)
+
+    def refresh(self, hall: Hall) -> Work[None]:
+        """Make the current slide again: the server may have restarted, or its file may have been edited."""
+        position = hall.position
+        number, was = position.number, position.slide
+        slide = yield from self._slide(hall, position.item, lambda deck: deck.find(was))
+        if hall.position.number != number:
+            return
+        if hall.slide is None and slide["id"] == was:
+            hall.slide = slide
+        elif hall.slide != slide:
+            hall.show(position.item, slide)
+
+    def look_ahead(self, hall: Hall) -> Work[None]:
+        """Make the slides that come next, so that no press has to wait for a run. Stop if the hall moves."""
+        shown, press = hall.slide, next_move(hall)
+        if shown is None or press is None:
+            return
+        upcoming = yield from self._slide(hall, press.item, press.choose)
+        if hall.slide is not shown:
+            return
+        hall.upcoming, hall.has_news = upcoming, True
+        ahead = [(hall.position.item, shown)]
+        while len(ahead) <= SLIDES_AHEAD and (press := _move_after(hall, *ahead[-1])) is not None:
+            ahead.append((press.item, (yield from self._slide(hall, press.item, press.choose))))
+            if hall.slide is not shown:
+                return
+            hall.following, hall.has_news = ahead[1:], True
+        with suppress(CommandRefused):  # This makes the detours too.
+            yield from (yield from self._deck(hall, hall.position.item)).prepare(shown["id"])
+        for item, entry in enumerate(hall.order.entries):
+            if item not in hall.steps and entry.item.kind in ("lesson", "question"):
+                with suppress(CommandRefused):
+                    yield from self._deck(hall, item)
+                hall.has_news = True
+                yield
+
+    def _click(self, hall: Hall, action: str, wall: float, double_seconds: float) -> Work[bool]:
+        assert hall.slide is not None
+        key = "back" if action == "back" else "next"
+        last, last_at = hall.last_press
+        if action == "ran":  # It counts as a press, so that one meant to skip the run can't skip its result.
+            press = next_move(hall) if hall.slide["kind"] == "run" else None
+            if press is None or hall.position.is_what_if:
+                return False
+            is_done = yield from self._move(hall, press.item, press.choose, uncovers=False)
+        elif key == last and abs(wall - last_at) < double_seconds:
+            return False
+        else:
+            is_done = yield from (self._next(hall) if key == "next" else self._back(hall))
+        if is_done:
+            hall.last_press = key, wall
+            hall.clock.start(wall)
+        return is_done
+
+    def _next(self, hall: Hall) -> Work[bool]:
+        press, vote = next_press(hall), hall.asked
+        if press is None:
+            return False
+        if press.does == "move":
+            close = None if vote is None else vote.close
+            return (yield from self._move(hall, press.item, press.choose, first=close))
+        if press.does in ("again", "split") and vote is not None:
+            (vote.repeat if press.does == "again" else vote.close)()
+            hall.position.number += 1
+        else:
+            _uncover(hall)
+        return True
+
+    def _back(self, hall: Hall) -> Work[bool]:
+        assert hall.slide is not None
+        item, back = hall.position.item, hall.slide["speaker"]["back"]
+        if _uncover(hall):
+            return True
+        if back is not None:
+            return (yield from self._move(hall, item, lambda deck: deck.find(back)))
+        return item > 0 and (yield from self._move(hall, item - 1, LAST))
+
+    def _move(
+        self,
+        hall: Hall,
+        item: int,
+        choose: Choice,
+        *,
+        first: Callable[[], None] | None = None,
+        uncovers: bool = True,
+    ) -> Work[bool]:
+        """Make a slide, call `first`, and show the slide; unless another press was quicker."""
+        number = hall.position.number
+        slide = yield from self._slide(hall, item, choose)
+        if hall.position.number != number:
+            return False
+        if first is not None:
+            first()
+        hall.show(item, slide)
+        position = hall.position
+        position.is_what_if = False
+        if uncovers:
+            position.is_blank = position.shows_join = False
+        self.keep_playground(hall)
+        return True
+
+    def keep_playground(self, hall: Hall) -> None:
+        """Start the playground's run if its slide is shown. Coming back to it keeps what the speaker did."""
+        slide, position = hall.slide, hall.position
+        if slide is None or slide["kind"] != "playground" or position.live_item == position.item:
+            return
+        query = (slide["link"] or "").partition("?")[2]
+        try:
+            self._go_live(hall.speaker, *(open_link(query) if query else (Start(scenario=CALM), None)))
+        except CommandRefused:
+            return  # The wall's own connection to the room will be refused for the same reason, and show it.
+        position.live_item = position.item
+
+    def _deck(self, hall: Hall, item: int) -> Work[Deck]:
+        deck = yield from self._decks.deck(hall.order.entries[item].item)
+        hall.steps[item] = [{"title": title, "slide": first} for _, title, first in deck.steps]
+        return deck
+
+    def _slide(self, hall: Hall, item: int, choose: Choice) -> Work[Slide]:
+        """Return a slide. An item that has broken is one slide that says so, so the clicker gets past it."""
+        try:
+            deck = yield from self._deck(hall, item)
+            return (yield from deck.slide(choose(deck)))
+        except CommandRefused as problem:
+            return _left_out(hall.order.entries[item].title, str(problem))
+
+    def _leave(self, hall: Hall, at_us: int | None) -> Work[bool]:
+        position, number = hall.position, hall.position.number
+        found = None
+        if can_leave(hall):
+            deck = yield from self._deck(hall, position.item)
+            found = yield from deck.live(deck.find(position.slide))
+        if found is None:
+            raise CommandRefused("This slide has no cluster to try things on. Go to one that shows a run.")
+        if hall.position.number != number:
+            return False
+        start, shown_us = found
+        self._go_live(hall.speaker, start, shown_us if at_us is None else min(at_us, shown_us))
+        position.is_what_if, position.live_item = True, None
+        position.is_blank = position.shows_join = False
+        position.number += 1
+        return True
+
+
+def _uncover(hall: Hall) -> bool:
+    """Take away whatever hides the slide, the topmost first. Return whether there was anything."""
+    position = hall.position
+    if position.is_blank or position.shows_join:
+        position.is_blank = position.shows_join = False
+    elif position.is_what_if:
+        position.is_what_if = False
+        position.number += 1
+    else:
+        return False
+    return True
+
+
+def _asked(hall: Hall) -> Vote:
+    if hall.asked is None:
+        raise CommandRefused("There's no vote on this slide.")
+    return hall.asked
+
+
+def _given(value: Value | None, name: str) -> Value:
+    if value is None:
+        raise CommandRefused(f"The field {name} is missing from the message act.")
+    return value
+
+
+def _change_vote(hall: Hall, request: ActRequest) -> None:
+    vote = _asked(hall)
+    if request.action == "again":
+        vote.repeat()
+        hall.position.number += 1
+    elif request.action == "pick":
+        vote.check_option(_given(request.option, "option"))
+        vote.picked = request.option
+    elif request.counts is None:
+        vote.asks_for_hands = not vote.asks_for_hands
+    else:
+        vote.set_hands(request.counts)
+
+
+def _switch(hall: Hall, request: ActRequest, wall: float) -> None:
+    """Carry out an action that leaves the slide and the vote alone."""
+    position = hall.position
+    match request.action:
+        case "blank":
+            position.is_blank = not position.is_blank
+        case "join":
+            position.shows_join, position.is_blank = not position.shows_join, False
+        case "return" if position.is_what_if:
+            position.is_what_if = False
+            position.number += 1
+        case "end" | "resume":
+            position.is_ended = request.action == "end"
+            position.number += 1
+            hall.clock.stop(wall)
+        case "clock" if _given(request.state, "state") == "reset":
+            hall.clock = Clock()
+        case "clock":
+            hall.clock.stop(wall)
+            hall.clock.is_paused = request.state == "pause"
+            hall.clock.start(wall)
+        case "address":
+            index = _given(request.index, "index")
+            if index >= len(hall.addresses):
+                raise CommandRefused("The server doesn't have that address any more. Reload the console.")
+            position.address, hall.tested_by = hall.addresses[index], None
+        case "test":
+            hall.tested_by = None
+
+
+def _left_out(title: str, reason: str) -> Slide:
+    return {
+        "id": "left-out", "kind": "poster", "crumb": "", "kicker": title,
+        "title": "This part can't be shown right now.", "number": "", "html": "", "language": None,
+        "question": None, "chosen": None, "answer": None, "picture": None, "link": None, "ahead": [],
+        "speaker": {
+            "notes": [{"label": "Why", "lines": [reason]}], "right": [], "next": None, "detours": {},
+            "back": None,
+        },
+    }  # fmt: skip

@@ -1,0 +1,195 @@
+"""The documents that a hall sends. `static/js/core/wire.d.ts` is generated from them.
+
+Each is complete, and leaves out whatever its screen may not know yet. Options are numbered from 1.
+"""
+
+from __future__ import annotations
+
+from typing import Literal, NotRequired, TypedDict
+
+from server.lectures.slides.schema import Slide, SlidePicture
+
+
+class WallVote(TypedDict):
+    """A vote, as the whole hall may see it."""
+
+    id: int
+    round: int
+    answered: int
+    hands: bool
+    """True while the wall asks for hands."""
+    picked: int | None
+    counts: NotRequired[list[int]]
+    """Phones and hands for each option: from the split on, if anybody has answered."""
+    before: NotRequired[list[int]]
+    """The same for the first round, after a second one."""
+
+
+class ConsoleVote(WallVote):
+    """A vote, with its counts from the first answer on."""
+
+    phones: list[int]
+    hand_counts: list[int]
+    advice: str
+
+
+class LiveRoom(TypedDict):
+    """The room that the wall shows instead of a recording."""
+
+    page: str
+    what_if: bool
+
+
+class SpeakerDocument(TypedDict):
+    """What the wall and the console have in common."""
+
+    number: int
+    """Rises when the picture changes. A press names it."""
+    code: str
+    title: str
+    item: int
+    items: int
+    slide: Slide
+    ahead: list[str]
+    """The keys of the recordings that the next presses need."""
+    phase: Literal["shown", "open", "split", "run", "told"]
+    blank: bool
+    join: bool
+    ended: bool
+    live: LiveRoom | None
+    here: int
+    address: str | None
+    """Where to type the code; `None` if phones can't reach the server."""
+    url: str | None
+    qr: str | None
+
+
+class HallPlace(TypedDict):
+    """The fields of the action `go` that lead to a slide."""
+
+    item: int
+    slide: str
+
+
+class SpareSlide(TypedDict):
+    """A slide that the wall can go on to while the server is away. A result has only its picture."""
+
+    slide: Slide
+    go: HallPlace
+
+
+class WallDocument(SpeakerDocument):
+    """What the wall gets."""
+
+    vote: WallVote | None
+    following: list[SpareSlide]
+
+
+class ConsoleStep(TypedDict):
+    """A step of an item, and the id of its first slide."""
+
+    title: str
+    slide: str
+
+
+class ConsoleEntry(TypedDict):
+    """An item of the running order."""
+
+    title: str
+    kind: str
+    minutes: float
+    notes: str
+    steps: list[ConsoleStep]
+    """Empty until they're known."""
+
+
+class ConsoleClock(TypedDict):
+    """The lecture's time when the document was sent."""
+
+    seconds: float
+    running: bool
+    planned_seconds: float
+    """When the current item should end."""
+    total_seconds: float
+
+
+class ConsoleReach(TypedDict):
+    """Whether and where phones can reach the server."""
+
+    addresses: list[str]
+    problem: str | None
+    test: str | None
+    """`websocket` or `polling`, once the self-test's phone has got through."""
+    test_url: str | None
+    test_qr: str | None
+
+
+class ConsoleResult(TypedDict):
+    """A vote that somebody has answered."""
+
+    question: str
+    options: list[str]
+    rounds: list[list[int]]
+    right: list[int]
+    link: str | None
+
+
+class ConsoleDocument(SpeakerDocument):
+    """What the console gets."""
+
+    vote: ConsoleVote | None
+    next: str | None
+    """What the next press does; `None` on the last slide."""
+    can: list[str]
+    """Those of the actions `again`, `skip`, `hands` and `leave` that are possible now."""
+    upcoming: Slide | None
+    order: list[ConsoleEntry]
+    clock: ConsoleClock
+    reach: ConsoleReach
+    results: list[ConsoleResult]
+    csv: str
+    notice: str | None
+
+
+class PhoneVote(TypedDict):
+    """A vote on a phone. The counts come with the split, and the rest with the result."""
+
+    id: int
+    round: int
+    question: str
+    options: list[str]
+    picture: SlidePicture | None
+    """The question's picture."""
+    counts: NotRequired[list[int]]
+    before: NotRequired[list[int]]
+    right: NotRequired[list[int]]
+    happened: NotRequired[str]
+    why: NotRequired[list[str]]
+    link: NotRequired[str | None]
+
+
+class PhoneRun(TypedDict):
+    """A run that the hall has predicted."""
+
+    question: str
+    link: str
+
+
+class PhoneDocument(TypedDict):
+    """What every phone gets."""
+
+    number: int
+    code: str
+    title: str
+    phase: Literal["waiting", "open", "split", "run", "told", "ended"]
+    vote: PhoneVote | None
+    runs: NotRequired[list[PhoneRun]]
+    """Comes when the lecture has ended."""
+
+
+class OwnAnswer(TypedDict):
+    """A phone's answer to one round of a vote."""
+
+    vote: int
+    round: int
+    option: int

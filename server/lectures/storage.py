@@ -1,0 +1,111 @@
+"""The stored form of a hall, and the interface of a store for halls."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from dataclasses import asdict, dataclass, replace
+from typing import NamedTuple, Protocol
+
+from server.lectures.hall import Clock, Hall, Position
+from server.lectures.order import Entry, RunningOrder
+from server.lectures.slides import Item
+from server.lectures.votes import Round, Vote
+from server.rooms.storage import Storage
+
+
+@dataclass(frozen=True, slots=True)
+class StoredHall:
+    """A hall without its phones' answers."""
+
+    code: str
+    speaker: str
+    source: str
+    order: str
+    state: str
+    """The position, the clock and the votes, as JSON."""
+    is_ended: bool
+    used_at: float
+
+
+class StoredAnswer(NamedTuple):
+    """A phone's answer to one round of a vote."""
+
+    vote: int
+    round: int
+    phone: str
+    option: int
+
+
+class HallStorage(Protocol):
+    """A store for halls. Every method raises `StoreUnusable` if it fails."""
+
+    def begin(self, hall: StoredHall, answers: Iterable[StoredAnswer]) -> None:
+        """Store a whole hall, replacing any earlier version of it."""
+
+    def note(self, hall: StoredHall) -> None:
+        """Store a hall's state, whether it has ended, and when it was used. The rest is already stored."""
+
+    def add(self, code: str, answer: StoredAnswer) -> None:
+        """Store an answer, replacing that phone's earlier one in the same round."""
+
+    def load(self, code: str) -> tuple[StoredHall, list[StoredAnswer]] | None:
+        """Return a stored hall with its answers, or None."""
+
+    def find(self, speaker: str, source: str) -> str | None:
+        """Return the code of the speaker's latest hall that has this source and hasn't ended."""
+
+    def forget(self, before: float, most: int) -> None:
+        """Delete the halls last used before `before`, and all beyond `most`: first those without answers."""
+
+
+class LectureStorage(Storage, Protocol):
+    """A store for everything that a server keeps."""
+
+    @property
+    def halls(self) -> HallStorage:
+        """The part that stores halls."""
+
+
+def stored(hall: Hall) -> StoredHall:
+    """Return a hall in its stored form."""
+    votes = {
+        key: asdict(replace(vote, rounds=[])) | {"rounds": [each.hands for each in vote.rounds]}
+        for key, vote in hall.votes.items()
+    }
+    state = json.dumps({"position": asdict(hall.position), "clock": asdict(hall.clock), "votes": votes})
+    order = json.dumps(asdict(hall.order))
+    return StoredHall(
+        hall.code, hall.speaker, hall.source, order, state, hall.position.is_ended, hall.used_at
+    )
+
+
+def stored_answers(hall: Hall) -> list[StoredAnswer]:
+    """Return every answer of a hall's phones."""
+    return [
+        StoredAnswer(vote.id, number, phone, option)
+        for vote in hall.votes.values()
+        for number, each in enumerate(vote.rounds, 1)
+        for phone, option in each.phones.items()
+    ]
+
+
+def restored(hall: StoredHall, answers: Iterable[StoredAnswer]) -> Hall:
+    """Return the hall that was stored."""
+    state = json.loads(hall.state)
+    votes = {
+        key: Vote(**vote | {"rounds": [Round(hands) for hands in vote["rounds"]]})
+        for key, vote in state["votes"].items()
+    }
+    rounds = {
+        (vote.id, number): each for vote in votes.values() for number, each in enumerate(vote.rounds, 1)
+    }
+    for answer in answers:
+        rounds[answer.vote, answer.round].phones[answer.phone] = answer.option
+    position, clock = Position(**state["position"]), Clock(**state["clock"])
+    fields = json.loads(hall.order)
+    entries = tuple(Entry(**each | {"item": Item(**each["item"])}) for each in fields["entries"])
+    order = RunningOrder(**fields | {"entries": entries})
+    return Hall(
+        hall.code, hall.speaker, hall.source, order, hall.used_at, position, clock, votes, is_stored=True
+    )

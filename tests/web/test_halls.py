@@ -1,0 +1,426 @@
+"""A lecture over the wire: what each screen is told, presses, votes, roles, restarts and bad input."""
+
+from __future__ import annotations
+
+import csv
+import io
+import json
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server.lectures.storage import stored, stored_answers
+from server.rooms.limits import HallLimits
+from server.rooms.storage import StoreUnusable
+from server.web import reach
+from tests.support.halls import ORDER, RIGHT, WRONG, Lecture, Screen
+
+IGNORED = {"ok": True, "ignored": True}
+
+
+@pytest.fixture
+def lecture(tmp_path: Path) -> Iterator[Lecture]:
+    given = Lecture(tmp_path)
+    yield given
+    given.store.close()
+
+
+def filled(value: Any) -> set[str]:
+    """Return the names of all fields that hold something, at any depth."""
+    if isinstance(value, dict):
+        return {name for name, each in value.items() if each} | filled(list(value.values()))
+    return set().union(*map(filled, value)) if isinstance(value, list | tuple) else set()
+
+
+def state(lecture: Lecture) -> object:
+    hall = lecture.halls.table.by_code[lecture.code]
+    return stored(hall).state, stored_answers(hall)
+
+
+def says(answer: Any) -> str:
+    assert answer["ok"] is False
+    return str(answer["error"]["says"])
+
+
+def test_wall_and_phones_get_no_counts_before_the_split_and_no_answer_before_the_run_ends(
+    lecture: Lecture,
+) -> None:
+    counts, answers = {"counts", "before"}, {"right", "why", "happened", "answer"}
+    speakers = {"speaker", "notes", "advice", "phones", "hand_counts", "results", "match", "upcoming"}
+    phones = lecture.voters(RIGHT, WRONG, WRONG, WRONG, WRONG)
+    wall, screens = lecture.wall, [lecture.wall, *phones]
+    wall.act("hands", counts=[1, 2])
+    assert lecture.console.last()["vote"]["counts"] == [2, 6]
+    wall.act("next")
+    for phone in phones:
+        phone.vote(RIGHT)
+    screens += [lecture.phone(0), Screen(lecture, lecture.browser, role="wall")]  # Both are reloaded.
+    assert (wall.last()["vote"]["round"], wall.last()["vote"]["answered"]) == (2, 5)
+    assert wall.last()["following"]
+    assert not filled([each.heard for each in screens]) & (counts | answers | speakers)
+
+    wall.act("next")
+    for screen in screens:
+        assert (screen.last()["vote"]["counts"], screen.last()["vote"]["before"]) == ([5, 0], [2, 6])
+    wall.act("next")
+    assert {each.last()["phase"] for each in screens} == {"run"}
+    before_result = json.dumps([each.heard for each in screens])
+    assert not filled([each.heard for each in screens]) & (answers | speakers)
+
+    wall.act("ran")
+    told = phones[0].last()
+    assert (told["phase"], told["vote"]["right"]) == ("told", [RIGHT])
+    assert wall.last()["slide"]["answer"]["right"] == [RIGHT]
+    assert "It must travel." in told["vote"]["why"][WRONG - 1]
+    for secret in ("It must travel.", "is late", "/play?", "Only the speaker", lecture.token[:20]):
+        assert secret not in before_result
+    assert not filled([each.heard for each in screens]) & speakers
+    assert len(json.dumps(told)) < 1_000
+
+
+def test_a_clicker_alone_gets_through_and_back(lecture: Lecture) -> None:
+    wall, seen = lecture.wall, []
+    while lecture.console.last()["next"] is not None:
+        seen.append((wall.last()["slide"]["kind"], wall.last()["phase"]))
+        assert wall.act("next") == {"ok": True}
+    asked = seen.index(("ask", "open"))
+    assert seen[asked + 1 : asked + 3] == [("run", "run"), ("result", "told")]
+    assert wall.last()["slide"]["title"] == "That was all."
+    assert wall.act("next") == IGNORED
+    while wall.act("back") != IGNORED:
+        assert wall.last()["phase"] not in ("open", "run")
+    assert wall.last()["slide"]["kind"] == "join"
+
+
+def test_stale_and_double_presses_are_ignored(lecture: Lecture) -> None:
+    wall, first = lecture.wall, lecture.wall.last()["number"]
+    lecture.pause_seconds = 0.3
+    wall.act("next")
+    assert wall.act("next") == IGNORED
+    assert lecture.console.act("next", number=first) == IGNORED
+    assert wall.act("ran") == IGNORED
+    assert wall.last()["number"] == first + 1
+    lecture.pause_seconds = 1
+    lecture.go_to_question()
+    wall.act("next")
+    lecture.pause_seconds = 0.1
+    wall.act("ran")
+    assert wall.act("next") == IGNORED  # It was meant to skip the run, not its result.
+    assert wall.last()["phase"] == "told"
+
+
+def test_a_press_first_takes_away_what_hides_the_slide(lecture: Lecture) -> None:
+    lecture.voters(RIGHT)
+    wall, before = lecture.wall, lecture.wall.last()
+    for cover, press in (("blank", "next"), ("join", "back")):
+        wall.act(cover)
+        assert wall.last()[cover]
+        wall.act(press)
+        assert wall.last() == before
+    wall.act("next")
+    wall.act("next")
+    wall.act("blank")
+    wall.act("ran")
+    assert (wall.last()["phase"], wall.last()["blank"]) == ("told", True)
+
+
+def test_each_phone_counts_once_and_can_change_its_mind_until_the_split(lecture: Lecture) -> None:
+    first, second = lecture.voters(WRONG, WRONG)
+    heard = len(second.heard)
+    first.vote(WRONG)
+    first.socket.disconnect("/hall")
+    lecture.pass_time(1)
+    assert lecture.wall.last()["here"] == 2
+    again = lecture.phone(0)
+    assert again.last("own")["option"] == WRONG
+    again.vote(RIGHT)
+    assert lecture.console.last()["vote"]["counts"] == [1, 1]
+    assert len(second.heard) == heard
+    lecture.wall.act("next")
+    assert again.vote(RIGHT) == {"ok": True}  # It's sent again because the OK was lost.
+    assert again.vote(WRONG)["error"]["kind"] == "late"
+    lecture.wall.act("next")
+    lecture.wall.act("back")
+    assert (again.last()["phase"], again.last()["vote"]["counts"]) == ("split", [1, 1])
+    assert again.vote(WRONG)["error"]["kind"] == "late"
+
+
+@pytest.mark.parametrize(
+    ("hands", "advice", "press"),
+    [
+        ([1, 3], "", "Show the split"),
+        ([29, 71], "29% are right. Explain a little, then vote again.", "Vote again"),
+        ([7, 3], "70% are right. Let them talk for two minutes, then vote again.", "Vote again"),
+        ([71, 29], "71% are right. Go on.", "Show the split"),
+    ],
+)
+def test_the_next_press_offers_a_second_vote_when_few_are_right(
+    lecture: Lecture, hands: list[int], advice: str, press: str
+) -> None:
+    lecture.go_to_question()
+    console = lecture.console
+    console.act("hands", counts=hands)
+    assert (console.last()["vote"]["advice"], console.last()["next"]) == (advice, press)
+    console.act("next")
+    if press == "Vote again":
+        assert (console.last()["phase"], console.last()["vote"]["round"]) == ("open", 2)
+        console.act("next")  # A clicker declines by pressing again.
+    vote = lecture.wall.last()["vote"]
+    assert (lecture.wall.last()["phase"], vote["round"], vote["counts"]) == ("split", 1, hands)
+
+
+def test_the_halls_wrong_answer_is_refuted_and_the_phones_keep_their_result(lecture: Lecture) -> None:
+    lecture.go_to_question()
+    wall, phone = lecture.wall, lecture.phone()
+    wall.act("pick", option=WRONG)
+    wall.act("next")
+    wall.act("ran")
+    told = phone.last()["vote"]
+    wall.act("next")
+    assert wall.last()["slide"]["chosen"] == WRONG
+    assert (phone.last()["phase"], phone.last()["vote"]) == ("told", told)
+
+
+def test_a_crash_in_mid_vote_loses_nothing(lecture: Lecture) -> None:
+    phones = lecture.voters(RIGHT, WRONG, WRONG)
+    lecture.console.act("hands", counts=[4, 0])
+    lecture.console.act("again")
+    phones[1].vote(RIGHT)
+    lecture.console.act("blank")
+    before, on_phones = lecture.console.last(), phones[0].last()
+    lecture.crash(opens_screens=False)
+    assert lecture.phone(1).last("own") == {"vote": before["vote"]["id"], "round": 2, "option": RIGHT}
+    assert lecture.phone(0).last() == on_phones
+    assert lecture.phone(0).vote(WRONG) == {"ok": True}
+    lecture.crash()
+    after = lecture.console.last()
+    assert (after["vote"]["counts"], after["vote"]["before"]) == ([1, 1], [5, 2])
+    for name in ("number", "code", "item", "phase", "blank"):
+        assert after[name] == before[name]
+    assert after["slide"]["id"] == before["slide"]["id"]
+    assert after["clock"]["running"]
+    assert lecture.start(order=ORDER)["code"] == lecture.code
+
+
+def test_starting_over_forgets_the_votes_for_good(lecture: Lecture) -> None:
+    (phone,) = lecture.voters(RIGHT)
+    old = phone.last()["vote"]["id"]
+    lecture.wall.act("restart")
+    assert lecture.console.last()["clock"]["seconds"] == 0
+    lecture.crash()
+    assert lecture.wall.last()["item"] == 0
+    lecture.go_to_question()
+    assert lecture.phone().vote(RIGHT, vote=old)["error"]["kind"] == "late"
+    assert lecture.wall.last()["vote"]["answered"] == 0
+
+
+def test_a_what_if_runs_in_the_speakers_own_room_and_comes_back(lecture: Lecture) -> None:
+    wall = lecture.wall
+    assert "no cluster" in says(wall.act("leave"))
+    lecture.go_to_question()
+    wall.act("next")
+    wall.act("ran")
+    result = wall.last()["slide"]
+    wall.act("leave")
+    assert wall.last()["live"] == {"page": "wall", "what_if": True}
+    lecture.crash()
+    live = lecture.app.extensions["socketio"].test_client(
+        lecture.app, auth={"page": lecture.wall.last()["live"]["page"]}, flask_test_client=lecture.browser
+    )
+    keyframe = [each["args"][0] for each in live.get_received() if each["name"] == "keyframe"][-1]
+    shown = lecture.browser.get(f"/recordings/{result['picture']['recording']}.json").json
+    assert keyframe["now_us"] == shown["beats"][-1]["at_us"]
+    assert live.emit("command", {"text": "kill A"}, callback=True)["ok"]
+    lecture.wall.act("next")
+    assert (lecture.wall.last()["live"], lecture.wall.last()["slide"]["id"]) == (None, result["id"])
+
+
+def test_the_clock_counts_the_lecture_but_not_a_pause_or_a_night(lecture: Lecture) -> None:
+    console = lecture.console
+    lecture.pass_time(100)
+    console.act("next")
+    lecture.pass_time(59)
+    console.act("clock", state="pause")
+    console.act("next")
+    clock = console.last()["clock"]
+    assert (clock["seconds"], clock["running"], clock["planned_seconds"]) == (60, False, 9 * 60)
+    console.act("clock", state="run")
+    lecture.clock.now += 12 * 3600
+    lecture.crash()
+    assert lecture.console.last()["clock"]["seconds"] < 120
+
+
+def test_only_the_speakers_secret_opens_the_console_and_it_is_stored_hashed(lecture: Lecture) -> None:
+    stranger = lecture.app.test_client()
+    stranger.set_cookie("room", lecture.app.extensions["sockets"].visitors.new_token())
+    for browser in (stranger, None):
+        for role in ("wall", "console"):
+            heard = Screen(lecture, browser, role=role).heard
+            assert [name for name, _ in heard] == ["closed"]
+            assert "Only the speaker" in heard[0][1]["says"]
+    for path in ("", "/console", "/votes.csv"):
+        assert stranger.get(f"/hall/{lecture.code}{path}").status_code == 403
+    assert stranger.post("/halls", json={"order": ORDER}).json["code"] != lecture.code
+    assert Screen(lecture, role="wall", room=lecture.token).act("next") == {"ok": True}
+    with closing(sqlite3.connect(lecture.folder / "data/rooms.sqlite")) as database:
+        assert lecture.token.partition(".")[0] not in "".join(database.iterdump())
+
+
+def test_bad_input_gets_a_sentence_and_changes_nothing(lecture: Lecture) -> None:
+    (phone,) = lecture.voters(RIGHT)
+    wall, before = lecture.wall, state(lecture)
+    speakers_phone = Screen(lecture, lecture.browser, role="phone", phone="x" * 16)
+    for answer, sentence in (
+        (phone.act("next"), "Only the speaker can do that"),
+        (speakers_phone.act("restart"), "Only the speaker can do that"),
+        (wall.vote(RIGHT), "Only a phone"),
+        (phone.vote(3), "There's no answer 3. Choose one from 1 to 2."),
+        (phone.vote(0), "There's no answer 0."),
+        (phone.vote(True), "The field option isn't valid"),
+        (phone.vote(WRONG, round=2), "This vote has closed"),
+        (phone.vote(WRONG, vote=999), "This vote has closed"),
+        (phone.send("answer"), "takes a single JSON object"),
+        (phone.send("shout", {}), "Unknown message."),
+        (wall.act("pick", option=7), "There's no answer 7."),
+        (wall.act("pick"), "The field option is missing"),
+        (wall.act("hands", counts=[1]), "This question has 2 answers."),
+        (wall.act("hands", counts=[1, -1]), "The field counts.1 isn't valid"),
+        (wall.act("go", item=4), "doesn't have that many parts"),
+        (wall.act("go", slide="nowhere"), "There's no step called nowhere"),
+        (wall.act("address", index=3), "doesn't have that address"),
+        (lecture.start(order="order:\n  - lesson: nope\n"), "line 2"),
+        (lecture.start(order="order: ["), "This running order"),
+        (lecture.start(lecture="nope"), "There's no lecture called nope"),
+        (lecture.start(address="/glossary"), "There's nothing to present at /glossary."),
+        (lecture.start(address="/play?v=1&do=5:kill+A"), "its end is missing"),
+        (lecture.start(), "Say what to present"),
+    ):
+        assert sentence in says(answer)
+    unused = next(code for code in ("AAAAA", "BBBBB") if code != lecture.code)
+    assert "There's no lecture with the code" in lecture.phone(code=unused).last("closed")["says"]
+    assert "never 0, O, 1, I or L" in lecture.phone(code="HELLO").last("closed")["says"]
+    assert "phone" in lecture.phone(phone="short").last("closed")["says"]
+    assert "phone" in Screen(lecture, role="phone").last("closed")["says"]
+    assert state(lecture) == before
+    assert list(lecture.halls.table.by_code) == [lecture.code]
+
+
+def test_an_ended_lecture_takes_nothing_but_keeps_its_counts(lecture: Lecture) -> None:
+    (phone,) = lecture.voters(RIGHT)
+    vote = phone.last()["vote"]["id"]
+    lecture.wall.act("end")
+    before = state(lecture)
+    assert phone.last()["phase"] == lecture.phone(1).last()["phase"] == "ended"
+    assert (
+        says(phone.send("answer", {"vote": vote, "round": 1, "option": WRONG})) == "This lecture has ended."
+    )
+    assert says(lecture.wall.act("next")) == "This lecture has ended."
+    assert state(lecture) == before
+    assert lecture.start(order=ORDER)["code"] != lecture.code
+    lecture.wall.act("resume")
+    assert (phone.last()["phase"], lecture.wall.last()["vote"]["answered"]) == ("open", 1)
+
+
+def test_limits_count_by_phone_and_by_hall(lecture: Lecture) -> None:
+    lecture.halls.limits = HallLimits(phones_max=2, answers_max=2, phone_connections_max=2)
+    first, second = lecture.voters(RIGHT, RIGHT)
+    assert "This lecture is full" in lecture.phone(2).last("closed")["says"]
+    tabs = [lecture.phone(0), lecture.phone(0)]
+    assert "another tab" in first.last("closed")["says"]
+    lecture.pause_seconds = 0
+    assert "too fast" in says([tabs[number % 2].vote(WRONG) for number in range(16)][-1])
+    assert second.vote(WRONG) == {"ok": True}
+    second.socket.disconnect("/hall")
+    assert "This vote is full" in says(lecture.phone(2).vote(RIGHT))
+
+
+def test_a_full_disk_doesnt_stop_the_lecture(lecture: Lecture, monkeypatch: pytest.MonkeyPatch) -> None:
+    def fail(*_: object) -> None:
+        raise StoreUnusable("The disk is full.")
+
+    with monkeypatch.context() as patch:
+        for name in ("begin", "note", "add"):
+            patch.setattr(lecture.store.halls, name, fail)
+        lecture.voters(RIGHT, WRONG)
+        assert "can't save" in lecture.console.last()["notice"]
+    lecture.pass_time(10)
+    assert lecture.console.last()["notice"] is None
+    lecture.crash()
+    assert lecture.console.last()["vote"]["counts"] == [1, 1]
+
+
+def test_halls_expire_and_those_without_answers_go_first(lecture: Lecture) -> None:
+    lecture.voters(RIGHT)
+    rehearsal = lecture.start(address="/play")["code"]
+    lecture.crash(opens_screens=False)
+    lecture.halls.limits = HallLimits(stored_max=1)
+    lecture.pass_time(29 * 24 * 3600)
+    assert lecture.store.halls.load(rehearsal) is None
+    assert lecture.store.halls.load(lecture.code) is not None
+    lecture.pass_time(2 * 24 * 3600)
+    assert "There's no lecture" in lecture.phone().last("closed")["says"]
+
+
+def test_the_clicker_gets_past_a_lesson_that_has_broken(lecture: Lecture) -> None:
+    (lecture.folder / "lessons/01-small.md").unlink()
+    lecture.library.refresh()
+    lecture.wall.act("next")
+    assert "small" in lecture.console.last()["slide"]["speaker"]["notes"][0]["lines"][0]
+    lecture.wall.act("next")
+    assert lecture.wall.last()["live"] == {"page": "wall", "what_if": False}
+
+
+def test_the_csv_has_counts_and_a_link_and_its_text_stays_text(lecture: Lecture) -> None:
+    lecture.voters(RIGHT, WRONG, WRONG)
+    lecture.wall.act("hands", counts=[10, 0])
+    for action in ("next", "next", "ran"):
+        lecture.wall.act(action)
+    lecture.halls.table.by_code[lecture.code].vote.options = ["=1+1", "`1/2`"]
+    text = lecture.browser.get(f"/{lecture.console.last()['csv']}").data.decode("utf-8-sig")
+    rows = list(csv.DictReader(io.StringIO(text)))
+    assert [[row[name] for name in ("answer", "phones", "hands", "total", "right")] for row in rows] == [
+        ["'=1+1", "1", "10", "11", "yes"],
+        ["'1/2", "2", "0", "2", "no"],
+    ]
+    assert rows[0]["run"].startswith("http://localhost/play?v=1")
+
+
+def test_embedded_votes_share_one_hall(lecture: Lecture) -> None:
+    codes = [
+        lecture.start(address=f"/lessons/small?step={step}", framed=True)["code"]
+        for step in ("bet", "again", "bet")
+    ]
+    assert len(set(codes)) == 1
+    console = Screen(lecture, lecture.browser, role="console", code=codes[0]).last()
+    assert (console["item"], console["items"]) == (0, 2)
+
+
+@pytest.mark.parametrize(
+    ("listens_on", "headers", "url"),
+    [
+        ("127.0.0.1", {"Host": "localhost:5000"}, None),
+        ("0.0.0.0", {"Host": "127.0.0.1:5000"}, "http://192.168.1.5:5000/"),
+        ("127.0.0.1", {"Host": "localhost", "X-Forwarded-Host": "hall.test"}, "http://hall.test/"),
+    ],
+)
+def test_phones_are_never_given_an_address_of_this_computer_alone(
+    lecture: Lecture,
+    monkeypatch: pytest.MonkeyPatch,
+    listens_on: str,
+    headers: dict[str, str],
+    url: str | None,
+) -> None:
+    monkeypatch.setattr(reach, "own_addresses", lambda: ["192.168.1.5"])
+    lecture.app.config["LISTENS_ON"] = listens_on
+    with lecture.app.test_request_context(headers=headers):
+        found, problem = reach.addresses()
+    assert found == ([url] if url else [])
+    assert (problem is None) == (url is not None)
+
+
+def test_the_qr_code_of_a_laptop_has_25_modules_and_a_margin() -> None:
+    assert b'viewBox="0 0 33 33"' in reach.qr_svg("http://192.168.100.105:5000/join/ABCDE")
