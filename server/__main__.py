@@ -152,7 +152,7 @@ def add_lesson_actions(teaching: argparse.ArgumentParser) -> None:
         metavar="NAME",
         nargs="+",
         type=Path,
-        help="for example 17-mine, interview/23-mine, challenges/11-mine or cases/04-mine",
+        help="for example 17-mine, interview/23-mine, challenges/11-mine, cases/04-mine or lectures/04-mine",
     )
     action.add_argument(
         "--lessons",
@@ -209,10 +209,13 @@ def delegate(flags: argparse.Namespace) -> int:
 
         return watching.main(flags.system, flags.record, as_json=flags.json)
     if flags.subcommand == "lessons":
+        from server.lectures.check import check_lecture
         from server.lessons.check import command as checking
 
         into = getattr(flags, "language", None)
-        return checking.main(flags.action, flags.files, flags.lessons, language=into)
+        return checking.main(
+            flags.action, flags.files, flags.lessons, language=into, check_lecture=check_lecture
+        )
     if flags.subcommand == "bench":
         return int(importlib.import_module("server.bench").main(flags.parts))
     from server import language

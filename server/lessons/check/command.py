@@ -7,6 +7,7 @@ failures. Finding nothing to check is a failure, too. Warnings fail only the les
 from __future__ import annotations
 
 import sys
+from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from typing import TextIO
@@ -30,13 +31,16 @@ from server.lessons.check.translating import (
 )
 from server.lessons.fields import IDENTIFIER
 from server.lessons.legacy import LEGACY_WRITTEN
-from server.lessons.library import Library, folder_of, is_case, scenes_of
+from server.lessons.library import Library, folder_of, is_case, is_lecture, scenes_of
 from server.lessons.loader import load_lesson
 from server.lessons.records import Lesson
 from server.systems.versions import VERSION
 
 GREEN, RED, BAD_USE = 0, 1, 2
 """Exit codes."""
+
+CheckLecture = Callable[[Library, Path, TextIO, bool], tuple[int, int]]
+"""`server.lectures.check.check_lecture`. It's passed in, because lectures are built on this package."""
 
 
 def main(
@@ -45,6 +49,7 @@ def main(
     folder: Path | None = None,
     out: TextIO | None = None,
     language: str | None = None,
+    check_lecture: CheckLecture | None = None,
 ) -> int:
     """Run a subcommand and return its exit code."""
     out = out or sys.stdout
@@ -52,7 +57,7 @@ def main(
         return translate(language or "", names, out)
     if action == "new":
         return new(names, folder, out)
-    return check(names, folder, out)
+    return check(names, folder, out, check_lecture)
 
 
 def folders(extra: Path | None) -> list[Path]:
@@ -69,7 +74,9 @@ def _folders_for(files: list[Path], extra: Path | None) -> list[Path]:
     return wanted
 
 
-def check(files: list[Path], folder: Path | None, out: TextIO) -> int:
+def check(
+    files: list[Path], folder: Path | None, out: TextIO, check_lecture: CheckLecture | None = None
+) -> int:
     """Check the given files, or everything."""
     library = Library(_folders_for(files, folder))
     total, failures = 0, 0
@@ -81,7 +88,10 @@ def check(files: list[Path], folder: Path | None, out: TextIO) -> int:
                 failures += 1
                 print(f"✗ {broken.says}", file=out)
         for path in files:
-            count, failed = _check_file(library, path, out)
+            if check_lecture is not None and is_lecture(path):
+                count, failed = check_lecture(library, path, out, _is_ours(path))
+            else:
+                count, failed = _check_file(library, path, out)
             total, failures = total + count, failures + failed
     else:
         for broken in library.broken:
@@ -93,6 +103,10 @@ def check(files: list[Path], folder: Path | None, out: TextIO) -> int:
         for case in library.design_cases.values():
             count, failed = check_case(library, case, out, is_strict=_is_ours(case.path))
             total, failures = total + count, failures + failed
+        if check_lecture is not None:
+            for path in library.lecture_files.values():
+                count, failed = check_lecture(library, path, out, _is_ours(path))
+                total, failures = total + count, failures + failed
         course, warnings = _sorted_out(list(check_course(library)), is_strict=folder is None)
         failures += len(course)
         for finding in course:
@@ -191,9 +205,9 @@ def new_path(name: Path, folder: Path | None) -> Path:
 
 
 def new(names: list[Path], folder: Path | None, out: TextIO) -> int:
-    """Create files from a template that passes its check: a lesson, question, challenge or case."""
+    """Create files from a template that passes its check: a lesson, question, challenge, case or lecture."""
     for name in names:
-        suffix = ".yaml" if name.absolute().parent.name == "cases" else ".md"
+        suffix = ".yaml" if name.absolute().parent.name in ("cases", "lectures") else ".md"
         stem = name.name.removesuffix(".md").removesuffix(suffix)
         number, _, rest = stem.partition("-")
         identifier = rest if number.isdecimal() and rest else stem

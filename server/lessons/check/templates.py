@@ -301,5 +301,27 @@ expect:
   - { when: mode == alone, that: lost > 0 }
 """
 
-STARTERS = {"interview": QUESTION, "challenges": CHALLENGE, "cases": CASE}
+LECTURE = """\
+version: @VERSION@
+title: "@TITLE@"
+about: What an OK promises, in one prediction and one crash.
+minutes: 15
+order:
+  - show: join
+    minutes: 1
+  - lesson: lost-after-ok
+    steps: [orders, bet]
+    minutes: 8
+    notes: |
+      Only you see these notes, on the console.
+      After the vote, give people a minute to convince a neighbour.
+  - scenario: quorum-survives
+    minutes: 3
+  - show: playground
+    minutes: 2
+  - end: An OK is only as safe as the copies it waited for.
+    minutes: 1
+"""
+
+STARTERS = {"interview": QUESTION, "challenges": CHALLENGE, "cases": CASE, "lectures": LECTURE}
 """Templates by folder; in any other folder, a new file is a lesson."""

@@ -1,0 +1,90 @@
+version: 1
+title: Replication in 50 minutes
+about: >-
+  A first lecture on leaders and followers, built on one question: what does it mean when a database says OK?
+  It has six predictions, and assumes only that you've used a database.
+minutes: 50
+order:
+  - show: join
+    minutes: 2
+    notes: |
+      Leave this up while people sit down. Anyone without a phone can vote with their fingers.
+      Say: “One copy of your data is one accident away from none. So we make copies, and today is about what goes wrong next.”
+      Say: “You'll predict, and then we'll run it. Nobody sees who voted for what.”
+
+  - lesson: one-writer
+    steps: [meet, bet]
+    title: One writer, many copies
+    minutes: 6
+    notes: |
+      Teach the picture first: each row is one machine's log, and the crown marks the leader.
+      The first vote is practice. Give it half a minute, and don't vote twice.
+      Write three words on the board, and leave them there: leader, follower, log.
+      To move on, say: “Copying takes time. What can happen in the meantime?”
+
+  - lesson: lag
+    steps: [moved, instant]
+    title: A follower shows you the past
+    minutes: 6
+    notes: |
+      After the vote, ask someone who expected an error: how would C find out that it's behind?
+      Stress that nothing is broken here. Every machine did its job, and the parcel still went to Rome.
+      To move on, say: “Oslo gets there in the end, as long as A stays alive. Suppose it doesn't.”
+
+  - lesson: lost-after-ok
+    steps: [orders, bet, fix]
+    title: The OK that didn't last
+    minutes: 12
+    notes: |
+      This is the heart of the lecture, so take your time.
+      After the first vote, give people two minutes to convince a neighbour who disagrees. Then vote again.
+      Write the estimate on the board: lost writes = writes per second × seconds of lag.
+      The fix only needs a quick vote. Make sure that everyone sees its price: every OK is slower.
+      To move on, say: “If waiting for one follower is safe, why not wait for all of them?”
+
+  - lesson: what-ok-promises
+    steps: [all, race]
+    title: How many copies should we wait for?
+    minutes: 6
+    notes: |
+      Waiting for nobody loses orders, and waiting for everybody stops the shop. A majority is the compromise.
+      After the result, ask: “Can two groups of three, out of five nodes, have nobody in common?” They can't, and that's why a majority works.
+      You should be 32 minutes in at the end of this. If you're late, skip the next item.
+
+  - scenario: quorum-survives
+    title: With a majority, a crash loses nothing
+    minutes: 3
+    notes: |
+      There's no vote here. Ask the room to follow x=1: which nodes have it when A dies?
+      The new leader needs a majority of the votes, and every confirmed write is on a majority. So some voter has it, and won't vote for a node that doesn't.
+      To move on, say: “This leader really was dead. But how did the others know?”
+
+  - lesson: split-brain
+    steps: [cut, promote]
+    title: Two leaders at once
+    minutes: 7
+    notes: |
+      They didn't know. From the outside, a dead node and an unreachable one look the same.
+      After the result, ask which rule from today would have saved Jo. It's the majority: on its own, A could never have said OK.
+      Name the other cure, too. Fencing means switching the old leader off before you promote a new one.
+
+  - story: leader-dies
+    title: What real databases do
+    minutes: 4
+    notes: |
+      Here's the power cut again, on four real systems with their default settings.
+      Before the crash, give each quarter of the room one system to watch. Did it say OK to x=2?
+      The point isn't which one is best. Each default is a choice that somebody made for you.
+
+  - show: playground
+    title: Your turn
+    minutes: 3
+    notes: |
+      Ask: “What do you want to break?” Take one suggestion, have its author predict the result, and try it.
+      If nobody speaks up, write once, kill the leader, and watch the election.
+      This is your buffer. Skip it if you're out of time.
+
+  - end: An OK is only as safe as the copies it waited for.
+    minutes: 1
+    notes: |
+      Set one task for next time: find out what an OK waits for in a database that you've used.

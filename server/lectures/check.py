@@ -1,0 +1,89 @@
+"""Checks a lecture for `lessons check`: it makes every slide, and adds up the minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Iterator
+from pathlib import Path
+from typing import NamedTuple, TextIO
+
+from server.cluster.commands import CommandRefused
+from server.files.yaml_reader import finish
+from server.lectures.order import Entry, RunningOrder
+from server.lectures.order_files import load_order
+from server.lectures.slides import Decks, Slide
+from server.lessons.check.translating import counted
+from server.lessons.library import Library
+from server.rooms.catalogue import Catalogue
+
+OPTIONS_MAX = 6
+OPTION_CHARACTERS_MAX = 100
+UNPLANNED_SHARE_MAX = 0.2
+"""How much of a lecture's time may be left for questions."""
+
+
+class Finding(NamedTuple):
+    """Something to fix in a lecture's file."""
+
+    line: int
+    says: str
+    is_warning: bool = True
+
+
+def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) -> tuple[int, int]:
+    """Print what's wrong with a lecture, and return the numbers of checks and failures.
+
+    With `is_strict`, warnings are failures."""
+    decks = Decks(Catalogue(library))
+    try:
+        order = load_order(path, decks.describe)
+    except CommandRefused as problem:
+        print(f"✗ {problem}", file=out)
+        return 0, 1
+    count, findings = 1, list(_check_minutes(order))
+    for entry in order.entries:
+        try:
+            slides = finish(_slides(decks, entry))
+        except CommandRefused as problem:
+            findings.append(Finding(entry.line, str(problem), is_warning=False))
+            continue
+        count += len(slides)
+        findings += dict.fromkeys(found for slide in slides for found in _check_slide(entry, slide))
+    failures = [each for each in findings if is_strict or not each.is_warning]
+    totals = counted(count, len(failures), len(findings) - len(failures))
+    print(f"{'✗' if failures else '✓'} {path.name}: {totals}", file=out)
+    for each in findings:
+        print(f"    line {each.line}{'' if each in failures else ', warning'}: {each.says}", file=out)
+    return count, len(failures)
+
+
+def _slides(decks: Decks, entry: Entry) -> Generator[None, None, list[Slide]]:
+    deck, slides = (yield from decks.deck(entry.item)), []
+    for name in deck.ids:
+        slides.append((yield from deck.slide(name)))
+    return slides
+
+
+def _check_minutes(order: RunningOrder) -> Iterator[Finding]:
+    says = f"the items take {order.planned_minutes:g} minutes, but the lecture has {order.minutes:g}."
+    if order.planned_minutes > order.minutes:
+        yield Finding(order.entries[-1].line, f"{says} Leave something out, or raise its `minutes`.")
+    elif order.planned_minutes < (1 - UNPLANNED_SHARE_MAX) * order.minutes:
+        yield Finding(order.entries[-1].line, f"{says} Add something, or lower its `minutes`.")
+
+
+def _check_slide(entry: Entry, slide: Slide) -> Iterator[Finding]:
+    for note in slide["speaker"]["notes"]:
+        if note["label"] == "Problem":
+            yield Finding(entry.line, f"a run of this item stops early. {' '.join(note['lines'])}", False)
+    if (question := slide["question"]) is None:
+        return
+    called, options = f"“{question['ask']}”", question["options"]
+    if len(options) > OPTIONS_MAX:
+        yield Finding(entry.line, f"{called} has {len(options)} options. Only {OPTIONS_MAX} fit on the wall.")
+    if any(len(each) > OPTION_CHARACTERS_MAX for each in options):
+        says = (
+            f"has an option that's too long for the wall. Shorten it to {OPTION_CHARACTERS_MAX} characters."
+        )
+        yield Finding(entry.line, f"{called} {says}")
+    if slide["answer"] is not None and question["is_vote"] and not slide["answer"]["right"]:
+        yield Finding(entry.line, f"{called} has no right answer in this run. Check its lesson.", False)
