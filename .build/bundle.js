@@ -23,6 +23,8 @@ const ENTRIES = [
   "js/lessons/index.js",
   "js/lessons/print.js",
   "js/lessons/theme.js",
+  "js/teach/editor.js",
+  "js/teach/handout.js",
   "js/wall/pictures/embed.js",
 ];
 /** Modules that are loaded on demand, but never by a recording. */

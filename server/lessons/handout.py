@@ -1,7 +1,7 @@
-"""Works out the results of a lesson's experiments and the right answers, for printed handouts.
+"""A lesson's answer key as data, for programs. Printed handouts are in `server.lectures.handout`.
 
-On the first request, the lesson is played once on its first seed, a slice at a time and within a limit. The
-results are cached until the lesson or one of its scenes changes.
+The lesson is played once on its first seed, a slice at a time and within a limit. The results are cached
+until the lesson or one of its scenes changes.
 """
 
 from __future__ import annotations

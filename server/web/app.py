@@ -43,6 +43,7 @@ from server.web import (
     sharing,
     static_files,
     systems,
+    teach,
 )
 from server.web.middleware import RequestFilter
 from server.web.scheduler import RETRY_SECONDS, Busy, Scheduler
@@ -100,6 +101,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     systems.add_routes(app, catalogue.library, visitors)
     decks = app.extensions["decks"] = Decks(catalogue)
     recordings.add_routes(app, decks, visitors)
+    teach.add_routes(app, catalogue.library, decks, visitors)
     progress.add_routes(app, rooms, visitors)
     reviews.add_routes(app, catalogue.library)
     sharing.add_routes(app, rooms, catalogue, sockets)

@@ -9,7 +9,7 @@ from typing import Any, NoReturn
 
 import flask
 
-from server.lessons import documents, handout, lookup
+from server.lessons import documents, lookup
 from server.lessons.documents import FOLDERS, NAMES
 from server.lessons.library import Library
 from server.lessons.topics import by_topic
@@ -27,11 +27,11 @@ TRANSLATED = {
 
 
 def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
-    """Add the pages of every kind, the glossary, the misconceptions and the page for teachers."""
+    """Add the pages of every kind, the glossary and the misconceptions."""
 
     def keep_language(endpoint: str, values: dict[str, Any]) -> None:
         if endpoint in TRANSLATED and "language" not in values:
-            values["language"] = _language(library)
+            values["language"] = asked_language(library)
 
     app.url_defaults(keep_language)
     for kind in FOLDERS:
@@ -57,11 +57,6 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
             beliefs=documents.misconceptions(library),
         )
 
-    def teach_page() -> flask.Response:
-        library.refresh()
-        return page(visitors, "teach.html", **documents.indexes(library, _language(library)))
-
-    app.add_url_rule("/teach", "teach", teach_page)
     app.add_url_rule("/glossary", "glossary", glossary_page)
     app.add_url_rule("/glossary.json", "glossary_data", glossary)
     app.add_url_rule("/misconceptions.json", "misconceptions_data", misconceptions)
@@ -70,16 +65,17 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
 def _add_kind(app: flask.Flask, library: Library, kind: str, visitors: Visitors) -> None:
     folder = FOLDERS[kind]
     named = NAMES[kind]
-    handouts = handout.Handouts(library)
 
     def index() -> dict[str, Any]:
         library.refresh()
-        entries = documents.index(library, kind, _language(library))
+        entries = documents.index(library, kind, asked_language(library))
         return {named: entries, "broken": documents.broken(library)}
 
     def index_page() -> flask.Response:
         library.refresh()
-        return page(visitors, f"{folder}.html", **documents.index_page(library, kind, _language(library)))
+        return page(
+            visitors, f"{folder}.html", **documents.index_page(library, kind, asked_language(library))
+        )
 
     def lesson_page(name: str) -> flask.Response:
         lesson = lookup.find_lesson(library, kind, name)
@@ -89,29 +85,20 @@ def _add_kind(app: flask.Flask, library: Library, kind: str, visitors: Visitors)
         if moved is not None:
             endpoint = f"{library.find(moved.lesson).kind}_page"
             _redirect(flask.url_for(endpoint, name=moved.lesson, language=None), moved.step)
-        return page(visitors, template, **documents.lesson_page(library, lesson, asked, _language(library)))
-
-    def print_page(name: str) -> flask.Response:
-        lesson, language = lookup.find_lesson(library, kind, name), _language(library)
-        answers = None
-        if "answers" in flask.request.args:
-            answers = handout.answers(
-                library.translated(lesson, language), visitors.run_in_slices(handouts.truths(lesson))
-            )
-        shown = documents.document(library, lesson, language=language)
-        return page(visitors, "lesson_print.html", lesson=shown, answers=answers)
+        return page(
+            visitors, template, **documents.lesson_page(library, lesson, asked, asked_language(library))
+        )
 
     def lesson_data(name: str) -> flask.Response:
         with_notes = flask.request.args.get("audience") == "presenter"
         lesson = lookup.find_lesson(library, kind, name)
-        shown = documents.document(library, lesson, with_notes=with_notes, language=_language(library))
+        shown = documents.document(library, lesson, with_notes=with_notes, language=asked_language(library))
         return data(shown)
 
     app.add_url_rule(f"/{folder}.json", f"{folder}_index_data", lambda: data(index()))
     app.add_url_rule(f"/{folder}/<name>.json", f"{kind}_data", lesson_data)
     app.add_url_rule(f"/{folder}", folder, index_page)
     app.add_url_rule(f"/{folder}/<name>", f"{kind}_page", lesson_page)
-    app.add_url_rule(f"/{folder}/<name>/print", f"{kind}_print", print_page)
 
 
 def _add_practice(app: flask.Flask, library: Library, name: str, visitors: Visitors) -> None:
@@ -121,13 +108,13 @@ def _add_practice(app: flask.Flask, library: Library, name: str, visitors: Visit
         library.refresh()
         if name in library.of_kind("interview"):  # An author's question with this id keeps its address.
             return app.view_functions["interview_page"](name)
-        questions = documents.index(library, "interview", _language(library))
+        questions = documents.index(library, "interview", asked_language(library))
         return page(visitors, f"interview_{name}.html", questions=questions)
 
     app.add_url_rule(f"/interview/{name}", f"interview_{name}", practice_page)
 
 
-def _language(library: Library) -> str | None:
+def asked_language(library: Library) -> str | None:
     """Return the language that the visitor asked for, or None if nothing is translated into it."""
     asked = flask.request.args.get("language")
     return asked if asked in library.languages() else None
@@ -144,7 +131,7 @@ def _redirect(path: str, step: str | None) -> NoReturn:
 def framed(library: Library, name: str, step: str | None) -> dict[str, Any] | None:
     """Return `lookup.embedded` for the current request. If the learner's step has moved, redirect to it."""
     asked = flask.request.args.get("step", "")
-    values = lookup.embedded(library, name, step, asked, _language(library))
+    values = lookup.embedded(library, name, step, asked, asked_language(library))
     if values is not None and values["step"] != asked and library.successor(f"{name}/{asked}") is not None:
         _redirect(flask.url_for("embed", name=name, step=asked), None)
     return values

@@ -218,7 +218,7 @@ def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: P
     result_of(page, german)
     expect(page.locator(".sentence-caption")).to_have_attribute("lang", "de")
     page.goto("/interview/usual/print?answers&language=de")
-    expect(page.locator(".sheet-sentences li").first).to_have_text(f"{german} 2 writes never reached C.")
+    expect(page.locator("[lang=de] .together", has_text=german)).to_contain_text("2 writes never reached C.")
 
 
 @pytest.mark.night

@@ -405,24 +405,6 @@ def test_on_a_phone_lesson_and_cluster_take_turns(phone: Learner) -> None:
     assert sideways(page) <= 0
 
 
-def test_the_handout_prints_without_the_page_around_it(page: Page) -> None:
-    """The printed handout contains only the lesson, and includes answers only on request."""
-    page.goto("/lessons/sample/print")
-    page.emulate_media(media="print")
-    expect(page.locator(".top")).to_be_hidden()
-    expect(page.get_by_role("button", name="Print")).to_be_hidden()
-    expect(page.get_by_role("heading", level=1)).to_have_text("A sample lesson")
-    expect(page.get_by_role("heading", level=2)).to_have_count(5)
-    expect(page.get_by_text("What can this client say about its write?")).to_be_visible()
-    assert "Beside what was measured" not in page.content()
-    assert page.evaluate("getComputedStyle(document.querySelector('main')).overflowY") == "visible"
-    expect(page.locator(".explain").locator("visible=true")).to_have_count(0)
-    page.emulate_media(media="screen")
-    page.get_by_role("checkbox", name="Include answers and results").check()
-    page.emulate_media(media="print")
-    expect(page.locator(".explain").first).to_be_visible()
-
-
 def test_a_clicker_leads_through_the_lesson_on_the_wall(make_context: MakeContext) -> None:
     """A clicker can run the whole projector view, and the speaker notes follow in their own window."""
     context = make_context(viewport={"width": 1920, "height": 1080})

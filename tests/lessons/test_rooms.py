@@ -453,7 +453,7 @@ def app(small: Library, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> flas
     for name in ("home", "play", "lessons", "interview"):
         (tmp_path / "templates").mkdir(exist_ok=True)
         (tmp_path / f"templates/{name}.html").write_text("{{ lessons|tojson }}{{ broken|tojson }}")
-    for name in ("lesson", "lesson_print", "interview_question"):
+    for name in ("lesson", "interview_question"):
         (tmp_path / f"templates/{name}.html").write_text("{{ lesson.title }} {{ step }}")
     (tmp_path / "templates/missing.html").write_text("{{ says }}")
     ours = paths.folder
@@ -473,7 +473,6 @@ def test_the_pages_and_their_data(app: flask.Flask, small: Library) -> None:
     assert browser.get("/lessons/small").data == b"A small lesson None"
     assert browser.get("/lessons/small?step=bet").data == b"A small lesson bet"
     assert browser.get("/lessons/small?step=<b>").data == b"A small lesson None"
-    assert browser.get("/lessons/small/print").status_code == 200
     assert browser.get("/interview").status_code == 200
     for path in ("/lessons/gone", "/interview/small", "/lessons/gone.json", "/lessons/gone/print"):
         assert browser.get(path).status_code == 404, path

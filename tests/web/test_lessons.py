@@ -50,27 +50,7 @@ def test_every_belief_leads_to_what_refutes_it(browser: FlaskClient) -> None:
     assert [link for link in links if browser.get(unescape(link)).status_code != 200] == []
 
 
-# --- on paper ------------------------------------------------------------------------------------
-
-
-def test_the_handout_has_what_was_measured_when_it_is_asked_for(tmp_path: Path) -> None:
-    """The handout includes solutions, right answers and measured results only on request."""
-    browser = browser_of(library(tmp_path))
-    blank = browser.get("/lessons/small/print").text
-    assert 'data-answers="no"' in blank
-    assert 'class="answer"' not in blank
-    assert 'class="right"' not in blank
-    text = re.sub(r"<(?!b>|/b>)[^>]*>", "", unescape(browser.get("/lessons/small/print?answers").text))
-    for told in (
-        "<b>One solution</b>write x 1\nwait 3s",
-        "<b>Correct</b> None yet",
-        "How many followers have it at once? None yet",
-        "<b>Confirmed</b> lag(B) == 1",
-        "<b>Correct</b> A message later You saw it.",
-        "<b>What happened</b> 1",
-    ):
-        assert told in text, told
-    assert 'data-answers="yes"' in browser.get("/lessons/small/print?answers").text
+# --- the answer key as data ----------------------------------------------------------------------
 
 
 def test_what_a_handout_needs_is_played_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -123,8 +103,6 @@ def test_a_handout_is_not_played_without_end(tmp_path: Path, monkeypatch: pytest
     known = handout.answers(small.lessons["small"], done(Handouts(small).truths(small.lessons["small"])))
     assert "bet" not in known["questions"]
     assert known["questions"]["seen"]["happened"] == "1"
-    page = browser_of(small).get("/lessons/small/print?answers").text
-    assert "<b>Correct</b> None yet" not in page
 
 
 def done(work: Work) -> Truths:

@@ -4,10 +4,10 @@ import { make, makeButton } from "./dom.js";
 
 const COPIED_MS = 2500;
 
-/** @param {string} words on the button @param {() => string} text @param {Record<string, unknown>} [properties] */
+/** @param {string} words on the button @param {() => string | Promise<string>} text @param {Record<string, unknown>} [properties] */
 export function makeCopyButton(words, text, properties = {}) {
   const press = async () => {
-    button.textContent = (await copy(text(), button)) ? "Copied" : "Couldn’t copy";
+    button.textContent = (await copy(await text(), button)) ? "Copied" : "Couldn’t copy";
     setTimeout(() => (button.textContent = words), COPIED_MS);
   };
   const button = makeButton(words, press, { "aria-live": "polite", ...properties });

@@ -1,0 +1,93 @@
+"""Puts slides on paper: their words, and the stills of their runs."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Iterable
+from dataclasses import dataclass, field
+
+from server.lectures.order import Entry
+from server.lectures.slides import Decks, Slide
+from server.lectures.slides.schema import SlidePicture
+
+NOT_PRINTED = ("run", "join", "playground")
+
+
+@dataclass(slots=True)
+class Printed:
+    """A slide on paper."""
+
+    slide: Slide
+    has_title: bool
+    """False if the heading or the slide before it has the same title."""
+    picture: SlidePicture | None
+    result: Slide | None = None
+    """The answer to the question that it asks, in the key."""
+
+
+@dataclass(slots=True)
+class Section:
+    """A step of a lesson, or a whole item that has no steps."""
+
+    title: str
+    parts: list[Printed] = field(default_factory=list)
+
+
+@dataclass(slots=True)
+class Chapter:
+    """An item of a running order."""
+
+    entry: Entry
+    sections: list[Section]
+
+
+def handout(
+    decks: Decks, entries: Iterable[Entry], *, has_answers: bool
+) -> Generator[None, None, list[Chapter]]:
+    """Return the chapters of a handout, playing the runs that it needs. Raises `CommandRefused`."""
+    chapters = []
+    for entry in entries:
+        deck = yield from decks.deck(entry.item)
+        slides = []
+        for name in deck.path:
+            slides.append((yield from deck.slide(name)))
+        answers = {each["question"]["id"]: each for each in slides if each["question"] and each["answer"]}
+        sections = []
+        for step, title, _ in deck.steps:
+            own = [each for each in slides if each["id"].partition("/")[0] == step]
+            section = _section(title, own, answers) if has_answers else _section(title, _unanswered(own), {})
+            sections += [section] if section.parts else []
+        chapters += [Chapter(entry, sections)] if sections else []
+    return chapters
+
+
+def _unanswered(slides: list[Slide]) -> list[Slide]:
+    """Return a step's slides without those that answer or explain what it asks."""
+    kept, is_asked = [], False
+    for slide in slides:
+        name = [*slide["id"].split("/"), ""][1]
+        is_asked = is_asked or slide["question"] is not None or name == "goal"
+        is_told = name == "explain" or (slide["kind"] == "result" and name != "say")
+        if not (is_asked and is_told) and not (name == "follow-up" and slide["kind"] == "words"):
+            kept.append(slide)
+    return kept
+
+
+def _section(title: str, slides: list[Slide], answers: dict[str, Slide]) -> Section:
+    """Return a step with each answer below its question, and each picture once."""
+    section, shown = Section(title), set()
+    slides = [each for each in slides if each["kind"] not in NOT_PRINTED and each["answer"] is None]
+    # Without their captions, the stills of a story look alike. The last one has the outcome.
+    moments = [each for each in slides if each["kind"] == "result" and each["id"].startswith("story/")]
+    slides = [each for each in slides if each not in moments[:-1]]
+    # The words of a step come with the picture that its run starts from. On paper, the run's own is enough.
+    has_run = any(each["picture"] and each["kind"] != "words" for each in slides)
+    for slide in slides:
+        picture, question = slide["picture"], slide["question"]
+        key = picture and (picture["recording"], picture.get("until_ms"))
+        if question is None and (key in shown or (has_run and slide["kind"] == "words")):
+            picture = None
+        shown.add(picture and key)
+        result = answers.get(question["id"]) if question else None
+        section.parts.append(Printed(slide, slide["title"] != title, picture, result))
+        title = slide["title"] if slide["kind"] == "poster" and "follow-up" in slide["id"] else section.title
+    return section

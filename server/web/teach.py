@@ -1,0 +1,89 @@
+"""Routes of `/teach`: the lectures, their editor, and all handouts."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any
+
+import flask
+from werkzeug.exceptions import BadRequest
+
+from server.cluster.commands import CommandRefused
+from server.files.text import decode
+from server.lectures import editing, order
+from server.lectures.handout import handout
+from server.lectures.order_files import EDITOR, all_orders, find_order
+from server.lectures.slides import Decks, Item
+from server.lessons import documents, lookup
+from server.lessons.library import Library
+from server.web.lessons import asked_language
+from server.web.pages import page, refusal
+from server.web.visitors import Visitors
+
+
+def add_routes(app: flask.Flask, library: Library, decks: Decks, visitors: Visitors) -> None:
+    """Add these routes to the application."""
+
+    def teach_page() -> flask.Response:
+        lectures, broken = all_orders(library, decks.describe)
+        indexes = documents.indexes(library, asked_language(library))
+        return page(visitors, "teach/index.html", lectures=lectures, broken=broken, **indexes)
+
+    def lecture_page(name: str) -> flask.Response:
+        lecture = find_order(library, name, decks.describe)
+        return page(visitors, "teach/lecture.html", name=name, lecture=lecture)
+
+    def editor_page() -> flask.Response:
+        library.refresh()
+        name = flask.request.args.get("from")
+        first = None if name is None else order.write_order(find_order(library, name, decks.describe))
+        return page(
+            visitors, "teach/editor.html", offered=editing.offered(library), first=first, limits=order
+        )
+
+    def order_data() -> flask.Response:
+        library.refresh()
+        try:
+            written = order.parse_order(decode(flask.request.get_data(), order.CALLED))
+        except CommandRefused as problem:
+            return refusal(str(problem))
+        return flask.jsonify(editing.opened(written, decks.describe))
+
+    def printed(lecture: order.RunningOrder, **values: Any) -> flask.Response:
+        has_answers = "answers" in flask.request.values
+        try:
+            chapters = visitors.run_in_slices(handout(decks, lecture.entries, has_answers=has_answers))
+        except CommandRefused as problem:
+            raise BadRequest(str(problem)) from None
+        values |= {"lecture": lecture, "chapters": chapters, "has_answers": has_answers}
+        return page(visitors, "teach/handout.html", **values)
+
+    def lecture_print(name: str) -> flask.Response:
+        return printed(find_order(library, name, decks.describe), noun="Lecture")
+
+    def own_print() -> Any:
+        text = flask.request.form.get("order")
+        if text is None:
+            return flask.redirect(flask.url_for("lecture_editor"))
+        try:
+            lecture = order.read_order(text, decks.describe)
+        except CommandRefused as problem:
+            raise BadRequest(str(problem)) from None
+        return printed(lecture, noun="Lecture", own=text)
+
+    def lesson_print(kind: str, name: str) -> flask.Response:
+        language = asked_language(library)
+        lesson = library.translated(lookup.find_lesson(library, kind, name), language)
+        item = Item("question" if kind == "interview" else "lesson", name, language=language)
+        title = lesson.question or lesson.title
+        lecture = order.RunningOrder(title, lesson.minutes, (order.Entry(item),), lesson.goal)
+        return printed(lecture, noun=documents.NAMES[kind].removesuffix("s").title(), language=language)
+
+    app.add_url_rule("/teach", "teach", teach_page)
+    app.add_url_rule("/teach/order.json", "lecture_data", order_data, methods=["POST"])
+    app.add_url_rule(f"/teach/{EDITOR}", "lecture_editor", editor_page)
+    app.add_url_rule(f"/teach/{EDITOR}/print", "lecture_own_print", own_print, methods=["GET", "POST"])
+    app.add_url_rule("/teach/<name>", "lecture_page", lecture_page)
+    app.add_url_rule("/teach/<name>/print", "lecture_print", lecture_print)
+    for kind, folder in documents.FOLDERS.items():
+        app.add_url_rule(f"/{folder}/<name>/print", f"{kind}_print", partial(lesson_print, kind))

@@ -1,0 +1,255 @@
+// @ts-check
+/** The page that puts a running order together. */
+import { makeCopyButton } from "../core/clipboard.js";
+import { byId, offerTheme, saveFile, setText } from "../core/dom.js";
+import {
+  STORED,
+  emptyDraft,
+  linkTo,
+  linked,
+  post,
+  read,
+  storeDrafts,
+  storedDrafts,
+  textOf,
+} from "./draft.js";
+import { KINDS, firstOf, pickerFor, summaryOf } from "./kinds.js";
+
+/** @typedef {import("./draft.js").Draft} Draft @typedef {import("./draft.js").Entry} Entry @typedef {import("./draft.js").Fields} Fields */
+
+const main = byId("main");
+const BYTES_MAX = Number(main.dataset.bytesMax);
+const ENTRIES_MAX = Number(main.dataset.entriesMax);
+const [form, adding, printed] = ["lecture", "add", "printed"].map(
+  (id) => /** @type {HTMLFormElement} */ (byId(id)),
+);
+const list = byId("entries");
+
+/** Earlier drafts, for Undo. */
+let earlier = storedDrafts();
+let draft = /** @type {Draft} */ (earlier.pop());
+/** The item that the form for adding describes. @type {Fields} */
+let coming;
+
+/** @param {ParentNode} host @param {string} selector */
+const find = (host, selector) => /** @type {HTMLInputElement} */ (host.querySelector(selector));
+/** @param {Entry} entry */
+const titleOf = ({ fields, own }) => fields.title || own.title;
+/** @param {number} minutes */
+const clock = (minutes) =>
+  `${Math.floor(minutes)}:${String(Math.round((minutes % 1) * 60)).padStart(2, "0")}`;
+
+/** @param {string} text @param {boolean} [canUndo] */
+function say(text, canUndo = false) {
+  byId("notice").hidden = false;
+  byId("undo").hidden = !canUndo || earlier.length === 0;
+  setText(byId("says"), text);
+}
+
+/** Return a handler that shows why it failed. @param {() => Promise<unknown>} work */
+const saying = (work) => () => work().catch((/** @type {Error} */ problem) => say(problem.message));
+
+/** Return an error's sentence without its place: the visitor has written no file. @param {unknown} problem */
+const reasonOf = (problem) =>
+  /** @type {Error} */ (problem).message.replace(/^This running order, line \d+(, \w+)?: (.)/, (...found) =>
+    found[2].toUpperCase(),
+  );
+
+/** Ask the server for an item's own title and minutes. @param {Fields} fields */
+const described = (fields) =>
+  read(JSON.stringify({ order: [fields] }), BYTES_MAX).then(
+    (found) => found.draft.entries[0].own,
+    (problem) => ({ title: "Unfinished item", minutes: 0, problem: reasonOf(problem) }),
+  );
+
+/** Store the draft, and update everything that follows from it. The form's fields stay as they are. */
+function update() {
+  let minutes = 0;
+  draft.entries.forEach((entry, place) => {
+    const row = list.children[place];
+    setText(find(row, ".begins"), clock(minutes));
+    setText(find(row, "h2"), titleOf(entry));
+    setText(find(row, "summary"), summaryOf(entry.fields));
+    setText(find(row, ".problem"), entry.own.problem ?? "");
+    find(row, "[data-field=title]").placeholder = entry.own.title;
+    find(row, "[data-field=minutes]").placeholder = String(entry.own.minutes);
+    find(row, "[data-field=minutes]").ariaLabel = `Minutes: ${titleOf(entry)}`;
+    for (const button of row.querySelectorAll("button"))
+      button.ariaLabel = `${button.dataset.do}: ${titleOf(entry)}`;
+    minutes += entry.fields.minutes ?? entry.own.minutes;
+  });
+  const room = draft.head.minutes ?? minutes;
+  const rest = minutes > room ? `: ${+(minutes - room).toFixed(1)} too many` : "";
+  const total = `${+minutes.toFixed(1)} of ${+room.toFixed(1)} minutes planned${rest}.`;
+  setText(
+    byId("total"),
+    draft.entries.length > 0 ? total : "Nothing here yet. Add a lesson, or open a file.",
+  );
+  byId("total").classList.toggle("problem", minutes > room);
+  if (!storeDrafts([...earlier, draft]))
+    say("This browser can’t keep your draft. Save a file before you leave.");
+}
+
+/** Make an input edit one of the fields. @param {HTMLInputElement} input @param {Fields} fields @param {string} name */
+function bind(input, fields, name) {
+  input.value = fields[name] ?? "";
+  input.oninput = () => {
+    if (!input.validity.valid) return;
+    if (input.value.trim() === "") delete fields[name];
+    else fields[name] = input.type === "number" ? input.valueAsNumber : input.value;
+    update();
+  };
+  input.onchange = () => input.reportValidity();
+}
+
+/** @param {Entry} entry */
+function rowOf(entry) {
+  const template = /** @type {HTMLTemplateElement} */ (byId("entry"));
+  const row = find(/** @type {DocumentFragment} */ (template.content.cloneNode(true)), "li");
+  for (const name of ["title", "minutes", "notes"])
+    bind(find(row, `[data-field=${name}]`), entry.fields, name);
+  const describe = async () => {
+    const asked = JSON.stringify(entry.fields);
+    update();
+    const own = await described(entry.fields);
+    if (asked === JSON.stringify(entry.fields) || entry.own.problem) entry.own = own;
+    update();
+  };
+  find(row, "summary").after(pickerFor(entry.fields, describe));
+  for (const [words, by] of Object.entries({ "Move up": -1, "Move down": 1 })) {
+    find(row, `[data-do="${words}"]`).onclick = () => move(entry, by);
+  }
+  find(row, "[data-do=Remove]").onclick = () => remove(entry);
+  return row;
+}
+
+/** Show the whole draft. */
+function show() {
+  for (const name of ["title", "minutes", "about"]) bind(find(form, `[name=${name}]`), draft.head, name);
+  list.replaceChildren(...draft.entries.map(rowOf));
+  update();
+}
+
+/** Replace the draft, keeping the old one for Undo. @param {Draft} next @param {string} says */
+function replace(next, says) {
+  const isWorthKeeping = draft.entries.length > 0 && textOf(draft) !== textOf(next);
+  if (isWorthKeeping) earlier.push(structuredClone(draft));
+  draft = next;
+  show();
+  if (isWorthKeeping) say(says, true);
+}
+
+/** Move the neighbour's row, so that this one keeps the focus. @param {Entry} entry @param {number} by */
+function move(entry, by) {
+  const from = draft.entries.indexOf(entry);
+  const [row, neighbour] = [list.children[from], list.children[from + by]];
+  if (!neighbour) return;
+  draft.entries.splice(from + by, 0, ...draft.entries.splice(from, 1));
+  if (by < 0) row.after(neighbour);
+  else row.before(neighbour);
+  update();
+  row.scrollIntoView({ block: "nearest" });
+  setText(byId("spoken"), `${titleOf(entry)} is now item ${from + by + 1} of ${draft.entries.length}.`);
+}
+
+/** @param {Entry} entry */
+function remove(entry) {
+  const place = draft.entries.indexOf(entry);
+  replace(
+    { ...draft, entries: draft.entries.filter((each) => each !== entry) },
+    `Removed “${titleOf(entry)}”.`,
+  );
+  const row = list.children[place] ?? list.lastElementChild;
+  (row ? find(row, "[data-do=Remove]") : byId("undo")).focus();
+}
+
+/** Show the fields for the kind that is about to be added. */
+function offerKind() {
+  coming = firstOf(find(adding, "[name=kind]").value);
+  byId("add-fields").replaceChildren(pickerFor(coming, () => setText(byId("add-says"), "")));
+  setText(byId("add-says"), "");
+}
+
+async function add() {
+  const fields = structuredClone(coming);
+  const own = await described(fields);
+  const isFull = draft.entries.length >= ENTRIES_MAX;
+  setText(
+    byId("add-says"),
+    isFull ? `A lecture can have at most ${ENTRIES_MAX} items.` : (own.problem ?? ""),
+  );
+  if (isFull || own.problem) return;
+  const entry = { fields, own };
+  draft.entries.push(entry);
+  list.append(rowOf(entry));
+  update();
+  say(`Added “${own.title}” as item ${draft.entries.length}.`);
+}
+
+/** Return the draft's file. Throws if the draft isn't ready to be presented. */
+async function readyFile() {
+  if (draft.entries.length === 0) throw new Error("Add something to the lecture first.");
+  const found = await read(textOf(draft), BYTES_MAX).catch((problem) =>
+    Promise.reject(new Error(reasonOf(problem))),
+  );
+  found.draft.entries.forEach(({ own }, place) => Object.assign(draft.entries[place] ?? {}, { own }));
+  update();
+  const place = draft.entries.findIndex(({ own }) => own.problem);
+  if (place >= 0)
+    throw new Error(`Fix or remove item ${place + 1} first. ${draft.entries[place].own.problem}`);
+  return found.file;
+}
+
+/** Open the running order that the address names, and take it out of the address: a reload keeps the edits. */
+async function openAddress() {
+  const content = (await linked(location.hash, BYTES_MAX)) ?? main.dataset.first;
+  if (content === undefined) return;
+  replace((await read(content, BYTES_MAX)).draft, "This lecture has replaced your earlier draft.");
+  delete main.dataset.first;
+  history.replaceState(null, "", location.pathname);
+}
+
+offerTheme();
+find(adding, "[name=kind]").append(...Object.entries(KINDS).map(([kind, [name]]) => new Option(name, kind)));
+find(adding, "[name=kind]").onchange = offerKind;
+form.onsubmit = () => false;
+adding.onsubmit = () => (void add(), false);
+byId("start").onclick = saying(async () => {
+  location.assign((await post("halls", JSON.stringify({ order: await readyFile() }))).wall);
+});
+byId("handout").onclick = saying(async () => {
+  find(printed, "input").value = await readyFile();
+  printed.submit();
+});
+byId("save").onclick = saying(async () => {
+  const name = (draft.head.title ?? "").toLowerCase().match(/[a-z0-9]+/g) ?? ["lecture"];
+  // JSON is a valid file too, so the draft can be saved even if the server is gone or refuses it.
+  const { file } = await read(textOf(draft), BYTES_MAX).catch(() => ({ file: textOf(draft) }));
+  saveFile(`${name.slice(0, 8).join("-")}.yaml`, new Blob([file], { type: "application/yaml" }));
+});
+byId("save").before(makeCopyButton("Copy a link", () => linkTo(draft)));
+byId("open").onchange = saying(async () => {
+  const input = /** @type {HTMLInputElement} */ (byId("open"));
+  const [file] = input.files ?? [];
+  if (!file) return;
+  const found = await read(file, BYTES_MAX).finally(() => (input.value = ""));
+  byId("notice").hidden = true;
+  replace(found.draft, `${file.name} has replaced your earlier draft.`);
+});
+byId("clear").onclick = () => replace(emptyDraft(), "Cleared the lecture.");
+byId("undo").onclick = () => {
+  draft = earlier.pop() ?? draft;
+  show();
+  say("Undone.", true);
+};
+byId("dismiss").onclick = () => (byId("notice").hidden = true);
+addEventListener("hashchange", saying(openAddress));
+addEventListener("storage", ({ key }) => {
+  if (key !== STORED) return;
+  earlier = storedDrafts(); // Another tab has edited it.
+  draft = /** @type {Draft} */ (earlier.pop());
+  show();
+});
+offerKind();
+show();
+await saying(openAddress)();

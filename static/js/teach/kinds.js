@@ -1,0 +1,136 @@
+// @ts-check
+/** The kinds of item in a running order, and the form fields that each needs. */
+import { byId, make } from "../core/dom.js";
+
+/** @typedef {import("./draft.js").Fields} Fields */
+/** @typedef {{id: string, title: string, group?: string, steps?: {id: string, title: string}[]}} Offer */
+
+/** What this server has, by kind. @type {Record<string, Offer[]>} */
+const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
+
+const COMPARED = /^scenario=([\w-]+)&runs=([\w,-]+)$/;
+const FIRST_COMPARED = "scenario=power-failure&runs=async,quorum,sync";
+
+/** Each kind's name and, if its value is typed, that field's label. @type {Record<string, [string, string?]>} */
+export const KINDS = {
+  lesson: ["Lesson"],
+  question: ["Interview question"],
+  scenario: ["Scenario"],
+  scenario_file: ["Scenario file", "The text of your file"],
+  link: ["Shared run", "Its link, from Share in the playground"],
+  compare: ["Comparison", "What to compare (optional)"],
+  story: ["Real systems, side by side"],
+  playground: ["Live playground", "A link to start from (optional)"],
+  join: ["Join slide for phones"],
+  end: ["Closing sentence", "The sentence (optional)"],
+};
+
+/** @param {Fields} fields @returns {string} */
+export const kindOf = (fields) => fields.show ?? Object.keys(KINDS).find((kind) => kind in fields);
+
+/** @param {Fields} fields */
+const offerOf = (fields) => OFFERED[kindOf(fields)]?.find(({ id }) => id === fields[kindOf(fields)]);
+
+/** Return an item's kind and how much of it is shown. @param {Fields} fields */
+export function summaryOf(fields) {
+  const all = offerOf(fields)?.steps?.length;
+  const steps = all && fields.steps ? `${fields.steps.length} of ${all} steps` : "";
+  return [KINDS[kindOf(fields)][0], steps, fields.notes && "notes"].filter(Boolean).join(" · ");
+}
+
+/** Return a new item of a kind. @param {string} kind @returns {Fields} */
+export const firstOf = (kind) => (OFFERED[kind] ? { [kind]: OFFERED[kind][0]?.id } : { show: kind });
+
+/**
+ * Return the form fields that say what an item shows. They write to `fields`, and then call `changed`.
+ * @param {Fields} fields @param {() => void} changed
+ */
+export function pickerFor(fields, changed) {
+  const kind = kindOf(fields);
+  const host = make("div", { className: "picker" });
+  const label = KINDS[kind][1];
+  if (OFFERED[kind]) {
+    const steps = make("div");
+    const showSteps = () => steps.replaceChildren(stepsFor(fields, changed));
+    const select = selectOf(OFFERED[kind], fields[kind]);
+    select.addEventListener("change", () => {
+      fields[kind] = select.value;
+      delete fields.steps;
+      showSteps();
+      changed();
+    });
+    showSteps();
+    host.append(make("label", { className: "field" }, "Which one", select), steps);
+  } else if (kind === "compare" && COMPARED.test(fields.compare ?? FIRST_COMPARED)) {
+    host.append(...comparisonFor(fields, changed));
+  } else if (label) {
+    const isRequired = !label.endsWith("(optional)");
+    const input = make(kind === "scenario_file" ? "textarea" : "input", {
+      value: fields[kind] ?? "",
+      required: isRequired,
+    });
+    input.addEventListener("input", () => {
+      delete fields.show;
+      delete fields[kind];
+      Object.assign(fields, input.value.trim() || isRequired ? { [kind]: input.value } : { show: kind });
+    });
+    input.addEventListener("change", changed);
+    host.append(make("label", { className: "field" }, label, input));
+  }
+  return host;
+}
+
+/** Return the fields of a comparison: a scenario, and the runs to play it in. @param {Fields} fields @param {() => void} changed */
+function comparisonFor(fields, changed) {
+  const [, name, runs] = COMPARED.exec(fields.compare ?? FIRST_COMPARED) ?? [];
+  const select = selectOf(
+    OFFERED.scenario.filter(({ group }) => group === OFFERED.scenario[0].group),
+    name,
+  );
+  const input = make("input", { value: runs, required: true, pattern: "[\\w, \\-]+" });
+  select.onchange = input.onchange = () => {
+    if (!input.reportValidity()) return;
+    delete fields.show;
+    fields.compare = `scenario=${select.value}&runs=${input.value.match(/[\w-]+/g) ?? ""}`;
+    changed();
+  };
+  const runsLabel = "Replication modes or systems, such as async, semi-sync, kafka";
+  return [
+    make("label", { className: "field" }, "Scenario", select),
+    make("label", { className: "field" }, runsLabel, input),
+  ];
+}
+
+/** @param {Offer[]} offers @param {string} chosen */
+function selectOf(offers, chosen) {
+  const select = make("select");
+  const listed = offers.some(({ id }) => id === chosen) ? offers : [{ id: chosen, title: chosen }, ...offers];
+  for (const group of new Set(listed.map((each) => each.group))) {
+    const options = listed
+      .filter((each) => each.group === group)
+      .map(({ id, title }) => new Option(title, id));
+    select.append(...(group ? [make("optgroup", { label: group }, ...options)] : options));
+  }
+  select.value = chosen;
+  return select;
+}
+
+/** Return a checkbox for each step of a lesson or question. @param {Fields} fields @param {() => void} changed */
+function stepsFor(fields, changed) {
+  const steps = offerOf(fields)?.steps;
+  if (!steps) return "";
+  const boxes = steps.map(({ id }) =>
+    make("input", { type: "checkbox", value: id, checked: fields.steps?.includes(id) ?? true }),
+  );
+  const labels = steps.map(({ title }, place) => make("label", { className: "check" }, boxes[place], title));
+  const group = make("fieldset", {}, make("legend", {}, "Steps"), ...labels);
+  group.addEventListener("change", () => {
+    const ticked = boxes.filter((box) => box.checked).map((box) => box.value);
+    boxes[0].setCustomValidity(ticked.length > 0 ? "" : "Tick at least one step.");
+    if (ticked.length === 0) return;
+    if (ticked.length < boxes.length) fields.steps = ticked;
+    else delete fields.steps;
+    changed();
+  });
+  return group;
+}
