@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, fields, is_dataclass
 from typing import Any
 
 from server.cluster.commands import CommandRefused
-from server.lectures.slides.recorder import Stretch, Work
+from server.lectures.slides.recorder import Segment, Work
 from server.run.scenario import ScriptLine
 
 KEPT_BYTES_MAX = 48 * 1024 * 1024
@@ -25,19 +25,19 @@ UNFINISHED_MAX = 4
 class Clip:
     """A run that has been played: its recordings, and what it measured."""
 
-    stretches: tuple[Stretch, ...] = ()
+    segments: tuple[Segment, ...] = ()
     facts: Mapping[str, Any] = field(default_factory=dict)
     problem: str | None = None
-    """Why the run stopped early, or has no stretches."""
+    """Why the run stopped early, or has no segments."""
 
     @property
     def files(self) -> dict[str, bytes]:
         """Its recordings, by key."""
-        return dict(part for each in self.stretches for part in each.parts.values())
+        return dict(part for each in self.segments for part in each.parts.values())
 
 
 @dataclass(frozen=True, slots=True)
-class Recipe:
+class ClipRecipe:
     """How to make a clip. Recipes with the same name give the same clip."""
 
     name: Hashable
@@ -61,16 +61,16 @@ class Clips:
     def __init__(self, bytes_max: int = KEPT_BYTES_MAX) -> None:
         self.bytes_max = bytes_max
         self.bytes = 0
-        self._kept: dict[Recipe, Clip] = {}
-        self._recipes: dict[str, Recipe] = {}
-        self._unfinished: dict[Recipe, list[Work[Clip]]] = {}
+        self._kept: dict[ClipRecipe, Clip] = {}
+        self._recipes: dict[str, ClipRecipe] = {}
+        self._unfinished: dict[ClipRecipe, list[Work[Clip]]] = {}
         """The work on each clip. Its list is empty while somebody is doing a step of it."""
 
-    def ready(self, recipe: Recipe) -> Clip | None:
+    def ready(self, recipe: ClipRecipe) -> Clip | None:
         """Return a clip if it has been made."""
         return self._kept.get(recipe)
 
-    def clip(self, recipe: Recipe) -> Work[Clip]:
+    def clip(self, recipe: ClipRecipe) -> Work[Clip]:
         """Return a clip, making it if necessary. All who ask for it meanwhile share the work."""
         shared = None
         while (clip := self._kept.get(recipe)) is None:
@@ -92,12 +92,12 @@ class Clips:
         recipe = self._recipes.get(key)
         return None if recipe is None else (yield from self.clip(recipe)).files.get(key)
 
-    def _work_on(self, recipe: Recipe) -> list[Work[Clip]]:
+    def _work_on(self, recipe: ClipRecipe) -> list[Work[Clip]]:
         shared = self._unfinished.setdefault(recipe, [recipe.make()])
         _trim(self._unfinished, UNFINISHED_MAX)
         return shared
 
-    def _step(self, recipe: Recipe, shared: list[Work[Clip]]) -> Clip | None:
+    def _step(self, recipe: ClipRecipe, shared: list[Work[Clip]]) -> Clip | None:
         """Do one step of the work, and return the clip if that was the last."""
         work = shared.pop()
         try:
@@ -113,7 +113,7 @@ class Clips:
                 self._unfinished.pop(recipe, None)
         return None
 
-    def _keep(self, recipe: Recipe, clip: Clip) -> None:
+    def _keep(self, recipe: ClipRecipe, clip: Clip) -> None:
         if self._kept.pop(recipe, None) is None:
             self.bytes += _size(clip)
         self._kept[recipe] = clip

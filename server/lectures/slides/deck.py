@@ -8,8 +8,8 @@ from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, cast
 
 from server.cluster.commands import CommandRefused
-from server.lectures.slides.clips import Clip, Clips, Recipe
-from server.lectures.slides.recorder import Part, Stretch, Work
+from server.lectures.slides.clips import Clip, ClipRecipe, Clips
+from server.lectures.slides.recorder import Part, Segment, Work
 from server.lectures.slides.schema import Slide, SlideKind, SlideNote, SlidePress, SlideSpeaker
 from server.run.scenario import write_scenario
 from server.run.start import OWN, Start
@@ -31,14 +31,14 @@ _BLANK: dict[str, Any] = {
 class Shot:
     """The part of a clip that a slide shows."""
 
-    recipe: Recipe
+    recipe: ClipRecipe
     part: Part
     look: Mapping[str, Any] = field(default_factory=dict)
     """Further fields of the slide's picture."""
-    stretch: int = 0
+    segment: int = 0
 
     def at(self, part: Part, **look: Any) -> Shot:
-        """Return another part of the same stretch."""
+        """Return another part of the same segment."""
         return replace(self, part=part, look={**self.look, **look})
 
 
@@ -49,7 +49,7 @@ class Draft:
     id: str
     kind: SlideKind
     press: str
-    """What the press that leads here does."""
+    """The words for the press that leads here."""
     fields: dict[str, Any]
     """The fields of the slide that are known already."""
     shot: Shot | None = None
@@ -128,13 +128,17 @@ class Deck:
             clip = yield from self._clips.clip(shot.recipe)
             if clip.problem is not None:
                 notes.insert(0, {"label": "Problem", "lines": [clip.problem]})
-            if (stretch := _stretch(clip, shot)) is not None:
+            if (segment := _segment(clip, shot)) is not None:
                 fields["picture"] = {
                     "kind": "cluster",
-                    "recording": stretch.parts[shot.part].key,
+                    "recording": segment.parts[shot.part].key,
                     **shot.look,
                 }
-                fields["link"] = _address(stretch.runs.get("after")) if shot.part == "after" else None
+                fields["link"] = (
+                    _address(segment.runs.get("after"))
+                    if shot.part == "after" and draft.kind != "ask"
+                    else None
+                )
         if draft.measured is not None:
             fields |= yield from draft.measured(self._clips)
         right, later = fields.pop("right", []), self._next[draft.id]
@@ -164,10 +168,10 @@ class Deck:
 
         Returns `None` if the slide shows no single run. Raises `CommandRefused`."""
         shot = self._drafts[self.find(name)].shot
-        stretch = None if shot is None else _stretch((yield from self._clips.clip(shot.recipe)), shot)
-        if shot is None or stretch is None or not stretch.runs:
+        segment = None if shot is None else _segment((yield from self._clips.clip(shot.recipe)), shot)
+        if shot is None or segment is None or not segment.runs:
             return None
-        run = stretch.runs[shot.part]
+        run = segment.runs[shot.part]
         return Start(scenario=OWN, file=write_scenario(scenario_of(run, self.title))), run.end_us
 
     def _coming(self, draft: Draft) -> Iterator[Draft]:
@@ -180,13 +184,13 @@ class Deck:
         """Return the recordings of the next slides, as far as they've been made."""
         keys = []
         for shot in (each.shot for each in self._coming(draft) if each.shot is not None):
-            if (stretch := _stretch(self._clips.ready(shot.recipe), shot)) is not None:
-                keys.append(stretch.parts[shot.part].key)
+            if (segment := _segment(self._clips.ready(shot.recipe), shot)) is not None:
+                keys.append(segment.parts[shot.part].key)
         return list(dict.fromkeys(keys))
 
 
-def _stretch(clip: Clip | None, shot: Shot) -> Stretch | None:
-    return clip.stretches[shot.stretch] if clip is not None and clip.stretches else None
+def _segment(clip: Clip | None, shot: Shot) -> Segment | None:
+    return clip.segments[shot.segment] if clip is not None and clip.segments else None
 
 
 def _press(draft: Draft) -> SlidePress:

@@ -6,7 +6,7 @@ import gzip
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from server.cluster.commands import CommandRefused
 from server.lectures.slides.clips import Clips, fingerprint
@@ -37,7 +37,7 @@ MINUTES = {"scenario": 4, "link": 3, "compare": 4, "story": 5, "playground": 5, 
 
 
 class Summary(NamedTuple):
-    """What a running order shows of an item."""
+    """An item as a running order lists it."""
 
     title: str
     minutes: int

@@ -8,8 +8,10 @@ from functools import partial
 from itertools import chain, takewhile
 from typing import NamedTuple
 
-from server.lectures.slides.clips import Clip, Recipe, fingerprint
+from server.lectures.slides.clips import Clip, ClipRecipe, fingerprint
+from server.lectures.slides.lag import CHARTS, LagSampler
 from server.lectures.slides.recorder import Recorder, Work, skip, steps_until
+from server.lessons.blocks.focus import Focus
 from server.lessons.blocks.questions import Option, Question
 from server.lessons.blocks.sentences import Sentence
 from server.lessons.library import Library
@@ -32,9 +34,9 @@ class _Plan(NamedTuple):
     place: str | None = None
     """As `open_place` names it; `None` for the step's own run."""
     act: Act | None = None
-    """What the hall watches."""
+    """The commands that the hall watches."""
     earlier: tuple[Act, ...] = ()
-    """What a learner has played in the step before that."""
+    """The step's commands that a learner has played before those."""
 
 
 class LessonRuns:
@@ -45,26 +47,31 @@ class LessonRuns:
         self._lesson = lesson
         setups = (setup for block in lesson.blocks() for setup in block.setups)
         names = sorted({lesson.scene, *(setup.use for setup in setups if setup.use)})
-        self._name = (lesson.id, lesson.revision, fingerprint(*map(library.scenarios.get, names)))
+        self._name = (
+            lesson.id,
+            lesson.language,
+            lesson.revision,
+            fingerprint(*map(library.scenarios.get, names)),
+        )
 
-    def opening(self, step: Step) -> Recipe:
+    def opening(self, step: Step) -> ClipRecipe:
         """Return the cluster as a step finds it."""
         return self._recipe(f"step:{step.id}", _Plan(step))
 
-    def stage(self, stage: str) -> Recipe:
+    def stage(self, stage: str) -> ClipRecipe:
         """Return an experiment or a task's solution: `run:<id>` or `do:<step>`."""
         return self._recipe(stage, self._plan_of(stage))
 
-    def sentence(self, step: Step, item: Sentence) -> Recipe:
+    def sentence(self, step: Step, item: Sentence) -> ClipRecipe:
         """Return a sentence of an answer, or a setting to try."""
         place = f"item:{item.id}"
         return self._recipe(place, _Plan(step, place, Act("sentence", item.id, item.script)))
 
-    def refutation(self, step: Step, question: Question, option: Option) -> Recipe | None:
+    def refutation(self, step: Step, question: Question, option: Option) -> ClipRecipe | None:
         """Return the run, or the part of the question's own, that shows why an option is wrong."""
         name = f"{question.id}.{option.id}"
         if option.replay is not None and question.measure is not None:
-            return Recipe(
+            return ClipRecipe(
                 (*self._name, f"replay:{name}"), partial(self._replayed, question.measure.stage, name)
             )
         if option.show is None:
@@ -74,10 +81,10 @@ class LessonRuns:
             lines = show_lines(self._library.scenes, self._lesson, question.id, option.id)
             return (yield from self._recorded(_Plan(step, f"show:{name}", Act("refute", name, lines))))
 
-        return Recipe((*self._name, f"show:{name}"), shown)
+        return ClipRecipe((*self._name, f"show:{name}"), shown)
 
-    def _recipe(self, name: str, plan: _Plan) -> Recipe:
-        return Recipe((*self._name, name), partial(self._recorded, plan))
+    def _recipe(self, name: str, plan: _Plan) -> ClipRecipe:
+        return ClipRecipe((*self._name, name), partial(self._recorded, plan))
 
     def _plan_of(self, stage: str) -> _Plan:
         lesson, name = self._lesson, stage.partition(":")[2]
@@ -105,12 +112,13 @@ class LessonRuns:
 
     def _recorded(self, plan: _Plan) -> Work[Clip]:
         play, opening = self._opened(plan)
+        lag = _sampler(play, plan.step)
         yield from skip(play, opening)
-        stretch = yield from Recorder(play, self._speed(plan)).record(_playing(play, plan.act))
+        segment = yield from Recorder(play, self._speed(plan), lag).record(_playing(play, plan.act))
         memory = play.session.memory
         item = self._lesson.sentence((plan.place or "").removeprefix("item:"))
         facts = {"measured": memory.measured, "sentence": item and sentence_result(item, memory)}
-        return Clip((stretch,), facts, play.session.stopped)
+        return Clip((segment,), facts, play.session.stopped)
 
     def _replayed(self, stage: str, name: str) -> Work[Clip]:
         """Record the part of a run that an option names, which may begin in an earlier step.
@@ -118,6 +126,7 @@ class LessonRuns:
         If that part never comes, record the whole experiment."""
         plan = self._plan_of(stage)
         play, opening = self._opened(plan)
+        lag = _sampler(play, plan.step)
         work = chain(opening, _playing(play, plan.act))
 
         def found_us() -> list[int]:
@@ -127,7 +136,7 @@ class LessonRuns:
         if not found_us():
             return (yield from self._recorded(plan))
         part = takewhile(lambda _: len(found_us()) < 2 or play.next_at_us() == found_us()[1], work)
-        return Clip(((yield from Recorder(play, self._speed(plan)).record(part)),))
+        return Clip(((yield from Recorder(play, self._speed(plan), lag).record(part)),))
 
     def _speed(self, plan: _Plan) -> float:
         """Return the speed that the step has asked for, or the latest one before it in the same run."""
@@ -136,6 +145,14 @@ class LessonRuns:
             return 1.0  # Such a sentence has its own timing.
         steps = lesson.steps[lesson.steps.index(lesson.base(plan.step)) : lesson.steps.index(plan.step) + 1]
         return [1.0, *(each.setup.speed for each in steps if each.setup and each.setup.speed)][-1]
+
+
+def _sampler(play: LessonPlay, step: Step) -> LagSampler | None:
+    """Start sampling a run's lag, if the step shows it."""
+    if not any(isinstance(block, Focus) and not CHARTS.isdisjoint(block.targets) for block in step.blocks):
+        return None
+    play.attach(sampler := LagSampler())
+    return sampler
 
 
 def _acts(step: Step) -> dict[str, Act]:

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from server.lectures.slides import prose
-from server.lectures.slides.clips import Clips, Recipe
+from server.lectures.slides.clips import ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.lesson_runs import LessonRuns
 from server.lectures.slides.questions import Asked, why_not
@@ -87,7 +87,7 @@ class LessonLayout:
         return lesson.question if lesson.question and self._step is lesson.steps[0] else self._step.title
 
     @property
-    def _room(self) -> prose.Room:
+    def _space(self) -> prose.Space:
         return prose.WITHOUT_PICTURE if self._shot is None else prose.WITH_PICTURE
 
     def _add(self, name: str, kind: Any, press: str, shot: Shot | None = None, **fields: Any) -> Draft:
@@ -113,7 +113,9 @@ class LessonLayout:
                 self._held.append(block)
                 self._explain()
             case Written():
-                self._words(self._name(block), prose.pages(block.text, self._room), f"Show “{self._heading}”")
+                self._words(
+                    self._name(block), prose.pages(block.text, self._space), f"Show “{self._heading}”"
+                )
             case Question():
                 self._question(block)
             case Experiment():
@@ -128,7 +130,7 @@ class LessonLayout:
             case FollowUps():
                 self._follow_ups(block)
             case Rubric():
-                pages = prose.listing((point["text"] for point in block.points), self._room)
+                pages = prose.listing((point["text"] for point in block.points), self._space)
                 self._words("rubric", pages, "Show the checklist", title="Score yourself")
 
     def _poster(self, poster: Poster) -> None:
@@ -139,7 +141,7 @@ class LessonLayout:
     def _closing(self) -> None:
         lesson, self._shot = self._lesson, None
         if lesson.paragraph and not lesson.keep:
-            pages = prose.paragraphs(lesson.paragraph, self._room)
+            pages = prose.paragraphs(lesson.paragraph, self._space)
             self._words("end", pages, "Show the whole answer", title=lesson.question or lesson.title)
         else:
             self._add(
@@ -187,7 +189,10 @@ class LessonLayout:
             if question.block == "observe":
                 self.drafts.append(asked.asking(step.id, shot))
             press = SKIP if self.drafts[-1].kind == "run" else "Show the answer"
-            self.drafts += asked.results(step.id, shot, press, partial(self._disproof, question))
+            is_explained = any(question.id in each.after for each in (*step.explains, *self._held))
+            self.drafts += asked.results(
+                step.id, shot, press, partial(self._disproof, question), is_explained=is_explained
+            )
         self._explain()
 
     def _disproof(self, question: Question, option: Option) -> Shot | None:
@@ -199,7 +204,7 @@ class LessonLayout:
         waiting = {each.question.id for each in self._open}
         for explain in [each for each in self._held if waiting.isdisjoint(each.after)]:
             self._held.remove(explain)
-            pages = prose.pages(explain.text, self._room)
+            pages = prose.pages(explain.text, self._space)
             last = self.drafts[-1] if self.drafts else None
             is_bare = last is not None and last.id.endswith("/result") and "html" not in last.fields
             if last and is_bare and last.step == self._step.id and len(pages) == 1 and not explain.reveal_if:
@@ -215,7 +220,7 @@ class LessonLayout:
 
     def _task(self, task: Task) -> None:
         kicker = "The goal: any one of these" if task.need == "any" and len(task.goal) > 1 else "The goal"
-        pages = prose.listing((clause.text for clause in task.goal), self._room)
+        pages = prose.listing((clause.text for clause in task.goal), self._space)
         self._words("goal", pages, "Show the goal", kicker=kicker)
         if task.solution:
             self._stage(f"do:{self._step.id}", self._step.title, "Play the solution", "One solution")
@@ -272,19 +277,19 @@ class LessonLayout:
         for number, pair in enumerate(block.questions, 1):
             fields = {"kicker": f"Follow-up {number} of {len(block.questions)}", "title": pair["ask"]}
             self._add(f"follow-up/{number}", "poster", f"Ask follow-up {number}", None, **fields)
-            pages = prose.paragraphs(pair["answer"], self._room)
+            pages = prose.paragraphs(pair["answer"], self._space)
             self._words(f"follow-up/{number}/answer", pages, "Show a strong answer", **fields)
         self._shot = shot
 
 
-def _measured_sentence(recipe: Recipe, clips: Clips) -> Work[dict[str, Any]]:
+def _measured_sentence(recipe: ClipRecipe, clips: Clips) -> Work[dict[str, Any]]:
     found = (yield from clips.clip(recipe)).facts.get("sentence")
     if found is None or not found["held"]:
         return {"html": prose.paragraph("This run didn't confirm it.")}
     return {"number": found["number"] or "", "html": prose.paragraph(found["says"])}
 
 
-def _measured_try(recipe: Recipe, item: Sentence, clips: Clips) -> Work[dict[str, Any]]:
+def _measured_try(recipe: ClipRecipe, item: Sentence, clips: Clips) -> Work[dict[str, Any]]:
     found = (yield from clips.clip(recipe)).facts.get("sentence")
     if found is None or not found["held"]:
         return {"html": prose.paragraph("This run didn't go as the lesson expects.")}

@@ -14,7 +14,7 @@ from markdown_it.tree import SyntaxTreeNode
 from server.lessons.markdown import parsed, rendered
 
 
-class Room(NamedTuple):
+class Space(NamedTuple):
     """The space for words on a slide."""
 
     lines: int
@@ -22,13 +22,13 @@ class Room(NamedTuple):
     """How many fit on a line."""
 
 
-WITH_PICTURE = Room(4, 85)
-WITHOUT_PICTURE = Room(11, 70)
+WITH_PICTURE = Space(4, 85)
+WITHOUT_PICTURE = Space(11, 70)
 BESIDE_OPTIONS_MAX = 200
 """The characters of an explanation on a slide that also shows a question's options."""
 
 _BREAKS = (re.compile(r"[.?!][”’)]?(</\w+>)*\s+(?=[^a-z])"), re.compile(r"\s+"))
-"""Where a long paragraph can be split: after a sentence or, failing that, after a word."""
+"""A long paragraph is split after a sentence or, failing that, after a word."""
 _TAG = re.compile(r"<(/?)(\w+)[^>]*?(/?)>")
 
 
@@ -41,11 +41,11 @@ class _Piece(NamedTuple):
     closing: str = ""
 
 
-def pages(markdown: str, room: Room) -> list[str]:
+def pages(markdown: str, space: Space) -> list[str]:
     """Return a text as pages of HTML, as few as possible and about equally full."""
-    pieces = [piece for node in parsed(markdown).children for piece in _pieces(node, room)]
-    count = len(_filled(pieces, room.lines))
-    tries = (_filled(pieces, lines) for lines in range(1, room.lines + 1))
+    pieces = [piece for node in parsed(markdown).children for piece in _pieces(node, space)]
+    count = len(_filled(pieces, space.lines))
+    tries = (_filled(pieces, lines) for lines in range(1, space.lines + 1))
     evenest = next(found for found in tries if len(found) <= count)
     return [_joined(page) for page in evenest]
 
@@ -55,15 +55,15 @@ def paragraph(text: str | None) -> str:
     return f"<p>{_inline(text)}</p>" if text else ""
 
 
-def listing(texts: Iterable[str], room: Room) -> list[str]:
+def listing(texts: Iterable[str], space: Space) -> list[str]:
     """Return plain texts as pages of a list."""
-    pieces = [piece for text in texts for piece in _split(_inline(text), "li", room, "<ul>", "</ul>")]
-    return [_joined(page) for page in _filled(pieces, room.lines)]
+    pieces = [piece for text in texts for piece in _split(_inline(text), "li", space, "<ul>", "</ul>")]
+    return [_joined(page) for page in _filled(pieces, space.lines)]
 
 
-def paragraphs(text: str, room: Room) -> list[str]:
+def paragraphs(text: str, space: Space) -> list[str]:
     """Return a plain text as pages."""
-    return [_joined(page) for page in _filled(list(_split(_inline(text), "p", room)), room.lines)]
+    return [_joined(page) for page in _filled(list(_split(_inline(text), "p", space)), space.lines)]
 
 
 def _inline(text: str) -> str:
@@ -73,49 +73,49 @@ def _inline(text: str) -> str:
     return "".join(parts)
 
 
-def _pieces(node: SyntaxTreeNode, room: Room) -> Iterator[_Piece]:
+def _pieces(node: SyntaxTreeNode, space: Space) -> Iterator[_Piece]:
     match node.type:
         case "paragraph":
-            yield from _split(_inner(node), "p", room)
+            yield from _split(_inner(node), "p", space)
         case "bullet_list" | "ordered_list":
             for number, item in enumerate(node.children, int(node.attrs.get("start", 1))):
                 tag = "li" if node.tag == "ul" else f'li value="{number}"'
-                yield from _split(_inner(item), tag, room, f"<{node.tag}>", f"</{node.tag}>")
+                yield from _split(_inner(item), tag, space, f"<{node.tag}>", f"</{node.tag}>")
         case "table" if len(node.children) == 2:
             head, body = node.children
             opening = f"<table>{rendered(head)}<tbody>"
             for row in map(rendered, body.children):
-                yield _Piece(row, _lines(row.replace("\n", "  "), room), opening, "</tbody></table>")
+                yield _Piece(row, _lines(row.replace("\n", "  "), space), opening, "</tbody></table>")
         case "fence" | "code_block":
             for line in node.content.splitlines():
-                yield _Piece(f"{escape(line)}\n", _lines(escape(line), room), "<pre><code>", "</code></pre>")
+                yield _Piece(f"{escape(line)}\n", _lines(escape(line), space), "<pre><code>", "</code></pre>")
         case "blockquote":
-            for piece in (piece for child in node.children for piece in _pieces(child, room)):
+            for piece in (piece for child in node.children for piece in _pieces(child, space)):
                 yield piece._replace(
                     opening=f"<blockquote>{piece.opening}", closing=f"{piece.closing}</blockquote>"
                 )
         case _:
-            yield _Piece(rendered(node), _lines(rendered(node), room))
+            yield _Piece(rendered(node), _lines(rendered(node), space))
 
 
 def _inner(node: SyntaxTreeNode) -> str:
     return "".join(map(rendered, node.children)).strip()
 
 
-def _split(html: str, tag: str, room: Room, opening: str = "", closing: str = "") -> Iterator[_Piece]:
+def _split(html: str, tag: str, space: Space, opening: str = "", closing: str = "") -> Iterator[_Piece]:
     """Yield a paragraph or an item, in several pieces if it's longer than a page."""
     while html:
-        end = len(html) if _lines(html, room) <= room.lines else _break(html, room)
+        end = len(html) if _lines(html, space) <= space.lines else _break(html, space)
         text, html = html[:end].rstrip(), html[end:]
-        yield _Piece(f"<{tag}>{text}</{tag.split()[0]}>", _lines(text, room), opening, closing)
+        yield _Piece(f"<{tag}>{text}</{tag.split()[0]}>", _lines(text, space), opening, closing)
 
 
-def _break(html: str, room: Room) -> int:
+def _break(html: str, space: Space) -> int:
     """Return the last place that's outside all markup and leaves at most a page before it."""
     for pattern in _BREAKS:
         found = 0
         for end in (each.end() for each in pattern.finditer(html)):
-            if _lines(html[:end], room) > room.lines:
+            if _lines(html[:end], space) > space.lines:
                 break
             found = end if _is_closed(html[:end]) else found
         if found:
@@ -128,9 +128,9 @@ def _is_closed(html: str) -> bool:
     return depth == 0 and html.count("<") == html.count(">")
 
 
-def _lines(html: str, room: Room) -> int:
+def _lines(html: str, space: Space) -> int:
     parts = (re.sub(r"&\w+;", "&", _TAG.sub("", part)).strip() for part in re.split(r"<li>|<p>|<br />", html))
-    return max(1, sum(ceil(len(part) / room.characters) for part in parts))
+    return max(1, sum(ceil(len(part) / space.characters) for part in parts))
 
 
 def _lines_of(page: list[_Piece]) -> int:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
-from server.lectures.slides.clips import Clips, Recipe
+from server.lectures.slides import prose
+from server.lectures.slides.clips import ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.prose import BESIDE_OPTIONS_MAX, paragraph
 from server.lectures.slides.recorder import Work
@@ -22,7 +24,7 @@ class Asked:
     """A question, with the runs that answer it."""
 
     question: Question
-    stages: Mapping[str, Recipe]
+    stages: Mapping[str, ClipRecipe]
     """By stage, as `Measure` names them. Each clip has the values by question under `measured`."""
 
     @property
@@ -45,45 +47,72 @@ class Asked:
         )
 
     def results(
-        self, step: str, shot: Shot | None, press: str, disproof: Callable[[Option], Shot | None]
+        self,
+        step: str,
+        shot: Shot | None,
+        press: str,
+        disproof: Callable[[Option], Shot | None],
+        *,
+        is_explained: bool = False,
     ) -> list[Draft]:
-        """Return the slide with its answer, and one more if the explanation doesn't fit beside the options.
+        """Return the slide with its answer, and any that its explanation needs.
 
-        `disproof` returns the run that refutes an option, if there is one."""
+        `disproof` returns the run that refutes an option, if there is one. With `is_explained`, the
+        author's own explanation follows."""
         question, name = self.question, f"{step}/answer/{self.question.id}"
         proved = shot.at(shot.part, proof=question.proof) if shot and question.proof else shot
         result = Draft(
-            name, "result", press, {"title": question.ask, "question": self.shown}, proved, self._result
+            name, "result", press, {"title": question.ask, "question": self.shown}, proved, self._answered
         )
         for number, option in enumerate(question.options if question.choice == "one" else (), 1):
             own = disproof(option)
             if option.id != question.answer and (own is not None or option.why):
                 result.detours[number] = self._refutation(step, option, own or proved)
-        if self._fits:
-            return [result]
-        return [
-            result,
-            Draft(f"{name}/why", "words", "Explain it", {"title": question.ask}, proved, self._why),
-        ]
+        return [result, *self._explanation(name, proved, is_explained)]
 
     @property
-    def _fits(self) -> bool:
-        """True if the explanation of whichever options are right fits on the slide with the result."""
+    def _likely(self) -> list[int]:
+        """The numbers of the right options, as far as that's known without a run. In doubt, the wordiest."""
         question = self.question
-        likely = (
-            each
-            for each in question.options
+        numbers = [
+            number
+            for number, each in enumerate(question.options, 1)
             if each.id == question.answer or (question.measure and not each.misconception)
+        ]
+        return (
+            sorted(numbers, key=lambda each: len(self._why([each])))[-1:]
+            if question.choice == "one"
+            else numbers
         )
-        lengths = [len(each.why or "") for each in likely]
-        return (max if question.choice == "one" else sum)([0, *lengths]) <= BESIDE_OPTIONS_MAX
 
-    def _result(self, clips: Clips) -> Work[dict[str, Any]]:
-        fields = yield from self._answered(clips)
-        return fields if self._fits else {**fields, "html": ""}
+    def _why(self, numbers: Sequence[int]) -> str:
+        return " ".join(filter(None, (self.question.options[number - 1].why for number in numbers)))
 
-    def _why(self, clips: Clips) -> Work[dict[str, Any]]:
-        return {"html": (yield from self._answered(clips))["html"]}
+    def _explanation(self, name: str, shot: Shot | None, is_explained: bool) -> list[Draft]:
+        """Return slides for an explanation that's too long for the result's or, if the right answer has
+        none at all, for the reasons against the others."""
+        question, likely = self.question, self._likely
+        space = prose.WITHOUT_PICTURE if shot is None else prose.WITH_PICTURE
+
+        def pages(right: Sequence[int]) -> list[str]:
+            if len(self._why(likely)) > BESIDE_OPTIONS_MAX:
+                return prose.paragraphs(self._why(right), space)
+            if is_explained or self._why(likely) or (question.measure and question.measure.means):
+                return []
+            wrong = (each for number, each in enumerate(question.options, 1) if number not in right)
+            return prose.listing(
+                (f"Not “{each.text.rstrip('.')}”: {each.why}" for each in wrong if each.why), space
+            )
+
+        def page(place: int, clips: Clips) -> Work[dict[str, Any]]:
+            found = pages((yield from self._answered(clips))["right"])
+            return {"html": "".join(found[place : place + 1 if place + 1 < count else None])}
+
+        count, fields = len(pages(likely)), {"title": question.ask}
+        return [
+            Draft(f"{name}/why/{place + 1}", "words", "Explain it", dict(fields), shot, partial(page, place))
+            for place in range(count)
+        ]
 
     def _refutation(self, step: str, option: Option, shot: Shot | None) -> list[Draft]:
         """Return the slides that show why an option is wrong: a still, after a run if `shot` plays."""
@@ -121,7 +150,7 @@ class Asked:
         why = [option.why or "" for option in question.options]
         return {
             **fields,
-            "html": paragraph(" ".join(why[number - 1] for number in right).strip()),
+            "html": paragraph(self._why(right)) if len(self._why(self._likely)) <= BESIDE_OPTIONS_MAX else "",
             "answer": {"right": right, "why": why},
             "right": right,
             "notes": why_not(why, right),

@@ -1,4 +1,4 @@
-"""Records a stretch of a run as the wall plays it: its steps and their pace, and a still of each end."""
+"""Records a segment of a run as the wall plays it: its steps and their pace, and a still of each end."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from typing import Any, Literal, NamedTuple, TypeVar
 from server.captions.cues import cue_at
 from server.captions.pacing import playback_cue, playback_rate
 from server.cluster.commands import CommandRefused
+from server.lectures.slides.lag import LagSampler
 from server.lectures.slides.merging import merged
 from server.lectures.slides.schema import SlideBeat
 from server.run.comparison import AnyRun
@@ -27,13 +28,13 @@ Work = Generator[None, None, Result]
 """Long work that pauses regularly."""
 Part = Literal["before", "playing", "after"]
 
-EVENTS_MAX = 150_000
+EVENTS_MAX = 80_000
 """The longest run that slides are made of."""
 EXACT_STEPS_MAX = 2_000
-"""A stretch with more steps is busy: those of each frame are merged."""
+"""A segment with more steps is busy: those of each frame are merged."""
 FRAME_MS = 100
 FRAMES_MAX = 600
-"""A busy stretch that plays for longer gets longer frames."""
+"""A busy segment that plays for longer gets longer frames."""
 REST_MS = 700
 """How long the last moment stays before the result takes its place."""
 TOO_LONG = f"This run has more than {EVENTS_MAX:,} events, too many for slides. Show it in the playground."
@@ -48,8 +49,8 @@ class Packed(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Stretch:
-    """A recorded stretch of a run."""
+class Segment:
+    """A recorded segment of a run."""
 
     parts: Mapping[Part, Packed]
     runs: Mapping[Part, SharedRun]
@@ -89,18 +90,19 @@ def steps_until(run: AnyRun, is_over: Callable[[], bool], until_us: int | None =
 class Recorder:
     """Records a run from where it is now. Call `record` once."""
 
-    def __init__(self, run: AnyRun, speed: float = 1.0) -> None:
+    def __init__(self, run: AnyRun, speed: float = 1.0, lag: LagSampler | None = None) -> None:
         self.run = run
         self.position_ms = 0.0
-        """How long the stretch takes to play so far."""
+        """How long the segment takes to play so far."""
         self.steps: list[StepFrame] = []
         self._speed = speed
+        self._lag = lag
         self._at_us = run.now_us
         self._rate = 0.0
         self._beats: list[SlideBeat] = []
         self._cue = playback_cue(run.state, run.moment, run.now_us, speed)
 
-    def record(self, work: Iterable[None]) -> Work[Stretch]:
+    def record(self, work: Iterable[None]) -> Work[Segment]:
         """Record what `work` does to the run. Raises `CommandRefused` if the run gets too long."""
         run = self.run
         run.take_steps()
@@ -120,7 +122,7 @@ class Recorder:
         runs: dict[Part, SharedRun] = (
             {"before": first, "playing": last, "after": last} if first and last else {}
         )
-        return Stretch({"before": before, "playing": playing, "after": after}, runs)
+        return Segment({"before": before, "playing": playing, "after": after}, runs)
 
     def _still(self) -> list[SlideBeat]:
         return [{"at_us": self.run.now_us, "position_ms": 0}]
@@ -128,7 +130,8 @@ class Recorder:
     def _packed(
         self, state: Mapping[str, Any], steps: list[StepFrame], beats: list[SlideBeat]
     ) -> Work[Packed]:
-        return packed({"state": state, "steps": steps, "beats": beats, "start": self.run.start})
+        lag = {} if self._lag is None else {"lag": self._lag.samples}
+        return packed({"state": state, "steps": steps, "beats": beats, "start": self.run.start, **lag})
 
     def _catch_up(self) -> None:
         """Take the newest steps. The time until then passed at the pace that applied before them."""

@@ -9,10 +9,10 @@ from typing import Any
 
 from server.cluster.commands import Command, CommandRefused
 from server.lectures.slides import prose
-from server.lectures.slides.clips import Clip, Clips, Recipe
+from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.questions import Asked
-from server.lectures.slides.recorder import Recorder, Stretch, Work, skip, steps_until
+from server.lectures.slides.recorder import Recorder, Segment, Work, skip, steps_until
 from server.lessons.blocks.questions import Question
 from server.lessons.fields import load
 from server.lessons.measures import Gauge
@@ -22,7 +22,7 @@ from server.run.scenario import Scenario
 
 STEP = "run"
 MOMENT_MS_MIN = 4_000
-"""A shorter stretch of playback goes on through the next command."""
+"""A shorter segment of playback goes on through the next command."""
 MOMENTS_MAX = 12
 AFTERMATH_US = 8_000_000
 """How long a run goes on after its script, if that ends with a command."""
@@ -46,9 +46,9 @@ def scenario_drafts(
 ) -> Work[list[Draft]]:
     """Play a scenario in the run that `start` returns, and lay it out. Raises `CommandRefused`."""
     question = prediction_of(scenario)
-    recipe = Recipe(name, partial(_recorded, scenario, start, question))
+    recipe = ClipRecipe(name, partial(_recorded, scenario, start, question))
     clip = yield from clips.clip(recipe)
-    if not clip.stretches:
+    if not clip.segments:
         raise CommandRefused(clip.problem)
     asked = None if question is None else Asked(question, {STEP: recipe})
     look, title = {"kind": clip.facts["kind"]}, scenario.title
@@ -60,18 +60,23 @@ def scenario_drafts(
     ]
     for number, moment in enumerate(clip.facts["moments"], 1):
         shot = Shot(recipe, "playing", look, number - 1)
-        count = f"{number} of {len(clip.stretches)}"
+        count = f"{number} of {len(clip.segments)}"
         press = f"Play {count}: {moment['command']}" if moment["command"] else "Run it"
         run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot)
         result = Draft(
             f"{STEP}/{number}", "result", SKIP, {"title": title, **moment["fields"]}, shot.at("after")
         )
-        if asked and number == len(clip.stretches):
+        if asked and number == len(clip.segments):
             run.fields, run.measured = (
                 {"title": asked.question.ask, "question": asked.shown},
                 asked.for_speaker,
             )
-            drafts += [run, *asked.results(STEP, result.shot, SKIP, lambda option: None)]
+            drafts += [
+                run,
+                *asked.results(
+                    STEP, result.shot, SKIP, lambda option: None, is_explained=bool(scenario.about)
+                ),
+            ]
         else:
             drafts += [run, result]
     # `about` tells how it ends, so the hall reads it last.
@@ -91,10 +96,10 @@ def scenario_drafts(
 
 
 def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Question | None) -> Work[Clip]:
-    """Record a run from its first `stop`, in stretches that end at the other stops, then at key moments."""
+    """Record a run from its first `stop`, in segments that end at the other stops, then at key moments."""
     run = start()
     runs = [lane.run for lane in run.lanes] if isinstance(run, Lanes) else [run]
-    first, stops = runs[0], list(scenario.stops)
+    first, stops = runs[0], sorted(set(scenario.stops))
     script = first.script
     if stops:
         opening = stops.pop(0)
@@ -116,10 +121,10 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Questio
         if is_over() and (not scenario.script or isinstance(scenario.script[-1].action, Command)):
             yield from steps_until(run, lambda: False, run.now_us + AFTERMATH_US)
 
-    stretches, moments = list[Stretch](), list[dict[str, Any]]()
-    while not stretches or not (is_over() or run.next_at_us() is None):
+    segments, moments = list[Segment](), list[dict[str, Any]]()
+    while not segments or not (is_over() or run.next_at_us() is None):
         recorder, given = Recorder(run), len(first.commands)
-        stretches.append(
+        segments.append(
             (
                 yield from recorder.record(
                     playing(recorder, question is None and len(moments) + 1 < MOMENTS_MAX)
@@ -135,7 +140,7 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Questio
         "moments": moments,
         "measured": measured,
     }
-    return Clip(tuple(stretches), facts, next((each.notice for each in runs if each.notice), None))
+    return Clip(tuple(segments), facts, next((each.notice for each in runs if each.notice), None))
 
 
 def _is_command_next(run: Run) -> bool:

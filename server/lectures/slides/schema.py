@@ -19,6 +19,16 @@ class SlideBeat(TypedDict):
     position_ms: int
 
 
+class SlideLag(TypedDict):
+    """How far each running follower is behind its leader at one moment."""
+
+    at_us: int
+    behind: dict[str, int]
+    """The writes that it hasn't applied."""
+    missing: dict[str, int]
+    """The entries that it hasn't received."""
+
+
 class SlideRecording(TypedDict):
     """A stretch of a run. A still has no steps, and one beat."""
 
@@ -29,6 +39,8 @@ class SlideRecording(TypedDict):
     beats: list[SlideBeat]
     """The pace of playback, with its slow motion and the time to read captions."""
     start: StartFrame
+    lag: NotRequired[list[SlideLag]]
+    """From the run's start to the last beat, if the step shows a chart of it."""
 
 
 class SlideFocus(TypedDict):
@@ -50,10 +62,10 @@ class SlidePicture(TypedDict):
     is_plain: NotRequired[bool]
     """True for the picture of a plain lesson."""
     topics: NotRequired[list[str]]
-    """What its lesson needs and teaches. A plain picture draws no other concepts."""
+    """The topics that its lesson needs and teaches. A plain picture draws no other concepts."""
     focus: NotRequired[SlideFocus]
     marks: NotRequired[list[str]]
-    """What to draw on the diagram, for a sentence of an interview answer."""
+    """The marks on the diagram, for a sentence of an interview answer."""
     below: NotRequired[str]
     """The picture that goes under the diagram, for such a sentence."""
     proof: NotRequired[str]
@@ -62,7 +74,7 @@ class SlidePicture(TypedDict):
     """The part of a story's film to show. A still has the same position twice."""
     until_ms: NotRequired[int]
     question: NotRequired[str]
-    """What each frame of a story answers, such as `The client was told`."""
+    """The question that each frame of a story answers, such as `The client was told`."""
     columns: NotRequired[list[str]]
     """The titles of the cells in each frame's row."""
 
@@ -102,7 +114,7 @@ class SlidePress(TypedDict):
     to: str
     """The id of the slide that it leads to."""
     says: str
-    """What it does, such as `Run it: Cut the power`."""
+    """Its effect in words, such as `Run it: Cut the power`."""
 
 
 class SlideSpeaker(TypedDict):
@@ -114,19 +126,19 @@ class SlideSpeaker(TypedDict):
     next: SlidePress | None
     """`None` on an item's last slide."""
     detours: dict[str, SlidePress]
-    """Where the next press leads instead if the hall chose a wrong option, by that option's number."""
+    """The press that replaces `next` if the hall chose a wrong option, by that option's number."""
     back: str | None
     """The id of the slide before it, leaving out runs and detours; `None` on an item's first slide."""
 
 
 class Slide(TypedDict):
-    """What the wall shows after one press. A `run` slide moves on by itself when its picture has played."""
+    """The wall after one press. A `run` slide moves on by itself when its picture has played."""
 
     id: str
     """Unique within its item, such as `bet/ask/bet`. It's made of the ids in the file."""
     kind: SlideKind
     crumb: str
-    """Where we are, such as `Lag · 2 of 6`."""
+    """Its place in the item, such as `Lag · 2 of 6`."""
     kicker: str
     """A short line above the title; may be empty."""
     title: str

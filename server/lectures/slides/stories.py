@@ -9,9 +9,9 @@ from functools import partial
 
 from server.cluster.commands import CommandRefused
 from server.lectures.slides import prose
-from server.lectures.slides.clips import Clip, Clips, Recipe, fingerprint
+from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
 from server.lectures.slides.deck import SKIP, Draft, Shot
-from server.lectures.slides.recorder import Stretch, Work, packed
+from server.lectures.slides.recorder import Segment, Work, packed
 from server.lessons.stories.cache import VOCABULARY
 from server.lessons.stories.film import Film
 from server.lessons.stories.filming import filming
@@ -32,9 +32,9 @@ def story_drafts(clips: Clips, name: str, story: SystemsStory) -> Work[list[Draf
     )
     drafts: list[Draft] = []
     for step, part in parts.items():
-        recipe = Recipe(("story", name, step, fingerprint(story)), partial(_filmed, part, is_tour))
+        recipe = ClipRecipe(("story", name, step, fingerprint(story)), partial(_filmed, part, is_tour))
         clip = yield from clips.clip(recipe)
-        if not clip.stretches:
+        if not clip.segments:
             raise CommandRefused(f"This story doesn't match its run. {clip.problem}")
         title = f"{story.title}: {part.panels[0].system.title}" if is_tour else story.title
         drafts += _laid_out(step, title, part, clip.facts["clock"], recipe, is_tour)
@@ -44,11 +44,11 @@ def story_drafts(clips: Clips, name: str, story: SystemsStory) -> Work[list[Draf
 def _filmed(story: SystemsStory, is_tour: bool) -> Work[Clip]:
     film = yield from filming(story, is_tour=is_tour)
     file = yield from packed(film)
-    return Clip((Stretch({"playing": file}, {}),), {"clock": {**film, "panels": []}})
+    return Clip((Segment({"playing": file}, {}),), {"clock": {**film, "panels": []}})
 
 
 def _laid_out(
-    step: str, title: str, story: SystemsStory, clock: Film, recipe: Recipe, is_tour: bool
+    step: str, title: str, story: SystemsStory, clock: Film, recipe: ClipRecipe, is_tour: bool
 ) -> Iterator[Draft]:
     look = {
         "kind": "story",
@@ -78,7 +78,7 @@ def _laid_out(
         if each["from_ms"] or is_tour
     ]
     for number, (name, note, rest_ms) in enumerate([*rests, ("", "", beats[-1]["position_ms"])], 1):
-        # The film rests at each moment. Here the clicker does, so the next stretch begins after the rest.
+        # The film rests at each moment. Here the clicker does, so the next segment begins after the rest.
         at_us = next(beat["at_us"] for beat in beats if beat["position_ms"] >= position_ms)
         from_ms = max(beat["position_ms"] for beat in beats if beat["at_us"] == at_us)
         press = f"Play until “{name}”" if name else "Play to the end"

@@ -1313,6 +1313,15 @@ interface SlideBeat {
   position_ms: number;
 }
 
+/** How far each running follower is behind its leader at one moment. */
+interface SlideLag {
+  at_us: number;
+  /** The writes that it hasn't applied. */
+  behind: Record<string, number>;
+  /** The entries that it hasn't received. */
+  missing: Record<string, number>;
+}
+
 /** A stretch of a run. A still has no steps, and one beat. */
 interface SlideRecording {
   /** The visible state at the first beat; for a comparison, that of all its runs. */
@@ -1322,6 +1331,8 @@ interface SlideRecording {
   /** The pace of playback, with its slow motion and the time to read captions. */
   beats: SlideBeat[];
   start: StartFrame;
+  /** From the run's start to the last beat, if the step shows a chart of it. */
+  lag?: SlideLag[];
 }
 
 /** How a lesson wants its diagram drawn: the fields of its `focus` block. */
@@ -1340,10 +1351,10 @@ interface SlidePicture {
   recording: string;
   /** True for the picture of a plain lesson. */
   is_plain?: boolean;
-  /** What its lesson needs and teaches. A plain picture draws no other concepts. */
+  /** The topics that its lesson needs and teaches. A plain picture draws no other concepts. */
   topics?: string[];
   focus?: SlideFocus;
-  /** What to draw on the diagram, for a sentence of an interview answer. */
+  /** The marks on the diagram, for a sentence of an interview answer. */
   marks?: string[];
   /** The picture that goes under the diagram, for such a sentence. */
   below?: string;
@@ -1352,7 +1363,7 @@ interface SlidePicture {
   /** The part of a story's film to show. A still has the same position twice. */
   from_ms?: number;
   until_ms?: number;
-  /** What each frame of a story answers, such as `The client was told`. */
+  /** The question that each frame of a story answers, such as `The client was told`. */
   question?: string;
   /** The titles of the cells in each frame's row. */
   columns?: string[];
@@ -1388,7 +1399,7 @@ interface SlideNote {
 interface SlidePress {
   /** The id of the slide that it leads to. */
   to: string;
-  /** What it does, such as `Run it: Cut the power`. */
+  /** Its effect in words, such as `Run it: Cut the power`. */
   says: string;
 }
 
@@ -1399,18 +1410,18 @@ interface SlideSpeaker {
   right: number[];
   /** `None` on an item's last slide. */
   next: SlidePress | null;
-  /** Where the next press leads instead if the hall chose a wrong option, by that option's number. */
+  /** The press that replaces `next` if the hall chose a wrong option, by that option's number. */
   detours: Record<string, SlidePress>;
   /** The id of the slide before it, leaving out runs and detours; `None` on an item's first slide. */
   back: string | null;
 }
 
-/** What the wall shows after one press. A `run` slide moves on by itself when its picture has played. */
+/** The wall after one press. A `run` slide moves on by itself when its picture has played. */
 interface Slide {
   /** Unique within its item, such as `bet/ask/bet`. It's made of the ids in the file. */
   id: string;
   kind: "poster" | "words" | "ask" | "run" | "result" | "playground" | "join" | "end";
-  /** Where we are, such as `Lag · 2 of 6`. */
+  /** Its place in the item, such as `Lag · 2 of 6`. */
   crumb: string;
   /** A short line above the title; may be empty. */
   kicker: string;
