@@ -21,16 +21,27 @@ const LAYOUTS = {
   "picture-beside": { title: [56, 280], text: [40, 620] },
   film: { title: [52, 124], text: [40, 130] },
   question: { title: [46, 124], text: [32, 84], options: [34, 256] },
-  "question-beside": { title: [42, 240], text: [30, 150], options: [34, 580] },
+  "question-beside": { title: [46, 228], text: [30, 150], options: [34, 580] },
   quiz: { title: [68, 270], text: [40, 160], options: [44, 500] },
 };
 const CAPTION = /** @type {Room} */ ([44, 130]);
+const CAPTION_LENGTH = 200;
 
 /** @param {Slide} slide */
 function layoutOf({ kind, question, picture, html, number }) {
   if (kind !== "run" && question?.options.length) return picture ? "question" : "quiz";
   if (picture === null) return kind === "poster" || kind === "end" || html === "" ? "poster" : "prose";
-  return kind === "run" || number !== "" ? "film" : "picture";
+  // A run's result keeps the run's layout if its words fit in the place of the caption.
+  const isBrief = number !== "" || html.length <= CAPTION_LENGTH;
+  return kind === "run" || (kind === "result" && isBrief) ? "film" : "picture";
+}
+
+/** Return the small and the large line above a slide. @param {Slide} slide */
+function headingsOf({ kind, kicker, crumb, title, question, chosen }) {
+  if (!question?.options.length) return [kicker || crumb, title];
+  if (kind !== "run") return ["", title];
+  // The hall has just read the question, so its run gets the room.
+  return ["", chosen === null ? "" : `${chosen} · ${question.options[chosen - 1]}`];
 }
 
 export class SlideView {
@@ -114,12 +125,15 @@ export class SlideView {
     Object.assign(this.root.dataset, { kind: slide.kind, slide: slide.id });
     this.root.lang = slide.language ?? "en";
     this.#box.hidden = slide.picture === null;
-    this.#kicker.replaceChildren(...words(hasOptions ? "" : slide.kicker || slide.crumb));
-    this.#title.replaceChildren(...words(slide.title));
+    headingsOf(slide).forEach((text, place) => {
+      const line = [this.#kicker, this.#title][place];
+      line.replaceChildren(...words(text));
+      line.hidden = text === "";
+    });
     this.#text.innerHTML = slide.html; // The server has rendered it from Markdown, which escapes tags.
     markAll(this.#text);
-    if (slide.number !== "") this.#text.prepend(make("b", { className: "wall-number" }, ...words(slide.number)), " ");
-    for (const part of [this.#kicker, this.#title]) part.hidden = part.textContent === "";
+    if (slide.number !== "")
+      this.#text.prepend(make("b", { className: "wall-number" }, ...words(slide.number)), " ");
     this.#say("");
     drawOptions(this.#options, hasOptions ? slide : null);
     this.#drawVotes();

@@ -1,7 +1,7 @@
 """The real server with one more address, `/pause-all`.
 
 A room keeps running for minutes after its last tab has closed, and would slow down the tests that follow.
-This server also doesn't keep looking for edited lessons and scripts."""
+This server also doesn't keep looking for edited lessons and scripts, and lets a clicker hurry."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ if __name__ == "__main__":
     import flask
 
     from server.__main__ import main
+    from server.rooms.limits import HallLimits
     from server.web import app as web
     from server.web import lessons
     from server.web.static_files import StaticFiles
@@ -30,6 +31,7 @@ if __name__ == "__main__":
 
     def start_with_address(app: flask.Flask) -> None:
         app.add_url_rule("/pause-all", view_func=pause_all)
+        app.extensions["halls"].limits = HallLimits(double_press_seconds=0)
         start_playing(app)
 
     start_playing, web.start_playing = web.start_playing, start_with_address

@@ -1,0 +1,71 @@
+// @ts-check
+/** Turns keys and the bar of buttons into the speaker's actions. */
+import { isConfirmed, isShortcut } from "../core/dom.js";
+
+/** How long the bar stays after the pointer has moved. */
+const BAR_MS = 5000;
+
+/** Actions by key, in lower case. A clicker sends the first two, and often `.`. @type {Record<string, string>} */
+const ACTIONS = {
+  pagedown: "next",
+  pageup: "back",
+  arrowright: "next",
+  " ": "next",
+  enter: "next",
+  arrowleft: "back",
+  b: "blank",
+  ".": "blank",
+  v: "again",
+  h: "hands",
+  j: "join",
+  n: "console",
+  f: "fullscreen",
+  r: "restart",
+  escape: "leave",
+};
+
+/** Return whether a key belongs to the control that has the focus. The clicker's own two keys never do. @param {KeyboardEvent} event */
+function isForControl({ key, target }) {
+  if (!(target instanceof Element) || key === "PageDown" || key === "PageUp") return false;
+  if (target.closest("dialog, [popover], [role=menu], input, select, textarea")) return true;
+  return (key === "Enter" || key === " ") && target.closest("button, a, summary, [role=button]") !== null;
+}
+
+/** @param {HTMLElement} bar @param {(action: string, fields?: object) => unknown} act */
+export function listen(bar, act) {
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer;
+  const showBar = () => {
+    clearTimeout(timer);
+    document.body.dataset.keys = "";
+    timer = setTimeout(() => delete document.body.dataset.keys, BAR_MS);
+  };
+  const restart = /** @type {HTMLElement} */ (bar.querySelector('[data-action="restart"] span'));
+  const press = (/** @type {string} */ action) => {
+    if (action === "restart" && !isConfirmed(restart, "Clear all answers?")) showBar();
+    else act(action);
+  };
+  for (const button of bar.querySelectorAll("button"))
+    button.addEventListener("click", ({ detail }) => {
+      if (detail > 0) button.blur(); // After a click, Space must mean Next again.
+      press(button.dataset.action ?? "");
+    });
+  addEventListener("pointermove", showBar);
+  addEventListener("pointerdown", showBar);
+  addEventListener(
+    "keydown",
+    (event) => {
+      if (isShortcut(event) || isForControl(event)) return;
+      const action = ACTIONS[event.key.toLowerCase()];
+      const isNumber = /^[1-9]$/.test(event.key);
+      if (action === undefined && !isNumber) return void (event.key.length === 1 && showBar());
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      if (event.repeat) return;
+      if (isNumber) act("pick", { option: Number(event.key) });
+      else press(action);
+    },
+    { capture: true },
+  );
+  showBar();
+}

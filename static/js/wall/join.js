@@ -1,0 +1,35 @@
+// @ts-check
+/** The slide that tells the hall how to join. */
+import { address as urlOf } from "../core/connection.js";
+import { make, setText } from "../core/dom.js";
+import { fitText } from "./fit.js";
+
+export class JoinSlide {
+  #address = make("p", { className: "join-slide-address" });
+  #code = make("p", { className: "join-slide-code" });
+  #here = make("p", { className: "join-slide-here" });
+  #qr = make("img", { alt: "QR code of this address" });
+  #ways = [make("p", {}, "Scan, or open"), this.#address, make("p", {}, "and type"), this.#code, this.#here];
+  #invitation = make("div", {}, ...this.#ways);
+  /** Shown instead of a code that would lead nowhere. The console says what to do about it. */
+  #hands = make("p", { className: "join-slide-hands" }, "We’ll vote by show of hands.");
+  root = make("section", { className: "join-slide", hidden: true }, this.#invitation, this.#qr, this.#hands);
+
+  /** @param {WallDocument} hall @param {boolean} isShown */
+  draw({ address, code, here, qr }, isShown) {
+    this.root.hidden = !isShown;
+    if (!isShown) return;
+    this.#hands.hidden = address !== null;
+    this.#invitation.hidden = this.#qr.hidden = address === null;
+    if (address === null) return;
+    if (this.#address.textContent !== address) {
+      // The path of the image is the same for every address.
+      this.#qr.src = urlOf(`${qr}?for=${encodeURIComponent(address)}`);
+      this.#address.textContent = address;
+    }
+    fitText(this.#address, 80, 110);
+    setText(this.#code, code);
+    const count = [make("b", {}, String(here)), here === 1 ? " phone is in" : " phones are in"];
+    this.#here.replaceChildren(...(here === 0 ? ["No app, no account, no name."] : count));
+  }
+}

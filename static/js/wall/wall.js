@@ -1,0 +1,133 @@
+// @ts-check
+/** The wall of a lecture: it shows the hall's current slide, and sends the speaker's presses. */
+import { byId, make, setText } from "../core/dom.js";
+import { joinHall } from "../core/hall.js";
+import { JoinSlide } from "./join.js";
+import { Picture, prefetch } from "./pictures/picture.js";
+import { Position } from "./position.js";
+import { SlideView } from "./slide.js";
+import { invitation } from "./vote.js";
+
+export class Wall {
+  #view;
+  #hall;
+  #join = new JoinSlide();
+  #position = new Position();
+  #blank = make("div", { className: "wall-blank", hidden: true });
+  #liveBox = make("div", { className: "wall-live", hidden: true });
+  #live = new Picture(this.#liveBox);
+  #isConnected = false;
+  /** Names the slide that's drawn, so that news about the vote doesn't start a run again. */
+  #drawn = "";
+  #hasPlayed = false;
+
+  /**
+   * @param {HTMLElement} host
+   * @param {{ code?: string, token?: string, onDocument?: (received: WallDocument) => void }} [options] the page's own hall, unless given
+   */
+  constructor(host, { onDocument, ...identity } = {}) {
+    this.#view = new SlideView(host, () => {
+      this.#hasPlayed = true;
+      this.press("ran");
+    });
+    this.#view.root.append(this.#liveBox, this.#join.root);
+    host.after(this.#blank);
+    const listener = {
+      document: (/** @type {WallDocument} */ received) => {
+        this.#receive(received);
+        onDocument?.(received);
+      },
+      status: (/** @type {string} */ state, /** @type {string} */ says) => {
+        this.#isConnected = state === "open";
+        document.body.dataset.connection = state;
+        byId("banner").hidden = this.#isConnected;
+        setText(byId("banner"), says);
+        this.#draw();
+      },
+    };
+    this.#hall = joinHall("wall", listener, identity);
+  }
+
+  /** Carry out one of the speaker's actions. @param {string} action @param {object} [fields] */
+  press(action, fields = {}) {
+    if (this.#isConnected && !this.#position.isAhead) void this.#hall.act(action, fields);
+    else if (this.#position.press(action)) this.#draw();
+  }
+
+  /** @param {WallDocument} received */
+  #receive(received) {
+    const missed = this.#position.receive(received);
+    this.#draw();
+    if (missed !== null) void this.#catchUp(missed);
+    // The run may have ended while the server was gone.
+    else if (this.#hasPlayed && received.phase === "run") this.press("ran");
+    for (const key of received.ahead) void prefetch(key);
+  }
+
+  /** Take the server to the slide that the clicker reached without it. @param {object} where */
+  async #catchUp(where) {
+    if ((await this.#hall.act("go", where)).ok || !this.#isConnected) return;
+    this.#position.rejoin();
+    this.#draw();
+  }
+
+  #draw() {
+    const { shown } = this.#position;
+    if (shown === null) return;
+    const { root, picture } = this.#view;
+    const isJoining = shown.join || (shown.slide.kind === "join" && shown.live === null);
+    const isCovered = isJoining || shown.live !== null;
+    void this.#drawSlide(shown.slide);
+    this.#view.showVotes(shown.vote);
+    this.#drawFoot(shown);
+    this.#drawLive(shown.live);
+    this.#join.draw(shown, isJoining);
+    this.#blank.hidden = !shown.blank;
+    picture.pause(shown.blank || isCovered);
+    root.toggleAttribute("data-covered", isCovered);
+    Object.assign(root.dataset, { phase: shown.phase, itemsLeft: shown.items - shown.item - 1 });
+    this.#speak();
+  }
+
+  /** @param {Slide} slide */
+  async #drawSlide(slide) {
+    const name = JSON.stringify(slide);
+    if (name === this.#drawn) return;
+    [this.#drawn, this.#hasPlayed] = [name, false];
+    const isWhole = await this.#view.show(slide);
+    if (!isWhole && this.#drawn === name) this.#drawn = ""; // The next document tries again.
+    this.#speak();
+  }
+
+  /** Write how to answer, and where, under an open question. @param {WallDocument} shown */
+  #drawFoot(shown) {
+    const { foot } = this.#view;
+    if (shown.phase !== "open" || shown.vote === null) return foot.replaceChildren();
+    const where =
+      shown.address && this.#isConnected ? [`${shown.address} `, make("code", {}, shown.code)] : [];
+    foot.replaceChildren(make("p", {}, ...invitation(shown, this.#isConnected)), make("p", {}, ...where));
+  }
+
+  /** @param {WallDocument["live"]} live */
+  #drawLive(live) {
+    if (this.#liveBox.hidden === (live === null)) return;
+    this.#liveBox.hidden = live === null;
+    void this.#live.show(live && { kind: "live", page: live.page });
+  }
+
+  /** Tell a screen reader what the wall shows. A run's captions are a live region of their own. */
+  #speak() {
+    const { root } = this.#view;
+    if (root.ariaBusy) return;
+    /** @type {NodeListOf<HTMLElement>} */
+    const parts = root.querySelectorAll(
+      ".wall-title, .wall-options li, .wall-text, .join-slide p:not(.join-slide-here)",
+    );
+    const texts = [...parts].flatMap((part) => (part.checkVisibility() ? [part.innerText] : []));
+    byId("spoken").lang = root.lang;
+    setText(
+      byId("spoken"),
+      this.#blank.hidden ? texts.join("\n") : "The screen is blank. Press B to bring it back.",
+    );
+  }
+}

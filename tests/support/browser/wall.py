@@ -1,0 +1,113 @@
+"""Drive a lecture's wall as a clicker does, and measure what the back row would see."""
+
+from __future__ import annotations
+
+from playwright.sync_api import Page, expect
+
+FAULTS = """() => {
+  const wall = document.querySelector(".wall");
+  const frame = wall.getBoundingClientRect();
+  const scale = frame.width / 1920;
+  const faults = [];
+  const isInside = (inner, outer) => ["left", "top"].every((side) => inner[side] >= outer[side] - 2 * scale)
+    && ["right", "bottom"].every((side) => inner[side] <= outer[side] + 2 * scale);
+  // Chromium takes text in an SVG group with `display: none` for visible.
+  const isDisplayed = (each) => each === wall || (getComputedStyle(each).display !== "none" && isDisplayed(each.parentElement));
+  const isSeen = (each) => each.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && isDisplayed(each);
+  if (!isInside(frame, new DOMRect(0, 0, innerWidth, innerHeight))) faults.push("the wall is larger than the window");
+  const keys = document.getElementById("keys").getBoundingClientRect();
+  const lines = [];
+  const walker = document.createTreeWalker(wall, NodeFilter.SHOW_TEXT);
+  for (let node; (node = walker.nextNode()); ) {
+    const element = node.parentElement;
+    const text = `${node.data.trim().slice(0, 40)} (${element.closest("[class]").classList})`;
+    if (node.data.trim() === "" || !isSeen(element) || element.closest(".hidden, title, desc")) continue;
+    const range = document.createRange();
+    range.selectNodeContents(node);
+    const boxes = [...range.getClientRects()].filter(({ width }) => width > 0);
+    if (boxes.length === 0) continue;
+    const matrix = element.getScreenCTM?.();
+    let block = element;
+    while (!matrix && getComputedStyle(block).display.match(/^(inline|contents)$/)) block = block.parentElement;
+    const zoom = matrix ? Math.hypot(matrix.a, matrix.b) : block.getBoundingClientRect().width / block.offsetWidth;
+    const size = (parseFloat(getComputedStyle(element).fontSize) * zoom) / scale;
+    if (size < 27.5) faults.push(`too small (${size.toFixed(0)} px): ${text}`);
+    const holder = element.closest(".wall-picture, .wall-live, .wall-options li, .wall").getBoundingClientRect();
+    for (const { left, top, width, height } of boxes) {
+      // A line's box is higher than its letters.
+      const box = new DOMRect(left, top + height * 0.2, width, height * 0.6);
+      if (!isInside(box, holder) || !isInside(box, frame)) faults.push(`cropped: ${text}`);
+      if (box.bottom > keys.top) faults.push(`under the buttons: ${text}`);
+      // Messages pass over labels and each other.
+      if (!element.closest(".message")) lines.push({ node, text, box });
+    }
+  }
+  const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 * scale
+    && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3 * scale;
+  lines.forEach((one, place) => {
+    const other = lines.slice(place + 1).find(({ node, box }) => node !== one.node && overlap(box, one.box));
+    if (other) faults.push(`overlapping: ${one.text} | ${other.text}`);
+  });
+  if (lines.length === 0) faults.push("nothing is shown");
+  if (wall.querySelector("[data-missing]")) faults.push("the picture is missing");
+  return [...new Set(faults)];
+}"""
+"""JavaScript that lists every text on the wall that's cropped, overlapping or under 28 px."""
+
+FROZEN = """{
+  const ask = requestAnimationFrame;
+  window.requestAnimationFrame = (paint) => ask((atMs) => paint(window.plays ? atMs : 0));
+}"""
+"""JavaScript that holds each run at its first frame until `plays` is set, so that only presses move the wall."""
+POSITION = """() => {
+  const { ariaBusy, dataset: { slide, phase, itemsLeft } } = document.querySelector(".wall") ?? { dataset: {} };
+  return ariaBusy || !slide ? null : `${itemsLeft} ${slide} ${phase}`;
+}"""
+FILLS = "(width) => Math.abs(document.querySelector('.wall').getBoundingClientRect().width - width) < 1"
+SIZES = ((1280, 720), (1920, 1080))
+LONG_MS = 30_000
+
+
+class Projector:
+    """A wall in a window of its own."""
+
+    def __init__(self, page: Page, address: str) -> None:
+        self.page = page
+        self.wall = page.locator(".wall")
+        page.add_init_script(FROZEN)
+        page.goto(address)
+        self.position = ""
+        """The slide and its phase."""
+        self.follow()
+
+    def follow(self) -> None:
+        """Wait until the wall has drawn another slide or phase."""
+        changed = f"(before) => {{ const now = ({POSITION})(); return now !== before && now; }}"
+        self.position = self.page.wait_for_function(
+            changed, arg=self.position, polling=10, timeout=LONG_MS
+        ).json_value()
+
+    def press(self, key: str = "PageDown") -> None:
+        """Press a key that changes the slide or its phase."""
+        self.page.keyboard.press(key)
+        self.follow()
+
+    def pick(self, option: int) -> None:
+        """Enter the hall's answer."""
+        self.page.keyboard.press(str(option))
+        expect(self.page.locator(".wall-options li").nth(option - 1)).to_have_attribute("data-picked", "")
+
+    def data(self, name: str) -> str:
+        """Return the wall's `slide`, `kind`, `phase` or `items-left`."""
+        return self.wall.get_attribute(f"data-{name}") or ""
+
+    def faults(self) -> list[str]:
+        """Return what's cropped, overlapping or too small, in both sizes of window."""
+        found: dict[str, None] = {}
+        width = (self.page.viewport_size or {"width": 0})["width"]
+        for size in sorted(SIZES, key=lambda size: size[0] != width):
+            if size[0] != width:
+                self.page.set_viewport_size({"width": size[0], "height": size[1]})
+                self.page.wait_for_function(FILLS, arg=size[0], polling=10)
+            found |= dict.fromkeys(self.page.evaluate(FAULTS))
+        return [f"{self.data('slide')}: {fault}" for fault in found]
