@@ -11,6 +11,8 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `sweeping.py`: how long a sweep takes on two cores.
 - `crowd.py`: how late events are when many rooms are open, and what a very busy one costs.
 - `cases.py`: how soon the run of a design case starts, and what it costs while it plays.
+- `lecture.py`: how fast a full hall votes and hears of a press, compared with `bare_hall.py`; its phones are
+  in `websockets.py`.
 - `real.py`: how fast real PostgreSQL starts, and how fast its events reach the page.
 - `measure.py`, `report.py`: alternate the measurements and format the table.
 """
@@ -20,7 +22,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Sequence
 
-from . import browser, cases, checking, core, crowd, real, sweeping
+from . import browser, cases, checking, core, crowd, lecture, real, sweeping
 from .report import Row, format_table
 
 PARTS: dict[str, Callable[[], list[Row]]] = {
@@ -33,6 +35,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "sweep": sweeping.sweep,
     "shards": crowd.shards,
     "case": cases.case,
+    "lecture": lecture.lecture,
     "real": real.real,
 }
 """The parts of the benchmark, by name."""

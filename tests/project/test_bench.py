@@ -13,7 +13,7 @@ from server.cluster.events import MessageSent
 from server.cluster.settings import SECOND
 from server.guarantees import check_history
 from tests import bench
-from tests.bench import browser, checking, core
+from tests.bench import browser, checking, core, lecture
 from tests.bench.measure import percentile, take_turns
 from tests.bench.peer import Cluster
 from tests.bench.report import Row, format_table
@@ -135,7 +135,7 @@ def test_an_unknown_part_is_refused_in_a_sentence(capsys: pytest.CaptureFixture[
     assert printed.out == ""
     assert printed.err == (
         "There is no part cofee of the benchmark. Parts: core, flat, memory, check, page, rooms, "
-        "sweep, shards, real.\n"
+        "sweep, shards, case, lecture, real.\n"
     )
 
 
@@ -156,6 +156,15 @@ def test_parts_are_measured_in_their_order_and_a_missed_target_is_told(
     monkeypatch.setattr(bench, "PARTS", parts)
     assert bench.main(words) == status
     assert [line.split()[0] for line in capsys.readouterr().out.splitlines()[1:]] == measured
+
+
+@pytest.mark.night
+def test_every_phone_of_a_real_hall_is_counted_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The lecture's part runs on real sockets, and finds each of its phones counted once."""
+    monkeypatch.setattr(lecture, "PHONES", 300)
+    monkeypatch.setattr(lecture, "ROUNDS", 1)
+    votes, _ = lecture.lecture()
+    assert votes.measured.endswith("each counted once")
 
 
 def test_without_simpy_the_core_is_measured_alone(monkeypatch: pytest.MonkeyPatch) -> None:

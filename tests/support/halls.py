@@ -79,8 +79,6 @@ class Lecture:
         self.store, catalogue = Store(self.folder / "data"), Catalogue(self.library)
         self.rooms = open_rooms(self.store, catalogue, self.clock)
         self.app = create_app(self.rooms, catalogue)
-            __import__("server.web.halls").web.halls.add_routes(
-                self.app, self.app.extensions["sockets"], self.app.extensions["decks"]
         self.app.testing = True
         self.halls, self.browser = self.app.extensions["halls"], self.app.test_client()
 

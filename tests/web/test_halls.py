@@ -76,7 +76,7 @@ def test_wall_and_phones_get_no_counts_before_the_split_and_no_answer_before_the
     assert (told["phase"], told["vote"]["right"]) == ("told", [RIGHT])
     assert wall.last()["slide"]["answer"]["right"] == [RIGHT]
     assert "It must travel." in told["vote"]["why"][WRONG - 1]
-    for secret in ("It must travel.", "is late", "/play?", "Only the speaker", lecture.token[:20]):
+    for secret in ("It must travel.", "is late", told["vote"]["link"], "Only the speaker", lecture.token[:20]):
         assert secret not in before_result
     assert not filled([each.heard for each in screens]) & speakers
     assert len(json.dumps(told)) < 1_000
@@ -231,7 +231,9 @@ def test_a_what_if_runs_in_the_speakers_own_room_and_comes_back(lecture: Lecture
     live = lecture.app.extensions["socketio"].test_client(
         lecture.app, auth={"page": lecture.wall.last()["live"]["page"]}, flask_test_client=lecture.browser
     )
-    keyframe = [each["args"][0] for each in live.get_received() if each["name"] == "keyframe"][-1]
+    while not live.queue:  # The room is replayed in slices.
+        lecture.app.extensions["sockets"].tick()
+    keyframe = live.get_received()[-1]["args"][0]
     shown = lecture.browser.get(f"/recordings/{result['picture']['recording']}.json").json
     assert keyframe["now_us"] == shown["beats"][-1]["at_us"]
     assert live.emit("command", {"text": "kill A"}, callback=True)["ok"]

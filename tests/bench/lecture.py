@@ -1,0 +1,128 @@
+"""Part `lecture`: a full hall votes from one address, and hears of the speaker's presses."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from contextlib import closing
+from http.cookies import SimpleCookie
+from statistics import median
+from tempfile import TemporaryDirectory
+from time import perf_counter
+from typing import Any
+from urllib.request import Request, urlopen
+
+from server.web.listening import raise_file_limit
+from server.web.visitors import COOKIE, TOKEN_HEADER
+
+from .browser import served
+from .measure import percentile
+from .report import Row
+from .websockets import Client, Clients
+
+PHONES = 1_000
+ROUNDS = 3
+ORDER = "order: [{lesson: lost-after-ok/bet}]"
+TAPS_TWICE = 10
+"""Every tenth phone sends its answer twice."""
+REST_SECONDS = 0.6
+"""The time between two presses: more than a double press."""
+VOTE_SECONDS, HEAR_MILLISECONDS, RATIO_MIN = 5.0, 250.0, 0.9
+
+
+def lecture() -> list[Row]:
+    """Measure a real server, with its store on disk, beside a bare one that sends the same documents."""
+    raise_file_limit()
+    with (
+        TemporaryDirectory() as data,
+        served("server", "serve", "--port", "0", "--data", data) as ours,
+        served(f"{__package__}.bare_hall") as bare,
+        closing(Clients()) as clients,
+    ):
+        hall = MeasuredHall(clients, ours, bare)
+        for _ in range(ROUNDS):
+            hall.ask_one_question()
+    (voted, bare_voted), (heard, bare_heard) = (map(median, zip(*each, strict=True)) for each in (hall.votes, hall.presses))
+    ratio = bare_heard / heard
+    return [
+        Row(
+            f"lecture: {PHONES:,} phones vote at once",
+            f"{voted:.2f} s, {'each counted once' if hall.is_exact else 'MISCOUNTED'}",
+            f"{bare_voted:.2f} s, bare handler",
+            voted / bare_voted,
+            f"< {VOTE_SECONDS:g} s",
+            voted < VOTE_SECONDS and hall.is_exact,
+        ),
+        Row(
+            "lecture: … hear of a press, p99",
+            f"{heard:.0f} ms",
+            f"{bare_heard:.0f} ms, bare broadcast",
+            ratio,
+            f"< {HEAR_MILLISECONDS:g} ms and ≥ {RATIO_MIN:g}×",
+            heard < HEAR_MILLISECONDS and ratio >= RATIO_MIN,
+        ),
+    ]
+
+
+class MeasuredHall:
+    """A hall with a wall, a console and its phones. Every step is repeated on the bare server."""
+
+    def __init__(self, clients: Clients, ours: str, bare: str) -> None:
+        with urlopen(f"{ours}/play") as page:
+            token = SimpleCookie(page.headers["Set-Cookie"])[COOKIE].value
+        start = Request(f"{ours}/halls", json.dumps({"order": ORDER}).encode(), {TOKEN_HEADER: token})
+        with urlopen(start) as answer:
+            code = json.load(answer)["code"]
+        speakers = [{"code": code, "role": role, "room": token} for role in ("wall", "console")]
+        phones = [{"code": code, "role": "phone", "phone": f"{number:016}"} for number in range(PHONES)]
+        self.clients = clients
+        self.wall, self.console, *self.phones = screens = clients.connect(ours, speakers + phones)
+        self.bare_wall, _, *self.bare_phones = clients.connect(bare, speakers + phones)
+        clients.wait(screens, lambda screen: screen.heard_at)
+        self.votes: list[tuple[float, float]] = []
+        """The seconds until every answer was acknowledged, by our server and by the bare one."""
+        self.presses: list[tuple[float, float]] = []
+        """The 99th percentile of the milliseconds from each press to a phone's document, likewise."""
+        self.is_exact = True
+
+    def ask_one_question(self) -> None:
+        """Start over, vote, and press on through the split, the run and the result."""
+        self._act("restart")
+        while self.wall.document["phase"] != "open":
+            self._act("next")
+        vote = self.phones[0].document["vote"]
+        options = range(1, len(vote["options"]) + 1)
+        chosen = [options[number % len(options)] for number in range(PHONES)]
+        answers = [{"vote": vote["id"], "round": 1, "option": option} for option in chosen]
+        self.votes.append((self._vote(self.phones, answers), self._vote(self.bare_phones, answers)))
+        for action in ("skip", "next", "next"):
+            ours = self._press(self.wall, self._action(action), self.phones)
+            document = self.phones[0].document
+            self.presses.append((ours, self._press(self.bare_wall, document, self.bare_phones)))
+            self.is_exact &= document["vote"]["counts"] == [chosen.count(option) for option in options]
+
+    def _action(self, action: str) -> dict[str, Any]:
+        return {"action": action, "number": self.wall.document["number"]}
+
+    def _act(self, action: str) -> None:
+        oks = self.wall.oks
+        self.wall.emit("act", self._action(action))
+        self.clients.wait([self.wall], lambda wall: wall.oks > oks)
+        self.clients.rest(REST_SECONDS)
+
+    def _vote(self, phones: Sequence[Client], answers: Sequence[object]) -> float:
+        expected, began_at = {}, perf_counter()
+        for number, (phone, answer) in enumerate(zip(phones, answers, strict=True)):
+            taps = 1 if number % TAPS_TWICE else 2
+            expected[phone] = phone.oks + taps
+            for _ in range(taps):
+                phone.emit("answer", answer)
+        self.clients.wait(phones, lambda phone: phone.oks == expected[phone])
+        return perf_counter() - began_at
+
+    def _press(self, wall: Client, payload: object, phones: Sequence[Client]) -> float:
+        self.clients.rest(REST_SECONDS)
+        began_at = perf_counter()
+        wall.emit("act", payload)
+        self.clients.wait(phones, lambda phone: phone.heard_at > began_at)
+        return percentile([(phone.heard_at - began_at) * 1000 for phone in phones], 99)
