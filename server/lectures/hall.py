@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from server.cluster.commands import CommandRefused
 from server.lectures.order import RunningOrder
 from server.lectures.schema import ConsoleStep, PhoneDocument
-from server.lectures.slides import Slide
+from server.lectures.slides import Deck, Slide
 from server.lectures.votes import Vote
 from server.rooms.rate_limit import Bucket
 
@@ -108,6 +108,8 @@ class Hall:
 
     slide: Slide | None = None
     """The slide at the position. After a restart, it isn't made until the speaker is back."""
+    decks: dict[int, Deck] = field(default_factory=dict)
+    """The decks of the current item and its neighbours. A reload makes them again, so that edits show."""
     steps: dict[int, list[ConsoleStep]] = field(default_factory=dict)
     """The steps of each item, as far as they're known."""
     upcoming: Slide | None = None
@@ -159,7 +161,11 @@ class Hall:
     def show(self, item: int, slide: Slide) -> None:
         """Put a slide on the wall. A question opens its vote the first time; its run or result closes it."""
         position, question, answer = self.position, slide["question"], slide["answer"]
-        self.slide, self.upcoming, self.following = slide, None, []
+        places = [(at, each["id"]) for at, each in self.following]
+        place = item, slide["id"]
+        self.following = self.following[places.index(place) + 1 :] if place in places else []
+        has_one_way = self.following and not slide["speaker"]["detours"]
+        self.slide, self.upcoming = slide, self.following[0][1] if has_one_way else None
         position.number += 1
         if item != position.item:
             position.last_told = None

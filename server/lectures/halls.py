@@ -63,8 +63,8 @@ class Halls:
         self._clock = clock
         self._screens: dict[str, Screen] = {}
         self._messages: list[Message] = []
-        self._ahead: dict[str, Work[None]] = {}
-        """The work on each hall's next slides, by its code."""
+        self._ahead: dict[str, float] = {}
+        """When to start making each hall's next slides, by its code."""
 
     @property
     def limits(self) -> HallLimits:
@@ -240,9 +240,10 @@ class Halls:
 
     def work_ahead(self) -> Work[None]:
         """Make the next slides of every hall, one hall after another."""
-        while self._ahead:
-            code = next(iter(self._ahead))
-            yield from self._ahead.pop(code)
+        for code in [code for code, due_at in self._ahead.items() if due_at <= self._clock()]:
+            del self._ahead[code]
+            if (hall := self.table.by_code.get(code)) is not None:
+                yield from self._presses.look_ahead(hall)
 
     def _publish(self, hall: Hall) -> None:
         """Store a hall, and only then tell its screens: what they've seen survives a crash."""
@@ -253,7 +254,8 @@ class Halls:
             hall.sent_to_phones = document
             self._messages.append(Message(group(hall, "phone"), "document", document))
         if hall.screens and hall.slide is not None:
-            self._ahead[hall.code] = self._presses.look_ahead(hall)
+            # Phones hear of the press first.
+            self._ahead[hall.code] = self._clock() + (self.limits.news_seconds if hall.phones else 0.0)
 
     def _tell_speaker(self, hall: Hall) -> None:
         hall.has_news, hall.sent_at = False, self._clock()

@@ -23,6 +23,8 @@ Choice = Callable[[Deck], str]
 FIRST: Choice = attrgetter("first")
 LAST: Choice = attrgetter("last")
 SLIDES_AHEAD = 4
+LEFT_OUT = "left-out"
+"""The id of the slide that stands in for an item that has broken."""
 ON_A_PICTURE = ("next", "back", "ran", "again", "skip", "hands", "pick")
 """The actions that mean something else on another picture, so they're ignored if it has changed."""
 
@@ -121,14 +123,17 @@ class Presses:
     def refresh(self, hall: Hall) -> Work[None]:
         """Make the current slide again: the server may have restarted, or its file may have been edited."""
         position = hall.position
-        number, was = position.number, position.slide
+        number, was, hall.decks = position.number, position.slide, {}
         slide = yield from self._slide(hall, position.item, lambda deck: deck.find(was))
         if hall.position.number != number:
             return
         if hall.slide is None and slide["id"] == was:
             hall.slide = slide
-        elif hall.slide != slide:
+        elif hall.slide is None or hall.slide | {"ahead": slide["ahead"]} != slide:
+            hall.following = []
             hall.show(position.item, slide)
+            if slide["id"] == LEFT_OUT:
+                position.slide = was  # Once the file is mended, a reload comes back to it.
 
     def look_ahead(self, hall: Hall) -> Work[None]:
         """Make the slides that come next, so that no press has to wait for a run. Stop if the hall moves."""
@@ -144,7 +149,8 @@ class Presses:
             ahead.append((press.item, (yield from self._slide(hall, press.item, press.choose))))
             if hall.slide is not shown:
                 return
-            hall.following, hall.has_news = ahead[1:], True
+            if len(ahead) > len(hall.following):
+                hall.following, hall.has_news = ahead[1:], True
         with suppress(CommandRefused):  # This makes the detours too.
             yield from (yield from self._deck(hall, hall.position.item)).prepare(shown["id"])
         for item, entry in enumerate(hall.order.entries):
@@ -232,7 +238,9 @@ class Presses:
         position.live_item = position.item
 
     def _deck(self, hall: Hall, item: int) -> Work[Deck]:
-        deck = yield from self._decks.deck(hall.order.entries[item].item)
+        deck = hall.decks.get(item) or (yield from self._decks.deck(hall.order.entries[item].item))
+        kept = hall.decks | {item: deck}
+        hall.decks = {at: each for at, each in kept.items() if abs(at - hall.position.item) <= 1}
         hall.steps[item] = [{"title": title, "slide": first} for _, title, first in deck.steps]
         return deck
 
@@ -333,7 +341,7 @@ def _switch(hall: Hall, request: ActRequest, wall: float) -> None:
 
 def _left_out(title: str, reason: str) -> Slide:
     return {
-        "id": "left-out", "kind": "poster", "crumb": "", "kicker": title,
+        "id": LEFT_OUT, "kind": "poster", "crumb": "", "kicker": title,
         "title": "This part can't be shown right now.", "number": "", "html": "", "language": None,
         "question": None, "chosen": None, "answer": None, "picture": None, "link": None, "ahead": [],
         "speaker": {

@@ -19,13 +19,13 @@ from server import paths
 from server.cluster import phrases
 from server.cluster.commands import CommandRefused
 from server.lectures.slides import Decks
+from server.lectures.storage import LectureStorage
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.playground import recipes
 from server.playground.cures import CureFrame
 from server.rooms.catalogue import Catalogue, describe_language
 from server.rooms.registry import Rooms
 from server.rooms.room import StillLoading
-from server.rooms.storage import Storage
 from server.run.start import CALM, Start
 from server.run.track import TrackFrame
 from server.sharing import exchange
@@ -34,6 +34,7 @@ from server.systems.loader import worded_by_system
 from server.web import (
     cases,
     experiments,
+    halls,
     lessons,
     pages,
     progress,
@@ -69,7 +70,9 @@ FIRST_SCENARIO = CALM
 """The run that new visitors see."""
 
 
-def open_rooms(storage: Storage, catalogue: Catalogue, clock: Callable[[], float] = time.time) -> Rooms:
+def open_rooms(
+    storage: LectureStorage, catalogue: Catalogue, clock: Callable[[], float] = time.time
+) -> Rooms:
     """Return a server's rooms, driven by the real clock unless another is given."""
     first_start = Start(scenario=FIRST_SCENARIO)
     return Rooms(catalogue, storage, clock, first_start=first_start, timer=time.perf_counter)
@@ -101,6 +104,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     systems.add_routes(app, catalogue.library, visitors)
     decks = app.extensions["decks"] = Decks(catalogue)
     recordings.add_routes(app, decks, visitors)
+    halls.add_routes(app, sockets, decks)
     teach.add_routes(app, catalogue.library, decks, visitors)
     progress.add_routes(app, rooms, visitors)
     reviews.add_routes(app, catalogue.library)
@@ -117,9 +121,10 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
 
 
 def start_playing(app: flask.Flask) -> None:
-    """Start the background task that advances all rooms."""
+    """Start the background tasks that advance all rooms and halls."""
     sockets: Sockets = app.extensions["sockets"]
     sockets.socketio.start_background_task(sockets.play)
+    sockets.socketio.start_background_task(app.extensions["hall_sockets"].play)
 
 
 def _add_data(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, visitors: Visitors) -> None:

@@ -48,7 +48,6 @@ def add_routes(app: flask.Flask, sockets: Sockets, decks: Decks) -> None:
     store = cast(LectureStorage, sockets.rooms.store)  # Rooms know nothing of lectures.
     hall_sockets = app.extensions["hall_sockets"] = HallSockets(sockets, store.halls, decks)
     app.extensions["halls"] = hall_sockets.halls
-    sockets.other_loops.append(hall_sockets.play)
     HallRoutes(app, sockets, hall_sockets, decks)
 
 

@@ -7,7 +7,7 @@ import gzip
 import flask
 
 from server.lectures.slides import Decks
-from server.web import halls, pages
+from server.web import pages
 from server.web.visitors import Visitors
 
 YEAR_SECONDS = 365 * 24 * 3600
@@ -31,4 +31,3 @@ def add_routes(app: flask.Flask, decks: Decks, visitors: Visitors) -> None:
         return response
 
     app.add_url_rule("/recordings/<key>.json", "recording", recording)
-    halls.add_routes(app, app.extensions["sockets"], decks)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import itertools
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import Any, cast
 
 import flask
@@ -98,7 +98,6 @@ class Sockets:
         self.library = library
         self.visitors = visitors
         self.tick_seconds = TICK_SECONDS
-        self.other_loops: list[Callable[[], None]] = []
         rooms.ticker.backlog = self.backlog
         share_sockets(socketio, visitors.scheduler)
         socketio.on_event("connect", self.connect)
@@ -165,8 +164,6 @@ class Sockets:
 
     def play(self) -> None:
         """Tick all rooms forever."""
-        for loop in self.other_loops:
-            self.socketio.start_background_task(loop)
         for count in itertools.count():
             began_at = self.rooms.wall()
             self.tick()

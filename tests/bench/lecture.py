@@ -42,7 +42,9 @@ def lecture() -> list[Row]:
         hall = MeasuredHall(clients, ours, bare)
         for _ in range(ROUNDS):
             hall.ask_one_question()
-    (voted, bare_voted), (heard, bare_heard) = (map(median, zip(*each, strict=True)) for each in (hall.votes, hall.presses))
+    (voted, bare_voted), (heard, bare_heard) = (
+        map(median, zip(*each, strict=True)) for each in (hall.votes, hall.presses)
+    )
     ratio = bare_heard / heard
     return [
         Row(

@@ -5,19 +5,24 @@ from __future__ import annotations
 import csv
 import io
 import json
+import queue
+import signal
 import sqlite3
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any
 
 import pytest
+import requests
+import socketio
 
 from server.lectures.storage import stored, stored_answers
 from server.rooms.limits import HallLimits
 from server.rooms.storage import StoreUnusable
 from server.web import reach
 from tests.support.halls import ORDER, RIGHT, WRONG, Lecture, Screen
+from tests.support.serving import PATIENCE_SECONDS, Server
 
 IGNORED = {"ok": True, "ignored": True}
 
@@ -76,7 +81,13 @@ def test_wall_and_phones_get_no_counts_before_the_split_and_no_answer_before_the
     assert (told["phase"], told["vote"]["right"]) == ("told", [RIGHT])
     assert wall.last()["slide"]["answer"]["right"] == [RIGHT]
     assert "It must travel." in told["vote"]["why"][WRONG - 1]
-    for secret in ("It must travel.", "is late", told["vote"]["link"], "Only the speaker", lecture.token[:20]):
+    for secret in (
+        "It must travel.",
+        "is late",
+        told["vote"]["link"],
+        "Only the speaker",
+        lecture.token[:20],
+    ):
         assert secret not in before_result
     assert not filled([each.heard for each in screens]) & speakers
     assert len(json.dumps(told)) < 1_000
@@ -87,6 +98,8 @@ def test_a_clicker_alone_gets_through_and_back(lecture: Lecture) -> None:
     while lecture.console.last()["next"] is not None:
         seen.append((wall.last()["slide"]["kind"], wall.last()["phase"]))
         assert wall.act("next") == {"ok": True}
+        number = wall.last()["number"]
+        assert Screen(lecture, lecture.browser, role="console").last()["number"] == number  # A reload.
     asked = seen.index(("ask", "open"))
     assert seen[asked + 1 : asked + 3] == [("run", "run"), ("result", "told")]
     assert wall.last()["slide"]["title"] == "That was all."
@@ -370,6 +383,7 @@ def test_halls_expire_and_those_without_answers_go_first(lecture: Lecture) -> No
 def test_the_clicker_gets_past_a_lesson_that_has_broken(lecture: Lecture) -> None:
     (lecture.folder / "lessons/01-small.md").unlink()
     lecture.library.refresh()
+    lecture.crash()
     lecture.wall.act("next")
     assert "small" in lecture.console.last()["slide"]["speaker"]["notes"][0]["lines"][0]
     lecture.wall.act("next")
@@ -426,3 +440,37 @@ def test_phones_are_never_given_an_address_of_this_computer_alone(
 
 def test_the_qr_code_of_a_laptop_has_25_modules_and_a_margin() -> None:
     assert b'viewBox="0 0 33 33"' in reach.qr_svg("http://192.168.100.105:5000/join/ABCDE")
+
+
+@pytest.mark.night
+def test_a_phone_that_polls_passes_the_self_test_and_its_vote_survives_a_killed_server(
+    tmp_path: Path,
+) -> None:
+    def follow(url: str, **auth: Any) -> tuple[Any, Any]:
+        """Return a client, and a function that waits for a document that fits a condition."""
+        client, heard = socketio.Client(reconnection=False), queue.Queue[Any]()
+        client.on("document", heard.put, "/hall")
+        client.connect(
+            url, auth=auth, transports=["polling"], namespaces="/hall", wait_timeout=PATIENCE_SECONDS
+        )
+        return client, lambda fits: next(
+            filter(fits, iter(lambda: heard.get(timeout=PATIENCE_SECONDS), None))
+        )
+
+    with requests.Session() as browser, ExitStack() as stack:
+        first = Server(tmp_path).__enter__()
+        stack.callback(first.end, signal.SIGKILL)
+        token = browser.get(f"{first.url}play").cookies["room"]
+        order = "order: [{lesson: lost-after-ok/bet}]"
+        code = browser.post(f"{first.url}halls", json={"order": order}).json()["code"]
+        console, on_console = follow(first.url, code=code, role="console", room=token)
+        phone, on_phone = follow(first.url, code=code, role="phone", phone="p" * 16, test=True)
+        on_console(lambda document: document["reach"]["test"] == "polling")
+        console.call("act", {"action": "go", "number": 0, "slide": "bet/ask/bet"}, "/hall")
+        vote = on_phone(lambda document: document["phase"] == "open")["vote"]
+        answer = phone.call("answer", {"vote": vote["id"], "round": 1, "option": 2}, "/hall")
+    assert answer == {"ok": True}
+    with Server(tmp_path) as second:
+        console, on_console = follow(second.url, code=code, role="console", room=token)
+        assert on_console(bool)["vote"]["counts"][:2] == [0, 1]
+        console.disconnect()
