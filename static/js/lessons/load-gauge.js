@@ -4,7 +4,7 @@ import { make, setText } from "../core/dom.js";
 import { seconds } from "../core/store.js";
 import { set, shape } from "../diagram/svg.js";
 
-/** @typedef {"offered" | "served" | "queued"} Series */
+/** @typedef {{ at_us: number } & Record<string, number>} Sample a value for each line; one that lacks it has a gap */
 
 /** The charts are stretched to their room, so this is only the unit of their paths. */
 const SIZE = 100;
@@ -19,12 +19,12 @@ export function loadCharts(diagram) {
   return ({ gauges }) => {
     if (gauges?.load === drawn) return;
     drawn = gauges?.load;
-    for (const { draw } of [rates, queue]) draw(gauges?.load ?? []);
+    for (const { draw } of [rates, queue]) draw((gauges?.load ?? []).map((point) => ({ ...point })));
   };
 }
 
-/** @param {Series[]} names @param {(name: Series, value: string) => string} words */
-function chart(names, words) {
+/** Create a chart of some lines over time. @param {string[]} names @param {(name: string, value: string) => string} words */
+export function chart(names, words) {
   const labels = names.map((name) => make("span", { className: name }));
   const [top, from, to] = ["highest", "from", "to"].map((className) => make("small", { className }));
   const root = make("figure", {}, make("figcaption", {}, ...labels), top, from, to);
@@ -36,18 +36,22 @@ function chart(names, words) {
   const paths = names.map((name) => shape("path", { class: name }, picture));
   const rounded = (/** @type {number} */ value) => Math.round(value).toLocaleString("en");
 
-  /** @param {({ at_us: number } & Record<Series, number>)[]} points */
-  function draw(points) {
-    const [firstUs, lastUs] = [points[0]?.at_us ?? 0, points.at(-1)?.at_us ?? 0];
-    const highest = ceiling(Math.max(...points.flatMap((point) => names.map((name) => point[name]))));
+  /** @param {Sample[]} points @param {Sample[]} [extent] what the axes must have room for */
+  function draw(points, extent = points) {
+    const [firstUs, lastUs] = [extent[0]?.at_us ?? 0, extent.at(-1)?.at_us ?? 0];
+    const highest = ceiling(Math.max(...extent.flatMap((point) => names.map((name) => point[name] ?? 0))));
     const x = (/** @type {number} */ atUs) =>
       ((SIZE * (atUs - firstUs)) / (lastUs - firstUs || 1)).toFixed(1);
     names.forEach((name, place) => {
-      const line = points.map(
-        (point) => `${x(point.at_us)},${(SIZE * (1 - point[name] / highest)).toFixed(1)}`,
-      );
-      set(paths[place], { d: line.length > 1 ? `M${line.join("L")}` : "" });
-      setText(labels[place], words(name, rounded(points.at(-1)?.[name] ?? 0)));
+      const line = points.map((point, at) => {
+        const pen = points[at - 1]?.[name] === undefined ? "M" : "L";
+        return name in point
+          ? `${pen}${x(point.at_us)},${(SIZE * (1 - point[name] / highest)).toFixed(1)}`
+          : "";
+      });
+      set(paths[place], { d: line.join("") });
+      const newest = points.length > 0 ? points[points.length - 1][name] : 0;
+      setText(labels[place], words(name, newest === undefined ? "–" : rounded(newest)));
     });
     setText(top, rounded(highest));
     setText(from, seconds(firstUs, 1));

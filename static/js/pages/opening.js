@@ -1,5 +1,5 @@
 // @ts-check
-/** Starts the run that a link describes, once the page is ready. The server parses the link, not this page. */
+/** Starts the run that a link describes, here or on the wall. The server parses the link, not this page. */
 
 /** @typedef {Pick<Page, "store" | "connection" | "report">} Opener */
 
@@ -26,4 +26,12 @@ export async function openAddress(page) {
   const isOpen = await (scenario === null ? openLink(page, link) : page.restart({ scenario }));
   // Keep an invalid link in the URL, so that it can be corrected. Remove a valid one, so that a reload doesn't restart the run.
   if (isOpen) history.replaceState(null, "", location.pathname + location.hash);
+}
+
+/** Put the run on the wall, from the moment shown. @param {Page} page */
+export async function present(page) {
+  await whenReady(page);
+  const answer = await page.connection.share(Math.round(page.store.shownUs));
+  if (answer.link !== undefined) location.assign(`?present=live&${answer.link}`);
+  else if (page.report(answer)) page.say(`${answer.says} To present a new run, start over first.`, "bad");
 }

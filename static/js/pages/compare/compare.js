@@ -215,11 +215,21 @@ function change() {
   verbs.draw(comparison.lanes);
   undo.change();
   showTransport(store, playback.isPlaying);
+  byId("present").setAttribute("href", presentation(comparison));
   setText(byId("seed"), `seed ${store.start.seed}`);
   showBanner("");
   timeline ??= new Timeline(page);
   timeline.change();
   redraw();
+}
+
+/** Return the address that presents these runs. Nothing happens in a calm scenario, so the wall then chooses one. @param {Comparison} comparison */
+function presentation({ lanes }) {
+  const { scenario } = store.start;
+  const runs = Object.values(lanes).map(
+    ({ settings }, place) => laneSettings()[place]?.system ?? settings.replication,
+  );
+  return `?present${scenario && scenario !== CALM ? `&scenario=${scenario}` : ""}&runs=${runs.join()}`;
 }
 
 /** @param {Comparison} comparison */

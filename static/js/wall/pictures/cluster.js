@@ -23,7 +23,7 @@ export class ClusterScene {
     // What's shown is chosen once, so that nothing jumps when a node or a shard is added.
     this.states = [this.stateAt(Infinity), this.stateAt(-Infinity)];
     this.delaysLosses = Boolean(picture.is_plain && showing.isPlaying);
-    this.stage = new Stage(sheet, { ...lookOf(picture, this.states[0]), ...showing });
+    this.stage = new Stage(sheet, { ...lookOf(picture, this.states[0]), ...showing, lag: recording.lag });
   }
 
   /** @param {number} width */

@@ -24,6 +24,7 @@ import { sizeOf } from "./print.js";
  * @property {number} [entries] how many of each log to show as rows
  * @property {string} [gauge]
  * @property {string[]} [targets] what the words are about, such as `node:C` or `chart:behind`
+ * @property {SlideLag[]} [lag] for a chart of it
  * @property {Spot | null} [spot] gets a ring
  */
 
@@ -57,7 +58,7 @@ export class Stage {
     this.diagram = new Diagram(this.host, { redraw: look.redraw, choose: (target) => look.choose?.(target) });
     this.diagram.isPlaying = false;
     const chart = look.targets?.find((target) => target.startsWith("chart:"))?.slice("chart:".length);
-    this.chart = chart === undefined ? null : chartOf(chart);
+    this.chart = chart === undefined ? null : chartOf(chart, look.lag);
     if (this.chart) this.root.append(this.chart.root);
     else showGauge(this.diagram, look.gauge ?? "");
     const flags = { plain: look.isPlain, film: look.isPlaying, asked: look.isAsked, inert: !look.choose };
@@ -180,9 +181,9 @@ export class Stage {
     this.#speakOf(state);
     if (this.root.hasAttribute("data-overview")) this.diagram.drawOverview(state);
     else this.diagram.draw(ofShard(state, 0), selected, timeUs);
+    this.chart?.draw(state, timeUs);
     if (state === this.#drawn) return;
     this.#drawn = state;
-    this.chart?.draw(state);
     this.#drawActors(state);
     this.#drawPromises(state);
     for (const grip of this.host.querySelectorAll("[data-kind]")) {
