@@ -26,7 +26,7 @@ def test_a_frame_says_when_it_begins(browser: FlaskClient) -> None:
     """An embed can start when it's visible or stay paused, and can open at any moment of its scenario."""
     assert 'data-start="visible"' in browser.get("/embed/async-loss").text
     assert 'data-start="paused"' in browser.get("/embed/async-loss?start=paused&theme=dark").text
-    shown = browser.get(f"/embed?{LINK}&start=paused").text
+    shown = browser.get(f"/embed?{LINK}&start=paused&size=wall").text
     assert f'data-link="{LINK.replace("&", "&amp;")}"' in shown
     assert "data-look" not in browser.get("/embed/async-loss").text
     for look, look_us in {"0": 0, "1500": 1_500_000, "2.5s": 2_500_000}.items():
@@ -37,6 +37,7 @@ def test_a_frame_with_a_wrong_beginning_is_explained(browser: FlaskClient) -> No
     """An embed with an invalid start or time explains what's wrong and which values are valid."""
     for query, says in {
         "start=soon": "has start=soon, which isn&#39;t valid. Use start=visible or start=paused.",
+        "size=huge": "has size=huge, which isn&#39;t valid. Use size=desk or size=wall.",
         "look=soon": "look: &#39;soon&#39; isn&#39;t a time. Write 1500 (milliseconds) or 1.5s.",
     }.items():
         response = browser.get(f"/embed/async-loss?{query}")

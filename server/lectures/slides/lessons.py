@@ -56,8 +56,9 @@ class LessonLayout:
         for place, step in enumerate(steps):
             first = len(self.drafts)
             self._step, self._look = step, _look(lesson, step)
+            opening = {**self._look, "is_asked": any(block.block == "predict" for block in step.blocks)}
             self._shot = (
-                Shot(self._runs.opening(step), "after", self._look) if _has_picture(lesson, step) else None
+                Shot(self._runs.opening(step), "after", opening) if _has_picture(lesson, step) else None
             )
             self._lay_out(steps[place + 1 :])
             crumb = f"{lesson.title} · {place + 1} of {len(steps)}" if len(steps) > 1 else lesson.title

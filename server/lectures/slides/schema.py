@@ -64,6 +64,8 @@ class SlidePicture(TypedDict):
     topics: NotRequired[list[str]]
     """The topics that its lesson needs and teaches. A plain picture draws no other concepts."""
     focus: NotRequired[SlideFocus]
+    is_asked: NotRequired[bool]
+    """True before a prediction: the picture hides the marks that would give its answer away."""
     marks: NotRequired[list[str]]
     """The marks on the diagram, for a sentence of an interview answer."""
     below: NotRequired[str]

@@ -1354,6 +1354,8 @@ interface SlidePicture {
   /** The topics that its lesson needs and teaches. A plain picture draws no other concepts. */
   topics?: string[];
   focus?: SlideFocus;
+  /** True before a prediction: the picture hides the marks that would give its answer away. */
+  is_asked?: boolean;
   /** The marks on the diagram, for a sentence of an interview answer. */
   marks?: string[];
   /** The picture that goes under the diagram, for such a sentence. */

@@ -7,7 +7,7 @@
  * past the whole row, with a drop to each node. A message's place is its address: its lane names the speaker,
  * its column the other node. Lanes lie on both sides of the row, so that two of them never cross.
  */
-import { clamp, scaleToFit } from "./svg.js";
+import { clamp, print, scaleToFit } from "./svg.js";
 
 /**
  * @typedef {object} Layout
@@ -165,7 +165,8 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
     none: 0,
   }[part === "nodes" ? "none" : logs];
   const under = Math.max(lanes > 1 ? lane : 0, LABELS_HEIGHT + (hasTrays ? SHARES_HEIGHT : 0));
-  const cluster = (part === "all" ? boxes : 0) + over + under + SIDE_NAME_HEIGHT + (cast.row?.foot ?? 0);
+  const cluster =
+    (part === "all" ? boxes : headroom()) + over + under + SIDE_NAME_HEIGHT + (cast.row?.foot ?? 0);
   return { boxes, over, under, log, sum: 2 * EDGE + log + (part === "rows" ? 0 : cluster) };
 }
 
@@ -273,7 +274,9 @@ export function layOut(room, cast) {
   // The rest centres the picture. A part that isn't wanted lies outside the box.
   const toCircles = heights.boxes + approach + heights.over + drop + radius;
   const toLogs = toCircles + radius + under + lowerDrop + (hasLog ? 2 : SIDE_NAME_HEIGHT + foot);
-  const start = Math.round(EDGE + spare / 2 - { all: 0, nodes: heights.boxes, rows: toLogs }[part]);
+  const start = Math.round(
+    EDGE + spare / 2 - { all: 0, nodes: heights.boxes - headroom(), rows: toLogs }[part],
+  );
   const [y, logY] = [start + toCircles, start + toLogs];
   const top = start + (hasOthersRow ? size.client + EDGE : 0);
   /** @type {Layout} */
@@ -338,6 +341,9 @@ function takeSides(layout, sides, top, height) {
   if (Object.keys(clients).every((name) => moved[name]?.width >= CLIENT_WIDTH_ON_SIDE_MIN))
     Object.assign(layout, { clients: moved, sidesY: top - 5 });
 }
+
+/** Return the room above an excerpt's lanes, for their labels and messages. A phone has none to spare. */
+const headroom = () => (print.leastSize > 0 ? 26 : 0);
 
 /** Return the distance between two rows: smaller if there are many. @param {number} count */
 const rowPitchFor = (count) => Math.floor(clamp(ROW_PITCH.least, 160 / count, ROW_PITCH.most));

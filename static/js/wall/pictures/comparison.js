@@ -12,8 +12,8 @@ import { Stage } from "./stage.js";
 const SHOWN = FIGURES.filter(([title]) =>
   /^(Writes told OK|Told OK, then lost|Stale reads|Median write)$/.test(title),
 );
-/** A run's name, its nodes and its figures. Runs need the wall's width more than they need clients and logs. */
-const HEIGHT_MIN = 232;
+/** A run's name and its figures. Runs need the wall's width more than they need their diagrams. */
+const HEIGHT_MIN = 130;
 
 export class ComparisonScene {
   /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} _picture @param {import("./picture.js").Showing} showing */

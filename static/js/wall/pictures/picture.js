@@ -81,7 +81,11 @@ export class Picture {
     if (picture === null) return this.#replace(null);
     if (picture.kind === "live") return this.#showLive(picture, turn);
     const sheet = makeSheet();
-    const scene = await sceneOf(sheet, picture, { isPlaying: !still, isAsked, redraw: () => this.#redraw() });
+    const scene = await sceneOf(sheet, picture, {
+      isPlaying: !still,
+      isAsked: isAsked || picture.is_asked,
+      redraw: () => this.#redraw(),
+    });
     const { beats } = await recordingOf(picture.recording);
     if (turn === this.#turn) {
       sheet.classList.add("unfinished");

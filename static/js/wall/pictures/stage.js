@@ -29,10 +29,9 @@ import { sizeOf } from "./print.js";
  */
 
 /** The heights that gauges and lines of text need. */
-const HEIGHTS = { ring: 260, outage: 44, status: 100, chart: 150, line: 20 };
-/** From this width, a chart stands beside the diagram. The diagram gets `DIAGRAM_SHARE` of it. */
+const HEIGHTS = { ring: 260, outage: 44, chart: 180, line: 20 };
+/** From this width, a chart stands beside the diagram. */
 const BESIDE_FROM = 600;
-const DIAGRAM_SHARE = 0.56;
 /** More logs than this are drawn as rows only if a lesson asks for it. */
 const ROWS_MAX = 5;
 /** Up to these sizes, the cluster and its rows fit beside a slide's words. */
@@ -56,7 +55,6 @@ export class Stage {
     this.host = make("div", { className: "diagram", role: "group", "aria-label": "Diagram of the cluster" });
     this.root = make("div", { className: "stage" }, this.host, this.#actors, this.#promises);
     this.diagram = new Diagram(this.host, { redraw: look.redraw, choose: (target) => look.choose?.(target) });
-    this.diagram.isPlaying = false;
     const chart = look.targets?.find((target) => target.startsWith("chart:"))?.slice("chart:".length);
     this.chart = chart === undefined ? null : chartOf(chart, look.lag);
     if (this.chart) this.root.append(this.chart.root);
@@ -74,8 +72,9 @@ export class Stage {
     return this.diagram.loadParts();
   }
 
+  /** True if a chart or a table shares the room. */
   get #hasChart() {
-    return this.chart !== null || this.look.gauge === "load";
+    return this.chart !== null || this.look.gauge === "load" || this.look.gauge === "status";
   }
 
   /** Words and labels are the page's, and other pictures may have changed them. @param {ClusterState} state */
@@ -87,7 +86,7 @@ export class Stage {
 
   /** Return the forms that could be shown, the fullest first. @param {ClusterState} state @returns {Form[]} */
   #formsOf({ nodes }) {
-    const { logs, isPlaying } = this.look;
+    const { logs, isPlaying, marks } = this.look;
     /** @type {Form[]} */
     const bare = [
       { logs: "none", part: "all" },
@@ -100,8 +99,8 @@ export class Stage {
       { logs: "columns", part: "all" },
     ];
     const hasEntries = Object.values(nodes).some(({ replicas: [own] }) => own && lastIndex(own) > 0);
-    // Rows alone would hide the messages of a film.
-    if (isPlaying || !hasEntries || (logs !== "rows" && Object.keys(nodes).length > ROWS_MAX))
+    // Rows alone would hide the messages of a film. A sentence's result keeps its film's form.
+    if (isPlaying || marks || !hasEntries || (logs !== "rows" && Object.keys(nodes).length > ROWS_MAX))
       return [...whole, ...bare];
     return [whole[0], { logs: "rows", part: "rows" }, whole[1], ...bare];
   }
@@ -138,7 +137,7 @@ export class Stage {
     const own = states.some(isSharded)
       ? states.map((state) => overviewHeight(state, false))
       : forms.map((form) => this.#heightOf(states, width, form));
-    const below = gauge === "outage" || gauge === "status" ? HEIGHTS[gauge] : 0;
+    const below = gauge === "outage" ? HEIGHTS.outage : 0;
     const promises = marks?.includes("promises") ? 2 * HEIGHTS.line : 0;
     return Math.max(...own, this.#hasChart ? HEIGHTS.chart : 0) + below + promises;
   }
@@ -149,7 +148,6 @@ export class Stage {
     const [last] = states;
     this.#speakOf(last);
     root.classList.toggle("beside", this.#hasChart && root.clientWidth >= BESIDE_FROM);
-    root.style.setProperty("--share", String(DIAGRAM_SHARE));
     root.toggleAttribute("data-overview", states.some(isSharded));
     // A table takes its room first.
     setText(this.#actors, "");
