@@ -55,6 +55,8 @@ def presented(
         case ["play"]:
             is_link = any(name in fields for name in ("v", "system", "seed", "set", "do", "end"))
             item = Item("link" if "do" in fields else "playground", text=link * is_link)
+        case ["join"] if is_one_step:
+            item = Item("join")
         case ["compare"]:
             item = Item("compare", text=link)
         case ["systems"]:

@@ -96,7 +96,7 @@ class HallRoutes:
         try:
             speaker = self._visitors.key(self._visitors.present_token())
             if speaker is None:
-                raise CommandRefused(UNKNOWN_ROOM)
+                return pages.refusal(UNKNOWN_ROOM, 409)
             body = flask.request.get_json(force=True, silent=True)
             request = protocol.read_message({"halls": StartRequest}, "halls", body)
             hall = self._start(speaker, self._asked_for(request), is_framed=request.framed)

@@ -19,7 +19,7 @@ from server.rooms.downloads import make_file
 from server.rooms.registry import Rooms
 from server.rooms.room import Room
 from server.sharing import embedding, exchange
-from server.web import lessons
+from server.web import lessons, vote_frames
 from server.web.pages import fixed_theme, refusal
 from server.web.scheduler import RETRY_SECONDS, Busy
 from server.web.sockets import Sockets
@@ -64,10 +64,10 @@ def add_routes(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, sockets: So
 
     app.add_url_rule("/export/<name>", "export", export)
     app.add_url_rule("/scenario", "bring", open_scenario, methods=["POST"])
-    _add_frames(app, catalogue, visitors)
+    _add_frames(app, rooms, catalogue, visitors)
 
 
-def _add_frames(app: flask.Flask, catalogue: Catalogue, visitors: Visitors) -> None:
+def _add_frames(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, visitors: Visitors) -> None:
     def embed(name: str | None = None, step: str | None = None) -> flask.Response:
         lesson = None if name is None else lessons.framed(catalogue.library, name, step)
         is_scenario = name is not None and lesson is None
@@ -80,8 +80,11 @@ def _add_frames(app: flask.Flask, catalogue: Catalogue, visitors: Visitors) -> N
             look_us = embedding.read_look_us(query) if is_scenario else None
         except CommandRefused as problem:
             raise BadRequest(str(problem)) from None
+        template, values = "embed.html" if lesson is None else "lesson_frame.html", lesson or {}
+        if "vote" in flask.request.args:
+            template, values = "vote_frame.html", vote_frames.values(rooms, visitors, name, lesson)
         html = flask.render_template(
-            "embed.html" if lesson is None else "lesson_frame.html",
+            template,
             room=visitors.new_token(),
             scenario=name,
             fixed_theme=fixed_theme(),
@@ -89,7 +92,7 @@ def _add_frames(app: flask.Flask, catalogue: Catalogue, visitors: Visitors) -> N
             size=size,
             look_us=look_us,
             link=embedding.run_link(query) if name is None else "",
-            **(lesson or {}),
+            **values,
         )
         response = flask.make_response(html)
         response.cache_control.no_store = True  # Each frame has a room of its own.

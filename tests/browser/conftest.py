@@ -22,6 +22,8 @@ FLAGS = [
     "--disable-component-update",
     "--disable-gpu",
     "--disable-sync",
+    # Another name for the server under test: its pages are then on plain http, as on a lecturer's laptop.
+    "--host-resolver-rules=MAP campus.test 127.0.0.1",
     "--no-first-run",
     "--no-sandbox",
     # Use a fake microphone, so that tests don't depend on the machine's devices.

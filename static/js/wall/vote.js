@@ -35,7 +35,7 @@ export function drawOptions(list, slide) {
   list.toggleAttribute("data-vote", question?.is_vote === true);
 }
 
-const ordinal = (/** @type {number} */ place) => `${place}${["st", "nd", "rd"][place - 1] ?? "th"}`;
+export const ordinal = (/** @type {number} */ place) => `${place}${["st", "nd", "rd"][place - 1] ?? "th"}`;
 
 /** Return whole percentages that add up to 100: the largest remainders are rounded up. @param {number[]} counts */
 export function percentages(counts) {

@@ -1,0 +1,70 @@
+// @ts-check
+/** Controls for the live cluster on the wall: the playground, or a student's "what if". */
+import { connect } from "../../core/connection.js";
+import { byId, make, makeButton, setText } from "../../core/dom.js";
+import { Store } from "../../core/store.js";
+import { verbsOf } from "../../wall/pictures/verbs.js";
+import { redraw } from "./redraw.js";
+
+export class LiveControls {
+  #store = new Store();
+  /** @type {Connection | null} */
+  #connection = null;
+
+  constructor() {
+    const field = /** @type {HTMLInputElement} */ (byId("live-command"));
+    byId("live-form").addEventListener("submit", async (event) => {
+      event.preventDefault();
+      // A refused command stays, to be corrected.
+      if (field.value.trim() && (await this.#run([field.value]))) field.value = "";
+    });
+    byId("live-pause").onclick = () => this.#connection?.playback(this.#store.isPlaying ? "pause" : "play");
+    this.#store.subscribe(() => this.#draw());
+  }
+
+  /** @param {ConsoleDocument["live"]} live */
+  follow(live) {
+    byId("live").hidden = live === null;
+    if (live === null) {
+      this.#connection?.close();
+      this.#connection = null;
+      return setText(byId("live-says"), "");
+    }
+    /** @type {ConnectionListener} */
+    const listener = {
+      keyframe: (keyframe) => this.#store.takeKeyframe(keyframe),
+      frame: (frame) => this.#store.takeFrame(frame) || this.#connection?.resync(),
+      status: (_, says) => setText(byId("live-says"), says),
+    };
+    this.#connection ??= connect(listener, live.page);
+  }
+
+  /** Send commands until one is refused, and let time pass so that they show. @param {string[]} commands */
+  async #run(commands) {
+    for (const command of commands) {
+      const answer = await this.#connection?.command(command);
+      setText(byId("live-says"), answer?.error?.says ?? "");
+      if (!answer?.ok) return false;
+    }
+    if (!this.#store.isPlaying) void this.#connection?.playback("play");
+    return true;
+  }
+
+  #draw() {
+    const verbs = verbsOf(this.#store);
+    redraw(byId("live-verbs"), verbs, () => verbs.map((verb, place) => this.#control(verb, `verb-${place}`)));
+    setText(byId("live-pause"), this.#store.isPlaying ? "Pause" : "Play");
+  }
+
+  /** Return a button for a verb, or a list if it has choices. @param {Action} verb @param {string} id */
+  #control({ label, commands = [], more }, id) {
+    if (!more) return makeButton(label, () => this.#run(commands), { id });
+    const options = [label, ...more.map((each) => each.label)].map((text) => make("option", {}, text));
+    const list = make("select", { id, className: "button", "aria-label": label }, ...options);
+    list.addEventListener("change", () => {
+      void this.#run(more[list.selectedIndex - 1]?.commands ?? []);
+      list.selectedIndex = 0;
+    });
+    return list;
+  }
+}

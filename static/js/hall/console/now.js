@@ -1,0 +1,100 @@
+// @ts-check
+/** Where the lecture is: the slide's title, the next press, the notes, and small copies of the wall. */
+import { byId, make, setText } from "../../core/dom.js";
+import { words } from "../../lessons/marks.js";
+import { SlideView } from "../../wall/slide.js";
+import { redraw } from "./redraw.js";
+
+/** How far a vote has come, by phase. @type {Record<string, number>} */
+const PHASES = { open: 0, split: 1, run: 2, told: 2 };
+
+/** Set a button's words, after its key. @param {string} id @param {string} text */
+export const label = (id, text) => setText(byId(id).querySelector("span"), text);
+
+/** @param {ConsoleDocument} doc */
+export function drawNow(doc) {
+  const { slide, live, item, items, order } = doc;
+  const title = doc.ended
+    ? "The lecture has ended"
+    : live?.what_if
+      ? "What if…"
+      : slide.title || slide.kicker || order[item].title;
+  const place = [
+    items > 1 && `${item + 1} of ${items}`,
+    slide.crumb,
+    doc.blank && "the wall is blank",
+    doc.join && "the join slide is up",
+  ];
+  setText(byId("place"), place.filter(Boolean).join(" · "));
+  const next = doc.next ?? "That was the last slide";
+  const isNew = redraw(byId("slide-title"), title, () => words(title));
+  if (redraw(byId("next-says"), next, () => words(next)) || isNew)
+    setText(
+      byId("spoken"),
+      `${byId("slide-title").textContent}. Next press: ${byId("next-says").textContent}`,
+    );
+  byId("next").ariaDisabled = String(doc.next === null);
+  byId("next").hidden = doc.ended;
+  byId("phases").hidden = !doc.vote || !(doc.phase in PHASES) || live !== null || doc.ended;
+  for (const [place, phase] of [...byId("phases").children].entries())
+    phase.ariaCurrent = place === PHASES[doc.phase] ? "step" : null;
+  label("join", doc.join ? "Hide the join slide" : "Join slide");
+  label("blank", doc.blank ? "Show the wall" : "Blank");
+  label("what-if", live?.what_if ? "Back to the lecture" : "What if…");
+  byId("what-if").toggleAttribute("disabled", !live?.what_if && !doc.can.includes("leave"));
+  drawNotes(doc);
+}
+
+/** @param {ConsoleDocument} doc */
+function drawNotes({ slide, live, order, item }) {
+  const own = order[item].notes;
+  /** @type {SlideNote[]} */
+  const notes = [
+    ...(live?.what_if
+      ? [
+          {
+            label: "What if",
+            lines: [
+              "The wall shows a live copy of the run. Ask for a prediction, then try it. Your slide and its votes stay as they were.",
+            ],
+          },
+        ]
+      : []),
+    ...(slide.speaker?.notes ?? []),
+    ...(own ? [{ label: "For this part", lines: own.split(/\n\s*\n/) }] : []),
+  ];
+  const isNew = redraw(byId("notes"), notes, () =>
+    notes.length === 0
+      ? [make("p", {}, "This slide has no notes.")]
+      : notes.flatMap(({ label, lines }) => [
+          make("h2", {}, label),
+          ...lines.map((line) => make("p", {}, ...words(line))),
+        ]),
+  );
+  if (isNew) byId("notes").parentElement?.scrollTo(0, 0);
+}
+
+/** Stills of this slide and the next, for a speaker who has the wall behind them. */
+export class Previews {
+  #views = ["preview-now", "preview-next"].map((id) => ({
+    host: byId(id),
+    view: new SlideView(byId(id)),
+    key: "",
+  }));
+
+  /** @param {ConsoleDocument} doc @param {boolean} isCovered */
+  draw({ slide, upcoming, live, phase }, isCovered) {
+    // The slide after a question gives its answer away.
+    const isSecret = isCovered && (slide.kind === "ask" || phase === "run");
+    const slides = [live || phase === "run" ? null : slide, isSecret ? null : upcoming];
+    for (const [place, preview] of this.#views.entries()) {
+      const shown =
+        slides[place]?.kind === "join" || slides[place]?.kind === "playground" ? null : slides[place];
+      preview.host.parentElement?.classList.toggle("absent", !shown);
+      const key = JSON.stringify(shown);
+      if (!shown || key === preview.key) continue;
+      preview.key = key;
+      void preview.view.show(shown, { still: true });
+    }
+  }
+}

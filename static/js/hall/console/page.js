@@ -1,0 +1,93 @@
+// @ts-check
+/** The speaker's console: what the next press does, the notes, the vote and the clock. */
+import { byId, isShortcut, setText } from "../../core/dom.js";
+import { joinHall } from "../../core/hall.js";
+import { listen } from "../../wall/clicker.js";
+import { Clock } from "./clock.js";
+import { LiveControls } from "./live.js";
+import { drawNow, Previews } from "./now.js";
+import { drawOrder } from "./order.js";
+import { Privacy } from "./privacy.js";
+import { SelfTest } from "./reach.js";
+import { drawResults, offerEnding } from "./results.js";
+import { drawVote } from "./vote.js";
+
+/** @type {ConsoleDocument | null} */
+let doc = null;
+/** What's wrong with the connection, and why the last action was refused. */
+let [outage, refusal] = ["", ""];
+
+const privacy = new Privacy(draw);
+const clock = new Clock(act);
+const selfTest = new SelfTest(act);
+const live = new LiveControls();
+const previews = new Previews();
+const hall = joinHall("console", {
+  document(fresh) {
+    if (fresh.ended && !doc?.ended) showTab("results");
+    if (fresh.number !== doc?.number) refusal = "";
+    doc = fresh;
+    clock.set(doc);
+    selfTest.draw(doc);
+    live.follow(doc.live);
+    draw();
+  },
+  status(state, says) {
+    document.body.dataset.connection = state;
+    outage = state === "open" ? "" : says;
+    draw();
+  },
+});
+
+/** The actions that don't go to the hall as they are. @type {Record<string, () => unknown>} */
+const OWN_ACTIONS = {
+  "what-if": () => act(doc?.live?.what_if ? "return" : "leave"),
+  leave: () => close(),
+  console() {},
+  fullscreen() {},
+};
+const press = (/** @type {string} */ action, /** @type {object} */ fields = {}) =>
+  action in OWN_ACTIONS ? OWN_ACTIONS[action]() : act(action, fields);
+
+listen(byId("keys"), press);
+addEventListener("keydown", (event) => {
+  const isTyping = event.target instanceof HTMLInputElement && event.target.type === "text";
+  if (isTyping || isShortcut(event) || event.repeat) return;
+  if (event.key.toLowerCase() === "w") press("what-if");
+  if (event.key.toLowerCase() === "c") privacy.hold(true);
+});
+addEventListener("click", ({ target, detail }) => {
+  const button = target instanceof Element ? target.closest("button") : null;
+  if (!button) return;
+  if (detail > 0) button.blur(); // After a click, Space must mean Next again.
+  if (button.dataset.tab) showTab(button.dataset.tab);
+  else if (button.dataset.action && !button.closest("#keys")) press(button.dataset.action);
+});
+offerEnding(act);
+
+/** @type {HallAct} */
+async function act(action, fields = {}) {
+  const { error } = await hall.act(action, fields);
+  refusal = error?.says ?? "";
+  draw();
+}
+
+/** @param {string} name */
+function showTab(name) {
+  document.body.dataset.tab = name;
+  for (const tab of document.querySelectorAll("button[data-tab]"))
+    tab.ariaPressed = String(tab.id === `tab-${name}`);
+}
+
+function draw() {
+  const news = outage || refusal || doc?.notice || "";
+  byId("banner").hidden = news === "";
+  setText(byId("banner"), news);
+  if (doc === null) return;
+  byId("main").hidden = false;
+  drawNow(doc);
+  drawVote(doc, privacy, act);
+  drawOrder(doc, act);
+  drawResults(doc);
+  previews.draw(doc, privacy.isCovered);
+}

@@ -1,0 +1,41 @@
+// @ts-check
+/** The votes so far, each with a link to its run, and the end of the lecture. */
+import { address } from "../../core/connection.js";
+import { byId, isConfirmed, make } from "../../core/dom.js";
+import { counted } from "../../core/phrases.js";
+import { words } from "../../lessons/marks.js";
+import { redraw } from "./redraw.js";
+
+/** @param {HallAct} act */
+export function offerEnding(act) {
+  const end = byId("end");
+  end.onclick = () => isConfirmed(end, "End it for everyone?") && act("end");
+}
+
+/** @param {ConsoleDocument} doc */
+export function drawResults({ results, csv, ended }) {
+  byId("end").hidden = ended;
+  byId("resume").hidden = !ended;
+  byId("no-results").hidden = results.length > 0;
+  byId("csv").setAttribute("href", address(csv));
+  redraw(byId("results"), results, () =>
+    results.map(({ question, rounds, right, link }) => {
+      const scores = rounds.flatMap((counts) => {
+        const total = counts.reduce((sum, count) => sum + count, 0);
+        const correct = right.reduce((sum, option) => sum + counts[option - 1], 0);
+        return total ? `${Math.round((100 * correct) / total)}% right, of ${counted(total, "answer")}` : [];
+      });
+      const run = link
+        ? make("a", { href: address(link.replace(/^\//, "")), target: "_blank" }, "Open the run")
+        : "";
+      return make(
+        "li",
+        {},
+        make("p", {}, ...words(question)),
+        make("b", {}, scores.join("; then ") || "Nobody voted"),
+        " ",
+        run,
+      );
+    }),
+  );
+}

@@ -1,0 +1,88 @@
+// @ts-check
+/** The current question: its right answer, the counts, advice, and fields for hands. */
+import { byId, make, setText } from "../../core/dom.js";
+import { counted } from "../../core/phrases.js";
+import { words } from "../../lessons/marks.js";
+import { ordinal, percentages } from "../../wall/vote.js";
+import { label } from "./now.js";
+import { redraw } from "./redraw.js";
+
+const HANDS_ADVICE = "Type the hands you see. A guess is fine. They’re added to the phones.";
+
+/** @param {ConsoleDocument} doc @param {import("./privacy.js").Privacy} privacy @param {HallAct} act */
+export function drawVote({ slide, vote, phase, live, ended, here, can }, privacy, act) {
+  const options = slide.question?.options ?? [];
+  byId("vote").hidden = options.length === 0 || live !== null || ended;
+  const isTold = slide.answer !== null;
+  const isCovered = privacy.isCovered && !isTold;
+  const showsCounts = vote !== null && (!isCovered || phase !== "open");
+  const takesHands = Boolean(vote?.hands) && can.includes("hands");
+  const right = isCovered ? [] : (slide.answer?.right ?? slide.speaker?.right ?? []);
+  const isOrder = right.length > 1 && right.length === options.length && !slide.question?.is_vote;
+
+  byId("vote").classList.toggle("public", isTold);
+  setText(
+    byId("audience"),
+    isTold ? "On the wall now" : isCovered ? "Hidden, in case this screen is mirrored" : "Only you see this",
+  );
+  const phones = !vote
+    ? ""
+    : here || vote.answered
+      ? `${vote.answered} of ${counted(Math.max(here, vote.answered), "phone")}`
+      : "no phones";
+  setText(byId("answered"), `${vote && vote.round > 1 ? "second vote · " : ""}${phones}`);
+  const rows = byId("options");
+  redraw(rows, [options, takesHands, vote?.id, vote?.round], () =>
+    options.map((text, place) => row(text, place + 1, takesHands)),
+  );
+  rows.oninput = () => act("hands", { counts: [...rows.querySelectorAll("input")].map(handsIn) });
+
+  const counts = (showsCounts && vote.counts) || [];
+  const shares = percentages(counts) ?? [];
+  for (const [place, each] of [...rows.querySelectorAll("li")].entries()) {
+    const mark = isOrder
+      ? `happens ${ordinal(right.indexOf(place + 1) + 1)}`
+      : right.includes(place + 1)
+        ? "right"
+        : "";
+    const before = showsCounts && vote.before ? `was ${vote.before[place]}` : "";
+    setText(each.querySelector("em"), mark);
+    setText(each.querySelector("small"), vote?.picked === place + 1 ? "the room’s answer" : before);
+    setText(each.querySelector("output"), String(counts[place] ?? ""));
+    each.style.setProperty("--share", `${shares[place] ?? 0}%`);
+    const field = each.querySelector("input");
+    if (field && !rows.contains(document.activeElement))
+      field.value = String(vote?.hand_counts?.[place] || "");
+  }
+  const advice = isCovered ? "" : (vote?.advice ?? "");
+  setText(byId("advice"), advice || (takesHands ? HANDS_ADVICE : ""));
+  byId("cover").hidden = !privacy.mayBeMirrored || isTold;
+  for (const action of ["again", "hands", "skip"]) byId(action).hidden = !can.some((each) => each === action);
+  label("hands", vote?.hands ? "Phones only" : "Add hands");
+}
+
+/** @param {string} text @param {number} number @param {boolean} takesHands */
+const row = (text, number, takesHands) =>
+  make(
+    "li",
+    {},
+    make("b", {}, `${number}`),
+    make("span", { title: text.replaceAll("`", "") }, ...words(text)),
+    make("em"),
+    make("small"),
+    takesHands
+      ? make("input", {
+          inputMode: "numeric",
+          maxLength: 4,
+          placeholder: "0",
+          "aria-label": `Hands for ${number}`,
+        })
+      : "",
+    make("output", { "aria-live": "off" }),
+  );
+
+/** Return the number in a field, after removing anything that isn't a digit. @param {HTMLInputElement} field */
+function handsIn(field) {
+  if (/\D/.test(field.value)) field.value = field.value.replace(/\D/g, "");
+  return Number(field.value);
+}

@@ -1,0 +1,63 @@
+"""The screens of a lecture in a browser: the speaker's console, and students' phones."""
+
+from __future__ import annotations
+
+from playwright.sync_api import BrowserContext, Locator, Page, expect
+
+PHONE = {"viewport": {"width": 390, "height": 740}, "has_touch": True}
+CONSOLE = {"viewport": {"width": 900, "height": 760}}
+BET = "/lessons/sample?present&step=bet"
+"""The sample lesson's prediction. Its third option is right."""
+
+
+class Console:
+    """The console of the hall that a wall shows."""
+
+    def __init__(self, wall: Page) -> None:
+        self.code = wall.locator("body").get_attribute("data-hall") or ""
+        self.page = wall.context.new_page()
+        self.page.goto(f"/hall/{self.code}/console")
+        self.next = self.page.locator("#next-says")
+        self.counts = self.page.locator("#options output")
+        expect(self.next).not_to_be_empty()
+
+    def press(self, key: str = "PageDown") -> None:
+        """Press a clicker's key until the console shows something else: the hall ignores a double press."""
+        self.page.wait_for_function(
+            """([key, before]) => {
+              if (document.querySelector(".desk-now").textContent !== before) return true;
+              dispatchEvent(new KeyboardEvent("keydown", { key }));
+            }""",
+            arg=[key, self.page.locator(".desk-now").text_content()],
+            polling=250,
+        )
+
+    def open_vote(self) -> None:
+        """Go on to the next question, and say that the hall can't see the console."""
+        while not self.page.locator("#vote").is_visible():
+            self.press()
+        self.page.get_by_label("The hall can’t see this screen").check()
+
+    def tab(self, name: str) -> None:
+        """Open one of the tabs."""
+        self.page.get_by_role("navigation", name="Console").get_by_role("button", name=name).click()
+
+
+class Phone:
+    """A student's phone that has joined a hall."""
+
+    def __init__(self, context: BrowserContext, code: str) -> None:
+        self.page = context.new_page()
+        self.page.goto(f"/join/{code}")
+        self.main = self.page.get_by_role("main")
+        self.receipt = self.page.locator("#receipt")
+        self.offline = self.page.locator("#offline")
+
+    def option(self, number: int) -> Locator:
+        """Return an option's radio button."""
+        return self.page.get_by_role("radio").nth(number - 1)
+
+    def vote(self, number: int) -> None:
+        """Tap an option, and wait until it's counted."""
+        self.option(number).tap()
+        expect(self.receipt).to_contain_text(f"Got it: {number}.")
