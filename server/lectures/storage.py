@@ -55,6 +55,9 @@ class HallStorage(Protocol):
     def find(self, speaker: str, source: str) -> str | None:
         """Return the code of the speaker's latest hall that has this source and hasn't ended."""
 
+    def recent(self, speaker: str, most: int) -> list[tuple[StoredHall, bool]]:
+        """Return the speaker's halls, the latest first, and whether any phone has answered in each."""
+
     def forget(self, before: float, most: int) -> None:
         """Delete the halls last used before `before`, and all beyond `most`: first those without answers."""
 

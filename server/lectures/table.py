@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from server.cluster.commands import CommandRefused
 from server.lectures.hall import CODE_LENGTH, LETTERS, Hall, read_code
@@ -20,7 +20,20 @@ SWEEP_SECONDS = 60.0
 """How often to look for unused halls."""
 RETRY_SECONDS = 5.0
 """How long to wait after a failed write before trying again."""
+RECENT_MAX = 30
+"""How many of a speaker's halls are looked at for their list."""
 UNREADABLE = "The server can't read its lectures right now. Try again in a moment."
+
+
+class Given(NamedTuple):
+    """A hall, as its speaker's list shows it."""
+
+    code: str
+    title: str
+    is_ended: bool
+    has_counts: bool
+    days: int
+    """Whole days since it was last used."""
 
 
 class HallTable:
@@ -52,6 +65,16 @@ class HallTable:
                 return hall
         code = self._read(lambda: self._store.find(speaker, source))
         return None if code is None or code in self.by_code else self.find(code)
+
+    def given_by(self, speaker: str) -> list[Given]:
+        """Return the speaker's whole lectures, and any other hall with counts. Raises `CommandRefused`."""
+        given = []
+        for found, has_phones in self._read(lambda: self._store.recent(speaker, RECENT_MAX)):
+            hall, days = restored(found, ()), int(max(0.0, self._clock() - found.used_at) // (24 * 3600))
+            has_counts = has_phones or any(vote.has_answers for vote in hall.votes.values())
+            if has_counts or len(hall.order.entries) > 1:
+                given.append(Given(hall.code, hall.order.title, found.is_ended, has_counts, days))
+        return given
 
     def new_code(self) -> str:
         """Return a code that no hall has. Raises `CommandRefused`."""

@@ -6,9 +6,11 @@ import sqlite3
 from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager
 from dataclasses import astuple, replace
+from typing import Any
 
 from server.lectures.storage import StoredAnswer, StoredHall
 
+_HAS_ANSWERS = "EXISTS (SELECT 1 FROM answer WHERE answer.hall = code)"
 _PUT_ANSWER = "INSERT OR REPLACE INTO answer VALUES (?, ?, ?, ?, ?)"
 
 
@@ -49,8 +51,7 @@ class HallStore:
             answers = self._database.execute(
                 "SELECT vote, round, phone, option FROM answer WHERE hall = ?", (code,)
             ).fetchall()
-        hall = StoredHall(*row)
-        return replace(hall, is_ended=bool(hall.is_ended)), [StoredAnswer(*answer) for answer in answers]
+        return _hall(row), [StoredAnswer(*answer) for answer in answers]
 
     def find(self, speaker: str, source: str) -> str | None:
         """Return the code of the speaker's latest hall that has this source and hasn't ended."""
@@ -62,6 +63,15 @@ class HallStore:
             ).fetchone()
         return None if row is None else str(row[0])
 
+    def recent(self, speaker: str, most: int) -> list[tuple[StoredHall, bool]]:
+        """Return the speaker's halls, the latest first, and whether any phone has answered in each."""
+        with self._guarded():
+            rows = self._database.execute(
+                f"SELECT *, {_HAS_ANSWERS} FROM hall WHERE speaker = ? ORDER BY used_at DESC LIMIT ?",
+                (speaker, most),
+            ).fetchall()
+        return [(_hall(row[:-1]), bool(row[-1])) for row in rows]
+
     def forget(self, before: float, most: int) -> None:
         """Delete the halls last used before `before`, and all beyond `most`: first those without answers."""
         with self._guarded():
@@ -69,7 +79,12 @@ class HallStore:
             if self._database.execute("SELECT count(*) FROM hall").fetchone()[0] > most:
                 self._database.execute(
                     "DELETE FROM hall WHERE code IN (SELECT code FROM hall ORDER BY "
-                    "EXISTS (SELECT 1 FROM answer WHERE answer.hall = code) DESC, used_at DESC "
+                    f"{_HAS_ANSWERS} DESC, used_at DESC "
                     "LIMIT -1 OFFSET ?)",
                     (most,),
                 )
+
+
+def _hall(row: tuple[Any, ...]) -> StoredHall:
+    hall = StoredHall(*row)
+    return replace(hall, is_ended=bool(hall.is_ended))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import cast
 
@@ -17,6 +18,7 @@ from server.lectures.order import read_order
 from server.lectures.order_files import find_order
 from server.lectures.slides import Decks
 from server.lectures.storage import LectureStorage
+from server.lectures.table import Given
 from server.lessons.library import Library
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.web import pages, protocol, reach
@@ -59,6 +61,7 @@ class HallRoutes:
         self._library: Library = sockets.library
         self._sockets, self._halls = hall_sockets, hall_sockets.halls
         app.before_request(self.present)
+        app.add_template_global(self.own_halls)
         app.add_url_rule("/halls", "start_hall", self.start, methods=["POST"])
         app.add_url_rule("/hall/<code>", "hall_wall", lambda code: self._screen(self._own(code), "wall"))
         app.add_url_rule(
@@ -125,6 +128,13 @@ class HallRoutes:
         response = flask.make_response(html, 200 if says is None else 404)
         response.cache_control.no_cache = True
         return response
+
+    def own_halls(self) -> list[Given]:
+        """Return the halls that the current visitor can go back to."""
+        speaker = self._visitors.key(self._visitors.present_token())
+        with suppress(CommandRefused), self._rooms.locked():
+            return [] if speaker is None else self._halls.table.given_by(speaker)
+        return []
 
     def qr(self, code: str) -> flask.Response:
         """Return the QR code that phones join by."""

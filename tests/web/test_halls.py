@@ -6,6 +6,7 @@ import csv
 import io
 import json
 import queue
+import re
 import signal
 import sqlite3
 from collections.abc import Iterator
@@ -403,6 +404,36 @@ def test_the_csv_has_counts_and_a_link_and_its_text_stays_text(lecture: Lecture)
         ["'1/2", "2", "0", "2", "no"],
     ]
     assert rows[0]["run"].startswith("http://localhost/play?v=1")
+
+
+def test_the_speaker_finds_the_counts_again_at_teach(lecture: Lecture) -> None:
+    link = f"/hall/{lecture.code}/votes.csv"
+    assert link not in lecture.browser.get("/teach").text
+    lecture.voters(RIGHT)
+    lecture.wall.act("end")
+    assert link in lecture.browser.get("/teach").text
+    assert lecture.code not in lecture.app.test_client().get("/teach").text
+
+
+def test_a_pages_address_starts_a_hall_and_then_resumes_it(lecture: Lecture) -> None:
+    lecture.browser = browser = lecture.app.test_client()  # It has no cookie yet.
+
+    def code_at(address: str) -> str:
+        return re.findall(r'data-hall="(\w+)"', browser.get(address).text)[0]
+
+    code = code_at("/lessons/small?present&step=bet")
+    wall = Screen(lecture, browser, role="wall", code=code)
+    assert wall.last()["slide"]["id"].startswith("bet/")
+    wall.act("next")
+    shown = wall.last()["slide"]
+    assert code_at("/lessons/small?present") == code_at("/lessons/small?step=gone&present=") == code
+    assert wall.last()["slide"] == shown
+    assert len({code, code_at("/play?present"), code_at("/play?v=1&do=5:kill+A&end=9&present")}) == 3
+    assert browser.get("/play?v=1&do=5:kill+A&present").status_code == 400
+    assert browser.get("/lessons/nope?present").status_code == 404
+    # A link from another site comes without the cookie, and mustn't replace it.
+    held_back = lecture.app.test_client().get(f"/hall/{code}", headers={"Sec-Fetch-Site": "cross-site"})
+    assert (held_back.status_code, held_back.headers.get("Set-Cookie")) == (200, None)
 
 
 def test_embedded_votes_share_one_hall(lecture: Lecture) -> None:

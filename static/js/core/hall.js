@@ -1,7 +1,7 @@
 // @ts-check
 /** Connects a wall, a console or a phone to its hall. A request resolves to a refusal; it never throws. */
 
-import { openSocket } from "./connection.js";
+import { address, openSocket } from "./connection.js";
 
 /**
  * @typedef {{wall: WallDocument, console: ConsoleDocument, phone: PhoneDocument}} Documents
@@ -49,6 +49,9 @@ export function joinHall(role, listener, options = {}) {
       }
       if (sent.number < number) return;
       number = sent.number;
+      // The page's own address would start a new lecture now. A reload should show this one's results.
+      if ("ended" in sent && sent.ended && token === undefined)
+        history.replaceState(history.state, "", address(`hall/${code}${role === "wall" ? "" : "/console"}`));
       listener.document(sent);
     });
     opened.on("own", (answer) => listener.own?.(answer ?? null));
@@ -75,7 +78,7 @@ export function joinHall(role, listener, options = {}) {
   async function ask(event, payload) {
     /** @type {HallAnswer} */
     const lost = { ok: false, error: { says: LOST, kind: "lost" } };
-    if (!socket?.connected) return lost;
+    if (!socket?.connected || (isJoining && event === "act")) return lost;
     const answer = socket.timeout(ANSWER_WITHIN_MS).emitWithAck(event, payload);
     return /** @type {Promise<HallAnswer>} */ (answer).catch(() => lost);
   }
