@@ -114,7 +114,7 @@ def test_a_link_can_be_read_and_written_by_hand() -> None:
     assert shared.end_us == 4_000_000
     assert write_link(shared) == HAND_WRITTEN
     assert HAND_WRITTEN in (sharing.__doc__ or "")
-    assert HAND_WRITTEN in (ROOT / "docs/presenting.md").read_text("utf-8")
+    assert HAND_WRITTEN in (ROOT / "docs/sharing.md").read_text("utf-8")
     assert read_link("v=1&do=1.5s:cut%20A%20-%3E%20B;2000.25:partition+A|B+C&end=2.5s") == read_link(
         "v=1&do=1500:cut+A~B;2000.250:partition+A!B+C&end=2500"
     )

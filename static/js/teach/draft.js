@@ -41,9 +41,12 @@ export function storeDrafts(drafts) {
   }
 }
 
-/** Return a draft as JSON, which the server reads like a file. @param {Draft} draft */
+/** Return a draft as JSON, which the server reads like a file. @param {{head: Fields, entries: {fields: Fields}[]}} draft */
 export const textOf = ({ head, entries }) =>
-  JSON.stringify({ ...head, order: entries.map((each) => each.fields) });
+  JSON.stringify({ ...head, order: entries.map((each) => each.fields) }).replace(
+    /[\x7f-\xa0\u2028\u2029\ufeff]/g, // YAML refuses these, or takes them for white space.
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 
 /**
  * Send something to the server and return its answer. Throws an error whose message is for the visitor.

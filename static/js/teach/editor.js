@@ -57,7 +57,7 @@ const reasonOf = (problem) =>
 
 /** Ask the server for an item's own title and minutes. @param {Fields} fields */
 const described = (fields) =>
-  read(JSON.stringify({ order: [fields] }), BYTES_MAX).then(
+  read(textOf({ head: {}, entries: [{ fields }] }), BYTES_MAX).then(
     (found) => found.draft.entries[0].own,
     (problem) => ({ title: "Unfinished item", minutes: 0, problem: reasonOf(problem) }),
   );

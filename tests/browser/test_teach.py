@@ -1,0 +1,109 @@
+"""Putting a lecture together in the browser."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from server.lectures.order import parse_order
+
+FILE = b"title: Mine\nminutes: 10\norder:\n- show: join\n- {lesson: gone, minutes: 3, notes: Keep me.}\n- end: Bye\n"
+PASTED = '“a” "b" \\ #c: \x85\u2028\xa0😀\n\nd'
+
+
+def titles(page: Page) -> Locator:
+    """Return the titles of the running order."""
+    return page.locator("#entries h2")
+
+
+def press(page: Page, name: str) -> None:
+    """Press the button with this name."""
+    page.get_by_role("button", name=name, exact=True).click()
+
+
+def add(page: Page, kind: str) -> None:
+    """Add an item of a kind, as the form offers it."""
+    count = titles(page).count()
+    page.get_by_label("Kind").select_option(kind)
+    press(page, "Add")
+    expect(titles(page)).to_have_count(count + 1)
+
+
+def open_file(page: Page, content: bytes) -> None:
+    """Open a file in the editor."""
+    page.locator("#open").set_input_files({"name": "mine.yaml", "mimeType": "text/plain", "buffer": content})
+
+
+def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
+    page.goto("/teach/new")
+    page.locator("#add").get_by_label("Which one").select_option("sample")
+    page.locator("#add").get_by_role("checkbox").first.uncheck()
+    press(page, "Add")
+    expect(titles(page)).to_have_text(["A sample lesson"])
+    add(page, "join")
+    page.get_by_role("button", name="Move up: Join").focus()
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("button", name="Move up: Join")).to_be_focused()
+    page.get_by_label("Minutes: A sample lesson").fill("50")
+    expect(page.locator("#total")).to_have_text("52 of 50 minutes planned: 2 too many.")
+    page.get_by_label("What it’s about").fill(PASTED)
+    page.reload()
+    with page.expect_download() as download:
+        press(page, "Save a file")
+    saved = download.value.path().read_bytes()
+    assert parse_order(saved.decode()).about == PASTED
+    join, lesson = parse_order(saved.decode()).entries
+    assert (join.item.kind, lesson.item.name, len(lesson.item.steps), lesson.minutes) == (
+        "join",
+        "sample",
+        4,
+        50,
+    )
+    press(page, "Clear")
+    expect(titles(page)).to_have_count(0)
+    open_file(page, saved)
+    expect(titles(page)).to_have_text(["Join with your phone", "A sample lesson"])
+
+
+@pytest.mark.night
+def test_bad_input_gets_a_sentence_and_loses_nothing(page: Page) -> None:
+    page.goto("/teach/new")
+    open_file(page, FILE)
+    expect(page.locator("#entries .problem").nth(1)).to_contain_text("There's no lesson called gone.")
+    press(page, "Start")
+    expect(page.locator("#says")).to_contain_text("Fix or remove item 2 first.")
+    open_file(page, b"order:\n- lesson: lag\n  minutes: soon\n")
+    expect(page.locator("#says")).to_contain_text("line 3, minutes: this must be a number")
+    page.goto("/teach/new#order=eJyrVkrOz0lVsg")
+    expect(page.locator("#says")).to_contain_text("This link is damaged")
+    page.get_by_label("Kind").select_option("link")
+    page.locator("#add input").fill("/play?seed=3")
+    press(page, "Add")
+    expect(page.locator("#add-says")).to_contain_text("Can't open this link")
+    expect(page.locator("#add input")).to_have_value("/play?seed=3")
+    press(page, "Remove: gone")
+    press(page, "Undo")
+    expect(page.locator("[data-field=notes]").nth(1)).to_have_value("Keep me.")
+
+
+@pytest.mark.night
+def test_a_link_carries_every_kind_to_another_browser_and_to_the_wall(page: Page, axe: str) -> None:
+    page.set_viewport_size({"width": 390, "height": 800})
+    page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    page.goto("/teach/new")
+    for kind in ("end", "question", "scenario", "compare", "story", "playground"):
+        add(page, kind)
+    made = titles(page).all_inner_texts()
+    page.locator("summary").nth(3).click()
+    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+    page.evaluate(axe)
+    assert page.evaluate("axe.run().then((found) => found.violations.map((each) => each.id))") == []
+    press(page, "Copy a link")
+    expect(page.get_by_role("button", name="Copied")).to_be_visible()
+    link = page.evaluate("navigator.clipboard.readText()")
+    page.evaluate("localStorage.clear()")
+    page.goto("/teach")
+    page.goto(link)
+    expect(titles(page)).to_have_text(made)
+    press(page, "Start")
+    expect(page.locator("body[data-hall]")).to_contain_text("Thank you.")

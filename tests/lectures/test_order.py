@@ -1,0 +1,192 @@
+"""Running orders: reading, writing, checking, and the pages that show them."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from html import unescape
+from pathlib import Path
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from server import paths
+from server.__main__ import main
+from server.cluster.commands import CommandRefused
+from server.lectures.order import Entry, RunningOrder, parse_order, read_order, write_order
+from server.lectures.slides import Decks, Item
+from server.lessons.library import Library
+from server.rooms.catalogue import Catalogue, ours
+from tests.support.small_lesson import SMALL, library
+from tests.support.web_client import browser_of
+
+MINE = """\
+version: 1
+title: My <b>lecture</b>
+minutes: 10
+order:
+  - show: join
+  - lesson: small/bet
+    minutes: 6.5
+    notes: Only for me.
+  - end: Goodbye.
+"""
+
+
+def with_lecture(folder: Path, text: str = MINE) -> Library:
+    """Return a library with the small lesson and a lecture called `mine`."""
+    found = library(folder)
+    (folder / "lectures").mkdir()
+    (folder / "lectures/01-mine.yaml").write_text(text, encoding="utf-8")
+    return found
+
+
+def words(html: str) -> str:
+    """Return the text of a page's main part."""
+    return " ".join(unescape(re.sub(r"<[^>]*>", " ", html.partition("<main")[2])).split())
+
+
+def test_an_item_has_its_own_title_and_minutes_unless_the_file_says_otherwise(tmp_path: Path) -> None:
+    order = read_order(MINE, Decks(Catalogue(library(tmp_path))).describe)
+    assert order.entries[1] == Entry(
+        Item("lesson", "small", ("bet",)), "A small lesson", 6.5, "Only for me.", 6
+    )
+    assert [entry.minutes for entry in order.entries] == [2, 6.5, 1]
+    assert (order.planned_minutes, order.minutes) == (9.5, 10)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "says"),
+    [
+        ("version: 1", "version: 99", "line 1: this file was made for a newer version"),
+        ("order:", "script:", "line 1: this isn't a lecture"),
+        ("small/bet", "gone", "line 6: There's no lesson called gone. Lessons: small."),
+        ("small/bet", "small/gone", "line 6: The lesson small has no step gone. Steps: look, bet"),
+        ("lesson: small/bet", "lessn: small", "line 6: say what this item shows, with one of: lesson,"),
+        ("- show: join", "- join", "line 5: say what kind of item this is"),
+        ("- end:", "  end:", "line 9, end: this item already has `lesson`. Begin a new item with a dash."),
+        ("6.5", "soon", "line 7, minutes: this must be a number from 0.5 to 600."),
+        ("notes:", "note:", "line 8, note: there is no such field here."),
+        ("show: join", "link: /play?seed=3", "line 5: Can't open this link"),
+        ("Goodbye.", "long " * 40, "line 9, end: this is too long."),
+        (
+            "  - show: join\n",
+            "  - show: join\n" * 99,
+            "line 4, order: this has 101 items, and the limit is 100.",
+        ),
+    ],
+    ids=lambda value: value[:20],
+)
+def test_a_mistake_names_its_line_and_its_cure(tmp_path: Path, old: str, new: str, says: str) -> None:
+    with pytest.raises(CommandRefused, match=re.escape(f"mine.yaml, {says}")):
+        read_order(MINE.replace(old, new), Decks(Catalogue(library(tmp_path))).describe, "mine.yaml")
+
+
+AWKWARD = st.lists(
+    st.sampled_from([*"a:#-'\"\\\n\t |>&*é“\u00a0\u2028\x85😀", "no", "1.0", "null", "010", "1e3"]),
+    max_size=8,
+).map(lambda parts: "".join(parts).strip())
+
+
+@settings(max_examples=60, deadline=None)
+@given(AWKWARD)
+def test_a_saved_running_order_opens_as_it_was(text: str) -> None:
+    items = [
+        Item("question", "q", ("b", "no"), language="de"),
+        Item("scenario", text="seed: 1\n"),
+        Item("compare"),
+    ]
+    order = RunningOrder("1.50", 50, tuple(Entry(item, "", 2.5, text) for item in items), text)
+    found = parse_order(write_order(order))
+    assert replace(found, entries=tuple(replace(each, line=1) for each in found.entries)) == order
+
+
+def test_a_lecture_is_read_again_when_saved_and_a_broken_one_leaves_the_rest(tmp_path: Path) -> None:
+    browser = browser_of(with_lecture(tmp_path))
+    assert "2:00 A small lesson 6.5 min Only for me." in words(browser.get("/teach/mine").text)
+    (tmp_path / "lectures/02-other.yaml").write_text(MINE.replace("small/bet", "gone"))
+    (tmp_path / "lectures/01-mine.yaml").write_text(MINE.replace("My", "Our"))
+    index, fault = words(browser.get("/teach").text), "02-other.yaml, line 6: There's no lesson called gone."
+    assert "Our <b>lecture</b>" in index
+    assert fault in index
+    for address in ("/teach/other", "/teach/other/print", "/teach/new?from=other"):
+        page = browser.get(address)
+        assert (page.status_code, fault in words(page.text)) == (503, True)
+    assert browser.get("/teach/nothing").status_code == 404
+
+
+def test_the_editor_keeps_an_item_that_this_server_lacks(tmp_path: Path) -> None:
+    browser = browser_of(library(tmp_path))
+    saved = MINE.replace("small/bet", "gone").replace("\n", "\r\n").encode("utf-16")
+    found = browser.post("/teach/order.json", data=saved).get_json()
+    assert [bool(item["problem"]) for item in found["items"]] == [False, True, False]
+    assert parse_order(found["file"]).entries[1].notes == "Only for me."
+    refused = browser.post("/teach/order.json", data=b"%PDF-\xff\x00").get_json()
+    assert "isn't a text file" in refused["error"]["says"]
+
+
+def test_only_the_key_has_answers_and_no_handout_has_code_or_notes(tmp_path: Path) -> None:
+    browser = browser_of(with_lecture(tmp_path))
+    own = {"order": MINE}
+    for blank, key in (
+        (browser.get("/lessons/small/print"), browser.get("/lessons/small/print?answers")),
+        (browser.get("/teach/mine/print"), browser.get("/teach/mine/print?answers")),
+        (
+            browser.post("/teach/new/print", data=own),
+            browser.post("/teach/new/print", data={**own, "answers": ""}),
+        ),
+    ):
+        for told in ("None yet ✓", "What happened None yet", "A copy is late."):
+            assert told in words(key.text)
+            assert told not in words(blank.text)
+        for page in (blank, key):
+            assert "How many followers have it at once?" in page.text
+            assert not re.search(r"lag\(B\)|write y 1|Only for me", words(page.text))
+            pictures = re.findall(r'"recording": "(\w+)"', page.text)
+            assert {browser.get(f"/recordings/{each}.json").status_code for each in pictures} == {200}
+    assert browser.post("/teach/new/print", data={"order": "order: []"}).status_code == 400
+
+
+def test_the_check_warns_an_author_about_minutes_and_options(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with_lecture(tmp_path, MINE.replace("6.5", "20"))
+    (tmp_path / "01-small.md").write_text(SMALL.replace("None yet", "None " * 30))
+    path = tmp_path / "lectures/01-mine.yaml"
+    assert main(["lessons", "check", str(path)]) == 0
+    told = capsys.readouterr().out
+    assert "line 9, warning: the items take 23 minutes, but the lecture has 10." in told
+    assert re.search("line 6, warning: .* too long for the wall", told)
+    (tmp_path / "01-small.md").write_text(SMALL.replace('do: [ "write y 1"', 'do: [ "resume B"'))
+    assert main(["lessons", "check", str(path)]) == 1
+    assert "line 6: a run of this item stops early." in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_a_new_lecture_passes_its_check(tmp_path: Path) -> None:
+    assert main(["lessons", "new", "lectures/04-mine", "--lessons", str(tmp_path)]) == 0
+    assert main(["lessons", "check", str(tmp_path / "lectures/04-mine.yaml")]) == 0
+
+
+@pytest.mark.parametrize(
+    "path", sorted(paths.folder("lessons").glob("lectures/*")), ids=lambda path: path.stem
+)
+def test_our_lectures_fill_their_minutes_and_have_notes(path: Path) -> None:
+    order = read_order(path.read_text("utf-8"), Decks(ours()).describe)
+    assert path.stem.endswith(f"-in-{order.planned_minutes}-minutes")
+    assert all(entry.notes for entry in order.entries)
+
+
+@pytest.mark.night
+def test_our_lectures_pass_their_check() -> None:
+    assert main(["lessons", "check", *map(str, paths.folder("lessons").glob("lectures/*"))]) == 0
+
+
+@pytest.mark.night
+def test_every_lesson_question_and_challenge_has_a_handout() -> None:
+    browser = browser_of(ours().library)
+    for lesson in ours().library.everything():
+        folder = "interview" if lesson.kind == "interview" else f"{lesson.kind}s"
+        page = browser.get(f"/{folder}/{lesson.id}/print?answers")
+        assert (page.status_code, "sheet-picture" in page.text) == (200, True), lesson.id
