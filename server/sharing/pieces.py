@@ -10,15 +10,15 @@ ITEMS_PER_PIECE = 100
 """How many items of a list are encoded as JSON at a time."""
 
 
-def json_pieces(document: Mapping[str, Any]) -> Iterator[str]:
+def json_pieces(document: Mapping[str, Any], items_per_piece: int = ITEMS_PER_PIECE) -> Iterator[str]:
     """Encode a document as JSON in pieces, splitting its lists, which may be long."""
     opening = "{"
     for name, value in document.items():
         yield f"{opening}{_json(name)}:"
         opening = ","
         if isinstance(value, list) and value:
-            for start in range(0, len(value), ITEMS_PER_PIECE):
-                yield ("," if start else "[") + _json(value[start : start + ITEMS_PER_PIECE])[1:-1]
+            for start in range(0, len(value), items_per_piece):
+                yield ("," if start else "[") + _json(value[start : start + items_per_piece])[1:-1]
             yield "]"
         else:
             yield _json(value)

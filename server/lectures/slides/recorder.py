@@ -58,9 +58,9 @@ class Segment:
 
 
 def packed(document: Mapping[str, Any]) -> Work[Packed]:
-    """Encode and compress a document."""
+    """Encode and compress a document, one step at a time: a busy run's are large."""
     digest, compressor, data = hashlib.sha256(), zlib.compressobj(wbits=31), bytearray()
-    for piece in map(str.encode, json_pieces(document)):
+    for piece in map(str.encode, json_pieces(document, 1)):
         digest.update(piece)
         data += compressor.compress(piece)
         yield
