@@ -58,7 +58,7 @@ class Clock:
 
 @dataclass(slots=True)
 class Position:
-    """Where a lecture is. Together with the votes, it's all that a restart needs."""
+    """The position of a lecture. Together with the votes, it's all that a restart needs."""
 
     number: int = 0
     """Rises whenever the wall shows another picture. A press names the number that it was made on."""

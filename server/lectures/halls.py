@@ -157,7 +157,7 @@ class Halls:
         hall, limits = self.table.find(request.code), self.limits
         if request.phone is None:
             raise CommandRefused("A phone needs an id to join. Reload the page.")
-        # What is stored can't be matched with the same phone in another lecture.
+        # The stored name can't be matched with the same phone in another lecture.
         name = hashlib.sha256(f"{hall.code} {request.phone}".encode()).hexdigest()[:20]
         if name not in hall.phones:
             if len(hall.phones) >= limits.phones_max:

@@ -30,7 +30,7 @@ ON_A_PICTURE = ("next", "back", "ran", "again", "skip", "hands", "pick")
 
 
 class Press(NamedTuple):
-    """What *Next* does."""
+    """The effect of *Next*."""
 
     does: Literal["uncover", "return", "again", "split", "move"]
     says: str

@@ -41,7 +41,7 @@ class LiveRoom(TypedDict):
 
 
 class SpeakerDocument(TypedDict):
-    """What the wall and the console have in common."""
+    """The fields that the wall and the console have in common."""
 
     number: int
     """Rises when the picture changes. A press names it."""
@@ -59,7 +59,7 @@ class SpeakerDocument(TypedDict):
     live: LiveRoom | None
     here: int
     address: str | None
-    """Where to type the code; `None` if phones can't reach the server."""
+    """The page that asks for the code; `None` if phones can't reach the server."""
     url: str | None
     qr: str | None
 
@@ -79,7 +79,7 @@ class SpareSlide(TypedDict):
 
 
 class WallDocument(SpeakerDocument):
-    """What the wall gets."""
+    """The wall's document."""
 
     vote: WallVote | None
     following: list[SpareSlide]
@@ -114,7 +114,7 @@ class ConsoleClock(TypedDict):
 
 
 class ConsoleReach(TypedDict):
-    """Whether and where phones can reach the server."""
+    """The addresses for phones, and the result of the self-test."""
 
     addresses: list[str]
     problem: str | None
@@ -135,11 +135,11 @@ class ConsoleResult(TypedDict):
 
 
 class ConsoleDocument(SpeakerDocument):
-    """What the console gets."""
+    """The console's document."""
 
     vote: ConsoleVote | None
     next: str | None
-    """What the next press does; `None` on the last slide."""
+    """The label of the next press; `None` on the last slide."""
     can: list[str]
     """Those of the actions `again`, `skip`, `hands` and `leave` that are possible now."""
     upcoming: Slide | None
@@ -176,7 +176,7 @@ class PhoneRun(TypedDict):
 
 
 class PhoneDocument(TypedDict):
-    """What every phone gets."""
+    """The document that every phone gets."""
 
     number: int
     code: str

@@ -505,3 +505,19 @@ def test_a_phone_that_polls_passes_the_self_test_and_its_vote_survives_a_killed_
         console, on_console = follow(second.url, code=code, role="console", room=token)
         assert on_console(bool)["vote"]["counts"][:2] == [0, 1]
         console.disconnect()
+
+
+def test_a_phone_joins_by_a_code_however_it_is_typed(lecture: Lecture) -> None:
+    phone, code = lecture.app.test_client(), lecture.code
+    assert phone.get(f"/join?code=+{code.lower()}").location == f"/join/{code}"
+    page = phone.get(f"/JOIN/{code}")
+    assert f'data-hall="{code}"' in page.text
+    assert "Set-Cookie" not in page.headers
+    wrong = phone.get("/join?code=<b>")
+    assert (wrong.status_code, "never 0, O, 1, I or L" in wrong.text, '"<b>' in wrong.text) == (
+        404,
+        True,
+        False,
+    )
+    lecture.wall.act("end")
+    assert "This lecture has ended." in phone.get(f"/join?code={code}").text
