@@ -184,21 +184,6 @@ def test_the_checker_finds_nothing_on_any_screen(
 
 
 @pytest.mark.night
-def test_a_clicker_plays_the_sentences_on_the_wall(page: Page) -> None:
-    page.goto("/interview/usual?present&step=answer")
-    expect(page.locator(".sentences.due")).to_be_visible()
-    for key, sentence in [
-        ("PageDown", "A follower can lag."),
-        ("PageDown", "A leader can die."),
-        ("PageUp", "A follower can lag."),
-    ]:
-        page.keyboard.press(key)
-        expect(result_of(page, sentence)).to_be_in_viewport()
-    page.keyboard.press("PageUp")
-    expect(page.locator(".sentences.due")).to_be_visible()
-
-
-@pytest.mark.night
 def test_a_translated_question_can_be_embedded_and_printed(page: Page, folder: Path) -> None:
     question = folder / "interview/90-usual.md"
     subprocess.run([sys.executable, "-m", "server", "lessons", "translate", "de", question], check=True)

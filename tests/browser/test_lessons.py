@@ -14,7 +14,7 @@ from tests.support import tiers
 from tests.support.browser.course import shipped
 from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
 from tests.support.browser.looks import OVERLAPS, VIOLATIONS, sideways
-from tests.support.browser.visitor import each_look, hurry, until
+from tests.support.browser.visitor import each_look, until
 
 PAGES = [
     "/lessons",
@@ -403,41 +403,6 @@ def test_on_a_phone_lesson_and_cluster_take_turns(phone: Learner) -> None:
     page.get_by_role("tab", name="Cluster").tap()
     expect(phone.visitor.verb("write")).to_be_in_viewport()
     assert sideways(page) <= 0
-
-
-def test_a_clicker_leads_through_the_lesson_on_the_wall(make_context: MakeContext) -> None:
-    """A clicker can run the whole projector view, and the speaker notes follow in their own window."""
-    context = make_context(viewport={"width": 1920, "height": 1080})
-    page = context.new_page()
-    page.goto("/lessons/sample?present")
-    expect(page.locator(".wall-title")).to_have_text("Make room between OK and copied")
-    expect(page.locator(".top")).to_be_hidden()
-    small = page.evaluate(
-        "[...document.querySelectorAll('.wall-head p, .step:not([hidden]) :is(p, li), #narration')]"
-        ".filter((e) => e.offsetParent && e.textContent.trim())"
-        ".map((e) => parseFloat(getComputedStyle(e).fontSize)).filter((size) => size < 18)"
-    )
-    assert small == []
-    with page.expect_popup() as opening:
-        page.keyboard.press("n")
-    notes = opening.value
-    expect(notes.locator("#notes")).to_contain_text("Two numbers above the logs")
-    page.bring_to_front()
-    hurry(page)
-    page.keyboard.press("PageDown")
-    expect(page.locator(".tally").first).to_have_text("2 of 2 done", timeout=LONG_MS)
-    expect(page.locator("#played")).to_be_hidden(timeout=LONG_MS)
-    page.keyboard.press("PageDown")
-    expect(page.locator(".wall-title")).to_contain_text("How many writes with an OK")
-    expect(notes.locator("#notes")).to_contain_text("Ask who would refund the customer")
-    page.keyboard.press("b")
-    expect(page.locator(".blank")).to_be_visible()
-    page.keyboard.press(".")
-    expect(page.locator(".blank")).to_be_hidden()
-    page.keyboard.press("3")
-    expect(page.locator('[data-question="bet"] input[value="some"]')).to_be_checked()
-    notes.locator("body").press("PageDown")
-    expect(page.locator(".wall-title")).to_have_text("Pull the plug")
 
 
 def test_home_and_header_lead_to_the_lessons(page: Page) -> None:

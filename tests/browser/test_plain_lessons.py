@@ -1,4 +1,4 @@
-"""A plain lesson in the browser: verdicts that point at the diagram, replays, settings to try, phone and wall."""
+"""A plain lesson in the browser: verdicts that point at the diagram, replays, settings to try, and the phone."""
 
 from __future__ import annotations
 
@@ -258,8 +258,6 @@ def test_a_lesson_about_lag_shows_its_curve(page: Page) -> None:
     expect(curve).to_be_visible()
     expect(page.locator("#dock").get_by_role("slider")).to_have_count(1)
     expect(page.locator("#diagram .rows")).to_have_count(0)
-    page.goto("/lessons/lag?step=bet&present")
-    expect(curve).to_be_in_viewport()
     page.goto("/lessons/lag?step=instant")
     expect(page.locator("#diagram .rows")).to_be_visible()
     expect(curve).to_be_hidden()
@@ -310,24 +308,15 @@ def test_a_phone_keeps_the_logs_in_view(make_context: MakeContext) -> None:
     assert sideways(page) <= 0
 
 
-@pytest.mark.parametrize(
-    ("width", "height", "step"),
-    [
-        (390, 844, "elections?step=again"),
-        (1920, 1080, "elections?step=again&present"),
-    ],
-)
-def test_a_question_about_nodes_keeps_the_votes_in_view(
-    make_context: MakeContext, width: int, height: int, step: str
-) -> None:
+def test_a_question_about_nodes_keeps_the_votes_in_view(make_context: MakeContext) -> None:
     """A step without rows of logs shows nodes and votes, even if there's no room for the whole picture."""
-    page = make_context(viewport={"width": width, "height": height}).new_page()
-    page.goto(f"/lessons/{step}")
+    page = make_context(viewport={"width": 390, "height": 844}).new_page()
+    page.goto("/lessons/elections?step=again")
     votes = page.locator("#diagram .hub", has_text=re.compile("2 of 4|2 for C"))
     expect(votes).to_be_in_viewport(ratio=WHOLE)
     for letter in page.locator("#diagram .node .letter").all():
         expect(letter).to_be_in_viewport(ratio=WHOLE)
-    head = page.locator(".wall-head") if "present" in step else page.locator("header").first
+    head = page.locator("header").first
     until(page, lambda: bottom_of(head) <= top_of(votes))
 
 
@@ -354,42 +343,3 @@ def test_a_phone_has_room_for_five_logs(make_context: MakeContext) -> None:
     page.locator(".run-it:visible").tap()
     expect(page.locator("#lesson")).to_be_hidden()
     assert abs(bottom_of(stage) - top_of(page.locator("#narration"))) < 2
-
-
-@pytest.mark.night
-def test_the_wall_shows_one_thing_at_a_time(make_context: MakeContext) -> None:
-    """On the projector, each press leads on: message, run, question, run, verdict, replay, settings, end."""
-    page = make_context(viewport={"width": 1920, "height": 1080}).new_page()
-    page.goto("/lessons/lost-after-ok?present")
-    title, words = page.locator(".wall-title"), page.locator("#lesson")
-    expect(page.locator(".poster.due")).to_be_visible()
-    expect(page.locator(".step:not([hidden]) .run-it")).to_be_hidden()
-    page.keyboard.press("PageDown")
-    expect(page.locator(".step:not([hidden]) .run-it")).to_be_visible()
-    page.keyboard.press("PageDown")
-    expect(words).to_be_hidden()
-    hurry(page)
-    expect(words).to_be_visible(timeout=LONG_MS)
-    hurry(page, "1")
-    page.keyboard.press("PageDown")
-    expect(title).to_have_text(as_shown(BET.ask))
-    page.keyboard.press("2")
-    expect(page.get_by_role("radio", checked=True)).to_have_count(1)
-    page.keyboard.press("PageDown")
-    expect(words).to_be_hidden()
-    hurry(page)
-    expect(page.locator('.option[data-mark="right"]')).to_be_visible(timeout=LONG_MS)
-    hurry(page, "1")
-    page.keyboard.press("PageDown")
-    expect(words).to_be_hidden()
-    hurry(page)
-    expect(page.locator(".outcome .says")).to_be_visible(timeout=LONG_MS)
-    page.keyboard.press("PageDown")
-    expect(title).to_have_text(LESSON.steps[2].title)
-    page.keyboard.press("2")
-    hurry(page)
-    expect(page.locator("[data-solves]")).to_be_visible(timeout=LONG_MS)
-    page.keyboard.press("PageDown")
-    expect(title).to_have_text(LESSON.steps[3].title)
-    page.keyboard.press("PageDown")
-    expect(page.get_by_role("region", name="End of the lesson")).to_contain_text(as_shown(LESSON.keep))

@@ -31,7 +31,7 @@ const RUN_NOTES = {
 };
 /** Actions that start playback. */
 const PLAYED = ["run", "show", "refute", "sentence"];
-/** Actions that open a step. Time runs from then on, except on the projector, where the audience talks first. */
+/** Actions that open a step. Time runs from then on, unless the step stands still. */
 const ENTERED = ["again", "open", "next", "restore"];
 
 export class Panel {
@@ -46,8 +46,6 @@ export class Panel {
   /** The room's step while the one in the address is being opened. It must not flash up. @type {string | undefined} */
   #leftStep;
   #isPlain = document.body.hasAttribute("data-plain");
-  /** True in the projector view, where time only runs during playback. */
-  isOnWall = new URLSearchParams(location.search).has("present");
 
   /** @param {Page} page */
   constructor(page) {
@@ -71,14 +69,13 @@ export class Panel {
     offerPointing(page, this.root);
     setPlain(this.#isPlain);
     if (this.#isPlain) followFilms(page);
-    if (this.#isPlain && !this.isOnWall) offerSkip(page);
+    if (this.#isPlain) offerSkip(page);
     this.#listen();
-    void this.#addWays();
+    this.#addWays();
   }
 
   /** Load the features that only some visits need. */
-  async #addWays() {
-    const asked = new URLSearchParams(location.search);
+  #addWays() {
     if (isFramed) void import("./framed.js").then((module) => module.tellParent(this.id));
     if (this.root.dataset.kind === "challenge")
       void import("./challenge.js").then((module) => new module.Challenge(this.page, this.root));
@@ -87,11 +84,6 @@ export class Panel {
       void BLOCK_SCRIPTS[block.dataset.script ?? ""]().then((module) =>
         module.start(block, this.id, this.page),
       );
-    if (asked.has("present") || asked.has("notes")) {
-      const module = await import("./present.js");
-      if (asked.has("notes")) module.showNotes(this);
-      else module.present(this);
-    }
   }
 
   #listen() {
@@ -133,7 +125,7 @@ export class Panel {
   async act(request) {
     const { page } = this;
     if (page.store.viewUs !== null) page.seek(null);
-    const stands = ENTERED.includes(request.action) && (this.isOnWall || this.#isStill(request));
+    const stands = ENTERED.includes(request.action) && this.#isStill(request);
     if (!page.report(await page.connection.lesson(stands ? { ...request, still: true } : request)))
       return false;
     const isPlayed = PLAYED.includes(request.action);
@@ -275,7 +267,7 @@ export class Panel {
     const step = this.root.dataset.step || undefined;
     const isSpoken = (lesson?.language ?? undefined) === this.language;
     const isThere = lesson !== null && isSpoken && (step === undefined || step === lesson.step);
-    if (isThere && !this.isOnWall) return; // On the wall, time has to stop even so.
+    if (isThere) return;
     if (step !== undefined && step !== lesson?.step) this.#leftStep = lesson?.step;
     void this.act({ action: "open", lesson: this.id, step, language: this.language }).then((isOpen) => {
       this.#leftStep = undefined;
@@ -351,7 +343,7 @@ export class Panel {
       const explain = /** @type {HTMLElement} */ (each);
       const wasHidden = explain.hidden;
       explain.hidden = !explains[Number(explain.dataset.explain)];
-      if (this.#isPlain && !this.isOnWall && wasHidden) explain.scrollIntoView({ block: "nearest" });
+      if (this.#isPlain && wasHidden) explain.scrollIntoView({ block: "nearest" });
       const open = (explain.dataset.after ?? "").split(" ").filter((id) => questions[id]?.result === null);
       const earlier = open
         .map((id) => this.#questions.get(id))
@@ -510,8 +502,8 @@ export class Panel {
 function addressOf(step) {
   const asked = new URLSearchParams(location.search);
   asked.set("step", step);
-  if (step === "") for (const name of ["step", "at", "notes"]) asked.delete(name);
-  return asked.size === 0 ? "" : `?${asked.toString().replace(/(present|notes)=(?=&|$)/, "$1")}`;
+  if (step === "") for (const name of ["step", "at"]) asked.delete(name);
+  return asked.size === 0 ? "" : `?${asked}`;
 }
 
 /** Return whether the lesson file has changed since this page was rendered. If so, reload the page, but only once. @param {LessonState} lesson @param {HTMLElement} root */

@@ -236,10 +236,7 @@ export class Question {
     const chosen = typeof answer === "string" ? result.options[answer] : undefined;
     if (replay !== undefined) {
       const show = () => void this.replay(replay).then(() => this.#see());
-      const state = this.#hasSeen ? "seen" : "due";
-      children.push(
-        makeButton(this.#hasSeen ? "Show me again" : "Show me why", show, { "data-replay": state }),
-      );
+      children.push(makeButton(this.#hasSeen ? "Show me again" : "Show me why", show));
     } else if (right === false && chosen?.show) {
       const refute = () => void this.act({ action: "refute", question: this.id, option: String(answer) });
       children.push(makeButton("Show me why", refute));

@@ -59,7 +59,15 @@ FROZEN = """{
   window.requestAnimationFrame = (paint) => ask((atMs) => paint(window.plays ? atMs : 0));
 }"""
 """JavaScript that holds each run at its first frame until `plays` is set, so that only presses move the wall."""
+HEARS_END = """window.WebSocket = class extends WebSocket {
+  constructor(...given) {
+    super(...given);
+    this.addEventListener("message", ({ data }) => (window.isIgnored ||= data.includes('"ignored":true')));
+  }
+}"""
+"""JavaScript that notes when the hall ignores a press, as it does on the last slide."""
 POSITION = """() => {
+  if (window.isIgnored) return "ignored";
   const { ariaBusy, dataset: { slide, phase, itemsLeft } } = document.querySelector(".wall") ?? { dataset: {} };
   return ariaBusy || !slide ? null : `${itemsLeft} ${slide} ${phase}`;
 }"""
@@ -74,10 +82,10 @@ class Projector:
     def __init__(self, page: Page, address: str) -> None:
         self.page = page
         self.wall = page.locator(".wall")
-        page.add_init_script(FROZEN)
+        page.add_init_script(FROZEN + HEARS_END)
         page.goto(address)
         self.position = ""
-        """The slide and its phase."""
+        """The slide and its phase, or `ignored` once a press has led nowhere."""
         self.follow()
 
     def follow(self) -> None:

@@ -9,36 +9,34 @@ export class Panel extends LessonPanel {
   constructor(page) {
     super(page);
     this.evidence = new Evidence(page);
-    // A presenter goes through the steps with a clicker instead.
-    const isPresented = this.isOnWall || new URLSearchParams(location.search).has("notes");
-    this.walkthrough = isPresented ? null : new Walkthrough(this);
+    this.walkthrough = new Walkthrough(this);
   }
 
   async next() {
-    if (!(await this.walkthrough?.move(1))) await super.next();
+    if (!(await this.walkthrough.move(1))) await super.next();
   }
 
   async back() {
-    if (!(await this.walkthrough?.move(-1))) await super.back();
+    if (!(await this.walkthrough.move(-1))) await super.back();
   }
 
   async goHome() {
     await super.goHome();
-    await this.walkthrough?.playAgain();
+    await this.walkthrough.playAgain();
   }
 
   /** @param {LessonState} lesson */
   doneSteps(lesson) {
-    return this.walkthrough?.doneSteps(lesson) ?? lesson.done;
+    return this.walkthrough.doneSteps(lesson);
   }
 
   /** @param {LessonState} lesson */
   drawMore(lesson) {
-    this.walkthrough?.draw(lesson);
+    this.walkthrough.draw(lesson);
     this.evidence.draw(lesson, this.current.element);
   }
 
   forgetAnswers() {
-    this.walkthrough?.forget();
+    this.walkthrough.forget();
   }
 }
