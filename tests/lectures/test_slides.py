@@ -282,6 +282,12 @@ def test_a_scenario_asks_its_prediction_at_its_stop() -> None:
     assert [line.text for line in read_scenario(text, "").script] == [line.text for line in plain.script]
 
 
+def test_a_scenarios_failed_claim_is_the_speakers_to_know() -> None:
+    """Its slides still show what the run did."""
+    _, slides = shipped(Item("scenario", text="script: [write x 1, wait 2s, expect lost == 1]"))
+    assert slides[0]["speaker"]["notes"] == [{"label": "Problem", "lines": ["This didn't hold: lost == 1"]}]
+
+
 def test_a_comparison_ends_with_its_verdict() -> None:
     """A link's commands are played under each policy."""
     link = "/play?v=1&do=0:cut+A+B;0:cut+A+C;0:write+x+1;1000:kill+A;1500:heal&end=9000"

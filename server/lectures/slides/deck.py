@@ -122,7 +122,8 @@ class Deck:
     def slide(self, name: str) -> Work[Slide]:
         """Return a slide, playing the runs that it needs. If one fails, the speaker's notes say why."""
         draft = self._drafts[self.find(name)]
-        fields = {**_BLANK, "crumb": self.title, "id": draft.id, "kind": draft.kind, **draft.fields}
+        crumb = "" if draft.fields.get("title") == self.title else self.title
+        fields = {**_BLANK, "crumb": crumb, "id": draft.id, "kind": draft.kind, **draft.fields}
         notes = list(draft.notes)
         if (shot := draft.shot) is not None:
             clip = yield from self._clips.clip(shot.recipe)

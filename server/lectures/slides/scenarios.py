@@ -24,6 +24,8 @@ STEP = "run"
 MOMENT_MS_MIN = 4_000
 """A shorter segment of playback goes on through the next command."""
 MOMENTS_MAX = 12
+TITLE_CHARACTERS_MAX = 140
+"""A longer summary goes below the title."""
 AFTERMATH_US = 8_000_000
 """How long a run goes on after its script, if that ends with a command."""
 
@@ -140,7 +142,7 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Questio
         "moments": moments,
         "measured": measured,
     }
-    return Clip(tuple(segments), facts, next((each.notice for each in runs if each.notice), None))
+    return Clip(tuple(segments), facts, _problem(run))
 
 
 def _is_command_next(run: Run) -> bool:
@@ -158,5 +160,14 @@ def _outcome(run: AnyRun) -> dict[str, str]:
     if isinstance(run, Lanes):
         verdict = run.state["verdict"]
         return {"title": verdict["headline"], "html": prose.paragraph(verdict["detail"])}
-    summary = run.state.get("summary") or {}
-    return {"html": prose.paragraph(summary.get("text"))}
+    summary, demand = run.state.get("summary") or {}, (run.state["traffic"] or {}).get("demand")
+    says = demand["says"] if demand and summary.get("is_aside", True) else summary.get("text", "")
+    return {"title": says} if 0 < len(says) <= TITLE_CHARACTERS_MAX else {"html": prose.paragraph(says)}
+
+
+def _problem(run: AnyRun) -> str | None:
+    """Return why a script stopped, or the first of its claims that failed."""
+    if isinstance(run, Lanes):  # The claims are about the scenario's own settings.
+        return next((lane.run.notice for lane in run.lanes if lane.run.notice), None)
+    failed = (f"This didn't hold: {each.text}" for each in run.script.expectations if not each.held)
+    return run.notice or next(failed, None)

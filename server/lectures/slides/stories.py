@@ -84,7 +84,7 @@ def _laid_out(
         press = f"Play until “{name}”" if name else "Play to the end"
         if from_ms < rest_ms:
             yield Draft(f"{step}/{number}/run", "run", press, {"title": title}, shot(from_ms, rest_ms))
-        fields = {"title": title, "kicker": name, "html": prose.paragraph(note if is_tour else "")}
+        fields = {"title": name or title, "html": prose.paragraph(note if is_tour else "")}
         position_ms = max(position_ms, rest_ms)
         yield Draft(
             f"{step}/{number}",
