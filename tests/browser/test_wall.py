@@ -71,7 +71,7 @@ def test_a_second_vote_is_compared_with_the_first(make_context: MakeContext, axe
     page.evaluate(ACT, ["hands", {"counts": [5, 1, 3, 1]}, int(numbers[-1])])
     page.keyboard.press("v")
     expect(page.locator(".wall-foot")).to_contain_text("vote again")
-    expect(projector.wall).not_to_contain_text("%")
+    expect(page.locator(".wall-options")).not_to_contain_text("%")
     page.evaluate(ACT, ["hands", {"counts": [1, 0, 3, 0]}, int(numbers[-1])])
     projector.press()
     expect(page.locator(".wall-share").nth(2)).to_have_text("75% was 30%")
@@ -131,3 +131,18 @@ def test_the_clicker_goes_on_without_the_server(page: Page) -> None:
     is_reachable = True
     sockets[-1].close()
     expect(page.locator('[data-mark="right"]')).to_have_count(1, timeout=LONG_MS)
+
+
+@pytest.mark.night
+def test_an_authors_prose_keeps_its_text_and_loads_nothing(page: Page) -> None:
+    Projector(page, "/lessons/lost-after-ok?present")
+    html = '<ol start="3"><li><a href="/">a &lt;b&gt; &amp;amp;</a><img src="//elsewhere/x" alt="" /><br />c</li></ol>'
+    built = page.evaluate(
+        """async (html) => {
+          const root = document.createElement("div");
+          (await import("/static/js/wall/prose.js")).writeProse(root, html);
+          return root.innerHTML;
+        }""",
+        html,
+    )
+    assert built == '<ol start="3"><li>a &lt;b&gt; &amp;amp;<br>c</li></ol>'

@@ -5,23 +5,30 @@ import { make, setText } from "../core/dom.js";
 import { fitText } from "./fit.js";
 
 export class JoinSlide {
+  #title = make("h2", { className: "join-slide-title" });
   #address = make("p", { className: "join-slide-address" });
   #code = make("p", { className: "join-slide-code" });
   #here = make("p", { className: "join-slide-here" });
   #qr = make("img", { alt: "QR code of this address" });
   #ways = [make("p", {}, "Scan, or open"), this.#address, make("p", {}, "and type"), this.#code, this.#here];
-  #invitation = make("div", {}, ...this.#ways);
   /** Shown instead of a code that would lead nowhere. The console says what to do about it. */
-  #hands = make("p", { className: "join-slide-hands" }, "We’ll vote by show of hands.");
-  root = make("section", { className: "join-slide", hidden: true }, this.#invitation, this.#qr, this.#hands);
+  #hands = make("p", {}, "We’ll vote by show of hands.");
+  root = make(
+    "section",
+    { className: "join-slide", hidden: true },
+    make("div", {}, this.#title, ...this.#ways, this.#hands),
+    this.#qr,
+  );
 
   /** @param {WallDocument} hall @param {boolean} isShown */
-  draw({ address, code, here, qr }, isShown) {
+  draw({ title, address, code, here, qr }, isShown) {
     this.root.hidden = !isShown;
     if (!isShown) return;
     this.#hands.hidden = address !== null;
-    this.#invitation.hidden = this.#qr.hidden = address === null;
-    if (address === null) return;
+    for (const part of [...this.#ways, this.#qr]) part.hidden = address === null;
+    setText(this.#title, title);
+    if (address === null) return void fitText(this.#title, 112, 560);
+    fitText(this.#title, 52, 200);
     if (this.#address.textContent !== address) {
       // The path of the image is the same for every address.
       this.#qr.src = urlOf(`${qr}?for=${encodeURIComponent(address)}`);

@@ -4,6 +4,7 @@ import { make } from "../core/dom.js";
 import { markAll, words } from "../lessons/marks.js";
 import { fitOptions, fitText } from "./fit.js";
 import { Picture, heightFor } from "./pictures/picture.js";
+import { writeProse } from "./prose.js";
 import { drawOptions, drawShares } from "./vote.js";
 
 const WIDTH = 1920;
@@ -38,7 +39,7 @@ function layoutOf({ kind, question, picture, html, number }) {
 
 /** Return the small and the large line above a slide. @param {Slide} slide */
 function headingsOf({ kind, kicker, crumb, title, question, chosen }) {
-  if (!question?.options.length) return [kicker || crumb, title];
+  if (!question?.options.length) return [kicker || (crumb === title ? "" : crumb), title];
   if (kind !== "run") return ["", title];
   // The hall has just read the question, so its run gets the room.
   return ["", chosen === null ? "" : `${chosen} · ${question.options[chosen - 1]}`];
@@ -130,7 +131,7 @@ export class SlideView {
       line.replaceChildren(...words(text));
       line.hidden = text === "";
     });
-    this.#text.innerHTML = slide.html; // The server has rendered it from Markdown, which escapes tags.
+    writeProse(this.#text, slide.html);
     markAll(this.#text);
     if (slide.number !== "")
       this.#text.prepend(make("b", { className: "wall-number" }, ...words(slide.number)), " ");

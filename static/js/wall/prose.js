@@ -1,0 +1,24 @@
+// @ts-check
+/** Builds a slide's prose from rendered Markdown. The browser never parses it, so it can't load or run anything. */
+
+const TAGS = new Set("p ul ol li em strong code pre br blockquote table thead tbody tr th td".split(" "));
+/** All that the server escapes. @type {Record<string, string>} */
+const ENTITIES = { "&lt;": "<", "&gt;": ">", "&quot;": '"', "&amp;": "&" };
+
+/** Replace an element's children. Other tags, such as links, leave only their text. @param {HTMLElement} root @param {string} html */
+export function writeProse(root, html) {
+  root.replaceChildren();
+  let parent = root;
+  for (const [, slash, written, attributes, text] of html.matchAll(/<(\/?)(\w+)([^>]*)>|([^<]+)/g)) {
+    const tag = /^h\d$/.test(written) ? "p" : written;
+    if (text !== undefined) parent.append(text.replace(/&\w+;/g, (entity) => ENTITIES[entity] ?? entity));
+    else if (slash)
+      parent = parent !== root && parent.localName === tag ? (parent.parentElement ?? root) : parent;
+    else if (TAGS.has(tag)) {
+      const element = parent.appendChild(document.createElement(tag));
+      if (element instanceof HTMLOListElement)
+        element.start = Number(/start="(\d+)"/.exec(attributes)?.[1] ?? 1);
+      if (tag !== "br") parent = element;
+    }
+  }
+}
