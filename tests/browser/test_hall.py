@@ -124,7 +124,7 @@ def test_a_second_vote_with_hands_and_the_end(server: Server, device: Devices, a
     phone = Phone(device(on_campus(server), **PHONE), console.code)
     phone.option(1).dblclick()
     phone.page.get_by_text("Show the picture here").tap()
-    expect(phone.page.get_by_role("table", name="Nodes")).to_contain_text("leader")
+    expect(phone.page.get_by_role("table", name="Nodes")).to_contain_text("Leader")
     expect(console.counts).to_have_text(["1", "0", "0", "0"])
     assert violations(phone.page, axe) == []
 

@@ -59,7 +59,13 @@ export function joinHall(role, listener, options = {}) {
       close();
       listener.status("closed", says);
     });
-    opened.on("connect_error", () => listener.status("lost", LOST));
+    let hasConnected = false;
+    opened.on("connect", () => (hasConnected = true));
+    opened.on("connect_error", () => {
+      // Some proxies let a WebSocket hang instead of refusing it, and then the library never tries polling.
+      if (!hasConnected) opened.io.opts.transports = ["polling", "websocket"];
+      listener.status("lost", LOST);
+    });
     opened.on("disconnect", (reason) => {
       isJoining = true;
       if (isClosed) return;

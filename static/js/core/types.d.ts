@@ -275,6 +275,7 @@ interface KeyHelp {
 
 /** The part of the Socket.IO client that this page uses. */
 interface ClientSocket {
+  io: { opts: { transports: string[] } };
   on(event: "connect" | "connect_error", listener: () => void): this;
   on(event: "disconnect", listener: (reason: string) => void): this;
   on(event: "keyframe", listener: (keyframe: RunKeyframe) => void): this;

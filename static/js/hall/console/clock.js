@@ -42,8 +42,8 @@ export class Clock {
     const pace = paceWords(seconds, clock.planned_seconds - order[item].minutes * 60, clock.planned_seconds);
     const idle = ended ? "ended" : seconds > 0 ? "paused" : "starts with your first press";
     setText(byId("elapsed"), clockTime(seconds));
-    setText(byId("pace"), !clock.running || ended ? idle : clock.total_seconds > 0 ? pace : "");
-    byId("pace").classList.toggle("behind", clock.running && seconds >= clock.planned_seconds + 60);
+    setText(byId("timing"), !clock.running || ended ? idle : clock.total_seconds > 0 ? pace : "");
+    byId("timing").classList.toggle("behind", clock.running && seconds >= clock.planned_seconds + 60);
     setText(byId("clock-switch"), clock.running ? "Pause the clock" : "Start the clock");
   }
 }

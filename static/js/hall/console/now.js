@@ -1,6 +1,7 @@
 // @ts-check
 /** Where the lecture is: the slide's title, the next press, the notes, and small copies of the wall. */
 import { byId, make, setText } from "../../core/dom.js";
+import { counted } from "../../core/phrases.js";
 import { words } from "../../lessons/marks.js";
 import { SlideView } from "../../wall/slide.js";
 import { redraw } from "./redraw.js";
@@ -8,11 +9,14 @@ import { redraw } from "./redraw.js";
 /** How far a vote has come, by phase. @type {Record<string, number>} */
 const PHASES = { open: 0, split: 1, run: 2, told: 2 };
 
+/** The notes in which the server states the answer. */
+const ANSWER_NOTES = ["Result", "Answer"];
+
 /** Set a button's words, after its key. @param {string} id @param {string} text */
 export const label = (id, text) => setText(byId(id).querySelector("span"), text);
 
-/** @param {ConsoleDocument} doc */
-export function drawNow(doc) {
+/** @param {ConsoleDocument} doc @param {boolean} isCovered */
+export function drawNow(doc, isCovered) {
   const { slide, live, item, items, order } = doc;
   const title = doc.ended
     ? "The lecture has ended"
@@ -42,11 +46,14 @@ export function drawNow(doc) {
   label("blank", doc.blank ? "Show the wall" : "Blank");
   label("what-if", live?.what_if ? "Back to the lecture" : "What if…");
   byId("what-if").toggleAttribute("disabled", !live?.what_if && !doc.can.includes("leave"));
-  drawNotes(doc);
+  const invitation = doc.reach.problem ?? `${counted(doc.here, "phone")} at ${doc.address}, code ${doc.code}`;
+  setText(byId("joined"), doc.join || slide.kind === "join" ? invitation : "");
+  drawNotes(doc, isCovered);
 }
 
-/** @param {ConsoleDocument} doc */
-function drawNotes({ slide, live, order, item }) {
+/** @param {ConsoleDocument} doc @param {boolean} isCovered */
+function drawNotes({ slide, live, order, item }, isCovered) {
+  const hidesAnswer = isCovered && slide.question !== null && slide.answer === null;
   const own = order[item].notes;
   /** @type {SlideNote[]} */
   const notes = [
@@ -60,7 +67,7 @@ function drawNotes({ slide, live, order, item }) {
           },
         ]
       : []),
-    ...(slide.speaker?.notes ?? []),
+    ...(slide.speaker?.notes ?? []).filter(({ label }) => !(hidesAnswer && ANSWER_NOTES.includes(label))),
     ...(own ? [{ label: "For this part", lines: own.split(/\n\s*\n/) }] : []),
   ];
   const isNew = redraw(byId("notes"), notes, () =>

@@ -35,10 +35,11 @@ export function drawOrder({ order, item, slide, clock }, act) {
 
   /** @param {ConsoleEntry} entry @param {number} index */
   function row({ title, kind, minutes, steps }, index) {
+    const name = KINDS[kind] ?? kind;
     const head = button(
       { item: index },
       make("time", {}, clockTime(60 * minutesBefore(index))),
-      make("span", {}, make("b", {}, ...words(title)), " ", make("small", {}, KINDS[kind] ?? kind)),
+      make("span", {}, make("b", {}, ...words(title)), " ", make("small", {}, steps.length > 1 ? "" : name)),
       make("span", {}, `${minutes} min`),
     );
     const buttons = steps.map((step) =>
@@ -47,7 +48,7 @@ export function drawOrder({ order, item, slide, clock }, act) {
     const inside = make(
       "details",
       { open: index === item },
-      make("summary", {}, counted(steps.length, "step")),
+      make("summary", {}, `${name}, ${counted(steps.length, "step")}`),
       make("ol", {}, ...buttons),
     );
     return make("li", { className: index < item ? "over" : "" }, head, steps.length > 1 ? inside : "");

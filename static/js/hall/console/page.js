@@ -85,7 +85,7 @@ function draw() {
   setText(byId("banner"), news);
   if (doc === null) return;
   byId("main").hidden = false;
-  drawNow(doc);
+  drawNow(doc, privacy.isCovered);
   drawVote(doc, privacy, act);
   drawOrder(doc, act);
   drawResults(doc);

@@ -68,7 +68,7 @@ export class SelfTest {
     redraw(byId("addresses"), [reach.addresses, doc.address], () =>
       reach.addresses.map((name, index) => {
         const onchange = () => this.#act("address", { index }).then(() => this.#start());
-        const checked = `${doc.address}`.startsWith(`${name.replace(/^\w+:\/\//, "")}/`);
+        const checked = Boolean(doc.url?.startsWith(name));
         return make(
           "label",
           {},

@@ -12,7 +12,7 @@ const HANDS_ADVICE = "Type the hands you see. A guess is fine. They’re added t
 /** @param {ConsoleDocument} doc @param {import("./privacy.js").Privacy} privacy @param {HallAct} act */
 export function drawVote({ slide, vote, phase, live, ended, here, can }, privacy, act) {
   const options = slide.question?.options ?? [];
-  byId("vote").hidden = options.length === 0 || live !== null || ended;
+  byId("vote").hidden = (options.length === 0 && slide.kind !== "ask") || live !== null || ended;
   const isTold = slide.answer !== null;
   const isCovered = privacy.isCovered && !isTold;
   const showsCounts = vote !== null && (!isCovered || phase !== "open");
@@ -25,12 +25,7 @@ export function drawVote({ slide, vote, phase, live, ended, here, can }, privacy
     byId("audience"),
     isTold ? "On the wall now" : isCovered ? "Hidden, in case this screen is mirrored" : "Only you see this",
   );
-  const phones = !vote
-    ? ""
-    : here || vote.answered
-      ? `${vote.answered} of ${counted(Math.max(here, vote.answered), "phone")}`
-      : "no phones";
-  setText(byId("answered"), `${vote && vote.round > 1 ? "second vote · " : ""}${phones}`);
+  setText(byId("answered"), vote ? turnout(vote, here) : "");
   const rows = byId("options");
   redraw(rows, [options, takesHands, vote?.id, vote?.round], () =>
     options.map((text, place) => row(text, place + 1, takesHands)),
@@ -54,11 +49,23 @@ export function drawVote({ slide, vote, phase, live, ended, here, can }, privacy
     if (field && !rows.contains(document.activeElement))
       field.value = String(vote?.hand_counts?.[place] || "");
   }
-  const advice = isCovered ? "" : (vote?.advice ?? "");
+  const advice = isCovered || slide.kind !== "ask" ? "" : (vote?.advice ?? "");
   setText(byId("advice"), advice || (takesHands ? HANDS_ADVICE : ""));
   byId("cover").hidden = !privacy.mayBeMirrored || isTold;
   for (const action of ["again", "hands", "skip"]) byId(action).hidden = !can.some((each) => each === action);
   label("hands", vote?.hands ? "Phones only" : "Add hands");
+}
+
+/** Say how many have answered. @param {ConsoleVote} vote @param {number} here */
+function turnout({ round, phones, answered }, here) {
+  const byPhone = phones.reduce((sum, count) => sum + count, 0);
+  const all = Math.max(here, byPhone);
+  const parts = [
+    round > 1 && "second vote",
+    all > 0 ? `${byPhone} of ${counted(all, "phone")}` : "no phones",
+    answered > byPhone && counted(answered - byPhone, "hand"),
+  ];
+  return parts.filter(Boolean).join(" · ");
 }
 
 /** @param {string} text @param {number} number @param {boolean} takesHands */
