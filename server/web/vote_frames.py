@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Generator
 from typing import Any
+from urllib.parse import urlencode
 
 import flask
 from werkzeug.exceptions import BadRequest
@@ -28,9 +29,9 @@ def values(
     decks: Decks = flask.current_app.extensions["decks"]
     address = "/join"
     if embedded is not None:
-        lesson = embedded["lesson"]
-        query = f"step={embedded['step'] or ''}&language={lesson.language or ''}"
-        address = f"/{FOLDERS[lesson.kind]}/{lesson.id}?{query}"
+        lesson, language = embedded["lesson"], flask.request.args.get("language", "")
+        query = urlencode({"step": embedded["step"] or "", "language": language})
+        address = f"/{FOLDERS[lesson['kind']]}/{lesson['id']}?{query}"
     try:
         found = presented(address, decks.library, decks.describe, is_one_step=True)
         if found is None or (name is not None and embedded is None):

@@ -42,13 +42,11 @@ def device(chromium: Browser) -> Iterator[Devices]:
     assert faults == []
 
 
-def present(laptop: BrowserContext) -> tuple[Page, Console]:
-    """Open the wall and the console, and go to the sample lesson's vote."""
-    wall = laptop.new_page()
-    wall.goto(BET)
-    console = Console(wall)
-    console.open_vote()
-    return wall, console
+def present(laptop: BrowserContext) -> Console:
+    """Open the console at the sample lesson's vote, and say that the hall can't see it."""
+    console = Console(laptop, BET)
+    console.page.get_by_label("The hall can’t see this screen").check()
+    return console
 
 
 def on_campus(server: Server) -> str:
@@ -62,12 +60,14 @@ def violations(page: Page, axe: str) -> list[str]:
     return [f"{each['id']}: {node['target']}" for each in found for node in each["nodes"]]
 
 
+@pytest.mark.night
 def test_a_vote_survives_a_crash_of_the_server(device: Devices, tmp_path: Path) -> None:
     """Three phones vote before, during and after a crash. Each is counted once, and gets its own explanation."""
     flags = ("--lessons", str(ROOT / "tests/support/lessons"))
     first = Server(tmp_path, flags=flags).__enter__()
     try:
-        wall, console = present(device(first.url, **CONSOLE))
+        console = present(device(first.url, **CONSOLE))
+        wall = console.open_wall()
         ada, bob, eve = (Phone(device(first.url, **PHONE), console.code.lower()) for _ in range(3))
         ada.vote(2)
         ada.vote(3)
@@ -80,13 +80,13 @@ def test_a_vote_survives_a_crash_of_the_server(device: Devices, tmp_path: Path) 
     expect(bob.offline).to_contain_text("Your answer is kept")
 
     with Server(tmp_path, port=urlsplit(first.url).port or 0, flags=flags):
-        expect(bob.receipt).to_contain_text("Got it: 1.", timeout=PATIENCE_MS)
+        expect(bob.receipt).to_contain_text("Got it: 1.")
         ada.page.reload()
         expect(ada.option(3)).to_be_checked()
         eve.vote(3)
-        expect(console.counts).to_have_text(["1", "0", "2", "0"], timeout=PATIENCE_MS)
-        expect(wall.locator(".wall-foot")).to_contain_text("3", timeout=PATIENCE_MS)
-        expect(wall.locator(".wall")).not_to_contain_text("%")
+        expect(console.counts).to_have_text(["1", "0", "2", "0"])
+        expect(wall.locator(".wall-foot")).to_contain_text("3 of 3")
+        expect(wall.locator(".wall-options")).not_to_contain_text("%")
         assert console.page.evaluate(SCROLLING) == []
 
         console.press()
@@ -120,7 +120,8 @@ def test_the_phones_page_is_small(server: Server, device: Devices) -> None:
 @pytest.mark.night
 def test_a_second_vote_with_hands_and_the_end(server: Server, device: Devices, axe: str) -> None:
     """A phone votes twice, hands are added, and the ended lecture leaves its counts and its runs."""
-    wall, console = present(device(server.url, **CONSOLE))
+    console = present(device(server.url, **CONSOLE))
+    wall = console.open_wall()
     phone = Phone(device(on_campus(server), **PHONE), console.code)
     phone.option(1).dblclick()
     phone.page.get_by_text("Show the picture here").tap()
@@ -160,7 +161,7 @@ def test_a_second_vote_with_hands_and_the_end(server: Server, device: Devices, a
 @pytest.mark.night
 def test_a_late_answer_over_long_polling(server: Server, device: Devices) -> None:
     """A phone without WebSockets votes. What it taps without a signal outlives a reload, and is told it's late."""
-    _, console = present(device(server.url, **CONSOLE))
+    console = present(device(server.url, **CONSOLE))
     blocked = device(on_campus(server), **PHONE)
     blocked.route_web_socket("**", lambda socket: socket.close())
     prompt, late = Phone(blocked, console.code), Phone(device(server.url, **PHONE), console.code)
@@ -192,10 +193,9 @@ def test_a_wrong_code(server: Server, device: Devices, axe: str) -> None:
     assert violations(page, axe) == []
 
 
-@pytest.mark.night
 def test_a_mirrored_console_hides_the_vote(server: Server, device: Devices) -> None:
     """Counts and the right answer show only while C is held, unless the browser reports a second screen."""
-    wall, console = present(device(server.url, **CONSOLE))
+    console = present(device(server.url, **CONSOLE))
     Phone(device(server.url, **PHONE), console.code).vote(2)
     right = console.page.locator("#options em")
     console.page.get_by_label("The hall can’t see this screen").uncheck()
@@ -205,14 +205,17 @@ def test_a_mirrored_console_hides_the_vote(server: Server, device: Devices) -> N
     expect(right).to_have_text(["", "", "right", ""])
     console.page.keyboard.up("c")
     expect(right).to_have_text([""] * 4)
-    wall.context.add_init_script("Object.defineProperty(screen, 'isExtended', { value: true })")
-    expect(Console(wall).counts).to_have_text(["0", "1", "0", "0"])
+    expect(console.page.locator("#notes")).not_to_contain_text("still on their way")
+    console.page.add_init_script("Object.defineProperty(screen, 'isExtended', { value: true })")
+    console.page.reload()
+    expect(console.counts).to_have_text(["0", "1", "0", "0"])
 
 
 @pytest.mark.night
 def test_what_if_and_the_running_order(server: Server, device: Devices) -> None:
     """The speaker kills a node on the live cluster, comes back to the same vote, and goes to another step."""
-    wall, console = present(device(server.url, **CONSOLE))
+    console = present(device(server.url, **CONSOLE))
+    wall = console.open_wall()
     Phone(device(server.url, **PHONE), console.code).vote(2)
     console.page.keyboard.press("w")
     command = console.page.get_by_label("Command")
@@ -233,12 +236,12 @@ def test_what_if_and_the_running_order(server: Server, device: Devices) -> None:
 @pytest.mark.night
 def test_the_self_test(server: Server, device: Devices) -> None:
     """On 127.0.0.1 there's no QR code. Elsewhere it says what to try after a while, and notices the phone."""
-    _, console = present(device(server.url, **CONSOLE))
+    console = present(device(server.url, **CONSOLE))
     console.tab("Phones")
     expect(console.page.locator("#reach-problem")).to_contain_text("--host 0.0.0.0")
     expect(console.page.get_by_role("img")).to_have_count(0)
 
-    _, console = present(device(on_campus(server), **CONSOLE))
+    console = present(device(on_campus(server), **CONSOLE))
     console.tab("Phones")
     console.page.clock.install()
     console.page.get_by_role("button", name="Try it").click()

@@ -6,20 +6,22 @@ from playwright.sync_api import BrowserContext, Locator, Page, expect
 
 PHONE = {"viewport": {"width": 390, "height": 740}, "has_touch": True}
 CONSOLE = {"viewport": {"width": 900, "height": 760}}
-BET = "/lessons/sample?present&step=bet"
+BET = "/lessons/sample?notes&step=bet"
 """The sample lesson's prediction. Its third option is right."""
 
 
 class Console:
-    """The console of the hall that a wall shows."""
+    """The console for an address, pressed on to its next question."""
 
-    def __init__(self, wall: Page) -> None:
-        self.code = wall.locator("body").get_attribute("data-hall") or ""
-        self.page = wall.context.new_page()
-        self.page.goto(f"/hall/{self.code}/console")
+    def __init__(self, laptop: BrowserContext, address: str) -> None:
+        self.page = laptop.new_page()
+        self.page.goto(address)
+        self.code = self.page.locator("body").get_attribute("data-hall") or ""
         self.next = self.page.locator("#next-says")
         self.counts = self.page.locator("#options output")
         expect(self.next).not_to_be_empty()
+        while not self.page.locator("#vote").is_visible():
+            self.press()
 
     def press(self, key: str = "PageDown") -> None:
         """Press a clicker's key until the console shows something else: the hall ignores a double press."""
@@ -32,11 +34,11 @@ class Console:
             polling=250,
         )
 
-    def open_vote(self) -> None:
-        """Go on to the next question, and say that the hall can't see the console."""
-        while not self.page.locator("#vote").is_visible():
-            self.press()
-        self.page.get_by_label("The hall can’t see this screen").check()
+    def open_wall(self) -> Page:
+        """Open the wall in another window."""
+        wall = self.page.context.new_page()
+        wall.goto(f"/hall/{self.code}")
+        return wall
 
     def tab(self, name: str) -> None:
         """Open one of the tabs."""

@@ -10,7 +10,7 @@ import { redraw } from "./redraw.js";
 const PHASES = { open: 0, split: 1, run: 2, told: 2 };
 
 /** The notes in which the server states the answer. */
-const ANSWER_NOTES = ["Result", "Answer"];
+const ANSWER_NOTES = ["Result", "Why not"];
 
 /** Set a button's words, after its key. @param {string} id @param {string} text */
 export const label = (id, text) => setText(byId(id).querySelector("span"), text);
