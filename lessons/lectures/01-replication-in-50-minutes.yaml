@@ -8,7 +8,7 @@ order:
   - show: join
     minutes: 2
     notes: |
-      Leave this up while people sit down. Anyone without a phone can vote with their fingers.
+      Leave this up while people sit down. Anyone without a phone can vote with their fingers, and so can the whole room.
       Say: “One copy of your data is one accident away from none. So we make copies, and today is about what goes wrong next.”
       Say: “You'll predict, and then we'll run it. Nobody sees who voted for what.”
 
@@ -38,6 +38,7 @@ order:
     notes: |
       This is the heart of the lecture, so take your time.
       After the first vote, give people two minutes to convince a neighbour who disagrees. Then vote again.
+      Name it: an OK that waits for nobody is asynchronous replication.
       Write the estimate on the board: lost writes = writes per second × seconds of lag.
       The fix only needs a quick vote. Make sure that everyone sees its price: every OK is slower.
       To move on, say: “If waiting for one follower is safe, why not wait for all of them?”
@@ -47,7 +48,7 @@ order:
     title: How many copies should we wait for?
     minutes: 6
     notes: |
-      Waiting for nobody loses orders, and waiting for everybody stops the shop. A majority is the compromise.
+      Waiting for nobody loses orders. Waiting for everybody is synchronous replication, and it stops the shop. The compromise is a majority, or quorum.
       After the result, ask: “Can two groups of three, out of five nodes, have nobody in common?” They can't, and that's why a majority works.
       You should be 32 minutes in at the end of this. If you're late, skip the next item.
 
@@ -56,6 +57,7 @@ order:
     minutes: 3
     notes: |
       There's no vote here. Ask the room to follow x=1: which nodes have it when A dies?
+      The picture has one new word: a term is the number of an election.
       The new leader needs a majority of the votes, and every confirmed write is on a majority. So some voter has it, and won't vote for a node that doesn't.
       To move on, say: “This leader really was dead. But how did the others know?”
 
