@@ -1,7 +1,7 @@
 version: 1
 title: Kafka and PostgreSQL in 45 minutes
 about: >-
-  Both can promise you a second copy, and both promises have small print. Six predictions about `synchronous_commit`,
+  Both can promise you a second copy, and both promises have small print. Six questions about `synchronous_commit`,
   `acks = all` and the in-sync replicas, for people who know the basics of replication.
 minutes: 45
 order:
