@@ -26,15 +26,13 @@ const LAYOUTS = {
   quiz: { title: [68, 270], text: [40, 160], options: [44, 500] },
 };
 const CAPTION = /** @type {Room} */ ([44, 130]);
-const CAPTION_LENGTH = 200;
 
 /** @param {Slide} slide */
 function layoutOf({ kind, question, picture, html, number }) {
   if (kind !== "run" && question?.options.length) return picture ? "question" : "quiz";
   if (picture === null) return kind === "poster" || kind === "end" || html === "" ? "poster" : "prose";
-  // A run's result keeps the run's layout if its words fit in the place of the caption.
-  const isBrief = number !== "" || html.length <= CAPTION_LENGTH;
-  return kind === "run" || (kind === "result" && isBrief) ? "film" : "picture";
+  // A measured number takes the place of its run's caption.
+  return kind === "run" || number !== "" ? "film" : "picture";
 }
 
 /** Return the small and the large line above a slide. @param {Slide} slide */
