@@ -54,7 +54,8 @@ def presented(
             item = Item("scenario", fields["scenario"])
         case ["play"]:
             is_link = any(name in fields for name in ("v", "system", "seed", "set", "do", "end"))
-            item = Item("link" if "do" in fields else "playground", text=link * is_link)
+            is_played = "do" in fields and fields.get("present") != "live"
+            item = Item("link" if is_played else "playground", text=link * is_link)
         case ["join"] if is_one_step:
             item = Item("join")
         case ["compare"]:

@@ -8,7 +8,7 @@ from server.sharing.exchange import open_link
 STARTS = ("visible", "paused")
 """When a frame starts to play: once it's on screen, or when the reader presses *Play*."""
 SIZES = ("desk", "wall")
-"""Who a frame is for: one reader, or a hall that needs large print."""
+"""The size of a frame's print: for one reader, or for a hall."""
 FRAME_FIELDS = ("theme=", "start=", "size=")
 """Fields of a frame's address that set up the frame and not its run."""
 

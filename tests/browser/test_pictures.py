@@ -76,7 +76,7 @@ def test_runs_side_by_side_fit(page: Page, address: str) -> None:
     projector = Projector(page, f"{address}{link.get_attribute('href')}")
     expect(page.locator(".side-by-side section").first).to_be_visible()
     faults = []
-    while projector.data("kind") != "end":
+    while projector.position != "ignored":
         faults += projector.faults()
         projector.press()
     assert not faults, "\n".join(faults)

@@ -83,7 +83,7 @@ export class Sketch {
     this.still.replaceChildren();
     const { nodes, boxes, links } = sketch;
     const { width, height } = this.#size;
-    const top = boxes.length > 0 ? BOX_HEIGHT + 30 : 8;
+    const top = boxes.length > 0 ? BOX_HEIGHT + (height < NATURAL.height - 40 ? 18 : 30) : 8;
     const room = height - top - LOG_HEIGHT;
     const edge = nodes.length > 2 ? 0.18 : print.leastSize > 0 ? 0.25 : 0.23;
     this.#column = (width * (1 - 2 * edge)) / (nodes.length - 1);

@@ -65,6 +65,7 @@ function lookOf({ is_plain = false, topics = [], focus, marks, below = "", proof
   const spot = proof ? spotOf(proof) : null;
   return {
     isPlain: is_plain,
+    showsIdleClients: is_plain && marks === undefined,
     topics: marks ? topicsOf(marks) : topics,
     marks,
     logs: marks

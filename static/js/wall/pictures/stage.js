@@ -19,6 +19,7 @@ import { sizeOf } from "./print.js";
  * @typedef {object} Look
  * @property {LogStyle} logs
  * @property {boolean} [isPlain]
+ * @property {boolean} [showsIdleClients] true if the words may name a client before it acts
  * @property {string[]} [topics] what a plain lesson explains
  * @property {string[]} [marks] what a sentence names
  * @property {number} [entries] how many of each log to show as rows
@@ -81,11 +82,18 @@ export class Stage {
   #speakOf(state) {
     speakOf(state);
     wording.isPlain = this.look.isPlain ?? false;
-    wording.hidesIdleClients = true;
+    wording.hidesIdleClients = !this.look.showsIdleClients;
+  }
+
+  /** Return whether the rows are too large to stand beside a slide's words, under their cluster. @param {ClusterState} state */
+  #hasWideRows({ nodes }) {
+    const { logs, entries = COLUMNS } = this.look;
+    return logs === "rows" && (entries > NARROW_ENTRIES_MAX || Object.keys(nodes).length > NARROW_ROWS_MAX);
   }
 
   /** Return the forms that could be shown, the fullest first. @param {ClusterState} state @returns {Form[]} */
-  #formsOf({ nodes }) {
+  #formsOf(state) {
+    const { nodes } = state;
     const { logs, isPlaying, marks } = this.look;
     /** @type {Form[]} */
     const bare = [
@@ -102,7 +110,7 @@ export class Stage {
     // Rows alone would hide the messages of a film. A sentence's result keeps its film's form.
     if (isPlaying || marks || !hasEntries || (logs !== "rows" && Object.keys(nodes).length > ROWS_MAX))
       return [...whole, ...bare];
-    return [whole[0], { logs: "rows", part: "rows" }, whole[1], ...bare];
+    return [...whole.toSpliced(this.#hasWideRows(state) ? 1 : 2, 0, { logs: "rows", part: "rows" }), ...bare];
   }
 
   /** @param {ClusterState[]} states @param {number} width @param {Form} form */
@@ -117,12 +125,10 @@ export class Stage {
 
   /** Return the forms that the evidence needs. @param {ClusterState[]} states @returns {Form[]} */
   #formsFor([last]) {
-    const { logs, entries = COLUMNS } = this.look;
+    const { logs } = this.look;
     // These need the wall's width more than they need the clients.
     if (this.#hasChart) return [{ logs: "none", part: "nodes" }];
-    const isWide =
-      logs === "rows" && (entries > NARROW_ENTRIES_MAX || Object.keys(last.nodes).length > NARROW_ROWS_MAX);
-    if (!isWide) return [{ logs, part: "all" }];
+    if (!this.#hasWideRows(last)) return [{ logs, part: "all" }];
     return [
       { logs, part: "rows" },
       { logs: "none", part: "nodes" },
