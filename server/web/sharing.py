@@ -81,8 +81,10 @@ def _add_frames(app: flask.Flask, rooms: Rooms, catalogue: Catalogue, visitors: 
         except CommandRefused as problem:
             raise BadRequest(str(problem)) from None
         template, values = "embed.html" if lesson is None else "lesson_frame.html", lesson or {}
-        if "vote" in flask.request.args:
-            template, values = "vote_frame.html", vote_frames.values(rooms, visitors, name, lesson)
+        is_vote = "vote" in flask.request.args
+        if is_vote or (lesson is not None and size == "wall"):
+            template = "vote_frame.html"
+            values = vote_frames.values(rooms, visitors, name, lesson, is_whole=not is_vote)
         html = flask.render_template(
             template,
             room=visitors.new_token(),

@@ -23,9 +23,16 @@ NO_VOTE = (
 
 
 def values(
-    rooms: Rooms, visitors: Visitors, name: str | None, embedded: dict[str, Any] | None
+    rooms: Rooms,
+    visitors: Visitors,
+    name: str | None,
+    embedded: dict[str, Any] | None,
+    *,
+    is_whole: bool = False,
 ) -> dict[str, Any]:
-    """Return the page's values for an embedded lesson or, without a `name`, for the join slide."""
+    """Return the page's values for an embedded lesson or, without a `name`, for the join slide.
+
+    It starts at the first vote, unless `is_whole`."""
     decks: Decks = flask.current_app.extensions["decks"]
     address = "/join"
     if embedded is not None:
@@ -37,7 +44,7 @@ def values(
         if found is None or (name is not None and embedded is None):
             raise CommandRefused(NO_VOTE)
         item = found.order.entries[0].item
-        path, first = visitors.run_in_slices(rooms.slices.cut(_first_vote(decks, item)))
+        path, first = visitors.run_in_slices(rooms.slices.cut(_first_vote(decks, item, is_whole)))
     except Busy:
         raise
     except CommandRefused as problem:
@@ -46,9 +53,11 @@ def values(
     return {"title": found.order.title, "vote": vote}
 
 
-def _first_vote(decks: Decks, item: Item) -> Generator[None, None, tuple[list[str], int]]:
+def _first_vote(decks: Decks, item: Item, is_whole: bool) -> Generator[None, None, tuple[list[str], int]]:
     """Return the ids of an item's slides, and the index of the one that a frame starts with."""
     deck = yield from decks.deck(item)
+    if is_whole:
+        return deck.path, 0
     for index, name in enumerate(deck.path):
         slide = yield from deck.slide(name)
         if slide["kind"] == "join" or (slide["question"] is not None and slide["question"]["is_vote"]):

@@ -44,6 +44,14 @@ def test_an_embed_in_large_print_scales_with_its_frame(page: Page) -> None:
 
 
 @pytest.mark.night
+def test_an_embedded_step_takes_the_walls_look(page: Page) -> None:
+    """Unlike an embedded vote, it starts with the step's words."""
+    page.goto("/embed/sharding/split?size=wall")
+    expect(page.locator(".wall .overview")).to_be_visible()
+    expect(page.locator(".wall")).to_have_attribute("data-kind", "words")
+
+
+@pytest.mark.night
 def test_the_playground_goes_to_the_wall_as_it_is(quiet: Visitor) -> None:
     """The run is still live there, and the verbs repair it. Escape closes a node's actions, not the wall."""
     page = quiet.page

@@ -28,6 +28,7 @@ const ACTIONS = {
 function isForControl({ key, target }) {
   if (!(target instanceof Element) || key === "PageDown" || key === "PageUp") return false;
   if (target.closest("dialog, [popover], [role=menu], input, select, textarea")) return true;
+  if (key === "Escape") return target.closest("[data-has-menu]") !== null;
   return (key === "Enter" || key === " ") && target.closest("button, a, summary, [role=button]") !== null;
 }
 

@@ -133,6 +133,7 @@ export class LiveScene {
   /** @param {Action | null} menu */
   #open(menu) {
     this.#menu = menu?.more?.length ? menu : null;
+    this.sheet.toggleAttribute("data-has-menu", this.#menu !== null);
     this.#drawRow();
     this.#redraw();
     if (this.#menu) this.#row.querySelector("button")?.focus({ preventScroll: true });
