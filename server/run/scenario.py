@@ -100,7 +100,7 @@ class Scenario:
     version: int = FIRST_VERSION
     """The version whose defaults apply to whatever `settings` leaves out."""
     stops: tuple[int, ...] = ()
-    """Where a presenter's clicker takes over: the number of lines before each `stop`."""
+    """The number of lines before each `stop`, where a presenter's clicker takes over."""
     source: str = field(default="", compare=False, repr=False)
     """The text of its file, if that has a `predict` block. Only slides read the block."""
 

@@ -106,6 +106,13 @@ def test_a_prediction_without_an_explanation_says_why_the_others_are_wrong(tmp_p
     assert "It must travel." in finish(deck.slide(deck.path[deck.path.index("bet/answer/bet") + 1]))["html"]
 
 
+def test_a_measured_sentence_comes_with_a_reason(tmp_path: Path) -> None:
+    """If the right option has none, the result gives one against a wrong option."""
+    _, deck = small(tmp_path, small_lesson.SMALL.replace('lag(C)" }', 'lag(C)", means: "{x} have it." }'))
+    result = finish(deck.slide("bet/answer/bet"))
+    assert (result["title"], result["html"]) == ("0 have it.", "<p>Not 2: It must travel.</p>")
+
+
 def test_nothing_public_tells_the_answer_before_the_result(tmp_path: Path) -> None:
     """The question's slides have no answer, reason or link, and its picture has no future."""
     decks, deck = small(tmp_path)

@@ -88,6 +88,20 @@ class Asked:
     def _why(self, numbers: Sequence[int]) -> str:
         return " ".join(filter(None, (self.question.options[number - 1].why for number in numbers)))
 
+    def _beside_options(self, right: Sequence[int]) -> str:
+        """Return the right answer's reason or, if it has only a measured sentence, one against another."""
+        question = self.question
+        if len(self._why(self._likely)) > BESIDE_OPTIONS_MAX:
+            return ""
+        if self._why(right) or not (right and question.measure and question.measure.means):
+            return self._why(right)
+        against = (
+            f"Not {number}: {each.why}"
+            for number, each in enumerate(question.options, 1)
+            if each.why and number not in right
+        )
+        return next((text for text in against if len(text) <= BESIDE_OPTIONS_MAX), "")
+
     def _explanation(self, name: str, shot: Shot | None, is_explained: bool) -> list[Draft]:
         """Return slides for an explanation that's too long for the result's or, if the right answer has
         none at all, for the reasons against the others."""
@@ -150,7 +164,7 @@ class Asked:
         why = [option.why or "" for option in question.options]
         return {
             **fields,
-            "html": paragraph(self._why(right)) if len(self._why(self._likely)) <= BESIDE_OPTIONS_MAX else "",
+            "html": paragraph(self._beside_options(right)),
             "answer": {"right": right, "why": why},
             "right": right,
             "notes": why_not(why, right),

@@ -14,10 +14,12 @@ from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.recorder import Segment, Work, packed
 from server.lessons.stories.cache import VOCABULARY
 from server.lessons.stories.film import Film
-from server.lessons.stories.filming import filming
+from server.lessons.stories.filming import REST_MS, filming
 from server.lessons.stories.findings import TOPICS
 from server.lessons.stories.story import SystemsStory
 
+LAST_PRESS_MS_MIN = 2_000
+"""A shorter end of a film plays with its last moment."""
 _EMPHASIS = re.compile(r".*?\*\*.+?\*\*", re.DOTALL)
 """A story's `about` sets the scene up to the end of its bold words. The rest may tell the outcome."""
 
@@ -77,7 +79,10 @@ def _laid_out(
         for each in clock["moments"]
         if each["from_ms"] or is_tour
     ]
-    for number, (name, note, rest_ms) in enumerate([*rests, ("", "", beats[-1]["position_ms"])], 1):
+    end_ms = beats[-1]["position_ms"]
+    is_near_end = bool(rests) and not is_tour and end_ms - rests[-1][2] < REST_MS + LAST_PRESS_MS_MIN
+    last_name = rests.pop()[0] if is_near_end else ""
+    for number, (name, note, rest_ms) in enumerate([*rests, (last_name, "", end_ms)], 1):
         # The film rests at each moment. Here the clicker does, so the next segment begins after the rest.
         at_us = next(beat["at_us"] for beat in beats if beat["position_ms"] >= position_ms)
         from_ms = max(beat["position_ms"] for beat in beats if beat["at_us"] == at_us)
