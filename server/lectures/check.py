@@ -21,7 +21,7 @@ UNPLANNED_SHARE_MAX = 0.2
 """How much of a lecture's time may be left for questions."""
 
 
-class Finding(NamedTuple):
+class LectureFault(NamedTuple):
     """Something to fix in a lecture's file."""
 
     line: int
@@ -44,7 +44,7 @@ def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) ->
         try:
             slides = finish(_slides(decks, entry))
         except CommandRefused as problem:
-            findings.append(Finding(entry.line, str(problem), is_warning=False))
+            findings.append(LectureFault(entry.line, str(problem), is_warning=False))
             continue
         count += len(slides)
         findings += dict.fromkeys(found for slide in slides for found in _check_slide(entry, slide))
@@ -63,27 +63,31 @@ def _slides(decks: Decks, entry: Entry) -> Generator[None, None, list[Slide]]:
     return slides
 
 
-def _check_minutes(order: RunningOrder) -> Iterator[Finding]:
+def _check_minutes(order: RunningOrder) -> Iterator[LectureFault]:
     says = f"the items take {order.planned_minutes:g} minutes, but the lecture has {order.minutes:g}."
     if order.planned_minutes > order.minutes:
-        yield Finding(order.entries[-1].line, f"{says} Leave something out, or raise its `minutes`.")
+        yield LectureFault(order.entries[-1].line, f"{says} Leave something out, or raise its `minutes`.")
     elif order.planned_minutes < (1 - UNPLANNED_SHARE_MAX) * order.minutes:
-        yield Finding(order.entries[-1].line, f"{says} Add something, or lower its `minutes`.")
+        yield LectureFault(order.entries[-1].line, f"{says} Add something, or lower its `minutes`.")
 
 
-def _check_slide(entry: Entry, slide: Slide) -> Iterator[Finding]:
+def _check_slide(entry: Entry, slide: Slide) -> Iterator[LectureFault]:
     for note in slide["speaker"]["notes"]:
         if note["label"] == "Problem":
-            yield Finding(entry.line, f"a run of this item stops early. {' '.join(note['lines'])}", False)
+            yield LectureFault(
+                entry.line, f"a run of this item stops early. {' '.join(note['lines'])}", False
+            )
     if (question := slide["question"]) is None:
         return
     called, options = f"“{question['ask']}”", question["options"]
     if len(options) > OPTIONS_MAX:
-        yield Finding(entry.line, f"{called} has {len(options)} options. Only {OPTIONS_MAX} fit on the wall.")
+        yield LectureFault(
+            entry.line, f"{called} has {len(options)} options. Only {OPTIONS_MAX} fit on the wall."
+        )
     if any(len(each) > OPTION_CHARACTERS_MAX for each in options):
         says = (
             f"has an option that's too long for the wall. Shorten it to {OPTION_CHARACTERS_MAX} characters."
         )
-        yield Finding(entry.line, f"{called} {says}")
+        yield LectureFault(entry.line, f"{called} {says}")
     if slide["answer"] is not None and question["is_vote"] and not slide["answer"]["right"]:
-        yield Finding(entry.line, f"{called} has no right answer in this run. Check its lesson.", False)
+        yield LectureFault(entry.line, f"{called} has no right answer in this run. Check its lesson.", False)

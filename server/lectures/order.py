@@ -29,12 +29,12 @@ WRITTEN = ("link", "compare", "playground", "end")
 """Fields whose value is an address or a sentence."""
 OWN_SCENARIO = "scenario_file"
 SHOWN = ("join", "playground", "compare", "end")
-"""What `show` can name: the items that need no value."""
+"""The values of `show`: items that need no value of their own."""
 KINDS = (*NAMED, *WRITTEN, OWN_SCENARIO, "show")
 
 
 class Described(Protocol):
-    """What an item is called and how long it takes, unless its entry says otherwise."""
+    """The title and minutes that an item has unless its entry gives others."""
 
     @property
     def title(self) -> str: ...

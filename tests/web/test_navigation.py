@@ -60,7 +60,7 @@ def test_a_page_marks_its_place(
 
 def test_every_lesson_can_be_taught(browser: FlaskClient, library: Library) -> None:
     """/teach links to the wall, the handout and the frame of every lesson and question."""
-    links = re.findall(r'href="([^"]+)" aria-describedby', browser.get("/teach").text)
+    links = re.findall(r'href="([^"]+)" aria-describedby="(?:lesson|interview)-', browser.get("/teach").text)
     assert len(links) == 3 * (len(library.of_kind("lesson")) + len(library.of_kind("interview")))
     assert [link for link in links if re.search(r"/lag\b(?!-)", link)] == [
         "/lessons/lag?present=", "/lessons/lag/print", "/embed/lag",
