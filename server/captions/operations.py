@@ -297,7 +297,7 @@ class OperationMoments(CaptionBase):
 
     def _on_message_dropped(self, event: events.MessageDropped) -> None:
         entries = self._carried.pop(event.message_id, ())
-        if event.reason == "dead" or (event.reason == "cut" and entries):
+        if event.reason == "dead" or (event.reason in ("cut", "dark") and entries):
             self._tell_stuck(event)
         operations = self._state["operations"]
         mine = {
@@ -305,7 +305,7 @@ class OperationMoments(CaptionBase):
             for each in entries
             if operations.get(str(each.operation), {}).get("background") is False
         }
-        if mine and event.reason == "cut" and event.cause == self._command:
+        if mine and event.reason in ("cut", "dark") and event.cause == self._command:
             self._tell_missed(event, mine)
 
     def _tell_missed(self, event: events.MessageDropped, names: dict[int | None, str]) -> None:

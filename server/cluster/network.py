@@ -323,7 +323,7 @@ class Network:
             link = envelope.link
             is_leaving = link.source in nodes and region_of(link.source) == region != region_of(link.target)
             if is_leaving and not envelope.has_arrived:
-                self.drop(envelope, "cut")
+                self.drop(envelope, "dark")
 
     def _drop_unhandled(self, is_on: Callable[[Link], bool], reason: str, shard: int | None = None) -> None:
         """Drop the messages of some links, in flight or waiting at their target; all, or one shard's."""

@@ -50,6 +50,7 @@ _CARRIED: dict[str, _Sentence] = {
 _WHY_LOST = {
     "loss": "the network lost it", "cut": "the link is cut", "dead": "the receiver is dead",
     "asked": "it was dropped on request", "fenced": "the sender is fenced",
+    "dark": "the sender's region went dark",
 }  # fmt: skip
 _WHY_STEPPED = {
     "higher term": "it saw a higher term", "lost election": "it lost the election",

@@ -336,6 +336,8 @@ def _dropped(memory: Memory, event: events.MessageDropped) -> Telling | None:
     why = f"{named(event.target)} is dead"
     if event.reason == "cut":
         why = f"the link {'was' if cut_us is None else 'is'} cut"
+    elif event.reason == "dark":
+        why = f"{named(event.source)}'s region went dark"
     return bad(f"{capital(_message(sent))} doesn't arrive: {why}.")
 
 

@@ -306,7 +306,7 @@ class MessageState(TypedDict):
     """For a message that only one protocol knows: true if an idle cluster sends it, too."""
     success: bool | None
     dropped_us: int | None
-    reason: Literal["loss", "cut", "dead", "fenced", "asked"] | None
+    reason: Literal["loss", "cut", "dead", "fenced", "asked", "dark"] | None
 
 
 class OutcomeRates(TypedDict):

@@ -73,6 +73,14 @@ def test_only_a_dark_region_loses_what_was_on_its_way_out(target: str, lost: int
     assert run.evaluate("lost") == lost
 
 
+def test_why_blames_the_dark_region_and_not_a_link() -> None:
+    run = play(coasts(replication="async", failover="manual"), "write x 1", "until last_write.ok")
+    play(run, "kill region West", "wait 2s", "promote C", "wait 1s")
+    for told in (str(run.why(None, 1)), " ".join(sentences(run))):
+        assert "region went dark" in told
+        assert " cut" not in told
+
+
 @pytest.mark.parametrize(
     "settings",
     [*({"system": name} for name in SYSTEMS), {"protocol": "primary", "failover": "manual"}, {"shards": 3}],

@@ -88,7 +88,8 @@ class MessageDelivered(Event):
 
 @dataclass(slots=True)
 class MessageDropped(Event):
-    """A message will never arrive. `reason`: `loss`, `cut`, `dead`, `fenced`, `asked` (by a person)."""
+    """A message will never arrive. `reason`: `loss`, `cut`, `dead`, `fenced`, `asked` (by a person),
+    `dark` (its sender's region lost power)."""
 
     name = "message.dropped"
     message_id: int

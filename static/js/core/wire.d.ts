@@ -258,7 +258,7 @@ interface MessageState {
   routine?: boolean;
   success: boolean | null;
   dropped_us: number | null;
-  reason: "loss" | "cut" | "dead" | "fenced" | "asked" | null;
+  reason: "loss" | "cut" | "dead" | "fenced" | "asked" | "dark" | null;
 }
 
 /** Operations of one kind per second, as their clients saw them over the last 2.5 s. */

@@ -13,7 +13,7 @@ import { isIdle, operationWords, termWords } from "../core/store.js";
 /** @typedef {{ id: string, isClient: boolean, from_us: number, to_us: number, segments: Segment[] }} Lane */
 /** @typedef {{ sequence: number, from_us: number, to_us: number, chunk: number }} Span */
 /** @typedef {Span & { type: "message", id: number, kind: MessageKind, source: string, target: string, label: string, operation: number | null,
- *   term: number | null, arrives_us: number, success: boolean | null, fate: "" | "delivered" | "loss" | "cut" | "dead" | "fenced" | "asked", isRoutine: boolean }} Flight */
+ *   term: number | null, arrives_us: number, success: boolean | null, fate: "" | "delivered" | "loss" | "cut" | "dead" | "fenced" | "asked" | "dark", isRoutine: boolean }} Flight */
 /** @typedef {{ at_us: number, field: string, value: unknown }} Change */
 /** @typedef {Span & { type: "operation", operation: Operation, first: Operation, changes: Change[], slot: number }} Course */
 /** @typedef {Span & { type: "sign", kind: SignKind, lane: string | null, label: string, says: string, operation: number | null }} Sign */

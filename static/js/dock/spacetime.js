@@ -432,6 +432,7 @@ const FATES = {
   dead: "arrived at a dead node",
   fenced: "ignored, because its sender is fenced",
   asked: "dropped by a command",
+  dark: "lost when its sender’s region went dark",
 };
 /** Kinds of messages that aren't called by their own name. @type {Partial<Record<MessageKind, string>>} */
 const KINDS = { "vote-request": "request for a vote", ok: "answer", refused: "refusal" };
