@@ -11,7 +11,7 @@ from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.settings import MILLISECOND, SECOND
 from server.cluster.shards.routing import Routing
-from server.language.facts import key_count
+from server.language.facts import key_count, replicas_of
 from server.view.schema import ReshardingState, ShardState
 
 MEASURE_US = 500 * MILLISECOND
@@ -50,6 +50,16 @@ class ShardSurvey:
             self._note_moves(event)
             return True
         return is_due
+
+    def new_key_count(self, shard: int) -> int | None:
+        """Return the number of keys in a shard without followers, if it's no longer the one shown.
+
+        Such a shard sends no heartbeats, so there may be no event to end the next measure."""
+        state = self._state
+        if shard >= len(state["shards"]) or len(replicas_of(state, shard)) != 1:
+            return None
+        keys = key_count(state, shard)
+        return None if keys == state["shards"][shard]["keys"] else keys
 
     def _note_moves(self, event: Event) -> None:
         if isinstance(event, events.ReshardingStarted):

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.cluster.events import Event, SettingChanged
+from server.cluster.events import EntryApplied, Event, SettingChanged
 from server.cluster.families import family_of, load_part
 from server.cluster.settings import NODE_LETTERS
 from server.systems import SYSTEMS
@@ -86,6 +86,8 @@ class StateProjection:
             for name, value in (("shards", self._shards.shards()), ("resharding", self._shards.resharding)):
                 if value != self.state[name]:
                     document.set([name], value)
+        elif type(event) is EntryApplied and (keys := self._shards.new_key_count(event.shard)) is not None:
+            document.set(["shards", event.shard, "keys"], keys)
         return document.patches
 
     def amend(self, path: list[Any], value: Any) -> Patch:

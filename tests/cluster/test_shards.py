@@ -172,6 +172,12 @@ def test_only_more_machines_raise_the_ceiling_of_writes(nodes: int, ceiling: int
     )  # fmt: skip
 
 
+def test_a_shard_without_followers_shows_its_keys_at_once() -> None:
+    settings = f"nodes: 2, shards: 2, replication-factor: 1, sharding: range, {QUICK}"
+    run = played(settings, "write ann 1", "write bob 1", "write tom 1", "wait 0.1s", "delete tom", "wait 5s")
+    assert [each["keys"] for each in run.state["shards"]] == [2, 0]
+
+
 def test_a_hot_key_makes_a_hot_shard() -> None:
     run = played(f"{SIX}, keys: 1000, {QUICK}", "load reads 120/s", "wait 3s")
     assert not any(each["is_hot"] for each in run.state["shards"])
