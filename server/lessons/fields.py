@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from difflib import get_close_matches
 from typing import Any, TypeVar
 
 from server.cluster.commands import CommandRefused
@@ -74,6 +75,13 @@ class Fields:
         field = f"{self.called}.{name}" if name and self.called else (name or self.called or None)
         return (self.at(name) if name else self.place).error(says, field)
 
+    def _missing(self, name: str, what: str) -> LessonError:
+        """Return the error for a required field that has no value. It points at a key that may be a typo."""
+        unread = [each for each in self.values if isinstance(each, str) and each not in self._read]
+        if name not in self and (near := get_close_matches(name, unread, 1, 0.8)):
+            return self.error(near[0], f"the {what} {name} is missing. Did you mean {name} here?")
+        return self.error(name, f"this {what} is missing.")
+
     def take(self, name: str, default: Any = None) -> Any:
         """Return a field's raw value."""
         self._read[name] = None
@@ -92,7 +100,7 @@ class Fields:
         """Return a text; required unless there's a default."""
         value = self.written.get(name, self.take(name, default))
         if value is None:
-            raise self.error(name, "this text is missing.")
+            raise self._missing(name, "text")
         if not isinstance(value, str) or len(value) > TEXT_CHARACTERS_MAX:
             raise self.error(name, f"this must be a text of at most {TEXT_CHARACTERS_MAX:,} characters.")
         if default is None and not value.strip():
@@ -199,7 +207,7 @@ class Fields:
             found.append(read(each))
             each.end()
         if len(found) < at_least:
-            raise self.error(name, "this list is empty.")
+            raise self.error(name, "this list is empty.") if name in self else self._missing(name, "list")
         return tuple(found)
 
     def unique(self, name: str, ids: list[str]) -> None:

@@ -99,6 +99,15 @@ def test_the_check_counts_probes_and_warns_of_what_is_unused(tmp_path: Path) -> 
     assert "warning: no design is asked the probe price" in printed
 
 
+@pytest.mark.parametrize(("field", "typo"), [("title", "titel"), ("probes", "probs")])
+def test_a_misspelt_field_is_found_at_its_line(tmp_path: Path, field: str, typo: str) -> None:
+    lines = write_case(tmp_path, f"{field}:", f"{typo}:").read_text(encoding="utf-8").splitlines()
+    line = next(number for number, text in enumerate(lines, 1) if text.startswith(typo))
+    (broken,) = Library([tmp_path]).broken
+    assert f"line {line}, case.{typo}: " in broken.says
+    assert f"Did you mean {field}" in broken.says
+
+
 def test_a_broken_case_says_why_and_the_rest_still_serves(tmp_path: Path) -> None:
     write_case(tmp_path).rename(tmp_path / "cases/01-good.yaml")
     write_case(tmp_path, "title:", "titel:")
