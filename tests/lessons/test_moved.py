@@ -41,6 +41,14 @@ def test_every_released_step_and_quiz_leads_somewhere() -> None:
     assert [each for each in steps + quizzes if not (library.has(each) or library.successor(each))] == []
 
 
+def test_every_released_sentence_can_still_be_played() -> None:
+    """Programs play a sentence by its id, so every id of 2c5d221 stays."""
+    released = json.loads(Path(__file__).with_name("released_sentences.json").read_text(encoding="utf-8"))
+    questions = ours().library.interview
+    pairs = [(name, each) for name, ids in released.items() for each in ids.split()]
+    assert [(name, each) for name, each in pairs if questions[name].sentence(each) is None] == []
+
+
 @pytest.mark.parametrize(
     ("path", "opens"),
     [
