@@ -122,6 +122,9 @@ def test_the_obvious_design_of_the_ticket_shop_is_run_broken_and_debriefed(make_
     skill = candidate.case["skills"][0]["id"]
     expect(page.get_by_role("radio")).to_have_count(3 * len(candidate.case["skills"]))
     expect(page.get_by_role("radio", checked=True)).to_have_count(0)
+    # The outage and the latency are within limits that this candidate never asked for.
+    expect(page.locator(".debrief-results [data-ok=true]")).to_have_count(0)
+    expect(page.locator(".debrief-results dd").first).to_contain_text("You didn’t ask.")
     page.locator(f"[name={skill}][value=senior]").check()
     page.reload()
     expect(page.get_by_role("rowheader").filter(has_text=WORDS)).to_have_count(4, timeout=PATIENCE_MS)

@@ -101,7 +101,7 @@ export class Crash {
     const charts = outages.map(({ value, label, ok, limit }) =>
       outageChart({ value, text: capital(label) }, ok === false, this.interview.earned(limit)),
     );
-    return [...charts, parts.resultFigures(results)];
+    return [...charts, parts.resultFigures(results.map(this.interview.credited))];
   }
 
   /** @param {1 | -1} direction */

@@ -49,8 +49,8 @@ function sheet(interview, outcome) {
       "dl",
       { className: "debrief-results" },
       ...outcome.debrief.results.flatMap((each) => [
-        figure("dt", each),
-        make("dd", {}, ...words(each.label)),
+        figure("dt", interview.credited(each)),
+        make("dd", {}, ...words(each.label), limitOf(interview, each)),
       ]),
     ),
     list("Your design", [design]),
@@ -65,6 +65,13 @@ function sheet(interview, outcome) {
     practise.hasChildNodes() ? section("practise-next", "Practise next", practise) : "",
   );
   return [make("div", { className: "debrief" }, summary, ratings, ways(interview))];
+}
+
+/** Return the limit that a result was held against. @param {Interview} interview @param {CaseResult} result */
+function limitOf(interview, { limit }) {
+  if (limit === null) return "";
+  const unasked = interview.earned(limit) ? "" : ". You didn’t ask.";
+  return make("small", {}, ` Limit: ${limit.text}${unasked}`);
 }
 
 /** @param {string} title @param {string[]} texts */

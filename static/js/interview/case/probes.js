@@ -27,7 +27,7 @@ export function probes(interview) {
   const usual = {
     wish: { part: /** @type {const} */ ("design"), design },
     caption: parts.words(report.caption),
-    board: [parts.resultFigures(results), parts.knownFacts(interview)],
+    board: [parts.resultFigures(results.map(interview.credited)), parts.knownFacts(interview)],
   };
   if (probe === undefined) {
     const finish = parts.primaryButton("How did I do?", () => interview.goOn());
@@ -47,7 +47,10 @@ export function probes(interview) {
   };
   if (!probe.has_run || !isAnswered) return { ...usual, ...talk };
   const measured = experiment
-    ? [parts.resultFigures(experiment.results), parts.paragraph("board-note", experiment.note)]
+    ? [
+        parts.resultFigures(experiment.results.map(interview.credited)),
+        parts.paragraph("board-note", experiment.note),
+      ]
     : [];
   return {
     ...talk,
