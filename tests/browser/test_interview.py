@@ -95,6 +95,38 @@ def test_a_strong_answer_comes_only_after_a_try(page: Page) -> None:
 
 
 @pytest.mark.night
+def test_a_question_leads_back_to_the_plan_if_there_is_one(page: Page) -> None:
+    Learner(page).open("/interview/usual?step=more&at=when")
+    expect(page.locator("#go-on")).to_have_text("Next question →")
+    page.goto("/interview")
+    page.get_by_label("My interview is in").fill("7")
+    page.keyboard.press("Enter")
+    expect(page.locator("#plan-body")).to_be_visible()
+    Learner(page).open("/interview/usual?step=more&at=when")
+    button(page, "Back to your plan").click()
+    expect(page.locator("#plan-body")).to_be_visible()
+
+
+@pytest.mark.night
+def test_a_question_about_a_run_comes_into_view_on_a_phone(make_context: MakeContext) -> None:
+    page = make_context(viewport={"width": 390, "height": 844}).new_page()
+    learner = Learner(page).open("/interview/acks-all?step=bet")
+    learner.answer(learner.step.locator(".predict"))
+    for experiment in learner.step.locator(".experiment").all():
+        learner.run(experiment)
+    expect(learner.step.locator(".observe .option").last).to_be_in_viewport()
+
+
+@pytest.mark.night
+def test_the_high_watermarks_name_makes_room_for_the_note_about_lost_writes(page: Page) -> None:
+    Learner(page).open("/interview/handle-failover?step=hidden&at=returns")
+    hurry(page)
+    expect(page.locator(".sentence-result")).not_to_be_empty(timeout=LONG_MS)
+    expect(page.locator(".rows .note")).to_be_visible()
+    expect(page.locator(".watermark-name").filter(has_text="watermark")).to_be_hidden()
+
+
+@pytest.mark.night
 def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
     learner = Learner(page).open("/interview/usual?step=more&at=when")
     learner.try_all(page.locator(".quiz"))

@@ -306,6 +306,7 @@ export class Panel {
     const { element } = this.current;
     /** @type {HTMLElement | null} */
     let fresh = null;
+    const waiting = [...element.querySelectorAll(".question.observe[hidden]")];
     for (const [id, question] of this.#questions) {
       const state = lesson.questions[id];
       if (!state || !question.draw(state, lesson)) continue;
@@ -320,7 +321,9 @@ export class Panel {
     this.#drawFoot(lesson);
     this.drawMore(lesson);
     void this.#drawProof(element, lesson);
-    if (fresh !== null && before !== null) fresh.scrollIntoView({ block: "nearest" });
+    // A question that appears after a run may be below the fold, where *Skip* seems to be the only way on.
+    const news = fresh ?? (this.isOnWall ? null : waiting.find((each) => !each.hasAttribute("hidden")));
+    if (before !== null) news?.scrollIntoView({ block: "nearest" });
     if (before !== null && before.playing !== null && lesson.playing === null)
       document.dispatchEvent(new CustomEvent("lesson:played", { detail: fresh }));
   }

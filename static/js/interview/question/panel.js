@@ -1,8 +1,9 @@
 // @ts-check
 /** The page of an interview question: a lesson whose steps are taken screen by screen, and whose sentences play. */
+import { byId } from "../../core/dom.js";
 import { Panel as LessonPanel } from "../../lessons/lesson.js";
 import { Evidence } from "./evidence.js";
-import { Walkthrough } from "./walkthrough.js";
+import { Walkthrough, hasPlan } from "./walkthrough.js";
 
 export class Panel extends LessonPanel {
   /** @param {Page} page */
@@ -15,7 +16,9 @@ export class Panel extends LessonPanel {
   }
 
   async next() {
-    if (!(await this.walkthrough?.move(1))) await super.next();
+    if (await this.walkthrough?.move(1)) return;
+    if (this.walkthrough && hasPlan()) byId("to-plan").click();
+    else await super.next();
   }
 
   async back() {

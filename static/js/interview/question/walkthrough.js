@@ -4,6 +4,8 @@
  * shown is this page's own business, and `at` in the address names it.
  */
 import { byId, make, setText } from "../../core/dom.js";
+import { load } from "../../lessons/progress.js";
+import { dateOf } from "../dates.js";
 import { StageBar } from "../stages.js";
 import { screensOf, stagesOf } from "./screens.js";
 import { Turns } from "./turns.js";
@@ -178,12 +180,19 @@ export class Walkthrough {
     const isReady = !isPlaying && (screen.kind === "compare" || this.#isDone(screen, lesson));
     go.classList.toggle("primary", isReady);
     const next = this.screens[place + 1];
-    if (next === undefined) return;
+    if (next === undefined) {
+      if (hasPlan()) setText(go, "Back to your plan");
+      return;
+    }
     go.hidden = false;
     const isSkipped = ["cluster", "quiz"].includes(screen.kind) && !this.#isDone(screen, lesson);
     setText(go, isSkipped ? "Skip" : onward(screen, next));
   }
 }
+
+/** Return whether a plan says what comes after this question. A frame never leaves its page. */
+export const hasPlan = () =>
+  !("framed" in document.body.dataset) && (load().plans.interview?.date ?? "") >= dateOf(Date.now());
 
 /** Return whether a screen asks for the candidate's own words. @param {Screen} screen */
 const isTurn = ({ kind }) => kind === "ask" || kind === "follow-up";
