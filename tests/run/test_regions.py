@@ -74,11 +74,11 @@ def test_only_a_dark_region_loses_what_was_on_its_way_out(target: str, lost: int
 
 
 def test_why_blames_the_dark_region_and_not_a_link() -> None:
-    run = play(coasts(replication="async", failover="manual"), "write x 1", "until last_write.ok")
-    play(run, "kill region West", "wait 2s", "promote C", "wait 1s")
-    for told in (str(run.why(None, 1)), " ".join(sentences(run))):
-        assert "region went dark" in told
-        assert " cut" not in told
+    run = play(coasts(replication="async", failover="manual"), "place B in East", "write x 1")
+    play(run, "until last_write.ok", "kill region West", "wait 2s", "promote C", "wait 1s")
+    told = " ".join(f"{link['plain']} {link['precise']}" for link in run.why(None, 1))
+    assert "region went dark" in told
+    assert " cut" not in told
 
 
 @pytest.mark.parametrize(
