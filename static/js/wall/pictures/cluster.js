@@ -65,7 +65,7 @@ function lookOf({ is_plain = false, topics = [], focus, marks, below = "", proof
   const spot = proof ? spotOf(proof) : null;
   return {
     isPlain: is_plain,
-    showsIdleClients: is_plain && marks === undefined,
+    showsIdleClients: is_plain && marks === undefined && state.run.names?.[2] !== undefined,
     topics: marks ? topicsOf(marks) : topics,
     marks,
     logs: marks
