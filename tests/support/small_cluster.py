@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from server.cluster.settings import SETTINGS, Settings
+from server.guarantees.observed import ObservedCluster
 from server.language.facts import Facts
 from server.language.vocabulary import FACTS
 
@@ -19,6 +20,7 @@ class NoJudges:
 
     def __init__(self) -> None:
         self.lost: dict[int, str] = {2: "because"}
+        self.cluster = ObservedCluster()
 
     @property
     def lost_count(self) -> int:

@@ -185,6 +185,7 @@ def test_a_tab_that_never_stops_asking_is_disconnected(server: Server) -> None:
                 fast.socket.send(f'42{number}["playback",{{"action":"pause"}}]')
                 if number % 100 == 99:
                     answers += [fast.until(lambda text: text.startswith("43")) for _ in range(100)]
+                    calm.socket.send("3")  # On a slow machine, the flood outlasts the server's ping.
         assert "far too many requests" in fast.event("room.closed")["says"]
         assert calm.ask("playback", {"action": "pause"}) == {"ok": True}
     accepted = sum('"ok":true' in answer for answer in answers)
