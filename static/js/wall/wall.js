@@ -99,13 +99,15 @@ export class Wall {
     this.#speak();
   }
 
-  /** Write how to answer, and where, under an open question. @param {WallDocument} shown */
+  /** Write how to answer, and where, under an open question; at the end, where the runs are. @param {WallDocument} shown */
   #drawFoot(shown) {
     const { foot } = this.#view;
-    if (shown.phase !== "open" || shown.vote === null) return foot.replaceChildren();
+    const hasRuns = shown.ended && shown.slide.kind === "end" && shown.address !== null;
+    if (!hasRuns && (shown.phase !== "open" || shown.vote === null)) return foot.replaceChildren();
+    const what = hasRuns ? ["Every run from today"] : invitation(shown, this.#isConnected);
     const where =
       shown.address && this.#isConnected ? [`${shown.address} `, make("code", {}, shown.code)] : [];
-    foot.replaceChildren(make("p", {}, ...invitation(shown, this.#isConnected)), make("p", {}, ...where));
+    foot.replaceChildren(make("p", {}, ...what), make("p", {}, ...where));
   }
 
   /** @param {WallDocument["live"]} live */
