@@ -125,7 +125,7 @@ def for_console(hall: Hall, wall: float) -> schema.ConsoleDocument:
             "test_url": join_url(hall, is_test=True),
             "test_qr": _qr(hall, "&test"),
         },
-        "results": [_result(vote) for vote in hall.votes.values() if vote.has_answers],
+        "results": [_result(vote) for vote in hall.votes.values() if vote.has_answers or vote.link],
         "csv": f"hall/{hall.code}/votes.csv",
         "notice": None if hall.is_stored else UNSAVED,
     }

@@ -125,7 +125,7 @@ class ConsoleReach(TypedDict):
 
 
 class ConsoleResult(TypedDict):
-    """A vote that somebody has answered."""
+    """A vote that somebody has answered, or whose run has played."""
 
     question: str
     options: list[str]

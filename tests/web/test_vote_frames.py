@@ -22,5 +22,5 @@ def test_a_frame_starts_at_its_question(tmp_path: Path) -> None:
         )
         assert "frame-ancestors" not in pages[0].headers["Content-Security-Policy"]
         assert lecture.browser.get("/embed/small/nowhere?vote").status_code == 404
-        refused = lecture.browser.get("/embed/async-loss?vote")
+        refused = lecture.browser.get("/embed/small/look?vote")
         assert (refused.status_code, "nothing to vote on" in refused.text) == (400, True)

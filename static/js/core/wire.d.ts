@@ -1574,7 +1574,7 @@ interface ConsoleReach {
   test_qr: string | null;
 }
 
-/** A vote that somebody has answered. */
+/** A vote that somebody has answered, or whose run has played. */
 interface ConsoleResult {
   question: string;
   options: string[];

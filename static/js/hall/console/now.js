@@ -78,7 +78,17 @@ function drawNotes({ slide, live, order, item }, isCovered) {
           ...lines.map((line) => make("p", {}, ...words(line))),
         ]),
   );
-  if (isNew) byId("notes").parentElement?.scrollTo(0, 0);
+  if (isNew) fitNotes();
+}
+
+/** Make long notes fit without scrolling: first the small slides go, then the type shrinks. */
+export function fitNotes() {
+  const panel = /** @type {HTMLElement} */ (byId("notes").parentElement);
+  for (const fit of ["roomy", "alone", "small", "smallest"]) {
+    panel.dataset.fit = fit;
+    if (panel.scrollHeight <= panel.clientHeight) break;
+  }
+  panel.scrollTo(0, 0);
 }
 
 /** Stills of this slide and the next, for a speaker who has the wall behind them. */

@@ -5,7 +5,7 @@ import { joinHall } from "../../core/hall.js";
 import { listen } from "../../wall/clicker.js";
 import { Clock } from "./clock.js";
 import { LiveControls } from "./live.js";
-import { drawNow, Previews } from "./now.js";
+import { drawNow, fitNotes, Previews } from "./now.js";
 import { drawOrder } from "./order.js";
 import { Privacy } from "./privacy.js";
 import { SelfTest } from "./reach.js";
@@ -63,6 +63,8 @@ addEventListener("click", ({ target, detail }) => {
   if (button.dataset.tab) showTab(button.dataset.tab);
   else if (button.dataset.action && !button.closest("#keys")) press(button.dataset.action);
 });
+addEventListener("resize", fitNotes);
+void document.fonts.ready.then(fitNotes);
 offerEnding(act);
 
 /** @type {HallAct} */
@@ -75,6 +77,7 @@ async function act(action, fields = {}) {
 /** @param {string} name */
 function showTab(name) {
   document.body.dataset.tab = name;
+  fitNotes();
   for (const tab of document.querySelectorAll("button[data-tab]"))
     tab.ariaPressed = String(tab.id === `tab-${name}`);
 }
@@ -88,6 +91,6 @@ function draw() {
   drawNow(doc, privacy.isCovered);
   drawVote(doc, privacy, act);
   drawOrder(doc, act);
-  drawResults(doc);
+  drawResults(doc, privacy.isCovered);
   previews.draw(doc, privacy.isCovered);
 }

@@ -12,8 +12,10 @@ export function offerEnding(act) {
   end.onclick = () => isConfirmed(end, "End it for everyone?") && act("end");
 }
 
-/** @param {ConsoleDocument} doc */
-export function drawResults({ results, csv, ended }) {
+/** @param {ConsoleDocument} doc @param {boolean} isCovered */
+export function drawResults({ results: all, slide, csv, ended }, isCovered) {
+  const secret = isCovered && !ended && slide.answer === null ? slide.question?.ask : null;
+  const results = all.filter(({ question }) => question !== secret);
   byId("end").hidden = ended;
   byId("resume").hidden = !ended;
   byId("no-results").hidden = results.length > 0;
