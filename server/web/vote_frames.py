@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Generator
 from typing import Any
-from urllib.parse import urlencode
 
 import flask
 from werkzeug.exceptions import BadRequest
@@ -37,7 +36,9 @@ def values(
     address = "/join"
     if embedded is not None:
         lesson, language = embedded["lesson"], flask.request.args.get("language", "")
-        query = urlencode({"step": embedded["step"] or "", "language": language})
+        query = f"step={embedded['step'] or ''}"
+        if language in decks.library.languages():
+            query += f"&language={language}"
         address = f"/{FOLDERS[lesson['kind']]}/{lesson['id']}?{query}"
     try:
         found = presented(address, decks.library, decks.describe, is_one_step=True)
