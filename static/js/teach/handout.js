@@ -1,6 +1,6 @@
 // @ts-check
 /** Draws the pictures of a handout with the wall's own component, scaled to the width of the page. */
-import { byId, make, setText } from "../core/dom.js";
+import { byId, make, offerTheme, setText } from "../core/dom.js";
 import { Picture, heightFor } from "../wall/pictures/picture.js";
 
 /** The boxes that every picture fits, in the wall's pixels. A phone gets the one that's nearly square. */
@@ -40,5 +40,6 @@ async function drawAll() {
   );
 }
 
+offerTheme();
 const drawing = drawAll();
 byId("print").addEventListener("click", () => drawing.then(() => print()));
