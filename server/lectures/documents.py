@@ -31,7 +31,8 @@ def for_phones(hall: Hall) -> schema.PhoneDocument:
         "phase": "waiting",
         "vote": None,
     }
-    if position.is_ended:
+    # A speaker who only has a clicker never presses *End the lecture*, so the closing slide counts too.
+    if position.is_ended or [each.item.kind for each in hall.order.entries[position.item :]] == ["end"]:
         document["phase"] = "ended"
         document["runs"] = [
             {"question": each.question, "link": each.link} for each in hall.votes.values() if each.link

@@ -147,6 +147,7 @@ def test_a_second_vote_with_hands_and_the_end(server: Server, device: Devices, a
     console.tab("Results")
     console.page.locator("#end").dblclick()
     expect(phone.main).to_contain_text("This lecture has ended.")
+    expect(wall.locator(".wall-foot")).to_contain_text("This lecture has ended.")
     link = console.page.get_by_role("link", name="Open the run").get_attribute("href") or ""
     assert urlsplit(phone.page.get_by_role("link").get_attribute("href")).query == urlsplit(link).query
     with console.page.expect_download() as download:
@@ -231,6 +232,16 @@ def test_what_if_and_the_running_order(server: Server, device: Devices) -> None:
     console.tab("Running order")
     console.page.get_by_role("button", name="Make room between OK and copied").click()
     expect(wall.locator(".wall-title")).to_have_text("Make room between OK and copied")
+
+
+@pytest.mark.night
+def test_each_line_of_the_notes_is_a_paragraph(server: Server, device: Devices) -> None:
+    laptop = device(server.url, **CONSOLE)
+    laptop.request.get("/play")
+    order = 'title: Notes\norder:\n  - { show: join, notes: "Ask.\\nWait.\\n\\nGo on.\\n" }\n'
+    page = laptop.new_page()
+    page.goto(f"/hall/{laptop.request.post('/halls', data={'order': order}).json()['code']}/console")
+    expect(page.locator("#notes p")).to_have_text(["Ask.", "Wait.", "Go on."])
 
 
 @pytest.mark.night

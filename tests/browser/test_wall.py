@@ -146,3 +146,29 @@ def test_an_authors_prose_keeps_its_text_and_loads_nothing(page: Page) -> None:
         html,
     )
     assert built == '<ol start="3"><li>a &lt;b&gt; &amp;amp;<br>c</li></ol>'
+
+
+@pytest.mark.night
+def test_a_what_if_needs_no_console(page: Page) -> None:
+    """In the middle of a run, it starts before A dies. W then returns to the run."""
+    projector = Projector(page, QUESTION)
+    projector.press()
+    live = page.locator(".wall-live")
+    page.keyboard.press("w")
+    expect(live.get_by_role("button", name="Kill leader")).to_be_visible()
+    expect(live.locator(".node.dead")).to_have_count(0)
+    page.keyboard.press("w")
+    expect(live).to_be_hidden()
+    assert projector.data("kind") == "run"
+
+
+@pytest.mark.night
+def test_lost_messages_dont_pile_up_without_motion(make_context: MakeContext) -> None:
+    """They all rest at one point of their path, where their crosses would cover the words."""
+    page = make_context(reduced_motion="reduce").new_page()
+    Projector(page, QUESTION).press()
+    lost = page.locator('.wall .message.dropped:not([transform="scale(0)"])')
+    page.evaluate("window.plays = true")
+    expect(page.locator(".wall .message.dropped").nth(1)).to_be_attached(timeout=LONG_MS)
+    places = lost.evaluate_all("(all) => all.map((each) => each.getAttribute('transform'))")
+    assert 0 < len(places) == len(set(places))

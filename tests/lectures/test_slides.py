@@ -158,6 +158,8 @@ def test_a_slide_shows_the_learners_run(tmp_path: Path) -> None:
     live = ours().start_run(start)
     live.advance(at_us)
     assert live.state["operations"].keys() == play.state["operations"].keys()
+    # A "what if" in the middle of the run mustn't show how it ends.
+    assert finish(deck.live(run["id"])) == finish(deck.live(ask["id"])) != (start, at_us)
 
 
 def test_playback_has_the_steps_speed_and_slows_down_for_captions(tmp_path: Path) -> None:

@@ -341,6 +341,18 @@ def test_an_ended_lecture_takes_nothing_but_keeps_its_counts(lecture: Lecture) -
     assert (phone.last()["phase"], lecture.wall.last()["vote"]["answered"]) == ("open", 1)
 
 
+def test_the_closing_slide_gives_phones_the_runs(lecture: Lecture) -> None:
+    """A clicker can't press *End the lecture*. Going back takes the phones back too."""
+    (phone,) = lecture.voters(RIGHT)
+    while lecture.console.last()["next"] is not None:
+        assert phone.last()["phase"] != "ended"
+        lecture.wall.act("next")
+    assert phone.last()["phase"] == "ended"
+    assert phone.last()["runs"][0]["link"].startswith("/play?")
+    assert lecture.wall.act("back") == {"ok": True}
+    assert phone.last()["phase"] == "waiting"
+
+
 def test_limits_count_by_phone_and_by_hall(lecture: Lecture) -> None:
     lecture.halls.limits = HallLimits(phones_max=2, answers_max=2, phone_connections_max=2)
     first, second = lecture.voters(RIGHT, RIGHT)

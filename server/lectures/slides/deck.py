@@ -165,14 +165,15 @@ class Deck:
             yield from self.slide(each.id)
 
     def live(self, name: str) -> Work[tuple[Start, int] | None]:
-        """Return the start of a slide's run for a room, and the moment at which the slide ends.
+        """Return the start of a slide's run for a room, and the moment that the slide shows.
 
+        For a run that's playing, that's its beginning: its end would give the result away.
         Returns `None` if the slide shows no single run. Raises `CommandRefused`."""
         shot = self._drafts[self.find(name)].shot
         segment = None if shot is None else _segment((yield from self._clips.clip(shot.recipe)), shot)
         if shot is None or segment is None or not segment.runs:
             return None
-        run = segment.runs[shot.part]
+        run = segment.runs["before" if shot.part == "playing" else shot.part]
         return Start(scenario=OWN, file=write_scenario(scenario_of(run, self.title))), run.end_us
 
     def _coming(self, draft: Draft) -> Iterator[Draft]:

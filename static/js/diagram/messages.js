@@ -502,8 +502,9 @@ function separate(tokens, tags, isStill) {
     token.isDot = covers(token.at, token.width * token.size, token.height * token.size);
     if (!token.isDot) worded.push(token);
   }
-  if (isStill) return;
-  for (const token of tokens) if (token.isDot && covers(token.at, 0, 0)) token.count = 0;
+  // Without motion, a hidden message would never come out again. But the crosses of lost ones pile up.
+  const mayHide = (/** @type {Token} */ { message }) => !isStill || message?.dropped_us !== null;
+  for (const token of tokens) if (token.isDot && mayHide(token) && covers(token.at, 0, 0)) token.count = 0;
 }
 
 /** @param {Token} token */

@@ -79,7 +79,7 @@ function press(action, fields) {
       return parent.postMessage({ from: "follow-the-leader", event: "key", key: DECK_KEYS[action] }, "*");
   }
   if (action === "counts") return void saveCounts();
-  if (!isShown || ["console", "fullscreen", "leave"].includes(action)) return;
+  if (!isShown || ["console", "fullscreen", "leave", "what-if"].includes(action)) return;
   isRestarting = action === "restart";
   wall?.press(action, fields);
 }

@@ -18,6 +18,7 @@ const ACTIONS = {
   v: "again",
   h: "hands",
   j: "join",
+  w: "what-if",
   n: "console",
   f: "fullscreen",
   r: "restart",

@@ -50,6 +50,7 @@ export class Wall {
 
   /** Carry out one of the speaker's actions. @param {string} action @param {object} [fields] */
   press(action, fields = {}) {
+    if (action === "what-if") action = this.#position.shown?.live?.what_if ? "return" : "leave";
     if (this.#isConnected && !this.#position.isAhead) void this.#hall.act(action, fields);
     else if (this.#position.press(action)) this.#draw();
   }
@@ -102,9 +103,11 @@ export class Wall {
   /** Write how to answer, and where, under an open question; at the end, where the runs are. @param {WallDocument} shown */
   #drawFoot(shown) {
     const { foot } = this.#view;
-    const hasRuns = shown.ended && shown.slide.kind === "end" && shown.address !== null;
-    if (!hasRuns && (shown.phase !== "open" || shown.vote === null)) return foot.replaceChildren();
-    const what = hasRuns ? ["Every run from today"] : invitation(shown, this.#isConnected);
+    const isLast = shown.slide.kind === "end" && shown.item === shown.items - 1;
+    const hasRuns = isLast && shown.address !== null;
+    const closing = hasRuns ? "Every run from today" : shown.ended ? "This lecture has ended." : "";
+    if (!closing && (shown.phase !== "open" || shown.vote === null)) return foot.replaceChildren();
+    const what = closing ? [closing] : invitation(shown, this.#isConnected);
     const where =
       shown.address && this.#isConnected ? [`${shown.address} `, make("code", {}, shown.code)] : [];
     foot.replaceChildren(make("p", {}, ...what), make("p", {}, ...where));

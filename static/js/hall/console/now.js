@@ -68,7 +68,7 @@ function drawNotes({ slide, live, order, item }, isCovered) {
         ]
       : []),
     ...(slide.speaker?.notes ?? []).filter(({ label }) => !(hidesAnswer && ANSWER_NOTES.includes(label))),
-    ...(own ? [{ label: "For this part", lines: own.split(/\n\s*\n/) }] : []),
+    ...(own ? [{ label: "For this part", lines: own.trim().split(/\s*\n\s*/) }] : []),
   ];
   const isNew = redraw(byId("notes"), notes, () =>
     notes.length === 0
