@@ -17,6 +17,7 @@ from server.rooms.registry import Rooms
 from server.rooms.transfer import DAY_SECONDS, KEPT_DAYS, LETTERS, read_code
 from server.web import app as web
 from server.web.app import open_rooms
+from server.web.migrations import MIGRATIONS
 from server.web.store import Store
 from server.web.transfer import TransferStore, read_document
 from tests.support.rooms import FakeClock
@@ -243,11 +244,10 @@ def test_only_so_many_visitors_are_remembered(monkeypatch: pytest.MonkeyPatch) -
 
 def test_it_survives_a_restart_and_an_older_file(tmp_path: Path) -> None:
     """Progress can be saved in a data folder from an older version, and it survives a restart."""
-    store = Store(tmp_path)
-    secret = store.secret()
-    store.close()
+    secret = b"s" * 32
     with sqlite3.connect(tmp_path / "rooms.sqlite") as database:
-        database.executescript("DROP TABLE progress; PRAGMA user_version = 2;")
+        database.executescript("".join(MIGRATIONS[:2]) + "PRAGMA user_version = 2;")
+        database.execute("INSERT INTO secret VALUES (?)", [secret])
     database.close()
     again = Store(tmp_path)
     code = TransferStore(again).keep("me", json.dumps(WHOLE).encode(), 1000.0)

@@ -1482,7 +1482,7 @@ interface LiveRoom {
   what_if: boolean;
 }
 
-/** What the wall and the console have in common. */
+/** The fields that the wall and the console have in common. */
 interface SpeakerDocument {
   /** Rises when the picture changes. A press names it. */
   number: number;
@@ -1499,7 +1499,7 @@ interface SpeakerDocument {
   ended: boolean;
   live: LiveRoom | null;
   here: number;
-  /** Where to type the code; `None` if phones can't reach the server. */
+  /** The page that asks for the code; `None` if phones can't reach the server. */
   address: string | null;
   url: string | null;
   qr: string | null;
@@ -1517,7 +1517,7 @@ interface SpareSlide {
   go: HallPlace;
 }
 
-/** What the wall gets. */
+/** The wall's document. */
 interface WallDocument {
   number: number;
   code: string;
@@ -1564,7 +1564,7 @@ interface ConsoleClock {
   total_seconds: number;
 }
 
-/** Whether and where phones can reach the server. */
+/** The addresses for phones, and the result of the self-test. */
 interface ConsoleReach {
   addresses: string[];
   problem: string | null;
@@ -1583,7 +1583,7 @@ interface ConsoleResult {
   link: string | null;
 }
 
-/** What the console gets. */
+/** The console's document. */
 interface ConsoleDocument {
   number: number;
   code: string;
@@ -1602,7 +1602,7 @@ interface ConsoleDocument {
   url: string | null;
   qr: string | null;
   vote: ConsoleVote | null;
-  /** What the next press does; `None` on the last slide. */
+  /** The label of the next press; `None` on the last slide. */
   next: string | null;
   /** Those of the actions `again`, `skip`, `hands` and `leave` that are possible now. */
   can: string[];
@@ -1637,7 +1637,7 @@ interface PhoneRun {
   link: string;
 }
 
-/** What every phone gets. */
+/** The document that every phone gets. */
 interface PhoneDocument {
   number: number;
   code: string;

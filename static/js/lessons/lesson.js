@@ -314,7 +314,7 @@ export class Panel {
     this.drawMore(lesson);
     void this.#drawProof(element, lesson);
     // A question that appears after a run may be below the fold, where *Skip* seems to be the only way on.
-    const news = fresh ?? (this.isOnWall ? null : waiting.find((each) => !each.hasAttribute("hidden")));
+    const news = fresh ?? waiting.find((each) => !each.hasAttribute("hidden"));
     if (before !== null) news?.scrollIntoView({ block: "nearest" });
     if (before !== null && before.playing !== null && lesson.playing === null)
       document.dispatchEvent(new CustomEvent("lesson:played", { detail: fresh }));
