@@ -14,6 +14,10 @@ from tests.support.browser.wall import Projector
 SIZES = """(texts) => texts.filter((text) => text.textContent && text.getBoundingClientRect().width)
   .map((text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a)"""
 
+OUT_OF_BOX = """() => [...document.querySelectorAll(".sketch .client text")]
+  .filter((words) => words.getBBox().width > words.parentNode.querySelector(".box").getBBox().width)
+  .map((words) => `wider than its box: ${words.textContent}`)"""
+
 
 def press(page: Page, verb: str) -> None:
     """Press one of a live picture's verbs."""
@@ -85,7 +89,7 @@ def test_runs_side_by_side_fit(page: Page, address: str) -> None:
     expect(page.locator(".side-by-side section").first).to_be_visible()
     faults = []
     while projector.position != "ignored":
-        faults += projector.faults()
+        faults += projector.faults() + page.evaluate(OUT_OF_BOX)
         projector.press()
     assert not faults, "\n".join(faults)
 
