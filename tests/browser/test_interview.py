@@ -248,3 +248,20 @@ def test_the_picture_of_all_shards_shows_a_sentences_lag_or_load(page: Page) -> 
     result_of(page, "Both take writes.")
     expect(page.locator(".load-gauge figcaption").first).to_contain_text("/s offered")
     expect(lags).to_have_count(0)
+
+
+@pytest.mark.night
+def test_a_wrong_quiz_answer_leaves_the_way_on_free_on_a_phone(make_context: MakeContext) -> None:
+    """*Check* shares the bottom of the screen with *Back* and the onward button."""
+    page = make_context(viewport={"width": 390, "height": 740}, has_touch=True).new_page()
+    page.goto("/interview/acks-all")
+    stages = page.locator(".stage-bar select")
+    expect(stages.locator("option").nth(1)).to_be_attached()
+    stages.select_option(index=stages.locator("option").count() - 1)
+    expect(page.locator("body")).to_have_attribute("data-screen", "senior")
+    page.locator("#go-on").tap()
+    page.locator('.quiz [data-option="longest"]').tap()
+    page.locator(".quiz .check").tap()
+    expect(page.locator(".quiz")).to_have_attribute("data-result", "wrong")
+    for button in ("#go-back", "#go-on"):
+        page.locator(button).tap(trial=True)
