@@ -245,6 +245,23 @@ def test_each_line_of_the_notes_is_a_paragraph(server: Server, device: Devices) 
 
 
 @pytest.mark.night
+def test_the_small_slide_is_laid_out_like_the_wall_after_a_jump(server: Server, device: Devices) -> None:
+    """The jump is made in another tab, where the small slide has no size to measure."""
+    laptop = device(server.url, **CONSOLE)
+    page, wall = laptop.new_page(), laptop.new_page()
+    page.goto("/interview/acks-all?notes")
+    wall.goto("/interview/acks-all?present")
+    page.locator("#tab-order").click()
+    page.get_by_role("button", name="How many is all?").click()
+    drawn = wall.locator('.wall[data-slide^="bet/"]:not([aria-busy])')
+    layout = drawn.get_attribute("data-layout") or ""
+    page.locator("#tab-now").click()
+    small = page.locator("#preview-now .wall:not([aria-busy])")
+    expect(small).to_contain_text("How many is all?")
+    expect(small).to_have_attribute("data-layout", layout)
+
+
+@pytest.mark.night
 def test_the_self_test(server: Server, device: Devices) -> None:
     """On 127.0.0.1 there's no QR code. Elsewhere it says what to try after a while, and notices the phone."""
     console = present(device(server.url, **CONSOLE))

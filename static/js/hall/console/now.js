@@ -109,7 +109,8 @@ export class Previews {
         slides[place]?.kind === "join" || slides[place]?.kind === "playground" ? null : slides[place];
       preview.host.parentElement?.classList.toggle("absent", !shown);
       const key = JSON.stringify(shown);
-      if (!shown || key === preview.key) continue;
+      // A slide chooses its layout by measuring, so it has to wait until its tab is shown.
+      if (!shown || key === preview.key || preview.host.offsetWidth === 0) continue;
       preview.key = key;
       void preview.view.show(shown, { still: true });
     }

@@ -63,8 +63,8 @@ addEventListener("click", ({ target, detail }) => {
   if (button.dataset.tab) showTab(button.dataset.tab);
   else if (button.dataset.action && !button.closest("#keys")) press(button.dataset.action);
 });
-addEventListener("resize", fitNotes);
-void document.fonts.ready.then(fitNotes);
+addEventListener("resize", refit);
+void document.fonts.ready.then(refit);
 offerEnding(act);
 
 /** @type {HallAct} */
@@ -77,9 +77,14 @@ async function act(action, fields = {}) {
 /** @param {string} name */
 function showTab(name) {
   document.body.dataset.tab = name;
-  fitNotes();
   for (const tab of document.querySelectorAll("button[data-tab]"))
     tab.ariaPressed = String(tab.id === `tab-${name}`);
+  refit();
+}
+
+function refit() {
+  fitNotes();
+  draw();
 }
 
 function draw() {
