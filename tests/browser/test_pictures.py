@@ -62,7 +62,8 @@ def test_the_playground_goes_to_the_wall_as_it_is(quiet: Visitor) -> None:
     page.locator("[data-verb=kill]").click()
     page.locator("#play").click()
     expect(page.locator(".node.dead")).to_have_count(1)
-    page.get_by_role("link", name="Present").click()
+    quiet.press("Share")
+    quiet.button("Present").click()
 
     dead = page.locator(".wall .node.dead")
     expect(dead).to_have_attribute("data-id", "A")

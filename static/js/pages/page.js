@@ -342,10 +342,6 @@ document.getElementById("open-palette")?.addEventListener("click", () => page.op
 document
   .getElementById("open-share")
   ?.addEventListener("click", () => need(import("../panels/share.js"), (module) => module.openShare(page)));
-document.getElementById("present")?.addEventListener("click", (event) => {
-  event.preventDefault();
-  need(import("./opening.js"), (module) => module.present(page));
-});
 if (location.search !== "" && document.body.dataset.page === "play")
   need(import("./opening.js"), (module) => module.openAddress(page));
 

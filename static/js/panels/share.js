@@ -40,11 +40,16 @@ const FILES = [
 export function openShare(page) {
   const dialog = make("dialog", { className: "share", "aria-labelledby": "share-title" });
   const fault = make("p", { className: "fault", hidden: true, role: "alert" });
+  const toWall = () => {
+    dialog.close();
+    page.need(import("../pages/opening.js"), ({ present }) => present(page));
+  };
   dialog.append(
     make(
       "div",
       { className: "share-head" },
       make("h2", { id: "share-title" }, "Share this run"),
+      ...(document.body.dataset.page === "play" ? [makeButton("Present", toWall)] : []),
       makeButton("Close", () => dialog.close()),
     ),
     make(
