@@ -64,9 +64,8 @@ def _move_after(hall: Hall, item: int, slide: Slide, counts: Sequence[int] = ())
 
 
 def can_leave(hall: Hall) -> bool:
-    """Return whether the slide shows a cluster that a "what if" can start from."""
-    picture = hall.slide and hall.slide["picture"]
-    return picture is not None and picture["kind"] == "cluster" and not hall.position.is_what_if
+    """Return whether a "what if" can start: it can unless the wall shows a live cluster already."""
+    return hall.slide is not None and hall.slide["kind"] != "playground" and not hall.position.is_what_if
 
 
 class Presses:
@@ -254,16 +253,17 @@ class Presses:
 
     def _leave(self, hall: Hall, at_us: int | None) -> Work[bool]:
         position, number = hall.position, hall.position.number
-        found = None
-        if can_leave(hall):
-            deck = yield from self._deck(hall, position.item)
-            found = yield from deck.live(deck.find(position.slide))
-        if found is None:
-            raise CommandRefused("This slide has no cluster to try things on. Go to one that shows a run.")
+        if not can_leave(hall):
+            raise CommandRefused("The cluster on the wall is already live. Try it there.")
+        deck = yield from self._deck(hall, position.item)
+        found = yield from deck.live(deck.find(position.slide))
         if hall.position.number != number:
             return False
-        start, shown_us = found
-        self._go_live(hall.speaker, start, shown_us if at_us is None else min(at_us, shown_us))
+        if found is None:
+            self._go_live(hall.speaker, Start(scenario=CALM), None)
+        else:
+            start, shown_us = found
+            self._go_live(hall.speaker, start, shown_us if at_us is None else min(at_us, shown_us))
         position.is_what_if, position.live_item = True, None
         position.is_blank = position.shows_join = False
         position.number += 1

@@ -252,12 +252,14 @@ def test_the_small_slide_is_laid_out_like_the_wall_after_a_jump(server: Server, 
     page.goto("/interview/acks-all?notes")
     wall.goto("/interview/acks-all?present")
     page.locator("#tab-order").click()
-    page.get_by_role("button", name="How many is all?").click()
+    steps = page.request.get("/interview/acks-all.json").json()["steps"]
+    title = next(step["title"] for step in steps if step["id"] == "bet")
+    page.get_by_role("button", name=title).click()
     drawn = wall.locator('.wall[data-slide^="bet/"]:not([aria-busy])')
     layout = drawn.get_attribute("data-layout") or ""
     page.locator("#tab-now").click()
     small = page.locator("#preview-now .wall:not([aria-busy])")
-    expect(small).to_contain_text("How many is all?")
+    expect(small).to_contain_text(title)
     expect(small).to_have_attribute("data-layout", layout)
 
 

@@ -234,7 +234,11 @@ def test_starting_over_forgets_the_votes_for_good(lecture: Lecture) -> None:
 
 def test_a_what_if_runs_in_the_speakers_own_room_and_comes_back(lecture: Lecture) -> None:
     wall = lecture.wall
-    assert "no cluster" in says(wall.act("leave"))
+    assert wall.last()["slide"]["picture"] is None
+    wall.act("leave")
+    assert wall.last()["live"] == {"page": "wall", "what_if": True}, "Any slide can be left."
+    assert "already live" in says(wall.act("leave"))
+    wall.act("return")
     lecture.go_to_question()
     wall.act("next")
     wall.act("ran")
