@@ -182,7 +182,7 @@ def test_a_later_step_plays_its_own_recording_and_the_engine_goes_on(page: Page,
 
 
 def test_every_step_opens_without_an_engine(page: Page, files: Files) -> None:
-    """The page asks for just what was recorded, such as a step that stands still, or a question's sentence."""
+    """The page's first requests match the recording, even for a paused step or a question's sentence."""
     page.add_init_script("delete globalThis.WebAssembly")
     for path in (f"lessons/{LESSONS[0]}", "interview/usual"):
         for step in re.findall(r'class="step" data-step="([^"]+)"', files[f"{path}.html"].decode()):

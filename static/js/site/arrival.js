@@ -12,7 +12,7 @@ const FRAME_FIELD = /^(theme|start|size)=/;
 /** The pages whose run has left its recording behind. */
 export const visited = new Kept("visited");
 
-/** Whether nothing that's kept can change this page's run. An embed's room is new each time, but a course brings its progress. */
+/** True if no saved progress affects this page's run. An embed always starts fresh, unless a course platform restores it. */
 export const isNewcomer = isEmbed ? !course?.saved : visited.get(here.path) === null;
 
 /** The step that the address names, if the lesson has it, and unless a newcomer starts there anyway. */
