@@ -19,7 +19,7 @@ from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys
 from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
 from tests.support.browser.sharing import downloaded
-from tests.support.browser.site import MIRROR_SOCKET, FileHost, hosted
+from tests.support.browser.site import ANOTHER_BUILD, MIRROR_SOCKET, NO_SHARED_WORKER, FileHost, hosted
 from tests.support.browser.visitor import Visitor, until
 from tests.support.serving import ROOT
 
@@ -33,11 +33,6 @@ WANTED = re.compile(
 )
 """Handouts and recordings take most of a build's time, so most lessons are left out."""
 STARTS_ENGINE = re.compile(r"/(play|(lessons|interview)/[^/?]+)?(\?|$)|http.*play")
-NO_SHARED_WORKER = "delete window.SharedWorker"
-ANOTHER_BUILD = """window.SharedWorker = class extends SharedWorker {
-  constructor(url, options) { super(url, { ...options, name: String(Math.random()) }); }
-}"""
-"""JavaScript that gives each page a worker of another name, as a new build does."""
 
 
 @pytest.fixture(scope="module")

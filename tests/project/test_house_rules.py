@@ -353,7 +353,7 @@ def test_one_script_knows_the_server() -> None:
     of its worker."""
     knows = re.compile(r"socket\.io|(?<![.\w])fetch\(")
     found = [path.name for path in sources(".js") if knows.search(path.read_text("utf-8"))]
-    assert sorted(found) == ["connection.js", "python.js", "requests.js"]
+    assert sorted(found) == ["connection.js", "download.js", "requests.js"]
 
 
 # --- checkers ------------------------------------------------------------------------------------

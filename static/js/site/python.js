@@ -1,44 +1,12 @@
 // @ts-check
-/** Downloads Pyodide and our Python, and starts them. It runs in the worker. */
-
-/** @typedef {Record<string, { url: string, bytes: number }>} Files */
+/** Starts Pyodide and our Python. It runs in the worker. */
+import { DownloadError, bytesOf, download } from "./download.js";
+import { compile } from "./machine-code.js";
 
 /** The share of the progress bar that the download takes. */
 const DOWNLOAD_PART = 0.8;
 /** Pyodide asks for its files at this address. It gets them from memory. */
 const OWN = "pyodide:/";
-
-export class DownloadError extends Error {}
-
-/** A file's name changes with its content, so the browser's copy is right, unless it's of an error. @param {string} url */
-async function fetchKept(url, method = "GET") {
-  const kept = await fetch(url, { method, cache: "force-cache" });
-  return kept.ok ? kept : fetch(url, { method, cache: "reload" });
-}
-
-/** Return a file's content as it arrives, unzipped. @param {Files[string]} file @param {(bytes: number) => void} [count] */
-export async function download({ url }, count = () => {}) {
-  const response = await fetchKept(url).catch(() => null);
-  if (!response?.ok || response.body === null) throw new DownloadError(url);
-  const reader = response.body.getReader();
-  return new ReadableStream({
-    async pull(stream) {
-      const { value } = await reader.read().catch(() => Promise.reject(new DownloadError(url)));
-      if (value === undefined) return stream.close();
-      count(value.length);
-      stream.enqueue(value);
-    },
-  }).pipeThrough(new DecompressionStream("gzip"));
-}
-
-/** @param {ReadableStream} stream */
-export async function bytesOf(stream) {
-  const bytes = await new Response(stream).arrayBuffer().catch(() => Promise.reject(new DownloadError()));
-  return new Uint8Array(bytes);
-}
-
-/** @param {Promise<ReadableStream>} content @param {string} type */
-const typed = async (content, type) => new Response(await content, { headers: { "Content-Type": type } });
 
 /** Run a module. In a frame on another site, WebKit's shared worker can't read its own blobs. @param {Uint8Array<ArrayBuffer>} code */
 const importCode = (code) =>
@@ -47,35 +15,21 @@ const importCode = (code) =>
   );
 
 /**
- * Compile Pyodide. A browser keeps the machine code for the next visit, but only of a plain file. That's three
- * times as large unless the host compresses it.
- * @param {Files} files @param {(bytes: number) => void} count
- */
-async function compile(files, count) {
-  const [{ url }, zipped] = [files["plain.wasm"], files["pyodide.wasm"]];
-  const headers = (await fetchKept(url, "HEAD").catch(() => null))?.headers;
-  if (!headers?.has("Content-Encoding") || headers.get("Content-Type") !== "application/wasm")
-    return WebAssembly.compileStreaming(typed(download(zipped, count), "application/wasm"));
-  const module = await WebAssembly.compileStreaming(fetchKept(url));
-  count(zipped.bytes);
-  return module;
-}
-
-/**
  * Return Pyodide, and the engine's one function. Rejects if either can't be started.
- * @param {Files} files @param {(part: number) => void} progress
+ * @param {import("./download.js").Files} files @param {(part: number) => void} progress
+ * @param {import("./machine-code.js").CodeCache | null} cache
  * @returns {Promise<{ pyodide: any, handle(text: string): string }>}
  */
-export async function startPython(files, progress) {
+export async function startPython(files, progress, cache) {
   const names = ["pyodide.asm.js", "stdlib.zip", "lock.json", "pyodide.wasm", "program.zip"];
   const total = names.reduce((sum, name) => sum + files[name].bytes, 0);
   let arrived = 0;
   const count = (/** @type {number} */ bytes) => progress((DOWNLOAD_PART * (arrived += bytes)) / total);
   const [script, stdlib, lock] = names.slice(0, 3).map((name) => download(files[name], count));
-  const compiled = compile(files, count);
+  const compiled = compile(files, count, cache);
   const library = stdlib.then(bytesOf);
   // Ours comes last, while Python starts.
-  const program = library.then(() => download(files["program.zip"], count));
+  const program = compiled.then(() => download(files["program.zip"], count));
   const responses = {
     "pyodide.asm.wasm": Promise.resolve(new Response()),
     "pyodide-lock.json": lock.then((stream) => new Response(stream)),

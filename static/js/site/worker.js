@@ -1,6 +1,7 @@
 // @ts-check
 /** The worker: runs the engine, ticks it, and passes messages between it and the tabs. It may be shared or a tab's own. */
-import { DownloadError, bytesOf, download, startPython } from "./python.js";
+import { DownloadError, bytesOf, download } from "./download.js";
+import { startPython } from "./python.js";
 
 /** How many requests are remembered, so that one which a reloaded page sends again isn't carried out twice. */
 const REMEMBERED_MAX = 200;
@@ -19,7 +20,7 @@ const remembered = new Set();
 const saved = {};
 /** Leads to the site's other engines: of tabs that can't share one, or that were open before a new build. @type {BroadcastChannel | null} */
 let others = null;
-/** @type {import("./python.js").Files | null} */
+/** @type {import("./download.js").Files | null} */
 let files = null;
 /** @type {Awaited<ReturnType<typeof startPython>> | null} */
 let python = null;
@@ -65,12 +66,15 @@ function meetOthers(channel) {
   };
 }
 
-/** @param {{ files: import("./python.js").Files, records: object, channel: string }} given */
+/** @param {{ files: import("./download.js").Files, records: object, channel: string, cache: string | null }} given */
 async function start(given) {
   files = given.files;
   meetOthers(given.channel);
   let told = 0;
-  python = await startPython(files, (part) => part - told >= 0.02 && announce({ progress: (told = part) }));
+  const progress = (/** @type {number} */ part) =>
+    part - told >= 0.02 && announce({ progress: (told = part) });
+  const startServiceWorker = () => announce({ wantsServiceWorker: true });
+  python = await startPython(files, progress, given.cache ? { name: given.cache, startServiceWorker } : null);
   handle({ type: "stored", records: { ...given.records, ...saved } });
   if (python !== null) announce({ ready: true });
 }

@@ -1,0 +1,39 @@
+// @ts-check
+/** Downloads the engine's files. It runs in the worker. */
+
+/** @typedef {Record<string, { url: string, bytes: number }>} Files */
+
+export class DownloadError extends Error {}
+
+/** A file's name changes with its content, so the browser's copy is right, unless it's of an error. @param {string} url */
+export async function fetchKept(url, method = "GET") {
+  const kept = await fetch(url, { method, cache: "force-cache" });
+  return kept.ok ? kept : fetch(url, { method, cache: "reload" });
+}
+
+/** Return the browser's copy of a file, or null. The host is never asked. @param {string} url */
+export async function fetchCopy(url) {
+  const copy = await fetch(url, { cache: "only-if-cached", mode: "same-origin" }).catch(() => null);
+  return copy?.ok ? copy : null;
+}
+
+/** Return a file's content as it arrives, unzipped. @param {Files[string]} file @param {(bytes: number) => void} [count] */
+export async function download({ url }, count = () => {}) {
+  const response = await fetchKept(url).catch(() => null);
+  if (!response?.ok || response.body === null) throw new DownloadError(url);
+  const reader = response.body.getReader();
+  return new ReadableStream({
+    async pull(stream) {
+      const { value } = await reader.read().catch(() => Promise.reject(new DownloadError(url)));
+      if (value === undefined) return stream.close();
+      count(value.length);
+      stream.enqueue(value);
+    },
+  }).pipeThrough(new DecompressionStream("gzip"));
+}
+
+/** @param {ReadableStream} stream */
+export async function bytesOf(stream) {
+  const bytes = await new Response(stream).arrayBuffer().catch(() => Promise.reject(new DownloadError()));
+  return new Uint8Array(bytes);
+}
