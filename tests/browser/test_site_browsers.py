@@ -19,6 +19,12 @@ THROUGH_HISTORY = """() => {
   for (const kind of ["pagehide", "pageshow"]) dispatchEvent(new PageTransitionEvent(kind, { persisted: true }));
 }"""
 """JavaScript for what a page hears when it's left, and then restored from the back-forward cache."""
+LATE_LEAVE = """const post = MessagePort.prototype.postMessage;
+MessagePort.prototype.postMessage = function (data) {
+  if (data.leaves) window.leave = () => post.call(this, data);
+  else post.call(this, data);
+}"""
+"""JavaScript that holds back a page's last message on its old port. Two ports' messages have no order."""
 
 
 @pytest.fixture(scope="module")
@@ -33,8 +39,9 @@ def server(files: Files, tmp_path_factory: pytest.TempPathFactory) -> Iterator[F
 
 
 @pytest.fixture(autouse=True)
-def pause_rooms() -> None:
-    """There are no rooms to pause."""
+def pause_rooms(server: FileHost) -> None:
+    """There are no rooms to pause. Undo what an earlier test may have left."""
+    server.gives_engine.set()
 
 
 @pytest.mark.parametrize(
@@ -50,11 +57,16 @@ def test_an_old_browser_is_told_which_it_needs(page: Page, missing: str) -> None
     expect(warning).to_be_in_viewport()
 
 
-def test_a_page_that_comes_back_from_the_history_can_start_the_engine(page: Page) -> None:
+def test_a_page_that_comes_back_from_the_history_can_start_the_engine(page: Page, server: FileHost) -> None:
+    server.gives_engine.clear()
+    page.add_init_script(LATE_LEAVE)
     page.goto("teach.html")
     expect(page.locator("html[data-site]")).to_be_attached()
     page.evaluate(THROUGH_HISTORY)
     page.evaluate("void site.request('teach/order.json', { method: 'POST', body: '{}' })")
+    expect(page.locator("#engine")).to_contain_text("Loading")
+    page.evaluate("leave()")
+    server.gives_engine.set()
     expect(page.locator("html")).to_have_attribute("data-engine", "ready", timeout=LONG_MS)
 
 

@@ -86,7 +86,7 @@ function useOwnWorker() {
 function use(opened) {
   port = opened;
   opened.onmessage = (/** @type {MessageEvent} */ { data }) => receive(data);
-  opened.postMessage({ tab });
+  opened.postMessage({ joins: true });
   if (engine.isWanted) askToStart();
   addEventListener("pagehide", () => {
     opened.postMessage({ leaves: true });

@@ -8,8 +8,8 @@ const REMEMBERED_MAX = 200;
 
 /** @typedef {{ postMessage(data: unknown): void, onmessage: ((event: MessageEvent) => void) | null }} Port */
 
-/** @type {Map<string, Port>} */
-const tabs = new Map();
+/** A page that comes back from the history has a new port, and its old one may leave later. @type {Set<Port>} */
+const tabs = new Set();
 /** The tab of each socket, and of each message that awaits its answer. @type {Map<string, Port>} */
 const sockets = new Map();
 /** @type {Map<string, Port>} */
@@ -39,7 +39,7 @@ const tick = () => handle({ type: "tick" });
 /** @param {object} news */
 function announce(news) {
   state = news;
-  for (const port of tabs.values()) port.postMessage(news);
+  for (const port of tabs) port.postMessage(news);
 }
 
 /** @param {unknown} problem */
@@ -93,7 +93,7 @@ function handle(message) {
   Object.assign(saved, save);
   const hasSaved = Object.keys(save).length > 0;
   if (hasSaved) others?.postMessage(save);
-  for (const port of tabs.values()) {
+  for (const port of tabs) {
     const own = out.filter(({ id, socket }) => (id ? askers.get(id) : sockets.get(socket ?? "")) === port);
     if (own.length > 0 || hasSaved) port.postMessage({ save, out: own });
   }
@@ -133,16 +133,15 @@ function pass(port, message) {
 
 /** @param {Port} port */
 function serve(port) {
-  let name = "";
   const leave = () => {
-    tabs.delete(name);
+    tabs.delete(port);
     for (const [socket, owner] of sockets) if (owner === port) pass(port, { type: "disconnect", socket });
   };
   port.onmessage = ({ data }) => {
     if (data.message) return pass(port, data.message);
     if (data.leaves) return leave();
     if (data.lock) return void navigator.locks.request(data.lock, leave);
-    if (data.tab) tabs.set((name = data.tab), port);
+    if (data.joins) tabs.add(port);
     port.postMessage({ ...state, save: saved });
     if (data.start && files === null) start(data.start).catch(fail);
   };
