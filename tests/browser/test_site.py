@@ -322,6 +322,22 @@ def test_without_a_shared_worker_a_reload_shows_the_last_picture_and_keeps_the_r
     assert visitor.wire.keyframes[known]["state"]["nodes"]["C"]["state"] != "up"
 
 
+def test_a_hidden_tab_keeps_its_picture_without_being_closed(page: Page, server: FileHost) -> None:
+    """A phone may discard it with no further event."""
+    page.context.add_init_script(NO_SHARED_WORKER)
+    visitor = Visitor(page).open()
+    visitor.command("kill C")
+    visitor.settle()
+    page.evaluate("""() => {
+      Object.defineProperty(document, "hidden", { value: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    }""")
+    server.gives_engine.clear()
+    later = Visitor(page.context.new_page())
+    later.page.goto("/play")
+    expect(later.node("C")).to_have_class(re.compile("dead"))
+
+
 @pytest.mark.parametrize("script", [ANOTHER_BUILD, NO_SHARED_WORKER], ids=["another build", "own worker"])
 def test_a_tab_with_another_engine_erases_no_answers(page: Page, script: str) -> None:
     page.context.add_init_script(script)
@@ -483,6 +499,16 @@ def test_a_lecture_from_the_editor_starts(page: Page) -> None:
     page.get_by_role("button", name="Add", exact=True).click()
     page.get_by_role("button", name="Start", exact=True).click()
     expect(page.locator(".wall")).to_have_attribute("data-slide", re.compile("."), timeout=LONG_MS)
+
+
+def test_the_editor_says_if_the_lecture_to_start_from_is_missing(page: Page) -> None:
+    says = page.get_by_text("There’s no lecture called")
+    page.goto("/teach/new?from=<b>gone")
+    expect(says).to_have_text("There’s no lecture called <b>gone here.")
+    page.goto("/teach/new?from=failover-in-20-minutes")
+    expect(page).to_have_url(re.compile(r"/teach/new\.failover-in-20-minutes\.html"))
+    expect(page.locator("html[data-site]")).to_be_attached()
+    expect(says).to_have_count(0)
 
 
 def test_a_vote_in_somebodys_slides_starts_when_it_is_pressed(page: Page, server: FileHost) -> None:

@@ -43,6 +43,13 @@ export function elsewhere() {
   return file === here.file ? null : ROOT + file + location.search + location.hash;
 }
 
+/** Return the sentence for a lecture that the editor is to start from, if the site has none of that name. */
+export function missingLecture() {
+  const name = here.path === "teach/new" ? query.get("from") : null;
+  if (name === null || here.variants.some(([fields]) => fields.from === name)) return null;
+  return `There’s no lecture called ${name.slice(0, 60)} here.`;
+}
+
 /** The path and query of the page that this wall, console or frame shows as slides. */
 export const presented = query.get("address");
 

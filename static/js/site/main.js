@@ -1,7 +1,7 @@
 // @ts-check
 /** Starts a page of the built site. It gives `core/connection.js` a stand-in for the server, then runs the page's own script. */
 import { make, saveFile } from "../core/dom.js";
-import { arrive, elsewhere } from "./arrival.js";
+import { arrive, elsewhere, missingLecture } from "./arrival.js";
 import { attach, engine } from "./engine.js";
 import { ROOT, address, course, here, isEmbed } from "./here.js";
 import { findSlides, openSocket } from "./opening.js";
@@ -14,7 +14,8 @@ const TOO_OLD =
 async function begin() {
   arrive();
   const isRecent = ["checkVisibility", "showPopover"].every((name) => name in document.body);
-  if (!isRecent) document.body.prepend(make("p", { className: "banner", role: "alert" }, TOO_OLD));
+  for (const says of [missingLecture(), isRecent ? null : TOO_OLD])
+    if (says !== null) document.body.prepend(make("p", { className: "banner", role: "alert" }, says));
   globalThis.site = { address, request, openSocket, isCourse: course !== undefined };
   for (const kind of ["pointerdown", "click"]) addEventListener(kind, followLink, true);
   // The worker has let go of a page that comes back from the browser's history.
