@@ -19,7 +19,14 @@ from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys
 from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
 from tests.support.browser.sharing import downloaded
-from tests.support.browser.site import ANOTHER_BUILD, MIRROR_SOCKET, NO_SHARED_WORKER, FileHost, hosted
+from tests.support.browser.site import (
+    ANOTHER_BUILD,
+    MIRROR_SOCKET,
+    NO_SHARED_WORKER,
+    FileHost,
+    change_worker,
+    hosted,
+)
 from tests.support.browser.visitor import Visitor, until
 from tests.support.serving import ROOT
 
@@ -381,10 +388,7 @@ def test_the_next_page_finds_the_engine_running(page: Page, server: FileHost) ->
 def test_without_an_engine_the_page_says_why_and_the_recording_plays(
     page: Page, breaks: str, says: str, files: Files
 ) -> None:
-    name = next(name for name in files if name.endswith("built/worker.js"))
-    script = f"console.warn = console.error = () => {{}}; {breaks};".encode() + files[name]
-    page.add_init_script(NO_SHARED_WORKER)
-    page.context.route(f"**/{name}", lambda route: route.fulfill(body=script, content_type="text/javascript"))
+    change_worker(page, files, f"console.warn = console.error = () => {{}}; {breaks}")
     visitor = Visitor(page).open()
     expect(page.locator("#engine-failure")).to_contain_text(says)
     shown = seconds(page)

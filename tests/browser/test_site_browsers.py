@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from server.web.site.command import site_files
 from server.web.site.folder import Files
 from tests.support.browser.learner import LONG_MS
-from tests.support.browser.site import NO_SHARED_WORKER, FileHost, hosted
+from tests.support.browser.site import FileHost, change_worker, hosted
 
 pytestmark = pytest.mark.night
 
@@ -72,10 +72,7 @@ def test_a_page_that_comes_back_from_the_history_can_start_the_engine(page: Page
 
 def test_the_engine_starts_where_a_worker_cannot_read_its_blobs(page: Page, files: Files) -> None:
     """That's so in WebKit, in a frame on another site."""
-    name = next(name for name in files if name.endswith("built/worker.js"))
-    script = b"URL.createObjectURL = () => `blob:${origin}/gone`;" + files[name]
-    page.add_init_script(NO_SHARED_WORKER)  # Playwright can't route a shared worker's requests.
-    page.context.route(f"**/{name}", lambda route: route.fulfill(body=script, content_type="text/javascript"))
+    change_worker(page, files, "URL.createObjectURL = () => `blob:${origin}/gone`")
     page.goto("index.html")
     expect(page.locator("html[data-engine]")).to_be_attached(timeout=LONG_MS)
     assert page.locator("html").get_attribute("data-engine") == "ready"

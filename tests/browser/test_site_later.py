@@ -10,7 +10,14 @@ from playwright.sync_api import Page, expect
 from server.web.site.command import site_files
 from server.web.site.folder import Files
 from tests.support.browser.learner import LONG_MS
-from tests.support.browser.site import ANOTHER_BUILD, KEPT_FILES, NO_SHARED_WORKER, FileHost, hosted
+from tests.support.browser.site import (
+    ANOTHER_BUILD,
+    KEPT_FILES,
+    NO_SHARED_WORKER,
+    FileHost,
+    change_worker,
+    hosted,
+)
 from tests.support.browser.visitor import until
 
 pytestmark = pytest.mark.night
@@ -100,9 +107,7 @@ def test_a_new_pyodide_replaces_the_kept_one(page: Page, server: FileHost, files
 def test_the_engine_starts_from_one_download_if_nothing_can_be_kept(
     page: Page, server: FileHost, files: Files, refusal: str
 ) -> None:
-    name = next(name for name in files if name.endswith("built/worker.js"))
-    script = f"try {{ {refusal} }} catch {{}};".encode() + files[name]
-    page.add_init_script(f"{NO_SHARED_WORKER}; {refusal}")
-    page.context.route(f"**/{name}", lambda route: route.fulfill(body=script, content_type="text/javascript"))
+    page.add_init_script(refusal)
+    change_worker(page, files, f"try {{ {refusal} }} catch {{}}")
     assert visit(page, server) == ["pyodide.wasm"]
     assert sum("/pyodide.wasm-" in path for path in server.sent) == 1

@@ -10,6 +10,8 @@ from pathlib import Path
 from threading import Event, Thread
 from urllib.parse import urlsplit
 
+from playwright.sync_api import Page
+
 from server.web.site import folder
 from server.web.site.addresses import relative
 from server.web.site.folder import Files
@@ -56,6 +58,14 @@ MIRROR_SOCKET = """{
   });
 }"""
 """JavaScript that shows a page's traffic with its engine to `Wire` and `Visitor.request`, in Socket.IO's form."""
+
+
+def change_worker(page: Page, files: Files, script: str) -> None:
+    """Run JavaScript before the worker's own. It's not shared, because Playwright can't route those."""
+    name = next(name for name in files if name.endswith("built/worker.js"))
+    body = f"{script};".encode() + files[name]
+    page.add_init_script(NO_SHARED_WORKER)
+    page.context.route(f"**/{name}", lambda route: route.fulfill(body=body, content_type="text/javascript"))
 
 
 class FileHost(ThreadingHTTPServer):
