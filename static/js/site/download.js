@@ -37,3 +37,13 @@ export async function bytesOf(stream) {
   const bytes = await new Response(stream).arrayBuffer().catch(() => Promise.reject(new DownloadError()));
   return new Uint8Array(bytes);
 }
+
+/**
+ * Answer the requests for some files from memory. Returns a function that ends this.
+ * @param {string} folder @param {Record<string, Promise<Response>>} responses by their name in that folder
+ */
+export function intercept(folder, responses) {
+  const { fetch } = globalThis;
+  globalThis.fetch = (url, options) => responses[String(url).replace(folder, "")] ?? fetch(url, options);
+  return () => void (globalThis.fetch = fetch);
+}

@@ -1,6 +1,6 @@
 // @ts-check
 /** Starts Pyodide and our Python. It runs in the worker. */
-import { DownloadError, bytesOf, download } from "./download.js";
+import { DownloadError, bytesOf, download, intercept } from "./download.js";
 import { compile } from "./machine-code.js";
 
 /** The share of the progress bar that the download takes. */
@@ -62,10 +62,10 @@ export async function startPython(files, progress, cache) {
  * @param {() => Promise<unknown>} load @returns {Promise<any>}
  */
 function whileServing(responses, compiled, load) {
-  const [{ fetch }, { instantiate, instantiateStreaming }] = [globalThis, WebAssembly];
+  const { instantiate, instantiateStreaming } = WebAssembly;
+  const stopIntercepting = intercept(OWN, responses);
   return new Promise((resolve, reject) => {
     for (const response of [compiled, ...Object.values(responses)]) response.catch(reject);
-    globalThis.fetch = (url, options) => responses[String(url).replace(OWN, "")] ?? fetch(url, options);
     WebAssembly.instantiate = /** @type {any} */ (
       (/** @type {any} */ source, /** @type {any} */ imports) => {
         const made = instantiate(source, imports);
@@ -79,7 +79,7 @@ function whileServing(responses, compiled, load) {
     };
     load().then(resolve, reject);
   }).finally(() => {
-    globalThis.fetch = fetch;
+    stopIntercepting();
     Object.assign(WebAssembly, { instantiate, instantiateStreaming });
   });
 }
