@@ -515,13 +515,20 @@ def test_the_editor_says_if_the_lecture_to_start_from_is_missing(page: Page) -> 
     expect(says).to_have_count(0)
 
 
-def test_a_vote_in_somebodys_slides_starts_when_it_is_pressed(page: Page, server: FileHost) -> None:
-    page.goto("/embed/sample/bet?vote")
+@pytest.mark.parametrize(
+    ("query", "slide"), [("vote", ".wall-options li"), ("size=wall", ".wall[data-kind=words]")]
+)
+def test_a_frame_of_slides_names_its_lesson_and_waits(page: Page, server: FileHost, query, slide) -> None:
+    asked: list[str] = []
+    page.on("request", lambda request: asked.append(request.url))
+    page.goto(f"/embed/sample/bet?{query}")
     start = page.get_by_role("button", name="Start", exact=True)
     expect(start).to_be_visible()
+    expect(page.locator(".engine-cover")).to_contain_text("A sample lesson")
     assert not server.has_sent_engine()
+    assert not [url for url in asked if "/preludes/" in url]
     start.click()
-    expect(page.locator(".wall-options li").first).to_be_visible(timeout=LONG_MS)
+    expect(page.locator(slide).first).to_be_visible(timeout=LONG_MS)
 
 
 def test_what_needs_a_server_says_so(page: Page) -> None:

@@ -22,6 +22,10 @@ export const namedStep = (() => {
   return place < (isNewcomer ? 1 : 0) ? null : steps[place];
 })();
 
+/** The lesson's title. A frame of slides has no lesson yet, so the page that forwards there passes it on. */
+export const lessonTitle =
+  document.getElementById("lesson-title")?.textContent ?? (query.has("address") ? query.get("title") : null);
+
 /** Return the URL of another file, if that holds what the query asks for. */
 export function elsewhere() {
   const step = query.get("step") ?? "";
@@ -34,7 +38,7 @@ export function elsewhere() {
   if ((query.has("present") || query.has("notes")) && PRESENTED.test(here.path))
     return address((query.has("notes") ? "console" : "wall") + from);
   if (isEmbed && (query.has("vote") || (query.get("size") === "wall" && "framed" in body.dataset)))
-    return address(`embed/slides.html${from}`);
+    return address(`embed/slides.html${from}&${new URLSearchParams({ title: lessonTitle ?? "" })}`);
   // Scripts read the language from the query, which a link to a translation's file may lack.
   const language = here.variants.find(([, file]) => file === here.file)?.[0].language;
   if (language && !query.has("language"))

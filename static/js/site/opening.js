@@ -1,6 +1,6 @@
 // @ts-check
 /** Opens a page's sockets: chooses what a room shows until the engine is ready, and starts a wall's hall. */
-import { isNewcomer, namedStep, presented, visited } from "./arrival.js";
+import { elsewhere, isNewcomer, lessonTitle, namedStep, presented, visited } from "./arrival.js";
 import { engine, start } from "./engine.js";
 import { course, here, isEmbed } from "./here.js";
 import { request } from "./requests.js";
@@ -25,7 +25,7 @@ async function download() {
     document.querySelector(`[data-sentence="${CSS.escape(query.get("at") ?? "")}"]`) !== null;
   const isAnother = isSentence || [...query.keys()].some((field) => RUN_FIELD.test(field));
   const file = new Map(Object.entries(here.preludes)).get(namedStep ?? "");
-  if (file === undefined || isAnother || !isNewcomer) return null;
+  if (file === undefined || isAnother || !isNewcomer || elsewhere() !== null) return null;
   const response = await request(file).catch(() => null);
   return response?.ok ? response.json().catch(() => null) : null;
 }
@@ -42,7 +42,7 @@ async function openRoom(auth) {
   if (course) return openAttempt(auth, course);
   const parts = await recording;
   if (isEmbed) {
-    if (parts === null) void offerStart().then(start);
+    if (parts === null) void offerStart(lessonTitle).then(start);
     return open(auth, { parts });
   }
   const still = new Still(auth.page ?? "");
@@ -108,7 +108,7 @@ const closed = (says) => ({
 
 /** Give a frame of slides what a server would have rendered, once somebody starts it. Returns why not, if it can't. */
 export async function findSlides() {
-  await offerStart();
+  await offerStart(lessonTitle);
   void start();
   const query = new URLSearchParams(location.search);
   query.set("name", /^\/embed\/([^/?]+)/.exec(presented ?? "")?.[1] ?? "");

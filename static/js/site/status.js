@@ -49,8 +49,8 @@ export function standIn(host, isLink, isReady) {
   return () => note.remove();
 }
 
-/** Cover a frame that has nothing to show yet. Resolves once its button is pressed. @returns {Promise<void>} */
-export function offerStart() {
+/** Cover a frame that has nothing to show yet. Resolves once its button is pressed. @param {string | null} title @returns {Promise<void>} */
+export function offerStart(title) {
   return new Promise((resolve) => {
     if (typeof WebAssembly !== "object") return resolve(); // The button could only fail.
     const covered = [...document.body.children].filter((each) => each instanceof HTMLElement);
@@ -62,7 +62,7 @@ export function offerStart() {
     const cover = make(
       "div",
       { className: "engine-cover" },
-      make("p", {}, document.getElementById("lesson-title")?.textContent ?? "A replication cluster"),
+      make("p", {}, title || "A replication cluster"),
       makeButton("Start", start, { className: "button primary" }),
       make("p", { className: "hint" }, TAKES_SECONDS),
     );
