@@ -450,6 +450,20 @@ def test_the_file_of_a_translation_opens_without_its_query(page: Page, server: F
     expect(page.locator("#lesson")).to_have_attribute("data-language", "de")
 
 
+@pytest.mark.parametrize(
+    "address",
+    ["lessons/{}.de.html?present", "embed/{}.de.html?size=wall", "embed/{}.html?size=wall&language=de"],
+)
+def test_the_slides_of_a_translation_keep_its_language(page: Page, server: FileHost, address: str) -> None:
+    title = "Einer schreibt, viele haben Kopien"
+    page.goto(server.url + address.format(LESSONS[0]))
+    if address.startswith("embed"):
+        expect(page.locator(".engine-cover")).to_contain_text(title)
+        page.get_by_role("button", name="Start", exact=True).click()
+    expect(page.locator(".wall[data-kind]")).to_be_visible(timeout=LONG_MS)
+    expect(page).to_have_title(f"{title} · Follow the Leader")
+
+
 def test_the_code_to_embed_a_translation_keeps_its_language(learner: Learner) -> None:
     page = learner.open(f"/lessons/{LESSONS[0]}?language=de").page
     learner.visitor.press("Share")

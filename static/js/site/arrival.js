@@ -28,23 +28,25 @@ export const lessonTitle =
 
 /** Return the URL of another file, if that holds what the query asks for. */
 export function elsewhere() {
+  // Scripts read the language from the query, which a link to a translation's file may lack.
+  const language = here.variants.find(([, file]) => file === here.file)?.[0].language;
+  if (language && !query.has("language"))
+    return `${location.pathname}?${new URLSearchParams([...query, ["language", language]])}${location.hash}`;
   const step = query.get("step") ?? "";
   if (Object.hasOwn(here.moved, step)) {
     const moved = new URL(address(here.moved[step]));
     for (const [name, value] of query) if (name !== "step") moved.searchParams.append(name, value);
     return moved.href;
   }
+  const file = variantFor(here.variants, query) ?? here.file;
+  if (file !== here.file) return ROOT + file + location.search + location.hash;
+  // Slides come last, because they take the language and the title from this file.
   const from = `?${new URLSearchParams({ address: `/${here.path}${location.search}` })}`;
   if ((query.has("present") || query.has("notes")) && PRESENTED.test(here.path))
     return address((query.has("notes") ? "console" : "wall") + from);
   if (isEmbed && (query.has("vote") || (query.get("size") === "wall" && "framed" in body.dataset)))
     return address(`embed/slides.html${from}&${new URLSearchParams({ title: lessonTitle ?? "" })}`);
-  // Scripts read the language from the query, which a link to a translation's file may lack.
-  const language = here.variants.find(([, file]) => file === here.file)?.[0].language;
-  if (language && !query.has("language"))
-    return `${location.pathname}?${new URLSearchParams([...query, ["language", language]])}${location.hash}`;
-  const file = variantFor(here.variants, query) ?? here.file;
-  return file === here.file ? null : ROOT + file + location.search + location.hash;
+  return null;
 }
 
 /** Return the sentence for a lecture that the editor is to start from, if the site has none of that name. */
