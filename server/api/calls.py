@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Generator, Mapping
+from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field
-from typing import Literal, TypeVar
+from typing import Literal
 
 from server.rooms.first_runs import room_key
-
-Result = TypeVar("Result")
-Work = Generator[None, None, Result]
-"""Work that pauses regularly."""
 
 UNKNOWN_ROOM = "The server doesn't know this room. Reload the page to get a new one."
 

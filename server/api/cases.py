@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from server.api.calls import Call, Reply, Work, data_reply, refusal
+from server.api.calls import Call, Reply, data_reply, refusal
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.lessons.cases.play import search_of
 from server.lessons.lookup import find_case
+from server.work import Work
 
 
 def search(service: Service, call: Call, name: str) -> Work[Reply]:

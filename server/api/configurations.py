@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from server.api.calls import Call, Reply, Work, data_reply, refusal
+from server.api.calls import Call, Reply, data_reply, refusal
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.configurations import answers
+from server.work import Work
 
 
 def read(service: Service, call: Call) -> Work[Reply]:

@@ -7,10 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from server.api.calls import Call, Reply, Work, data_reply, refusal
+from server.api.calls import Call, Reply, data_reply, refusal
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.lessons.experiments import SharedSweep
+from server.work import Work
 
 
 def report(service: Service, call: Call, name: str) -> Work[Reply]:

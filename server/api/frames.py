@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from server.api.calls import Call, Reply, Work, data_reply, refusal
+from server.api.calls import Call, Reply, data_reply, refusal
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.lectures.addresses import presented
 from server.lectures.slides import Decks, Item
 from server.lessons import lookup
 from server.lessons.documents import FOLDERS
+from server.work import Work
 
 NO_VOTE = (
     "There's nothing to vote on here. Embed a step that asks for a prediction: /embed/<lesson>/<step>?vote."

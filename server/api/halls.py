@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, cast
 
-from server.api.calls import UNKNOWN_ROOM, Call, Reply, Result, Work, data_reply, download, refusal
+from server.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
 from server.api.live_rooms import SpeakersRooms
 from server.api.messages import read_message
 from server.api.routes import SENT_ORDER_BYTES_MAX
@@ -29,6 +29,7 @@ from server.lectures.votes import TooLate
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.rooms.leases import Interrupted
 from server.rooms.slices import Pause
+from server.work import Result, Work
 
 ONE_SOURCE = "Say what to present with one of the fields lecture, order and address."
 ONLY_SPEAKER = (

@@ -5,11 +5,12 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from server.api.calls import Call, Reply, Work, data_reply
+from server.api.calls import Call, Reply, data_reply
 from server.api.halls import described
 from server.api.service import Service
 from server.lectures.handout import handout
 from server.lectures.order import RunningOrder, read_order
+from server.work import Work
 
 
 def sheet(service: Service, lecture: RunningOrder, has_answers: bool) -> Work[dict[str, Any]]:

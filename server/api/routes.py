@@ -11,9 +11,10 @@ from pkgutil import resolve_name
 from typing import NamedTuple, cast
 
 from server import paths
-from server.api.calls import Reply, Work
+from server.api.calls import Reply
 from server.files import text
 from server.sharing.exchange import FILE_BYTES_MAX
+from server.work import Work
 
 MESSAGE_BYTES_MAX = 64 * 1024
 SENT_ORDER_BYTES_MAX = 300 * 1024

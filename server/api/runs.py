@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from server.api.calls import UNKNOWN_ROOM, Call, Reply, Work, data_reply, download, refusal
+from server.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.rooms.downloads import REPLAY, make_file
 from server.rooms.room import Room, StillLoading
 from server.sharing import exchange
 from server.sharing.pieces import written
+from server.work import Work
 
 
 def history(service: Service, call: Call) -> Work[Reply]:

@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable
 from functools import cached_property
 from typing import TYPE_CHECKING, Protocol
 
-from server.api.calls import Result, Work
 from server.cluster.commands import CommandRefused
 from server.rooms.broadcast import Delivery
 from server.rooms.catalogue import Catalogue
 from server.rooms.registry import Rooms
+from server.work import Result, Work
 
 if TYPE_CHECKING:
     from server.lectures.halls import Halls, Message

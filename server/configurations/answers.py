@@ -8,7 +8,6 @@ that link and the rows' outcomes so far, so cancelling just means that the page 
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 from dataclasses import replace
 from typing import Any
 
@@ -29,6 +28,7 @@ from server.sharing import links
 from server.sharing.digest import digest_of
 from server.systems import System, system_named
 from server.systems.parameters import Values
+from server.work import Work
 
 LISTED_MAX = 500
 """The most ignored lines, and the most warnings, that an answer lists."""
@@ -45,7 +45,7 @@ _NO_TABLE: dict[str, Any] = {
 _GENERAL = ("nodes", "replication-factor", "flush")
 """The general settings that a file can choose."""
 
-Answer = Generator[None, None, dict[str, Any]]
+Answer = Work[dict[str, Any]]
 
 
 def read(content: bytes, kind: str = "") -> Answer:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Iterator
 from itertools import combinations
 from typing import NamedTuple
 
@@ -14,6 +14,7 @@ from server.explore.ordinary_faults import FAULTS
 from server.narration.words import listed
 from server.systems import System
 from server.systems.parameters import Value, Values
+from server.work import Work
 
 LINES_MAX = 2
 REPLICAS = "default.replication.factor"
@@ -165,9 +166,7 @@ def why_none(table: Table) -> str:
     return "No try lost a write, and no change that we tried keeps more writes going without losing some."
 
 
-def smallest_change(
-    system: System, values: Values, table: Table | None
-) -> Generator[None, None, Change | None]:
+def smallest_change(system: System, values: Values, table: Table | None) -> Work[Change | None]:
     """Return the change with the fewest lines that ends a loss, or else with one line that ends a stop.
 
     Of changes as small, it's the one that mends the most rows, less those in which writes now stop.
@@ -186,7 +185,7 @@ def smallest_change(
 
 def _best(
     system: System, values: Values, table: Table, count: int, is_for_losses: bool
-) -> Generator[None, None, Change | None]:
+) -> Work[Change | None]:
     """Return the best change of so many lines. Only one that improves a row plays the whole table."""
     improves, perfect = saves if is_for_losses else unblocks, RowOutcome(Kept.NO_LOSS, Flow.WENT_ON)
     wanting = [fault for fault in FAULTS if improves(table[fault.name], perfect)]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -15,6 +14,7 @@ from server.configurations.syntax import SettingLine, fault
 from server.configurations.wrappers import containers, manifests, outputs
 from server.configurations.wrappers.source import Source
 from server.files.text import UnreadableFile
+from server.work import Work
 
 SERVERS_MAX = 500
 """The most servers or topics in one text."""
@@ -44,7 +44,7 @@ class Found(NamedTuple):
     meaning: Meaning
 
 
-def find(pasted: Pasted, kind: str) -> Generator[None, None, Found]:
+def find(pasted: Pasted, kind: str) -> Work[Found]:
     """Return the settings to judge. `kind` is a key of `FORMATS`, or empty. Raises `UnreadableFile`."""
     try:
         sources = yield from _sources(pasted.text, kind)
@@ -68,7 +68,7 @@ def find(pasted: Pasted, kind: str) -> Generator[None, None, Found]:
     return best
 
 
-def _sources(text: str, kind: str) -> Generator[None, None, list[Source]]:
+def _sources(text: str, kind: str) -> Work[list[Source]]:
     rows = [
         (number, row)
         for number, row in enumerate(text.split("\n"), 1)
@@ -121,7 +121,7 @@ def _family(source: Source) -> str:
     return "options" if source.kind in _OPTIONS else source.kind
 
 
-def _interpreted(source: Source, pasted: Pasted, kind: str) -> Generator[None, None, Found]:
+def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
     is_guessed = False
     if source.kind in _OPTIONS:
         known = (
@@ -234,7 +234,7 @@ def _account_for_others(best: Found, found: list[Found]) -> None:
         )
 
 
-def _check_unread(best: Found, sources: list[Source], pasted: Pasted) -> Generator[None, None, None]:
+def _check_unread(best: Found, sources: list[Source], pasted: Pasted) -> Work[None]:
     """Give no verdict if a setting that matters is in a place that we don't understand, such as a script."""
     understood: set[int] = set()
     for source in sources:

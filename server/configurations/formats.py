@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
 
@@ -13,6 +13,7 @@ from server.configurations.servers import kafka, mysql, patroni, postgresql
 from server.configurations.syntax import Reading, SettingLine
 from server.systems import SYSTEMS, System
 from server.systems.parameters import Values
+from server.work import Work
 
 
 @dataclass(frozen=True)
@@ -24,7 +25,7 @@ class FileFormat:
     """The program that reads it."""
     system: System
     read: Callable[[str], Reading]
-    interpret: Callable[[list[SettingLine]], Generator[None, None, Meaning]]
+    interpret: Callable[[list[SettingLine]], Work[Meaning]]
     signs: str
     """A pattern for the start of lines that are typical of it."""
     decisive: str
@@ -102,7 +103,7 @@ _SETTING_WEIGHT = 100
 """How many commented-out settings count as much as one that's set. A shipped file may have only comments."""
 
 
-def recognize(text: str) -> Generator[None, None, str]:
+def recognize(text: str) -> Work[str]:
     """Return the name of a text's format, or an empty string, pausing after every line.
 
     Every option file counts as `mysql` here: only its options can tell that it's MariaDB's."""

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 import textwrap
-from collections.abc import Generator
 from dataclasses import dataclass, field
 
 from server.configurations.syntax import CALLED, fault
 from server.files.text import FILE_BYTES_MAX, UnreadableFile, decode
 from server.files.yaml_repairs import ODD_SPACES
+from server.work import Work
 
 UNFILLED = "Unfilled0Blank"
 """Stands for a template's blank. It's one word in every grammar."""
@@ -55,7 +55,7 @@ class Pasted:
     """The lines where a variable's default, as in `${COUNT:-3}`, was filled in."""
 
 
-def read_pasted(content: bytes) -> Generator[None, None, Pasted]:
+def read_pasted(content: bytes) -> Work[Pasted]:
     """Clean up a file, pausing regularly. Raises `UnreadableFile`."""
     lines, is_command = [], False
     for line in _decoded(content).split("\n"):
@@ -88,7 +88,7 @@ def _decoded(content: bytes) -> str:
         return decode(content.decode("utf-8", "replace").encode(), CALLED)
 
 
-def _filled(text: str) -> Generator[None, None, Pasted]:
+def _filled(text: str) -> Work[Pasted]:
     """Take out the tags of Jinja, Go, Mustache and ERB, and mark their blanks and those of a shell."""
     pasted, parts = Pasted(""), []
     position, number, depth = 0, 1, 0

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -18,6 +17,7 @@ from server.configurations.servers import kafka, postgresql
 from server.configurations.syntax import fault
 from server.narration.words import listed
 from server.systems.parameters import UNITS_US, AmountParameter, Value
+from server.work import Work
 
 WAIT_US_MAX = 600 * SECOND
 """The longest that the search waits for anything."""
@@ -71,7 +71,7 @@ class FileSetup:
         return spelling.spell(self.kind, self.style, name, str(value))
 
 
-def read_setup(content: bytes, kind: str = "") -> Generator[None, None, FileSetup]:
+def read_setup(content: bytes, kind: str = "") -> Work[FileSetup]:
     """Read a file, pausing regularly. Without a `kind`, recognize it. Raises `UnreadableFile`."""
     pasted = yield from read_pasted(content)
     source, meaning = yield from find(pasted, kind if kind in FORMATS else "")

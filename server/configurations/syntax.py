@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
 from server.files.text import UnreadableFile
 from server.files.yaml_reader import Entries, as_written, reading_yaml
+from server.work import Work
 
 CALLED = "This file"
 INCLUDE = "include"
@@ -44,7 +45,7 @@ class SettingLine(NamedTuple):
     """The value's origin, if the line doesn't spell it out."""
 
 
-Reading = Generator[None, None, list[SettingLine]]
+Reading = Work[list[SettingLine]]
 
 
 def fault(reason: str, number: int | None) -> UnreadableFile:
@@ -137,7 +138,7 @@ def _property_text(text: str) -> str:
     )
 
 
-def read_documents(text: str) -> Generator[None, None, list[Any]]:
+def read_documents(text: str) -> Work[list[Any]]:
     """Read YAML or JSON, and return the value of each document."""
     documents, first_line = [], 1
     for part in _NEXT_DOCUMENT.split(text):

@@ -5,7 +5,7 @@ One run can show a loss, but never safety. So a cell says what its tries did, an
 
 from __future__ import annotations
 
-from collections.abc import Generator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import IntEnum
 from typing import NamedTuple
@@ -17,6 +17,7 @@ from server.configurations.setup import WAIT_US_MAX
 from server.explore.ordinary_faults import FAULTS, FaultAttempt, OrdinaryFault, Writes, attempts
 from server.systems import System
 from server.systems.parameters import UNITS_US
+from server.work import Work
 
 ROW_EVENTS_MAX = 100_000
 """A row gives up after this many events. With usual timers, it takes a tenth of that."""
@@ -170,7 +171,7 @@ class PlayedRow:
 
 def play_row(
     fault: OrdinaryFault, system: System, settings: Settings, ends_at_loss: bool = False
-) -> Generator[None, None, PlayedRow]:
+) -> Work[PlayedRow]:
     """Play a fault's variants. With `ends_at_loss`, only its outcome for acknowledged writes counts."""
     row, event_count = PlayedRow(), 0
     for attempt, plan in attempts(fault, settings, patience_us(system, settings)):
@@ -185,7 +186,7 @@ def play_row(
     return row
 
 
-def write_time_us(system: System, settings: Settings) -> Generator[None, None, int | None]:
+def write_time_us(system: System, settings: Settings) -> Work[int | None]:
     """Return how long a write takes without any fault, or None if it gets no OK."""
     return FaultAttempt(settings, patience_us(system, settings), 1).time_writes()
 
@@ -219,7 +220,7 @@ _AFTER_CRASH = {
 _NO_PROOF = "Other faults, or more of them, may still lose a write."
 
 
-def headline_without_faults(system: System, settings: Settings) -> Generator[None, None, Headline | None]:
+def headline_without_faults(system: System, settings: Settings) -> Work[Headline | None]:
     """Return the verdict if a healthy cluster already decides it, so that a table would say nothing."""
     attempt = FaultAttempt(settings, patience_us(system, settings), 1)
     if (yield from attempt.time_writes()) is not None:

@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from server.api.calls import Work, refusal
+from server.api.calls import refusal
 from server.api.messages import read_message, read_request
 from server.api.routes import PHONES, needs_server
 from server.api.service import Service
@@ -30,6 +30,7 @@ from server.rooms.table import INTERRUPTED
 from server.rooms.ticker import TICK_SECONDS
 from server.run.encoded import compact
 from server.run.start import Start
+from server.work import Work
 
 if TYPE_CHECKING:
     from server.engine.attempts import Attempt

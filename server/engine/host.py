@@ -7,11 +7,11 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from server import paths
-from server.api.calls import Result, Work
 from server.cluster.commands import CommandRefused
 from server.rooms.broadcast import Delivery
 from server.rooms.table import INTERRUPTED
 from server.run.encoded import compact, dumps, has_encoded
+from server.work import Result, Work
 
 if TYPE_CHECKING:
     from server.lectures.halls import Message

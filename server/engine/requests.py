@@ -8,10 +8,11 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import parse_qsl, unquote, urlsplit
 
-from server.api.calls import Call, Reply, Work, refusal
+from server.api.calls import Call, Reply, refusal
 from server.api.routes import HANDLERS, MESSAGE_BYTES_MAX, NEEDS_SERVER, match_rule, needs_server
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
+from server.work import Work
 
 
 def respond(service: Service, visitor: str, request: Mapping[str, Any]) -> Work[Reply]:

@@ -7,7 +7,7 @@ faults, so the first one that loses the write is a shortest one.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from functools import cache
 from itertools import combinations, product
 from typing import NamedTuple
@@ -18,6 +18,7 @@ from server.cluster.settings import NODE_LETTERS, SECOND
 from server.explore.trial import Move, Trial
 from server.guarantees.observed import Record
 from server.narration.words import listed
+from server.work import Work
 
 FAULTS_MAX = 3
 EVENTS_MAX = 15_000
@@ -147,7 +148,7 @@ class LossAttempt:
         """True once the acknowledged write is lost."""
         return "durable" in self.trial.breaches
 
-    def play(self, plan: FaultPlan) -> Generator[None, None, None]:
+    def play(self, plan: FaultPlan) -> Work[None]:
         """Play until the write is lost or has survived, pausing regularly."""
         yield from self._wait(REACTION_US)
         for fault in plan.before:
@@ -181,7 +182,7 @@ class LossAttempt:
         else:
             self.trial.execute((commands.Wipe if fault.kind == "wipe" else commands.Kill)(fault.node))
 
-    def _write(self) -> Generator[None, None, None]:
+    def _write(self) -> Work[None]:
         """Write to the first leader. After an error, try once more when things have settled."""
         client, lives = self.simulation.clients["1"], self.trial.judges.ledger.lives
         settled_us = self.trial.now_us + self.patience_us
@@ -202,7 +203,7 @@ class LossAttempt:
                 return
             yield from self._wait(settled_us - self.trial.now_us)
 
-    def _fail_over(self, plan: FaultPlan) -> Generator[None, None, None]:
+    def _fail_over(self, plan: FaultPlan) -> Work[None]:
         """Wait for a leader, if the first one is gone. Without a store or a controller, promote one."""
         simulation, faults = self.simulation, (*plan.before, *plan.after)
         if not simulation.actors:
@@ -232,7 +233,7 @@ class LossAttempt:
         if self.trial.execute(command):
             self.steps.append(LossStep(self.trial.now_us, says))
 
-    def _wait(self, time_us: int, is_over: Callable[[], bool] = bool) -> Generator[None, None, None]:
+    def _wait(self, time_us: int, is_over: Callable[[], bool] = bool) -> Work[None]:
         """Let time pass, but only until `is_over`."""
         end_us, count = self.trial.now_us + max(0, time_us), 0
         while self.trial.now_us < end_us and not is_over() and not self.is_cut_short:
@@ -261,7 +262,7 @@ class SearchPart(NamedTuple):
 
 def search(
     settings: Settings, patience_us: int, position: int = 0, events_max: float = float("inf")
-) -> Generator[None, None, SearchPart]:
+) -> Work[SearchPart]:
     """Try the plans from a position on, until one loses the write or `events_max` events have been played."""
     listing = plans(settings.nodes, bool(Trial(settings, SEED).simulation.actors))
     tries = acknowledged = cut_short = event_count = fault_count = 0

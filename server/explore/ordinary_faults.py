@@ -6,7 +6,7 @@ Each one has its own seed. `losses.py` asks another question: how few faults of 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Iterator
 from enum import IntEnum
 from statistics import median_low
 from typing import NamedTuple
@@ -17,6 +17,7 @@ from server.cluster.settings import SECOND
 from server.explore.losses import LEADER, REACTION_US, FaultPlan, LossAttempt, LossStep, PlannedFault
 from server.guarantees.ledger import Life
 from server.narration.words import listed
+from server.work import Work
 
 LATER_US = 3 * SECOND
 """How long after the OK a fault strikes, if it isn't at once."""
@@ -26,7 +27,7 @@ TIMED_WRITES = 5
 """How many writes are timed on a healthy cluster."""
 
 Faults = tuple[PlannedFault, ...]
-Playing = Generator[None, None, None]
+Playing = Work[None]
 
 _SETTLE = PlannedFault("settle")
 """A wait in which every timer runs out, so that the cluster has noticed what came before."""
@@ -225,7 +226,7 @@ class FaultAttempt(LossAttempt):
         yield from self._wait(REACTION_US)
         self._explain(write, told)
 
-    def time_writes(self) -> Generator[None, None, int | None]:
+    def time_writes(self) -> Work[int | None]:
         """Return the median time to a write's OK without any fault, or None if one gets no OK."""
         times_us = []
         for number in range(1, TIMED_WRITES + 1):
@@ -376,7 +377,7 @@ class FaultAttempt(LossAttempt):
         lives = self.trial.judges.ledger.lives
         return lives[max(lives)]
 
-    def _ask(self, command: commands.Write, time_us: int) -> Generator[None, None, Life]:
+    def _ask(self, command: commands.Write, time_us: int) -> Work[Life]:
         write = self._send(command)
         yield from self._wait(time_us, lambda: write.outcome != "pending")
         return write

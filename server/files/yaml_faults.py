@@ -7,12 +7,12 @@ where a bracket should have been closed.
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 from typing import Any, NamedTuple
 
 import yaml
 
 from server.files.yaml_repairs import ODD_SPACES
+from server.work import Work
 
 EXPLAINED_CHARACTERS_MAX = 64_000
 """A longer text isn't read again just to explain its mistake better, because that would take seconds."""
@@ -32,9 +32,7 @@ class YamlFault(NamedTuple):
     """An explanation in plain words if there is one, then the parser's own in brackets."""
 
 
-def finding_fault(
-    problem: Exception, text: str, from_libyaml: Exception | None = None
-) -> Generator[None, None, YamlFault]:
+def finding_fault(problem: Exception, text: str, from_libyaml: Exception | None = None) -> Work[YamlFault]:
     """Return the mistake that made PyYAML's parser give up, pausing after each token before it."""
     marks = [getattr(each, "problem_mark", None) for each in (problem, from_libyaml)]
     # libyaml allows a tab after a colon and a ? between brackets, so there the mistake comes later.
@@ -158,7 +156,7 @@ class _Place:
         return self.lines[number] if number < len(self.lines) else ""
 
 
-def _scanning(text: str) -> Generator[None, None, list[Any]]:
+def _scanning(text: str) -> Work[list[Any]]:
     """Return the tokens up to the mistake."""
     found: list[Any] = []
     try:

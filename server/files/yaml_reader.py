@@ -8,9 +8,9 @@ its `load` can't pause, keeps just the last of two equal keys, and expands refer
 from __future__ import annotations
 
 import re
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any, TypeVar
+from typing import Any
 
 import yaml
 
@@ -24,8 +24,7 @@ from server.files.yaml_faults import (
     finding_fault,
 )
 from server.files.yaml_repairs import ODD_SPACES, masking, unmask, with_plain_spaces, without_fence
-
-Result = TypeVar("Result")
+from server.work import Work, finish
 
 NESTING_MAX = 20
 """How deeply values can be nested."""
@@ -120,16 +119,6 @@ def appears_twice(key: str, first_line: int, second_line: int) -> str:
     return f"{key[:60]} appears twice ({where}). Combine the two, or remove one."
 
 
-def finish(work: Generator[None, None, Result]) -> Result:
-    """Do work to its end without pausing, and return its result."""
-    while True:
-        try:
-            next(work)
-        except StopIteration as end:
-            result: Result = end.value
-            return result
-
-
 def fault_of(problem: Exception, text: str) -> YamlFault:
     """Return the mistake that made PyYAML's parser give up."""
     return finish(finding_fault(problem, text))
@@ -142,7 +131,7 @@ def reading_yaml(
     *,
     allows_references: bool = False,
     allows_repeats: bool = False,
-) -> Generator[None, None, Any]:
+) -> Work[Any]:
     """Return the value of a YAML text, pausing after each part. Raises `UnreadableFile` with a line.
 
     `first_line` is where the text begins in the file `name`. With `allows_repeats`, the last of two equal

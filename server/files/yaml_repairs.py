@@ -8,7 +8,8 @@ the file's structure: inside quotes, comments and block texts, the two steps can
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
+
+from server.work import Work
 
 SPECIAL = ":#,[]{}"
 STAND_INS = "\ufdd0\ufdd1\ufdd2\ufdd3\ufdd4\ufdd5\ufdd6"
@@ -59,7 +60,7 @@ def with_plain_spaces(text: str) -> str:
     return _STRUCTURE.sub(lambda found: found["block"] or found[0].translate(plain), text)
 
 
-def masking(text: str) -> Generator[None, None, str]:
+def masking(text: str) -> Work[str]:
     """Return the text with stand-ins in its commands and titles, pausing after each one."""
     if any(each in text for each in STAND_INS) or re.search(r"\\[uU]0*[fF][dD]{2}", text):
         return text  # `unmask` would change the file's own characters.

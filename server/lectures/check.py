@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple, TextIO
 
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lectures.order import Entry, RunningOrder
 from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Slide
 from server.lessons.check.translating import counted
 from server.lessons.library import Library
 from server.rooms.catalogue import Catalogue
+from server.work import Work, finish
 
 OPTIONS_MAX = 6
 OPTION_CHARACTERS_MAX = 100
@@ -56,7 +56,7 @@ def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) ->
     return count, len(failures)
 
 
-def _slides(decks: Decks, entry: Entry) -> Generator[None, None, list[Slide]]:
+def _slides(decks: Decks, entry: Entry) -> Work[list[Slide]]:
     deck, slides = (yield from decks.deck(entry.item)), []
     for name in deck.ids:
         slides.append((yield from deck.slide(name)))

@@ -16,13 +16,14 @@ from server.cluster.commands import CommandRefused
 from server.lectures import documents
 from server.lectures.hall import ENDED, Hall, Phone
 from server.lectures.order import ENTRIES_MAX, RunningOrder
-from server.lectures.presses import Presses, Work, note_played
+from server.lectures.presses import Presses, note_played
 from server.lectures.requests import ActRequest, AnswerRequest, JoinRequest, Role
 from server.lectures.storage import StoredAnswer
 from server.lectures.table import HallTable
 from server.lectures.votes import TooLate
 from server.rooms.limits import HallLimits
 from server.rooms.rate_limit import Bucket, Pace
+from server.work import Work
 
 FRAMES = "frames"
 """The source of the hall that a speaker's embedded votes share."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from server.cluster.commands import CommandRefused
@@ -10,6 +10,7 @@ from server.lectures.order import Entry
 from server.lectures.presses import left_out
 from server.lectures.slides import Decks, Slide
 from server.lectures.slides.schema import SlidePicture
+from server.work import Work
 
 NOT_PRINTED = ("run", "join", "playground")
 CANT_BE_PRINTED = "This part can't be printed."
@@ -43,9 +44,7 @@ class Chapter:
     sections: list[Section]
 
 
-def handout(
-    decks: Decks, entries: Iterable[Entry], *, has_answers: bool
-) -> Generator[None, None, list[Chapter]]:
+def handout(decks: Decks, entries: Iterable[Entry], *, has_answers: bool) -> Work[list[Chapter]]:
     """Return the chapters of a handout, playing the runs that it needs.
 
     As on the wall, an item that has broken is replaced by a note that says so. Raises `CommandRefused`."""
@@ -62,7 +61,7 @@ def handout(
     return chapters
 
 
-def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Generator[None, None, list[Section]]:
+def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Work[list[Section]]:
     deck = yield from decks.deck(entry.item)
     slides = []
     for name in deck.path:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from operator import attrgetter
 from typing import Literal, NamedTuple, Protocol, TypeVar
@@ -15,9 +15,9 @@ from server.lectures.votes import Vote
 from server.run.start import CALM, Start
 from server.sharing.exchange import open_link
 from server.sharing.links import SharedRun
+from server.work import Work
 
 Value = TypeVar("Value")
-Work = Generator[None, None, Value]
 Choice = Callable[[Deck], str]
 """Picks the id of one of a deck's slides."""
 

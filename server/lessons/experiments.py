@@ -5,7 +5,6 @@ A run always gives the same result, so each is played only once, however many vi
 
 from __future__ import annotations
 
-from collections.abc import Generator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -19,6 +18,7 @@ from server.lessons.library import scene_id
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.run.scenario import load_text
 from server.sharing.links import shared_run, write_link
+from server.work import Work
 
 STEPS_PER_PAUSE = 30
 """How many steps are played before other work can have a turn: about a millisecond."""
@@ -37,17 +37,17 @@ class SharedSweep:
     given: list[Sample] = field(default_factory=list)
     """The first point's runs, by seed. They're played ahead, so that the point stays where it's given."""
 
-    def next_run(self, count: int) -> Generator[None, None, None] | None:
+    def next_run(self, count: int) -> Work[None] | None:
         """Return the work for one more of the first `count` runs, or None if all have been played."""
         played = len(self.samples)
         return self.play(played) if played < min(count, self.sweep.run_count) else None
 
-    def next_given(self) -> Generator[None, None, None] | None:
+    def next_given(self) -> Work[None] | None:
         """Return the work for one more of the first point's runs, or None if all have been played."""
         played = len(self.given)
         return self.play_given(played) if played < self.sweep.seeds else None
 
-    def play(self, number: int) -> Generator[None, None, None]:
+    def play(self, number: int) -> Work[None]:
         """Play the next run, unless another visitor already has. Raises `CommandRefused`."""
         if number != len(self.samples):
             return
@@ -56,12 +56,12 @@ class SharedSweep:
             yield from self.play_given(seed)
         self.samples.append(self.given[seed] if point == 0 else (yield from self._measure(number)))
 
-    def play_given(self, seed: int) -> Generator[None, None, None]:
+    def play_given(self, seed: int) -> Work[None]:
         """Play the first point's next run, unless another visitor already has. Raises `CommandRefused`."""
         if seed == len(self.given):
             self.given.append((yield from self._measure(seed * len(self.sweep.points))))
 
-    def _measure(self, number: int) -> Generator[None, None, Sample]:
+    def _measure(self, number: int) -> Work[Sample]:
         run = MeasuredRun(self.sweep.scenario(number))
         sample = yield from run.measure(STEPS_PER_PAUSE)
         if sample.failed:
@@ -136,10 +136,10 @@ class Experiments:
         except CommandRefused as problem:
             raise BrokenFile("This experiment's file has an error.", str(problem)) from None
 
-    def reading(self) -> Generator[None, None, None] | None:
+    def reading(self) -> Work[None] | None:
         """Return the work of reading all files for the first time, or None if that's done."""
 
-        def read() -> Generator[None, None, None]:
+        def read() -> Work[None]:
             for name, path in self.files().items():
                 with suppress(CommandRefused):  # `find` gives the reason.
                     self._read(name, path)

@@ -14,12 +14,13 @@ from typing import Any, TypeVar
 
 from server.cluster.commands import CommandRefused
 from server.files.text import UnreadableFile
-from server.files.yaml_reader import Entries, Lines, as_number, as_written, finish, reading_yaml
+from server.files.yaml_reader import Entries, Lines, as_number, as_written, reading_yaml
 from server.files.yaml_repairs import without_curly_quotes
 from server.language import Wait, WaitUntil, compile_condition, parse_saved, read_time, script_text
 from server.language.cursor import without_comment
 from server.language.words import TwoReadings
 from server.run.scenario import ScriptLine, read_settings
+from server.work import finish
 
 T = TypeVar("T")
 Commands = tuple[ScriptLine, ...]

@@ -6,7 +6,7 @@ until the lesson or one of its scenes changes.
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import islice
 from typing import Any
@@ -24,14 +24,12 @@ from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson, Step
 from server.lessons.requests import start_of
 from server.lessons.session import Act, LearnerRecord
+from server.work import SharedWork, Work
 
 SLICE_EVENTS = 500
 """Events to play before yielding, so that other requests get their turn."""
 SLICES_MAX = 400
 """The most slices to play for a handout; answers that aren't measured by then stay blank."""
-
-Work = Generator[None, None, Truths]
-"""Plays a slice at a time and returns what was measured."""
 
 
 class Handouts:
@@ -39,28 +37,21 @@ class Handouts:
 
     def __init__(self, library: Library) -> None:
         self.library = library
-        self._kept: dict[str, tuple[object, Truths]] = {}
-        self._busy: set[str] = set()
+        self._kept: dict[str, tuple[object, SharedWork[Truths]]] = {}
 
-    def truths(self, lesson: Lesson) -> Work:
+    def truths(self, lesson: Lesson) -> Work[Truths]:
         """Play a lesson if necessary, and return the measured value for every question."""
         name = f"{lesson.kind} {lesson.id}"
-        while name in self._busy:  # Another request is playing it: wait for its result.
-            yield
         state = (lesson.revision, [self.library.scenarios.get(scene) for scene in scenes_of(lesson)])
         kept = self._kept.get(name)
-        if kept is None or kept[0] != state:
-            self._busy.add(name)
-            found = Truths()
-            try:
-                for count, _ in enumerate(_playing(self.library, lesson, found)):
-                    if count == SLICES_MAX:
-                        break
-                    yield
-            finally:
-                self._busy.discard(name)
-            kept = self._kept[name] = (state, found)
-        return kept[1]
+        if kept is None or kept[0] != state or kept[1].problem:
+            kept = self._kept[name] = (state, SharedWork(self._measuring(lesson)))
+        return (yield from kept[1].result())
+
+    def _measuring(self, lesson: Lesson) -> Work[Truths]:
+        found = Truths()
+        yield from islice(_playing(self.library, lesson, found), SLICES_MAX)
+        return found
 
 
 def _playing(library: Library, lesson: Lesson, truths: Truths) -> Iterator[None]:

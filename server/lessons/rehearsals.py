@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 
 from server.language import Wait, WaitUntil
 from server.lessons.play import LessonPlay
 from server.lessons.session import Act
 from server.lessons.timing import Timing
+from server.work import BoundedCache, Work
 
 TIMINGS_KEPT = 1_000
 
@@ -16,7 +17,7 @@ class Rehearsals:
     """The timings of the sentences that have been played."""
 
     def __init__(self) -> None:
-        self._kept: dict[tuple[object, ...], Timing] = {}
+        self._kept = BoundedCache[tuple[object, ...], Timing](TIMINGS_KEPT)
 
     def opening(self, play: LessonPlay, before: Iterator[None]) -> Iterator[None]:
         """Play `before`, then give the run its timing if it's a sentence's. Yields after each event."""
@@ -25,13 +26,10 @@ class Rehearsals:
             return
         key = (play.session.lesson.revision, play.scenario.seed, play.sentence.id, play.digest)
         timing = self._kept.get(key) or (yield from _rehearsed(play))
-        self._kept[key] = timing
-        if len(self._kept) > TIMINGS_KEPT:
-            del self._kept[next(iter(self._kept))]
-        play.follow(timing)
+        play.follow(self._kept.put(key, timing))
 
 
-def _rehearsed(play: LessonPlay) -> Generator[None, None, Timing]:
+def _rehearsed(play: LessonPlay) -> Work[Timing]:
     """Play a sentence in a second run, but only as far as its timing is still unknown."""
     item, session = play.sentence, play.session
     assert item is not None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import chain
@@ -24,6 +24,7 @@ from server.run.replay import give
 from server.run.scenario import LINES_MAX, Scenario, ScriptLine, write_scenario
 from server.run.start import OWN, Start
 from server.view.document import Patch
+from server.work import Work
 
 EVENTS_MAX = 20_000
 """The most events that may come before a result: they're replayed for each candidate."""
@@ -63,7 +64,7 @@ def find_result(run: AnyRun, sequence: int) -> tuple[PlaygroundRun, Result]:
     return run, result
 
 
-def find_cure(run: PlaygroundRun, result: Result) -> Generator[None, None, Cure]:
+def find_cure(run: PlaygroundRun, result: Result) -> Work[Cure]:
     """Replay a run up to a result under each candidate, pausing after every event."""
     commands = [each for each in run.commands if each.at_us <= result.at_us]
     if run.feed is not None:
@@ -119,7 +120,7 @@ class _CureTrial(PlaygroundRun):
             self.broken |= {each.kind for each in self.card.breaches(event, findings)}
         return []
 
-    def play(self) -> Generator[None, None, bool]:
+    def play(self) -> Work[bool]:
         """Play the commands and what follows. Return False if there are too many events to get that far."""
         for _ in chain(give(self, self.given, may_differ=True), self._settle()):
             self.take_steps()

@@ -13,9 +13,10 @@ from pathlib import Path
 from typing import Any
 
 from server.cluster import commands
-from server.run.scenario import Scenario, building_scenario, finish
+from server.run.scenario import Scenario, building_scenario
 from server.systems import system_named
 from server.systems.versions import VERSION
+from server.work import finish
 
 VERBS: dict[str, type[commands.Command]] = {
     "write": commands.Write,

@@ -12,6 +12,7 @@ from server.playground import sentences
 from server.playground.promises import LESSONS, OUTAGES, TITLES
 from server.run.run import Run
 from server.view.schema import ResultState
+from server.work import BoundedCache
 
 KEPT_MAX = 50
 """How many earlier results can still be asked about."""
@@ -72,7 +73,7 @@ class Results:
         """True if the script tells a story of its own. Only broken promises are shown for its part."""
         self._story_ends_us = -1
         self.shown: Result | None = None
-        self.kept: dict[int, Result] = {}
+        self.kept: BoundedCache[int, Result] = BoundedCache(KEPT_MAX)
         self._written: Life | None = None
         """The newest write that somebody asked for and that was told OK."""
         self._waiting: dict[int, Life] = {}
@@ -112,9 +113,7 @@ class Results:
         shown = self.shown
         if shown and {shown.kind, result.kind} <= {*OUTAGES} and shown.operations == result.operations:
             result = replace(result, sequence=shown.sequence)  # The same write has stopped waiting.
-        self.shown = self.kept[result.sequence] = result
-        if len(self.kept) > KEPT_MAX:
-            del self.kept[next(iter(self.kept))]
+        self.shown = self.kept.put(result.sequence, result)
 
     def make(self, kind: str, says: str, event: events.Event, *operations: Life) -> Result:
         """Return a result that happens at an event."""

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lessons.cases.play import CaseRun, stored_request
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.play import LESSON_LINE, OWN_LINES, LessonPlay
@@ -27,6 +25,7 @@ from server.rooms.ticker import Ticker
 from server.rooms.undo import ANOTHER_RUN
 from server.run.replay import play_again
 from server.run.start import OWN, Start
+from server.work import Work, finish
 
 LESSONS_KEPT_MAX = 30
 """Other lessons whose progress a room remembers, besides its current one."""
@@ -208,7 +207,7 @@ class Actions:
             self._saver.save_position(room)
             return self._ticker.flush(room)
 
-    def prepare(self, connection: str, request: LessonRequest) -> Generator[None, None, int]:
+    def prepare(self, connection: str, request: LessonRequest) -> Work[int]:
         """Prepare the run that `lesson` will start, if any. Replaying the earlier steps can take a while.
 
         Return a number that's higher than for any earlier request."""
@@ -262,12 +261,12 @@ class Actions:
 
     # --- shared runs ---
 
-    def own(self, room: Room | None) -> Generator[None, None, None]:
+    def own(self, room: Room | None) -> Work[None]:
         """Give a room a run of its own if it shares one, for a request that looks into the cluster."""
         if room is not None:
             yield from self._locked(room.own_run())
 
-    def _rejoin(self, room: Room) -> Generator[None, None, None]:
+    def _rejoin(self, room: Room) -> Work[None]:
         """Let a room share its run if that hasn't moved yet. The first learner of a class starts alone."""
         own = room.run
 
@@ -281,7 +280,7 @@ class Actions:
             if shared is not None and is_unmoved() and shared.stands_in_for(own):
                 room.run = shared
 
-    def _locked(self, work: Generator[None, None, Result]) -> Generator[None, None, Result]:
+    def _locked(self, work: Work[Result]) -> Work[Result]:
         """Do work in slices, each under the lock, because the ticks work on the same segments."""
         sliced = self._slices.cut(work)
         while True:

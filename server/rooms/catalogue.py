@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
@@ -30,6 +30,7 @@ from server.run.start import CALM, OWN, Start
 from server.run.twin import TWIN, Twin
 from server.sharing.exchange import own_scenario
 from server.systems import SYSTEMS, TEXTBOOK, system_named
+from server.work import Work
 
 LIVE = "live-"
 
@@ -108,7 +109,7 @@ class Catalogue:
         play = self.start_lesson(start, start.lesson, is_ready=False)
         return play, play.before
 
-    def start_slowly(self, start: Start) -> Generator[None, None, AnyRun]:
+    def start_slowly(self, start: Start) -> Work[AnyRun]:
         """Do what `start_run` does, but pause regularly."""
         run, opening = self.open_run(start)
         yield from opening

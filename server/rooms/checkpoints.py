@@ -5,7 +5,7 @@ A short run has none, because replaying it from its start is quick.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from server.cluster.commands import CommandRefused
@@ -13,6 +13,7 @@ from server.rooms.copies import RunCopy, RunMoved
 from server.run.branches import Branches, TimedCommand
 from server.run.comparison import AnyRun
 from server.run.start import Start
+from server.work import Work
 
 NEWEST_KEPT = 4
 """The newest checkpoints of a branch are all kept. Of the older ones, only one in this many is."""
@@ -58,7 +59,7 @@ class Checkpoints:
         self,
         run: AnyRun,
         branches: Branches,
-        copying: Callable[[], Generator[None, None, RunCopy]],
+        copying: Callable[[], Work[RunCopy]],
         events_ahead: int = 0,
     ) -> None:
         """Begin `taking` a checkpoint if one is due. `copying` returns the work of copying the run.
@@ -86,9 +87,7 @@ class Checkpoints:
         self.taking = self._take(branches.shown, checkpoint, copying())
         next(self.taking, None)  # From here on, the copy notices if the run moves.
 
-    def _take(
-        self, branch: int, checkpoint: Checkpoint, work: Generator[None, None, RunCopy]
-    ) -> Iterator[None]:
+    def _take(self, branch: int, checkpoint: Checkpoint, work: Work[RunCopy]) -> Iterator[None]:
         self._given_up_at = checkpoint.events
         try:
             checkpoint.copy = yield from work

@@ -5,7 +5,6 @@ It needs no server: the caller passes in checked requests and sends the deliveri
 
 from __future__ import annotations
 
-from collections.abc import Generator
 from typing import Annotated, Any, NamedTuple, NotRequired, TypedDict
 
 from server.cluster.commands import CommandRefused
@@ -21,6 +20,7 @@ from server.rooms.room import Room
 from server.rooms.shared_play import SharedPlay
 from server.sharing import exchange
 from server.systems import TEXTBOOK
+from server.work import Work
 
 
 class Refusal(TypedDict):
@@ -79,7 +79,7 @@ class Dispatcher:
     def __init__(self, rooms: Rooms) -> None:
         self.rooms = rooms
 
-    def carry_out(self, connection: str, request: Request) -> Generator[None, None, Done]:
+    def carry_out(self, connection: str, request: Request) -> Work[Done]:
         """Carry out a checked request, pausing during long work. Raises `CommandRefused`."""
         rooms, deliveries = self.rooms, list[Delivery]()
         answer: Answer = {"ok": True}

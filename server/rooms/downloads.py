@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Iterator
 
 from server import paths
 from server.rooms.registry import Rooms
 from server.rooms.room import Room, StillLoading
 from server.sharing import exchange, recording
 from server.sharing.pieces import gathered, json_pieces
+from server.work import Work
 
 REPLAY = "replay.html"
 
 
-def make_file(
-    rooms: Rooms, room: Room, name: str, render: Callable[..., str]
-) -> Generator[None, None, tuple[str, list[str]]]:
+def make_file(rooms: Rooms, room: Room, name: str, render: Callable[..., str]) -> Work[tuple[str, list[str]]]:
     """Return a file's media type and its text in pieces, pausing regularly. Raises `CommandRefused`.
 
     `render` takes the name of a template and its values."""
@@ -27,7 +26,7 @@ def make_file(
     return mimetype, (yield from gathered(pieces))
 
 
-def _replay(rooms: Rooms, room: Room, render: Callable[..., str]) -> Generator[None, None, Iterator[str]]:
+def _replay(rooms: Rooms, room: Room, render: Callable[..., str]) -> Work[Iterator[str]]:
     """Make the HTML file that plays a room's run without a server."""
     history = yield from rooms.history(room.key)
     if history is None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 import gc
 import sys
 from collections import Counter
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from types import FunctionType, ModuleType
 from weakref import WeakKeyDictionary, ref
 
@@ -20,6 +20,7 @@ from server.cluster.network import Network
 from server.cluster.replica import Replica
 from server.rooms.shared_play import SharedPlay
 from server.run.run import Run
+from server.work import Work
 
 NEARBY_MAX = 1_500
 """How many objects around a run are searched for its references to itself."""
@@ -38,7 +39,7 @@ class DeadRuns:
         """How many references each run had when it was last found to be in use."""
         self.freed_count = 0
 
-    def free(self) -> Generator[None, None, None]:
+    def free(self) -> Work[None]:
         """Free every such run, pausing regularly."""
         for run in self._changed():
             if garbage := _garbage_around(run):

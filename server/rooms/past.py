@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pickle
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from typing import Any
 
 from server.cluster.simulation import EVENTS_PER_STEP
@@ -19,6 +19,7 @@ from server.run.replay import play_again
 from server.run.run import BATCH_STEPS
 from server.run.track import TrackFrame, find_write, track
 from server.view.abridged import abridged
+from server.work import Work
 
 
 class Past:
@@ -29,14 +30,14 @@ class Past:
         table: RoomTable,
         replayer: Replayer,
         slices: Slices,
-        own: Callable[[Room | None], Generator[None, None, None]],
+        own: Callable[[Room | None], Work[None]],
     ) -> None:
         self._table = table
         self._replayer = replayer
         self._slices = slices
         self._own = own
 
-    def history(self, key: str) -> Generator[None, None, dict[str, Any] | None]:
+    def history(self, key: str) -> Work[dict[str, Any] | None]:
         """Return a room's past: the state before the first step, and the steps that its pages apply to it.
 
         Return None if there's no such room. Raises `StillLoading`."""
@@ -53,7 +54,7 @@ class Past:
         steps_min = self._table.limits.history_steps
         return 0 if events < 2 * steps_min else events - steps_min * 5 // 4  # A step has several events.
 
-    def _history(self, room: Room) -> Generator[None, None, dict[str, Any]]:
+    def _history(self, room: Room) -> Work[dict[str, Any]]:
         with self._table.lock:
             number, commands = room.number, room.commands()
             events, now_us = room.run.event_count, room.run.now_us
@@ -85,7 +86,7 @@ class Past:
         steps += run.take_steps()
         return {"run": number, "state": state, "steps": steps}
 
-    def track(self, key: str, operation: int) -> Generator[None, None, TrackFrame | None]:
+    def track(self, key: str, operation: int) -> Work[TrackFrame | None]:
         """Return a write of a room's run step by step, under each replication policy.
 
         Return None if there's no such room. Raises `CommandRefused` if the write can't be replayed."""
@@ -101,7 +102,7 @@ class Past:
         work = track(write, self._replayer.beginning(room, checkpoint), commands)
         return (yield from self._replayer.sliced(room, work))
 
-    def cure(self, key: str, result_id: int) -> Generator[None, None, CureFrame | None]:
+    def cure(self, key: str, result_id: int) -> Work[CureFrame | None]:
         """Return the setting that prevents a result of a room's run, as replays have measured it.
 
         Return None if there's no such room. Raises `CommandRefused` if there's no such result."""

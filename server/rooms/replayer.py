@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import Catalogue
@@ -14,6 +14,7 @@ from server.run.branches import TimedCommand
 from server.run.comparison import AnyRun
 from server.run.replay import fast_forward, play_again
 from server.run.track import Begin, Begun
+from server.work import Work
 
 LET_GO_EVENTS = 2_000
 
@@ -25,7 +26,7 @@ class Replayer:
         self._catalogue = catalogue
         self._slices = slices
 
-    def resumed(self, room: Room, checkpoint: Checkpoint | None) -> Generator[None, None, AnyRun]:
+    def resumed(self, room: Room, checkpoint: Checkpoint | None) -> Work[AnyRun]:
         """Return a new run as it was at a checkpoint, or at its start if that's None."""
         if checkpoint is not None and checkpoint.copy is not None:
             return (yield from self._slices.cut(self._slices.paused(checkpoint.copy.restore)))
@@ -38,7 +39,7 @@ class Replayer:
         commands: Sequence[TimedCommand],
         until_us: int,
         events: int | None = None,
-    ) -> Generator[None, None, AnyRun]:
+    ) -> Work[AnyRun]:
         """Return a new run that replays a room's commands up to a moment, from a checkpoint if there's
         one."""
         run = yield from self.resumed(room, checkpoint)
@@ -51,14 +52,14 @@ class Replayer:
         start = room.start
         copied = None if checkpoint is None else checkpoint.copy
 
-        def begin() -> Generator[None, None, Begun]:
+        def begin() -> Work[Begun]:
             if copied is None:
                 return self._catalogue.open_run(start)
             return (yield from self._slices.paused(copied.restore)), iter(())
 
         return begin
 
-    def sliced(self, room: Room, work: Generator[None, None, Result]) -> Generator[None, None, Result]:
+    def sliced(self, room: Room, work: Work[Result]) -> Work[Result]:
         """Do work in slices. Raises `CommandRefused` once the room isn't open in any tab."""
         return self._slices.cut(while_watched(room, work))
 
@@ -72,9 +73,7 @@ def unseen(run: AnyRun, course: Iterator[None]) -> Iterator[None]:
         yield
 
 
-def _letting_go(
-    run: AnyRun, course: Iterator[None], until_us: int, limits: RoomLimits
-) -> Generator[None, None, None]:
+def _letting_go(run: AnyRun, course: Iterator[None], until_us: int, limits: RoomLimits) -> Work[None]:
     """Replay a long run without piling up old events and steps, which its room would drop all at once."""
     count, last_us = run.event_count, run.now_us
     for _ in course:
@@ -86,7 +85,7 @@ def _letting_go(
         yield
 
 
-def while_watched(room: Room, work: Generator[None, None, Result]) -> Generator[None, None, Result]:
+def while_watched(room: Room, work: Work[Result]) -> Work[Result]:
     """Continue as long as the room is open in a tab. Raises `CommandRefused` once it isn't."""
     while True:
         try:

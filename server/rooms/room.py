@@ -7,14 +7,13 @@ it's told the wall time, and returns what to send to each tab.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from server.captions.cues import cue_at
 from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import LIMITS as RUN_LIMITS
-from server.files.yaml_reader import finish
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.rooms.broadcast import Broadcaster, Delivery, Tab
 from server.rooms.checkpoints import Checkpoints
@@ -33,6 +32,7 @@ from server.run.frames import BranchFrame, UndoFrame
 from server.run.replay import fast_forward, play_again
 from server.run.run import Run
 from server.run.start import CALM, Start
+from server.work import Work, finish
 
 MICROSECONDS = 1_000_000
 """In one second."""
@@ -63,7 +63,7 @@ class Replay:
         return wall - self.told_at >= limits.progress_seconds
 
 
-Check = Generator[None, None, str | None]
+Check = Work[str | None]
 """Work that pauses regularly, and ends with a notice for the visitor or with None."""
 
 
@@ -215,7 +215,7 @@ class Room:
             finish(self.own_run())
         return action(self.run)
 
-    def own_run(self) -> Generator[None, None, None]:
+    def own_run(self) -> Work[None]:
         """Replace a shared run with a real one, pausing regularly. The room can go on in the meantime."""
         if isinstance(shared := self.run, SharedPlay):
             run = yield from shared.own_copy()

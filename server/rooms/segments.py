@@ -10,7 +10,7 @@ import json
 import logging
 from array import array
 from bisect import bisect_left, bisect_right
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -23,6 +23,7 @@ from server.rooms.slices import Slices
 from server.run.encoded import BREAK, EncodedSteps, compact, step_text
 from server.run.frames import StepFrame
 from server.view.document import apply_patches
+from server.work import Work
 
 log = logging.getLogger(__name__)
 
@@ -53,7 +54,7 @@ class Segment:
 
     def __init__(
         self,
-        origin: Segment | Generator[None, None, LessonPlay],
+        origin: Segment | Work[LessonPlay],
         line: str | None,
         slices: Slices,
         events_max: int,
@@ -101,21 +102,21 @@ class Segment:
             log.exception("A run couldn't be shared.")
         self.has_ended = self.is_done = True
 
-    def begin(self) -> Generator[None, None, bool]:
+    def begin(self) -> Work[bool]:
         """Work until the segment has its first position. Return False if it can't be shared."""
         while not (self.now_us or self.has_ended):
             self.work()
             yield
         return bool(self.now_us) and (self.parent is not None or (yield from self.finish()))
 
-    def finish(self) -> Generator[None, None, bool]:
+    def finish(self) -> Work[bool]:
         """Work until nothing is left. Return whether a run can go on from the segment's end."""
         while not self.is_done:
             self.work()
             yield
         return self._end is not None
 
-    def _record(self, beginning: Generator[None, None, LessonPlay]) -> Iterator[None]:
+    def _record(self, beginning: Work[LessonPlay]) -> Iterator[None]:
         run = yield from beginning
         if run.feed is not None or run.event_count >= self._events_max:
             return
@@ -177,7 +178,7 @@ class Segment:
 
     # --- runs ---
 
-    def _begun(self) -> Generator[None, None, LessonPlay]:
+    def _begun(self) -> Work[LessonPlay]:
         """Return a new run at position 0. Raises `CommandRefused`."""
         assert self.parent is not None
         if not (yield from self.parent.finish()):
@@ -188,7 +189,7 @@ class Segment:
             run.command(self.line)
         return run
 
-    def run_near(self, position: int) -> Generator[None, None, tuple[LessonPlay, int]]:
+    def run_near(self, position: int) -> Work[tuple[LessonPlay, int]]:
         """Return a new run that's at a position or before it, and the position that it's at."""
         if self.has_ended and position == len(self.now_us) - 1 and (yield from self.finish()):
             assert self._end is not None

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
 from typing import Any, cast
 
 from server.captions.cues import Cue
-from server.files.yaml_reader import finish
 from server.lessons.carry_over import carried_over
 from server.lessons.play import LESSON_LINE, OWN_LINES, LessonPlay
 from server.rooms.segments import NOTHING_DUE, Segment
 from server.run.encoded import EncodedState, EncodedSteps
 from server.run.frames import StepFrame
 from server.run.start import Start
+from server.work import Work, finish
 
 Follow = Callable[[Segment, str | None], Segment]
 """Returns the segment that follows another one after a line."""
@@ -155,7 +155,7 @@ class SharedPlay(LessonPlay):
         self.session.keep_learner_of(own.session)
         return True
 
-    def own_copy(self) -> Generator[None, None, LessonPlay]:
+    def own_copy(self) -> Work[LessonPlay]:
         """Return a real run that's where this one is, even if this one moves on in the meantime."""
         segment = None
         while segment is not self._segment:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Generator, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterator
 from dataclasses import replace
 
 from server.lessons.play import LESSON_LINE, LessonPlay
@@ -17,6 +17,7 @@ from server.rooms.shared_play import SharedPlay
 from server.rooms.slices import Slices
 from server.run.comparison import AnyRun
 from server.run.start import Start
+from server.work import Work
 
 STEPS_AHEAD = 3
 """Steps that are recorded beyond the one that a room has opened. Heavy steps leave no time for that."""
@@ -49,11 +50,11 @@ class SharedRuns:
         """The cache's rough size in memory."""
         return sum(segment.size_bytes for segment in self._segments.values())
 
-    def start(self, room_key: str, start: Start) -> Generator[None, None, AnyRun]:
+    def start(self, room_key: str, start: Start) -> Work[AnyRun]:
         """Return a room's new run, pausing regularly. Raises `CommandRefused` if there's no such run."""
         return (yield from self.join(room_key, start)) or (yield from self._catalogue.start_slowly(start))
 
-    def join(self, room_key: str, start: Start) -> Generator[None, None, SharedPlay | None]:
+    def join(self, room_key: str, start: Start) -> Work[SharedPlay | None]:
         """Return a shared run at its start, or None if this one isn't shared."""
         if start.lesson is None or start.lanes or not self._is_shared(start.lesson, room_key):
             return None
@@ -81,7 +82,7 @@ class SharedRuns:
         key = (start.lesson, start.language, start.step, start.place, start.seed)
         return self._segment(key, self._opened(replace(start, memory={}, kept={})), None, is_needed)
 
-    def _opened(self, start: Start) -> Generator[None, None, LessonPlay]:
+    def _opened(self, start: Start) -> Work[LessonPlay]:
         run = yield from self._catalogue.start_slowly(start)
         assert isinstance(run, LessonPlay)
         # Each room checks its own learner's record before it gives a line.
@@ -94,7 +95,7 @@ class SharedRuns:
     def _segment(
         self,
         key: Hashable,
-        origin: Segment | Generator[None, None, LessonPlay],
+        origin: Segment | Work[LessonPlay],
         line: str | None,
         is_needed: bool,
     ) -> Segment:

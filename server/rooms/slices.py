@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TypeVar
+
+from server.work import Work
 
 Result = TypeVar("Result")
 Pause = Callable[[], None]
 """A function that long work calls wherever others may have a turn."""
 
 
-def at_once(work: Callable[[Pause], Result]) -> Generator[None, None, Result]:
+def at_once(work: Callable[[Pause], Result]) -> Work[Result]:
     """Do work without pausing."""
     yield from ()
     return work(lambda: None)
@@ -47,7 +49,7 @@ class Slices:
         """Return a slice that starts now."""
         return Slice(self.timer, self.timer(), self.seconds if seconds is None else seconds)
 
-    def cut(self, work: Generator[None, None, Result]) -> Generator[None, None, Result]:
+    def cut(self, work: Work[Result]) -> Work[Result]:
         """Run a generator, pausing only at the end of each slice instead of at every `yield`."""
         time_slice = self.begin()
         while True:

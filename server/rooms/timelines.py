@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from server.cluster.commands import CommandRefused
@@ -16,6 +16,7 @@ from server.rooms.table import RoomTable
 from server.rooms.ticker import Ticker
 from server.run.branches import BRANCHES_MAX, TimedCommand
 from server.run.comparison import AnyRun, canonical_line
+from server.work import Work
 
 
 class Timelines:
@@ -27,7 +28,7 @@ class Timelines:
         self._saver = saver
         self._replayer = replayer
 
-    def branch(self, connection: str, request: BranchRequest) -> Generator[None, None, list[Delivery]]:
+    def branch(self, connection: str, request: BranchRequest) -> Work[list[Delivery]]:
         """Start a new branch from an earlier moment of the run. The current branch is kept.
 
         Raises `CommandRefused`, in which case nothing has changed."""
@@ -66,7 +67,7 @@ class Timelines:
                 self._saver.save_command(room, accepted)
             return self._ticker.flush(room)
 
-    def enter(self, connection: str, request: EnterRequest) -> Generator[None, None, list[Delivery]]:
+    def enter(self, connection: str, request: EnterRequest) -> Work[list[Delivery]]:
         """Switch to another branch, at the point where it was left. Raises `CommandRefused`."""
         with self._table.lock:
             room = self._ticker.caught_up(connection)
@@ -86,7 +87,7 @@ class Timelines:
             self._saver.save_position(room)
             return self._ticker.flush(room)
 
-    def undo(self, connection: str) -> Generator[None, None, list[Delivery]]:
+    def undo(self, connection: str) -> Work[list[Delivery]]:
         """Return to the moment before the visitor last did something. Raises `CommandRefused`."""
         with self._table.lock:
             old = self._ticker.caught_up(connection)
@@ -117,9 +118,7 @@ class Timelines:
             self._table.replace(old, room)
             return self._ticker.flush(room)
 
-    def _replayed_branch(
-        self, room: Room, number: int
-    ) -> Generator[None, None, tuple[AnyRun, Sequence[TimedCommand] | None]]:
+    def _replayed_branch(self, room: Room, number: int) -> Work[tuple[AnyRun, Sequence[TimedCommand] | None]]:
         """Return a new run where a branch was left, and None.
 
         If that's so far that the request would time out, return an earlier run, and the commands for the room

@@ -12,6 +12,7 @@ from collections.abc import Callable
 from server.cluster.commands import CommandRefused
 from server.rooms.rate_limit import Bucket, Pace
 from server.rooms.storage import Storage
+from server.work import BoundedCache
 
 LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"
 """Leaves out 0, O, 1 and I, which are easy to confuse. With 32 letters, a code has 40 random bits."""
@@ -59,7 +60,7 @@ class TransferCodes:
         self._choose = choose
         """Picks a letter that nobody can predict."""
         self._store = store
-        self._visitors: dict[str, Bucket] = {}
+        self._visitors = BoundedCache[str, Bucket](VISITORS_MAX)
         self._everybody: Bucket | None = None
 
     def keep(self, visitor: str, body: bytes, wall: float) -> str:
@@ -88,11 +89,7 @@ class TransferCodes:
         return document
 
     def _spend(self, visitor: str, wall: float) -> None:
-        if len(self._visitors) >= VISITORS_MAX:
-            del self._visitors[next(iter(self._visitors))]
-        # Least recently used first: the eviction above takes the first one.
-        own = self._visitors.pop(visitor, None) or Bucket(self.VISITOR.burst, wall)
-        self._visitors[visitor] = own
+        own = self._visitors.put(visitor, self._visitors.get(visitor) or Bucket(self.VISITOR.burst, wall))
         self._everybody = self._everybody or Bucket(self.EVERYBODY.burst, wall)
         if not (own.spend(wall, self.VISITOR) and self._everybody.spend(wall, self.EVERYBODY)):
             raise CommandRefused("That was too fast. Wait a few seconds and try again. Nothing was changed.")

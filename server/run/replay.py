@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
 
 from server.cluster.commands import CommandRefused
 from server.run.branches import TimedCommand
 from server.run.comparison import AnyRun, canonical_line
 from server.run.run import Run
+from server.work import Work
 
 
 def fast_forward(run: AnyRun) -> AbstractContextManager[None]:
@@ -21,7 +22,7 @@ def play_again(
     commands: Sequence[TimedCommand],
     until_us: int,
     events: int | None = None,
-) -> Generator[None, None, None]:
+) -> Work[None]:
     """Replay another run's commands in a new run, pausing after every stride.
 
     The replay ends when everything due by `until_us` has happened. With `events`, it ends at that time after

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 import sys
-from collections.abc import Callable, Generator, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -31,7 +31,6 @@ from server.files.yaml_reader import (
     in_file,
     reading_yaml,
 )
-from server.files.yaml_reader import finish as finish
 from server.files.yaml_repairs import ODD_SPACES, without_curly_quotes
 from server.language import (
     Directive,
@@ -54,6 +53,7 @@ from server.run.recording import FORMAT, SUFFIX, Recording, read_line
 from server.systems import TEXTBOOK, System, system_named, system_of
 from server.systems.versions import FIRST_VERSION, VERSION, read_version, settings_in
 from server.view.state import StateProjection
+from server.work import Work, finish
 
 if TYPE_CHECKING:
     from server.run.run import Run
@@ -196,7 +196,7 @@ def read_scenario(text: str, name: str, *, is_saved: bool = False) -> Scenario:
 
 def reading_scenario(
     text: str, name: str, *, is_saved: bool = False, read: Callable[..., Command | Directive] = parse
-) -> Generator[None, None, Scenario]:
+) -> Work[Scenario]:
     """Do what `read_scenario` does, but yield after each value and each line.
 
     A large file takes a while, and other work can run in between.
@@ -209,7 +209,7 @@ def reading_scenario(
     return replace(scenario, source=text) if "predict" in document else scenario
 
 
-def reading_fields(text: str, name: str, *, is_saved: bool = False) -> Generator[None, None, dict[str, Any]]:
+def reading_fields(text: str, name: str, *, is_saved: bool = False) -> Work[dict[str, Any]]:
     """Read the fields of a scenario or a sweep, and check only its version. Raises `CommandRefused`."""
     try:
         document = yield from reading_yaml(text, name, allows_repeats=is_saved)
@@ -261,7 +261,7 @@ def building_scenario(
     *,
     is_saved: bool = False,
     read: Callable[..., Command | Directive] = parse,
-) -> Generator[None, None, Scenario]:
+) -> Work[Scenario]:
     """Make a scenario of a file's fields. The caller reads those in `others`. Raises `CommandRefused`."""
     version = read_version(document.get("version", FIRST_VERSION))  # First: a newer file may have new fields.
     known = dict.fromkeys(("title", "about", "system", "seed", "settings", "script", "version", *others))
@@ -391,9 +391,7 @@ def _parse_stored(text: str, system: System) -> Command | Directive:
         return parse_saved(text, system)
 
 
-def _script(
-    entries: Any, read: Parser
-) -> Generator[None, None, tuple[tuple[ScriptLine, ...], tuple[int, ...]]]:
+def _script(entries: Any, read: Parser) -> Work[tuple[tuple[ScriptLine, ...], tuple[int, ...]]]:
     """Return a script's lines, and how many of them come before each `stop`."""
     if not isinstance(entries, list) or len(entries) > LINES_MAX:
         raise CommandRefused(
@@ -421,7 +419,7 @@ def _script(
     return tuple(lines), tuple(stops)
 
 
-def _lines(number: int, entry: Any, lines_max: int, read: Parser) -> Generator[None, None, list[ScriptLine]]:
+def _lines(number: int, entry: Any, lines_max: int, read: Parser) -> Work[list[ScriptLine]]:
     at_us: int | None = None
     after: int | None = None
     texts: list[Any] = [entry]

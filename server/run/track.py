@@ -7,7 +7,7 @@ soon as the client has asked, and each OK is read from its own run.
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from copy import deepcopy
 from itertools import chain
 from typing import NamedTuple, TypedDict
@@ -24,6 +24,7 @@ from server.run.recorded_source import UNCHANGEABLE
 from server.run.replay import give
 from server.run.run import Run
 from server.run.stops import StopFrame, applied_us, deciding, running_holders, stops
+from server.work import Work
 
 EVENTS_BEFORE_MAX = 30_000
 """The most events that may come before a write: they're replayed for each policy."""
@@ -62,7 +63,7 @@ class TrackFrame(TypedDict):
 
 Begun = tuple[AnyRun, Iterator[None]]
 """A run that has started again, and what has to be played before its first command."""
-Begin = Callable[[], Begun | Generator[None, None, Begun]]
+Begin = Callable[[], Begun | Work[Begun]]
 """Starts the run again, at once or with pauses."""
 
 
@@ -99,14 +100,12 @@ def find_write(run: AnyRun, operation: int) -> TrackedWrite:
     return TrackedWrite(operation, life.called_us, life.called_sequence, run.now_us, lost_us)
 
 
-def _begun(begin: Begin) -> Generator[None, None, Begun]:
+def _begun(begin: Begin) -> Work[Begun]:
     found = begin()
     return found if isinstance(found, tuple) else (yield from found)
 
 
-def track(
-    write: TrackedWrite, begin: Begin, commands: Sequence[TimedCommand]
-) -> Generator[None, None, TrackFrame]:
+def track(write: TrackedWrite, begin: Begin, commands: Sequence[TimedCommand]) -> Work[TrackFrame]:
     """Replay a write under each policy, pausing after every event. `commands` are those of its run.
 
     Raises `CommandRefused` if too much happened before it."""
@@ -177,14 +176,14 @@ class _Trial:
         """The write, as the ledger knows it."""
         return self.run.judges.ledger.lives[self.operation]
 
-    def play_until_asked(self) -> Generator[None, None, None]:
+    def play_until_asked(self) -> Work[None]:
         """Play until the client asks for the write."""
         while self.operation not in self.run.judges.ledger.lives:
             next(self.moves)
             self.run.take_steps()  # Nobody sees these.
             yield
 
-    def follow(self, until_us: int) -> Generator[None, None, None]:
+    def follow(self, until_us: int) -> Work[None]:
         """Play on until `until_us`, until the client has its outcome, and until the write has settled."""
         run, life = self.run, self.life
         events_max = run.event_count + EVENTS_AFTER_MAX

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Generator
 
 from server.cluster import Simulation
 from server.run.run import Run
 from server.run.scenario import Scenario
+from server.work import Work
 
 DIGITS = 6
 """Hexadecimal digits in a digest."""
@@ -43,9 +43,7 @@ def digest_of(run: Run) -> str | None:
     return hashlib.sha256(json.dumps(outcome, sort_keys=True).encode()).hexdigest()[:DIGITS]
 
 
-def comes_to(
-    scenario: Scenario, end_us: int, digest: str, events_max: int
-) -> Generator[None, None, bool | None]:
+def comes_to(scenario: Scenario, end_us: int, digest: str, events_max: int) -> Work[bool | None]:
     """Play a scenario, pausing after every event, and return whether it has this digest at `end_us`.
 
     Return None if that moment is more than `events_max` events away."""

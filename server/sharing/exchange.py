@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 from server.cluster.commands import CommandRefused
@@ -13,6 +13,7 @@ from server.run.scenario import Scenario, read_scenario, reading_scenario, write
 from server.run.start import OWN, Start
 from server.sharing import exports, links
 from server.sharing.digest import comes_to
+from server.work import BoundedCache, Work
 
 CALLED = "This file"
 """The name of a visitor's file in error messages."""
@@ -20,7 +21,7 @@ FILE_BYTES_MAX = 200 * 1024
 """The largest scenario file that a visitor can open."""
 OWN_MAX = 32
 """Visitors' scenarios in the cache."""
-_own: dict[str, Scenario] = {}
+_own = BoundedCache[str, Scenario](OWN_MAX)
 """A cache of visitors' scenarios by their text, least recently used first."""
 DIFFERS = (
     "This run ends differently from the one that was shared. The link was edited, or the simulator has "
@@ -35,7 +36,7 @@ def open_link(link: str) -> tuple[Start, int | None]:
     return Start(scenario=OWN, file=write_scenario(scenario)), shared.look_us
 
 
-def check_link(link: str, events_max: int) -> Generator[None, None, str | None]:
+def check_link(link: str, events_max: int) -> Work[str | None]:
     """Play a link's run to its end, pausing regularly. Return a notice if it isn't the shared run."""
     shared = links.read_link(link)
     if shared.digest is None:
@@ -53,26 +54,18 @@ def read_upload(body: bytes) -> str:
     return decode(body, CALLED)
 
 
-def open_file(text: str) -> Generator[None, None, Start]:
+def open_file(text: str) -> Work[Start]:
     """Return the start of a run from a visitor's file, pausing regularly while reading it.
 
     Raises `CommandRefused`."""
-    _remember(text, (yield from reading_scenario(text, CALLED)))
+    _own.put(text, (yield from reading_scenario(text, CALLED)))
     return Start(scenario=OWN, file=text)
 
 
 def own_scenario(text: str) -> Scenario:
     """Return a visitor's scenario. It's cached, because a large one takes a while to read."""
     # A stored room may hold a file that only an earlier release would accept.
-    known = _own.pop(text, None)
-    return _remember(text, known or read_scenario(text, CALLED, is_saved=True))
-
-
-def _remember(text: str, scenario: Scenario) -> Scenario:
-    _own[text] = scenario
-    if len(_own) > OWN_MAX:
-        del _own[next(iter(_own))]
-    return scenario
+    return _own.put(text, _own.get(text) or read_scenario(text, CALLED, is_saved=True))
 
 
 def share(run: AnyRun, look_us: int | None = None) -> tuple[str, str]:

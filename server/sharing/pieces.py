@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Generator, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from server.run.encoded import ENCODED
+from server.work import Work
 
 ITEMS_PER_PIECE = 100
 """How many items of a list are encoded as JSON at a time."""
@@ -33,7 +34,7 @@ def _json(value: object) -> str:
     return json.dumps(value, separators=(",", ":"))
 
 
-def gathered(pieces: Iterable[str]) -> Generator[None, None, list[str]]:
+def gathered(pieces: Iterable[str]) -> Work[list[str]]:
     """Collect all pieces of a response, pausing after each."""
     made = []
     for piece in pieces:
@@ -43,8 +44,8 @@ def gathered(pieces: Iterable[str]) -> Generator[None, None, list[str]]:
 
 
 def written(
-    work: Generator[None, None, Mapping[str, Any] | None],
-) -> Generator[None, None, list[str] | None]:
+    work: Work[Mapping[str, Any] | None],
+) -> Work[list[str] | None]:
     """Do work that returns a document or None, and encode the document as JSON."""
     document = yield from work
     return None if document is None else (yield from gathered(json_pieces(document)))

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import struct
 import zlib
-from collections.abc import Generator, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import count, pairwise
 from typing import Any
 
 from server.run.encoded import BREAK
+from server.work import Work
 
 KEPT_BYTES_MAX = 64 * 2**20
 """The lines that are kept. Their compressed forms take a fifth more."""
@@ -86,7 +87,7 @@ class Compressor:
         return b"".join((start, *self._lines.compressed(whole), self._stream.compress(last)))
 
 
-def gzipped(lines: CompressedLines, text: str) -> Generator[None, None, bytes]:
+def gzipped(lines: CompressedLines, text: str) -> Work[bytes]:
     """Return a text as gzip (RFC 1952), pausing regularly."""
     compressor, checksum, size, parts = Compressor(lines), 0, 0, [GZIP_HEADER]
     for start in range(0, len(text), PIECE_CHARACTERS):

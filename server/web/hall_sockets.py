@@ -12,7 +12,6 @@ from server.api.halls import announce, answer_screen, carry_out, tick
 from server.api.messages import read_message
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lectures.halls import group
 from server.lectures.requests import REQUESTS, JoinRequest
 from server.rooms.leases import Interrupted
@@ -20,6 +19,7 @@ from server.web import reach
 from server.web.scheduler import Busy
 from server.web.sockets import Sockets
 from server.web.visitors import COOKIE
+from server.work import finish
 
 log = logging.getLogger(__name__)
 

@@ -10,7 +10,6 @@ from werkzeug.exceptions import BadRequest, NotFound
 from server.api.halls import begin, find_hall, load_hall, own_hall
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lectures.addresses import presented
 from server.lectures.documents import join_url
 from server.lectures.hall import ENDED, Hall
@@ -21,6 +20,7 @@ from server.web.hall_sockets import HallSockets
 from server.web.scheduler import Busy
 from server.web.sockets import Sockets
 from server.web.visitors import Visitors
+from server.work import finish
 
 
 def add_routes(app: flask.Flask, sockets: Sockets, service: Service) -> None:

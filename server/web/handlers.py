@@ -10,12 +10,11 @@ from functools import partial
 import flask
 from werkzeug.exceptions import Forbidden
 
-from server.api.calls import Call, Reply, Result, Work
+from server.api.calls import Call, Reply
 from server.api.halls import NotTheSpeaker
 from server.api.routes import HANDLERS
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lectures.halls import Message
 from server.lectures.order import RunningOrder
 from server.rooms.broadcast import Delivery
@@ -27,6 +26,7 @@ from server.web.hall_sockets import NAMESPACE
 from server.web.scheduler import RETRY_SECONDS, Busy
 from server.web.sockets import Sockets
 from server.web.static_files import YEAR_SECONDS
+from server.work import Result, Work, finish
 
 
 class FlaskHost:

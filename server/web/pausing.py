@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from contextvars import copy_context
 from typing import TypeVar
 
 from greenlet import getcurrent, greenlet
 
 from server.rooms.slices import Pause
+from server.work import Work
 
 Result = TypeVar("Result")
 
 
-def paused(work: Callable[[Pause], Result]) -> Generator[None, None, Result]:
+def paused(work: Callable[[Pause], Result]) -> Work[Result]:
     """Call `work` with a function, and yield whenever it calls that function."""
 
     def pause() -> None:

@@ -6,7 +6,7 @@ time. Long work runs in slices, for only a few visitors at once. A visitor pays 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from socket import SHUT_RDWR
 from typing import Any, TypeVar
@@ -15,6 +15,7 @@ from weakref import WeakKeyDictionary
 from server.cluster.commands import CommandRefused
 from server.rooms.rate_limit import Bucket, Pace, Queue
 from server.rooms.shares import Shares
+from server.work import Work
 
 Result = TypeVar("Result")
 
@@ -154,7 +155,7 @@ class Scheduler:
         finally:
             self.end_request(visitor)
 
-    def run_in_slices(self, visitor: Hashable, work: Generator[None, None, Result]) -> Result:
+    def run_in_slices(self, visitor: Hashable, work: Work[Result]) -> Result:
         """Do long work in slices, within a visitor's share and after their earlier work. Raises `Busy`.
 
         The work must yield every few milliseconds."""

@@ -14,13 +14,13 @@ from werkzeug.exceptions import BadRequest
 from server.api.frames import vote_values
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lessons.lookup import check_scenario
 from server.sharing import embedding
 from server.web import lessons
 from server.web.pages import fixed_theme
 from server.web.scheduler import Busy
 from server.web.visitors import Visitors
+from server.work import finish
 
 
 def add_routes(app: flask.Flask, service: Service, visitors: Visitors) -> None:

@@ -9,13 +9,11 @@ from typing import Any
 import flask
 from werkzeug.exceptions import BadRequest
 
-from server.api.calls import Work
 from server.api.halls import check_sent
 from server.api.handouts import own_sheet, sheet
 from server.api.routes import SENT_ORDER_BYTES_MAX
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lectures import editing, order
 from server.lectures.order_files import EDITOR, all_orders, find_order
 from server.lectures.slides import Item
@@ -24,6 +22,7 @@ from server.web import routing
 from server.web.lessons import asked_language
 from server.web.pages import page
 from server.web.visitors import Visitors
+from server.work import Work, finish
 
 
 def add_routes(app: flask.Flask, service: Service, visitors: Visitors) -> None:

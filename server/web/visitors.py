@@ -6,13 +6,14 @@ import base64
 import hashlib
 import hmac
 import secrets
-from collections.abc import Generator, Hashable
+from collections.abc import Hashable
 from typing import TypeVar
 
 import flask
 
 from server.rooms.first_runs import room_key
 from server.web.scheduler import Scheduler
+from server.work import Work
 
 Result = TypeVar("Result")
 
@@ -64,7 +65,7 @@ class Visitors:
         the cookie otherwise."""
         return flask.request.headers.get(TOKEN_HEADER) or flask.request.cookies.get(COOKIE)
 
-    def run_in_slices(self, work: Generator[None, None, Result]) -> Result:
+    def run_in_slices(self, work: Work[Result]) -> Result:
         """Do long work for the current visitor while yielding to others. Raises `Busy`."""
         return self.scheduler.run_in_slices(self.present_visitor(), work)
 

@@ -9,7 +9,7 @@ from urllib.parse import parse_qsl
 from server.configurations import answers, verdict
 from server.configurations.setup import read_setup
 from server.explore.ordinary_faults import FAULTS
-from server.files.yaml_reader import finish
+from server.work import finish
 
 from .measure import seconds_of, take_turns
 from .report import Row

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from server.configurations.setup import FileSetup, LineRemark, read_setup
 from server.files.text import UnreadableFile
-from server.files.yaml_reader import finish
+from server.work import finish
 
 
 def setup_of(text: str, kind: str = "") -> FileSetup:

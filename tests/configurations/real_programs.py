@@ -14,7 +14,7 @@ from server.configurations.finding import find
 from server.configurations.meaning import Meaning
 from server.configurations.pasted import read_pasted
 from server.files.text import UnreadableFile
-from server.files.yaml_reader import finish
+from server.work import finish
 
 REFUSED = "refused"
 Values = dict[str, str] | str

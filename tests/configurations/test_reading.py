@@ -10,9 +10,9 @@ import pytest
 
 from server.configurations import answers
 from server.files.text import FILE_BYTES_MAX
-from server.files.yaml_reader import finish
 from server.sharing.links import read_link
 from server.systems import SYSTEMS
+from server.work import finish
 from tests.configurations.files import ALL, KAFKA, MARIADB, MYSQL, PATRONI, POSTGRESQL, SECRET
 from tests.configurations.reading import setup_of
 

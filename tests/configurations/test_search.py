@@ -9,9 +9,9 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.configurations import answers
 from server.explore import losses
-from server.files.yaml_reader import finish
 from server.run.run import Run
 from server.sharing import exchange, links
+from server.work import finish
 from tests.support import tiers
 
 THREE = "default.replication.factor=3\n"

@@ -10,7 +10,7 @@ import string
 from server.configurations import answers
 from server.configurations.examples import EXAMPLES
 from server.configurations.formats import FORMATS
-from server.files.yaml_reader import finish
+from server.work import finish
 from tests.configurations.files import ALL, SECRET, WRAPPED
 from tests.support import tiers
 

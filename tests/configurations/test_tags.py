@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from server.configurations import answers
-from server.files.yaml_reader import finish
 from server.sharing import exchange, links
+from server.work import finish
 
 
 def test_only_the_last_standby_is_never_promoted() -> None:

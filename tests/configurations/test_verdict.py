@@ -16,9 +16,9 @@ from server.configurations.examples import EXAMPLES
 from server.configurations.setup import read_setup
 from server.explore import losses
 from server.explore.ordinary_faults import FAULTS, FaultAttempt, attempts
-from server.files.yaml_reader import finish
 from server.run.run import Run
 from server.sharing import exchange, links
+from server.work import finish
 from tests.support import tiers
 
 ASYNC = "wal_level = replica\n"

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from server.cluster.commands import CommandRefused, Write
 from server.explore.sweeps.sweep import read_sweep
-from server.files.yaml_reader import finish, reading_yaml
+from server.files.yaml_reader import reading_yaml
 from server.lessons.fields import load
 from server.lessons.loader import read_lesson
 from server.run.scenario import (
@@ -26,6 +26,7 @@ from server.run.scenario import (
 )
 from server.sharing.exchange import open_file, own_scenario
 from server.systems.versions import VERSION
+from server.work import finish
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL
 

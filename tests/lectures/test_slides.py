@@ -12,7 +12,6 @@ from pathlib import Path
 import pytest
 
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lectures.slides import Deck, Decks, Item, Slide, prose, public, recorder
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lessons.blocks import INTERVIEW
@@ -26,6 +25,7 @@ from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.exchange import check_link, open_link
 from server.sharing.links import read_link
+from server.work import finish
 from tests.support import small_lesson
 from tests.support.slides import end_of, pressed_through, recording_of
 from tests.support.web_client import browser_of
@@ -390,7 +390,7 @@ def test_a_bad_item_gets_a_sentence(item: Item, says: str) -> None:
 def test_a_deck_plays_no_run_until_a_slide_needs_it(tmp_path: Path) -> None:
     """Preparing a slide makes the next ones, whose recordings it then names."""
     decks, deck = small(tmp_path)
-    assert decks.clips.bytes == 0
+    assert decks.clips.size_bytes == 0
     before = finish(deck.slide(deck.first))["ahead"]
     finish(deck.prepare(deck.first))
     run = finish(deck.slide("look/do/look"))["picture"]
@@ -420,7 +420,7 @@ def test_a_recording_that_was_dropped_is_made_again(tmp_path: Path) -> None:
     """The cache stays within its size, and a key keeps its meaning."""
     decks = Decks(Catalogue(small_lesson.library(tmp_path)), Clips(bytes_max=15_000))
     slides = [each for each in pressed_through(finish(decks.deck(LESSON))) if each["picture"]]
-    assert decks.clips.bytes <= 15_000
+    assert decks.clips.size_bytes <= 15_000
     assert decks.clips.ready_file(slides[0]["picture"]["recording"]) is None  # type: ignore[index]
     assert recording_of(decks, slides[0])["state"]["nodes"]
 

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from server.files.yaml_reader import finish
 from server.lectures.slides import Decks, Item
 from server.lessons.check.advice import check_advice
 from server.lessons.check.player import Player
@@ -17,6 +16,7 @@ from server.lessons.library import Library
 from server.lessons.loader import read_lesson
 from server.lessons.session import Act
 from server.rooms.catalogue import Catalogue
+from server.work import finish
 from tests.support import small_lesson
 from tests.support.halls import Lecture, Screen
 from tests.support.lesson_sessions import document

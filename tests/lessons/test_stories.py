@@ -17,9 +17,9 @@ from server.lessons.stories.film import Film, FilmPanel
 from server.lessons.stories.filming import filming
 from server.rooms.catalogue import ours
 from server.run.run import Run
-from server.run.scenario import finish
 from server.sharing.links import read_link, scenario_of
 from server.systems import SYSTEMS
+from server.work import finish
 from tests.support.serving import ROOT
 from tests.support.web_client import browser_of
 from tests.support.wire_types import misfits

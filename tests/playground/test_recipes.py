@@ -9,9 +9,9 @@ import pytest
 from server.playground.recipes import RECIPES, VARIANTS
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
-from server.run.scenario import finish
 from server.systems import SYSTEMS
 from server.view.schema import ClusterState
+from server.work import finish
 from tests.support import tiers
 from tests.support.playground import Player
 from tests.support.wire_types import misfits

@@ -15,10 +15,10 @@ from server.guarantees import Judges
 from server.playground import cures, promises
 from server.playground.play import PlaygroundRun
 from server.rooms.catalogue import ours
-from server.run.scenario import finish
 from server.run.start import Start
 from server.sharing import exchange
 from server.systems import SYSTEMS
+from server.work import finish
 from tests.support import tiers
 from tests.support.playground import Player
 

@@ -10,12 +10,12 @@ from random import Random
 import pytest
 
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.rooms.catalogue import ours
 from server.rooms.requests import PlaybackRequest
 from server.run.branches import BRANCHES_MAX
 from server.run.run import Run
 from server.web.store import Store
+from server.work import finish
 from tests.support.real_rooms import branch, enter, fold, play, real_harness
 
 

@@ -9,7 +9,6 @@ import pytest
 
 from server import paths
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lessons.cases.schema import CaseReport
 from server.lessons.library import Library
 from server.rooms.catalogue import Catalogue
@@ -17,6 +16,7 @@ from server.rooms.checkpoints import RunCopy
 from server.rooms.registry import Rooms
 from server.sharing import exchange
 from server.web.store import Store
+from server.work import finish
 from tests.support.cases import PROBE_WITH_RUN, ask, played, report, settled, write_case
 from tests.support.rooms import FakeClock, FakeTimer, Harness
 from tests.support.wire_types import misfits

@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 from server.cluster import CommandRefused
-from server.files.yaml_reader import finish
 from server.rooms.broadcast import LOADING
 from server.rooms.catalogue import ours
 from server.rooms.limits import RoomLimits
@@ -21,6 +20,7 @@ from server.run.replay import fast_forward, play_again
 from server.run.run import Run
 from server.run.start import Start
 from server.web.store import Store
+from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import play, real_harness
 from tests.support.rooms import BEAT_US, FakeCatalogue, FakeClock, FakeTimer, Harness

@@ -12,7 +12,6 @@ import pytest
 
 from server.cluster import CommandRefused, Settings, Simulation
 from server.cluster.events import Event
-from server.files.yaml_reader import finish
 from server.guarantees import Judges
 from server.language import parse
 from server.lessons.play import LessonPlay
@@ -27,6 +26,7 @@ from server.run.comparison import Lanes
 from server.run.run import Run
 from server.run.start import Start
 from server.web.store import Store
+from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import branch, enter, fold, play, real_harness
 from tests.support.rooms import FakeTimer, Harness

@@ -15,7 +15,6 @@ import pytest
 
 from server.api.messages import read_request
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.rooms.broadcast import Delivery
@@ -29,6 +28,7 @@ from server.run.encoded import dumps
 from server.run.start import Start
 from server.view.document import apply_patches
 from server.web.store import Store
+from server.work import finish
 from tests.support import small_lesson, tiers
 from tests.support.rooms import FakeClock, FakeTimer
 

@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from server.files.yaml_reader import finish
 from server.rooms import checkpoints
 from server.rooms.copies import RunCopy, RunMoved
 from server.rooms.requests import PlaybackRequest
@@ -15,6 +14,7 @@ from server.rooms.shares import SLOWED, Shares, fair_rate
 from server.run.run import Run
 from server.web.pausing import paused
 from server.web.scheduler import REQUEST_DEBT_SECONDS, Scheduler
+from server.work import finish
 from tests.support.real_rooms import branch, play, real_harness
 from tests.support.rooms import FakeClock, FakeRun, FakeTimer, Harness, MakeHarness
 

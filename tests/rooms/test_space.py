@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.rooms import space
 from server.rooms.registry import Rooms
 from server.rooms.requests import BranchRequest, RestartRequest
 from server.run.start import Start
 from server.web.store import Store
+from server.work import finish
 from tests.support.rooms import Harness, MakeHarness
 
 LARGE = Start(file="x" * 200_000)

@@ -10,13 +10,13 @@ import pytest
 
 from server.api.messages import read_request
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
 from server.run.comparison import Lanes
 from server.run.start import Start
 from server.web.store import Store
+from server.work import finish
 from tests.support import tiers
 from tests.support.comparison import THREE, lanes
 from tests.support.real_rooms import fold

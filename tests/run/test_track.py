@@ -14,7 +14,6 @@ from hypothesis import strategies as st
 from server.cluster import Settings
 from server.cluster.commands import Command, CommandRefused, Write
 from server.cluster.settings import SETTINGS
-from server.files.yaml_reader import finish
 from server.language import print_command
 from server.rooms.catalogue import ours
 from server.run.branches import TimedCommand
@@ -23,6 +22,7 @@ from server.run.run import Run
 from server.run.start import Start
 from server.run.stops import StopFrame
 from server.run.track import TrackFrame, find_write, track
+from server.work import finish
 from tests.support import random_runs
 from tests.support.real_rooms import fold, play, real_harness
 

@@ -14,10 +14,10 @@ from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.rooms.requests import OpenRequest, PlaybackRequest
 from server.run.run import Run
-from server.run.scenario import finish
 from server.sharing import digest, exchange, links
 from server.systems import SYSTEMS
 from server.web.store import Store
+from server.work import finish
 from tests.support.random_lines import random_line
 from tests.support.rooms import FakeClock, FakeTimer, Harness
 from tests.support.tiers import seeds

@@ -10,9 +10,10 @@ from server.playground.play import PlaygroundRun
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.run.scenario import finish, read_settings
+from server.run.scenario import read_settings
 from server.run.start import CALM
 from server.web.store import Store
+from server.work import finish
 
 TICK_SECONDS = 0.25
 PATIENCE_SECONDS = 120

@@ -5,13 +5,13 @@ from __future__ import annotations
 import copy
 from typing import Any
 
-from server.files.yaml_reader import finish
 from server.rooms.catalogue import ours
 from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.rooms.requests import BranchRequest, EnterRequest
 from server.run.start import Start
 from server.web.store import Store
+from server.work import finish
 from tests.support.rooms import FakeClock, FakeTimer, Harness
 
 

@@ -6,8 +6,8 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from server.files.yaml_reader import finish
 from server.lectures.slides import Deck, Decks, Slide, following
+from server.work import finish
 
 
 def pressed_through(deck: Deck, votes: Mapping[str, Sequence[int]] | None = None) -> list[Slide]:

@@ -8,9 +8,9 @@ import zlib
 
 import pytest
 
-from server.files.yaml_reader import finish
 from server.web import deflate
 from server.web.deflate import CompressedLines, Compressor, gzipped
+from server.work import finish
 
 STEPS = [f'{{"sequence":{number},"name":"message.sent"}},' for number in range(1_000)]
 TEXT = "\n".join("".join(STEPS[first : first + 8]) for first in range(0, len(STEPS), 8))

@@ -19,11 +19,11 @@ import pytest
 import requests
 import socketio
 
-from server.files.yaml_reader import finish
 from server.lectures.storage import restored, stored, stored_answers
 from server.rooms.limits import HallLimits
 from server.sharing.exchange import check_link
 from server.web import reach
+from server.work import finish
 from tests.support.halls import ORDER, RIGHT, WRONG, Lecture, Screen
 from tests.support.serving import PATIENCE_SECONDS, Server
 

@@ -12,13 +12,14 @@ from flask.testing import FlaskClient
 
 from server.lessons import handout
 from server.lessons.check.player import Player, Truths
-from server.lessons.handout import Handouts, Work
+from server.lessons.handout import Handouts
 from server.lessons.library import Library, watch
 from server.lessons.play import LessonPlay
 from server.rooms.catalogue import ours
 from server.web import app as web
 from server.web.app import open_rooms
 from server.web.store import Store
+from server.work import Work
 from tests.support.small_lesson import SCENE, SMALL, folder, library
 from tests.support.web_client import browser_of
 
@@ -105,7 +106,7 @@ def test_a_handout_is_not_played_without_end(tmp_path: Path, monkeypatch: pytest
     assert known["questions"]["seen"]["happened"] == "1"
 
 
-def done(work: Work) -> Truths:
+def done(work: Work[Truths]) -> Truths:
     """Do the work at once."""
     while True:
         try:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import sqlite3
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -233,13 +234,18 @@ def test_who_is_too_fast_waits(clock: FakeClock) -> None:
 
 
 def test_only_so_many_visitors_are_remembered(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The server remembers a limited number of visitors and forgets the least recently active one."""
+    """The least recently active visitor is forgotten, so their limit starts anew. The others' limits hold."""
     monkeypatch.setattr(progress, "VISITORS_MAX", 3)
+    monkeypatch.setattr(TransferStore, "VISITOR", replace(TransferStore.VISITOR, burst=1))
     codes = TransferStore(Store(None))
-    for visitor in ("a", "b", "a", "c", "d"):
-        with pytest.raises(CommandRefused):
+
+    def is_held_back(visitor: str) -> bool:
+        with pytest.raises(CommandRefused) as refusal:
             codes.fetch(visitor, "ABCDEFGH", 0.0)
-    assert list(codes._visitors) == ["a", "c", "d"]
+        return "too fast" in str(refusal.value)
+
+    assert [is_held_back(each) for each in "abacd"] == [False, False, True, False, False]
+    assert [is_held_back(each) for each in "ab"] == [True, False]
 
 
 def test_it_survives_a_restart_and_an_older_file(tmp_path: Path) -> None:

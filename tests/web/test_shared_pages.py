@@ -10,12 +10,12 @@ import pytest
 
 from server import paths
 from server.cluster.commands import CommandRefused
-from server.files.yaml_reader import finish
 from server.lessons.experiments import Experiments
 from server.lessons.lookup import BrokenFile
 from server.lessons.stories import cache
 from server.rooms.catalogue import ours
 from server.run.scenario import read_scenario, scenario_pieces
+from server.work import finish
 
 
 def waiting_for_films(monkeypatch: pytest.MonkeyPatch, *, fails: bool) -> tuple[list[Any], list[object]]:

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 
 from server.configurations.meaning import Meaning, Misspellings
 from server.configurations.syntax import SettingLine, fault
 from server.narration.words import listed
 from server.systems import SYSTEMS
 from server.systems.parameters import AmountParameter
+from server.work import Work
 
 REPLICAS = "default.replication.factor"
 FLUSH = "log.flush.interval.messages"
@@ -36,7 +36,7 @@ def of_topic(lines: list[SettingLine]) -> list[SettingLine]:
     return [line._replace(name=_TOPIC_NAMES.get(line.name, line.name)) for line in lines]
 
 
-def read(lines: list[SettingLine]) -> Generator[None, None, Meaning]:
+def read(lines: list[SettingLine]) -> Work[Meaning]:
     """Read the lines of `server.properties`, and perhaps a producer's."""
     meaning = Meaning("Kafka")
     last = {line.name: line for line in lines}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 from typing import NamedTuple
 
 from server.configurations.meaning import Meaning, Misspellings
@@ -13,6 +12,7 @@ from server.configurations.syntax import INCLUDE, SettingLine, fault
 from server.narration.words import listed
 from server.systems import SYSTEMS
 from server.systems.parameters import AmountParameter
+from server.work import Work
 
 _GROUPS = {
     "mysql": re.compile(r"|mysqld|server|mysql_cluster|mysqld-(\d{1,2}\.\d{1,2})"),
@@ -77,7 +77,7 @@ def _option(line: SettingLine) -> _Option:
     )
 
 
-def server_of(lines: list[SettingLine]) -> Generator[None, None, str]:
+def server_of(lines: list[SettingLine]) -> Work[str]:
     """Return `mysql` or `mariadb` if the options show whose they are, or else an empty string."""
     server = ""
     for line in lines:
@@ -91,7 +91,7 @@ def server_of(lines: list[SettingLine]) -> Generator[None, None, str]:
     return server
 
 
-def read(system: str, lines: list[SettingLine]) -> Generator[None, None, Meaning]:
+def read(system: str, lines: list[SettingLine]) -> Work[Meaning]:
     """Read options as `mysql` or `mariadb` does."""
     reader = _OptionReader(system)
     options = []

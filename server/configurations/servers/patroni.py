@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 
 from server.configurations.meaning import Meaning, Misspellings
 from server.configurations.servers import postgresql
 from server.configurations.servers.postgresql import SWITCHES, read_integer
 from server.configurations.syntax import SettingLine
 from server.systems.parameters import AmountParameter
+from server.work import Work
 
 DYNAMIC = "bootstrap.dcs"
 """The section for the whole cluster's settings."""
@@ -52,7 +52,7 @@ _ASSUMED = (
 )
 
 
-def read(lines: list[SettingLine]) -> Generator[None, None, Meaning]:
+def read(lines: list[SettingLine]) -> Work[Meaning]:
     """Read `patroni.yml`, or the output of `patronictl show-config`, which is only its `bootstrap.dcs`."""
     is_local = any((line.section.partition(".")[0] or line.name) in LOCAL_KEYS for line in lines)
     meaning = Meaning("PostgreSQL", assumed=list(_ASSUMED[: 1 + is_local]))

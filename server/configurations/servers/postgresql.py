@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 from typing import NamedTuple
 
 from server.configurations.meaning import Meaning, Misspellings
@@ -11,6 +10,7 @@ from server.configurations.syntax import INCLUDE, SettingLine
 from server.narration.words import listed
 from server.systems import SYSTEMS
 from server.systems.parameters import AmountParameter, BadValue, read_amount
+from server.work import Work
 
 STANDBYS = "synchronous_standby_names"
 PARAMETERS = {
@@ -73,7 +73,7 @@ def read_integer(text: str, unit: str = "") -> int | None:
         return None
 
 
-def read(lines: list[SettingLine]) -> Generator[None, None, Meaning]:
+def read(lines: list[SettingLine]) -> Work[Meaning]:
     """Read the lines of `postgresql.conf`."""
     meaning = Meaning("PostgreSQL", assumed=[BY_HAND])
     last = {line.name: line for line in lines}

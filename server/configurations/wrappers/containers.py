@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -11,6 +10,7 @@ from server.configurations import syntax
 from server.configurations.servers import kafka
 from server.configurations.syntax import SettingLine
 from server.configurations.wrappers.source import Source, names_a_replica, unmodelled
+from server.work import Work
 
 VARIABLE = re.compile(r"(?:KAFKA|PATRONI|SPILO|POSTGRES(?:QL)?|MYSQL|MARIADB|REPMGR)_[A-Z0-9_]+")
 """The variables that the images read."""
@@ -89,7 +89,7 @@ class Container:
         return re.split("[:@]", self.image.rpartition("/")[2])[0].lower()
 
 
-def words_of(text: str, number: int) -> Generator[None, None, list[CommandWord]]:
+def words_of(text: str, number: int) -> Work[list[CommandWord]]:
     """Split a command that begins on a line as a shell does."""
     words, position = [], 0
     for found in _WORD.finditer(text):
@@ -104,7 +104,7 @@ def _unquoted(text: str) -> str:
     return _QUOTED.sub(lambda found: found[1] or found[3] or (found[2] or "").replace('\\"', '"'), text)
 
 
-def containers_in(text: str) -> Generator[None, None, list[Container]]:
+def containers_in(text: str) -> Work[list[Container]]:
     """Return the containers of `docker run` commands, or else the one that a file of variables describes."""
     containers, number, position = [], 1, 0
     for run in _RUN.finditer(text):
@@ -137,7 +137,7 @@ def containers_in(text: str) -> Generator[None, None, list[Container]]:
     return [container] if any(map(VARIABLE.fullmatch, container.variables)) else []
 
 
-def source_of(container: Container) -> Generator[None, None, Source | None]:
+def source_of(container: Container) -> Work[Source | None]:
     """Return the settings of a container, or None if it doesn't run one of our servers."""
     kind = _kind_of(container)
     for family, what, pattern in _UNMODELLED:
@@ -243,7 +243,7 @@ def _read_kafka(container: Container, source: Source) -> None:
             source.lines.append(SettingLine(word.number, *word.text.partition("=")[::2]))
 
 
-def _read_patroni(container: Container, source: Source) -> Generator[None, None, None]:
+def _read_patroni(container: Container, source: Source) -> Work[None]:
     given = container.variables.get("SPILO_CONFIGURATION") or container.variables.get("PATRONI_CONFIGURATION")
     is_spilo = "spilo" in container.program or "SPILO_CONFIGURATION" in container.variables
     source.is_replica = False  # Every member has the same settings.
@@ -269,7 +269,7 @@ def add_spilo_defaults(lines: list[SettingLine], number: int, without: str) -> N
             lines.append(SettingLine(number, name, value, place, False, "This is Spilo's default."))
 
 
-def _flags(container: Container, variable: SettingLine | None) -> Generator[None, None, list[CommandWord]]:
+def _flags(container: Container, variable: SettingLine | None) -> Work[list[CommandWord]]:
     """Return a container's arguments, with the words of a script or a variable that holds more."""
     words = (yield from words_of(variable.value or "", variable.number)) if variable else []
     for before, word in zip([CommandWord(0, ""), *container.words], container.words, strict=False):
@@ -279,7 +279,7 @@ def _flags(container: Container, variable: SettingLine | None) -> Generator[None
     return words
 
 
-def _read_postgresql(container: Container, source: Source) -> Generator[None, None, None]:
+def _read_postgresql(container: Container, source: Source) -> Work[None]:
     """Read `-c name=value`, and the variables of Bitnami's image."""
     own = {re.sub("^POSTGRES(?:QL)?_", "", name): line for name, line in container.variables.items()}
     source.style = "-c "
@@ -319,7 +319,7 @@ def add_bitnami_standbys(
         source.skipped.append((commit._replace(name="synchronous_commit"), says))
 
 
-def _read_options(container: Container, source: Source) -> Generator[None, None, None]:
+def _read_options(container: Container, source: Source) -> Work[None]:
     own = {re.sub("^(?:MYSQL|MARIADB)_", "", name): line for name, line in container.variables.items()}
     source.style = "--"
     source.replicates = "REPLICATION_MODE" in own or "REPLICATION_USER" in own

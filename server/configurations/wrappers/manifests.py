@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 from typing import Any
 
 from server.configurations import syntax
@@ -15,8 +14,9 @@ from server.configurations.wrappers import containers
 from server.configurations.wrappers.containers import CommandWord, Container
 from server.configurations.wrappers.source import Source, names_a_replica, unmodelled
 from server.files.yaml_reader import Entries, Lines, as_written
+from server.work import Work
 
-Finding = Generator[None, None, None]
+Finding = Work[None]
 
 _PATRONI_KEYS = re.compile(
     rf"{'|'.join(patroni.CLUSTER_SETTINGS)}|postgresql|slots|ignore_slots|standby_cluster|check_timeline|tags|watchdog"
@@ -54,7 +54,7 @@ _VALUES = "a YAML file"
 _BLOCK = re.compile(r"\|[-+\d]*+\s*+(?:#.*)?$")
 
 
-def sources_in(text: str) -> Generator[None, None, list[Source]]:
+def sources_in(text: str) -> Work[list[Source]]:
     """Return every server's settings in a text. Raises `UnreadableFile`."""
     finder = _Finder(text)
     for document in (yield from syntax.read_documents(text)):
@@ -127,7 +127,7 @@ class _Finder:
             if not (yield from self._read_whole(entries, key, is_replica)):
                 yield from self._read_parts(entries, key, is_replica)
 
-    def _read_whole(self, entries: Entries, key: str, is_replica: bool) -> Generator[None, None, bool]:
+    def _read_whole(self, entries: Entries, key: str, is_replica: bool) -> Work[bool]:
         """Read a mapping that describes one server or cluster. Return whether it does."""
         group = str(entries.get("apiVersion", "")).partition("/")[0]
         if "." in group and "spec" in entries:
@@ -173,7 +173,7 @@ class _Finder:
             has_own or bool(server & _PATRONI_SERVER_KEYS or {"tags", "watchdog"} & entries.keys())
         )
 
-    def _read_resource(self, entries: Entries, group: str) -> Generator[None, None, bool]:
+    def _read_resource(self, entries: Entries, group: str) -> Work[bool]:
         """Read an operator's resource. Those of Zalando and Crunchy only pass their settings to Patroni."""
         spec, kind = entries["spec"], str(entries.get("kind"))
         if group == "acid.zalan.do" and kind == "postgresql":
@@ -209,7 +209,7 @@ class _Finder:
         self.sources.append(source)
         return True
 
-    def _read_container(self, entries: Entries, key: str, is_replica: bool) -> Generator[None, None, bool]:
+    def _read_container(self, entries: Entries, key: str, is_replica: bool) -> Work[bool]:
         image = entries.get("image")
         container = Container(entries.line, self.where, f"{key} {entries.get('name', '')}")
         container.image = image if isinstance(image, str) else ""
@@ -248,9 +248,7 @@ class _Finder:
     def _is_block(self, number: int) -> bool:
         return bool(_BLOCK.search(self.rows[min(number, len(self.rows)) - 1][-200:]))
 
-    def _add_container(
-        self, container: Container, variables: Any, is_replica: bool
-    ) -> Generator[None, None, bool]:
+    def _add_container(self, container: Container, variables: Any, is_replica: bool) -> Work[bool]:
         """Add a container with its variables, in any of their three forms. Return whether it's a server."""
         lines = []
         if isinstance(variables, Entries):

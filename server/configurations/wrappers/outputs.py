@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Generator
 
 from server.configurations.formats import recognize
 from server.configurations.servers import kafka
 from server.configurations.syntax import SettingLine
 from server.configurations.wrappers.source import Source
+from server.work import Work
 
 _HEADER = re.compile(
     r"\|?\s*+(?:name|variable_name)\s*+\|\s*+(?:setting|(?:variable_)?value)\b", re.IGNORECASE
@@ -18,7 +18,7 @@ _TOPIC = re.compile(r"Topic:.{1,400}?\sReplicationFactor:\s*+(\d++)\s*+(?:Config
 _CONFIG = re.compile(r"([\w.]++)=(\S*+) sensitive=")
 
 
-def sources_in(text: str) -> Generator[None, None, list[Source]]:
+def sources_in(text: str) -> Work[list[Source]]:
     """Return the settings printed by `SHOW ALL`, `SHOW VARIABLES`, `kafka-topics` or `kafka-configs`."""
     sources, rows, configs, has_header = [], [], [], False
     for number, line in enumerate(map(str.strip, text.split("\n")), 1):

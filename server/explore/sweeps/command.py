@@ -15,7 +15,8 @@ from server.explore.sweeps import results
 from server.explore.sweeps.metrics import MeasuredRun, Sample
 from server.explore.sweeps.sweep import Sweep, load_sweep
 from server.files import console
-from server.run.scenario import Scenario, finish
+from server.run.scenario import Scenario
+from server.work import finish
 
 HELD, FAILED, BAD_FILE, INTERRUPTED = 0, 1, 2, 130
 """Exit statuses: every `expect` held, one failed, the file or a command in it is invalid, Ctrl-C."""

@@ -6,7 +6,7 @@ So a script can warm up, repeat its `load` line, and measure only what follows.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from server.cluster.commands import CommandRefused
@@ -15,6 +15,7 @@ from server.cluster.settings import MILLISECOND
 from server.language import Expect, WaitUntil
 from server.run.run import END_US, Run
 from server.run.scenario import Scenario
+from server.work import Work
 
 OPERATIONS_MAX = 300_000
 """The most operations in one run. The judges remember them all, or staleness would come out too low."""
@@ -41,7 +42,7 @@ class MeasuredRun(Run):
         self._longest_gap_us = 0
         super().__init__(scenario=scenario, is_drawn=False)
 
-    def measure(self, steps: int = 2_000) -> Generator[None, None, Sample]:
+    def measure(self, steps: int = 2_000) -> Work[Sample]:
         """Play the script, pausing every so many `steps`.
 
         Raises `CommandRefused` if the cluster refuses a command, or if the run is too long."""

@@ -20,10 +20,11 @@ from server.cluster.settings import SETTINGS
 from server.explore.sweeps.formulas import NAME, Values, calculate, is_number
 from server.explore.sweeps.metrics import METRICS, USUAL_METRICS
 from server.files.text import load_text
-from server.files.yaml_reader import Entries, as_written, at_line_of, finish, in_file
+from server.files.yaml_reader import Entries, as_written, at_line_of, in_file
 from server.language.words import check_number
 from server.run.scenario import Scenario, building_scenario, check_seed, read_text, read_word, reading_fields
 from server.systems import PARAMETERS
+from server.work import finish
 
 POINTS_MAX = 200
 """The most combinations of values in one sweep."""

@@ -9,8 +9,9 @@ from dataclasses import dataclass, field, fields, is_dataclass
 from typing import Any
 
 from server.cluster.commands import CommandRefused
-from server.lectures.slides.recorder import ClipSegment, Work
+from server.lectures.slides.recorder import ClipSegment
 from server.run.scenario import ScriptLine
+from server.work import BoundedCache, SharedWork, Work
 
 KEPT_BYTES_MAX = 48 * 1024 * 1024
 """The most that the compressed recordings take together."""
@@ -59,12 +60,14 @@ class Clips:
     """A cache of clips, least recently used first."""
 
     def __init__(self, bytes_max: int = KEPT_BYTES_MAX) -> None:
-        self.bytes_max = bytes_max
-        self.bytes = 0
-        self._kept: dict[ClipRecipe, Clip] = {}
-        self._recipes: dict[str, ClipRecipe] = {}
-        self._unfinished: dict[ClipRecipe, list[Work[Clip]]] = {}
-        """The work on each clip. Its list is empty while somebody is doing a step of it."""
+        self._kept = BoundedCache[ClipRecipe, Clip](CLIPS_MAX, bytes_max, _size)
+        self._recipes = BoundedCache[str, ClipRecipe](KEYS_MAX)
+        self._unfinished = BoundedCache[ClipRecipe, SharedWork[Clip]](UNFINISHED_MAX)
+
+    @property
+    def size_bytes(self) -> int:
+        """The size of all recordings that are kept."""
+        return self._kept.size
 
     def ready(self, recipe: ClipRecipe) -> Clip | None:
         """Return a clip if it has been made."""
@@ -72,15 +75,10 @@ class Clips:
 
     def clip(self, recipe: ClipRecipe) -> Work[Clip]:
         """Return a clip, making it if necessary. All who ask for it meanwhile share the work."""
-        shared = None
-        while (clip := self._kept.get(recipe)) is None:
-            if shared is None or (not shared and recipe not in self._unfinished):
-                shared = self._work_on(recipe)
-            if shared and (clip := self._step(recipe, shared)) is not None:
-                break
-            yield
-        self._keep(recipe, clip)
-        return clip
+        if (clip := self._kept.get(recipe)) is None:
+            shared = self._unfinished.get(recipe) or SharedWork(self._making(recipe))
+            return (yield from self._unfinished.put(recipe, shared).result())
+        return self._keep(recipe, clip)
 
     def ready_file(self, key: str) -> bytes | None:
         """Return a recording as gzipped JSON, if that takes no work."""
@@ -92,43 +90,22 @@ class Clips:
         recipe = self._recipes.get(key)
         return None if recipe is None else (yield from self.clip(recipe)).files.get(key)
 
-    def _work_on(self, recipe: ClipRecipe) -> list[Work[Clip]]:
-        shared = self._unfinished.setdefault(recipe, [recipe.make()])
-        _trim(self._unfinished, UNFINISHED_MAX)
-        return shared
-
-    def _step(self, recipe: ClipRecipe, shared: list[Work[Clip]]) -> Clip | None:
-        """Do one step of the work, and return the clip if that was the last."""
-        work = shared.pop()
+    def _making(self, recipe: ClipRecipe) -> Work[Clip]:
         try:
-            next(work)
-            shared.append(work)
-        except StopIteration as end:
-            clip: Clip = end.value
-            return clip
+            clip = yield from recipe.make()
         except CommandRefused as problem:
-            return Clip(problem=str(problem))
-        finally:
-            if not shared:
-                self._unfinished.pop(recipe, None)
-        return None
+            clip = Clip(problem=str(problem))
+        except Exception:
+            self._unfinished.discard(recipe)
+            raise
+        self._unfinished.discard(recipe)
+        return self._keep(recipe, clip)
 
-    def _keep(self, recipe: ClipRecipe, clip: Clip) -> None:
-        if self._kept.pop(recipe, None) is None:
-            self.bytes += _size(clip)
-        self._kept[recipe] = clip
+    def _keep(self, recipe: ClipRecipe, clip: Clip) -> Clip:
         for key in clip.files:
-            self._recipes.pop(key, None)
-            self._recipes[key] = recipe
-        _trim(self._recipes, KEYS_MAX)
-        while len(self._kept) > CLIPS_MAX or (self.bytes > self.bytes_max and len(self._kept) > 1):
-            self.bytes -= _size(self._kept.pop(next(iter(self._kept))))
+            self._recipes.put(key, recipe)
+        return self._kept.put(recipe, clip)
 
 
 def _size(clip: Clip) -> int:
     return sum(map(len, clip.files.values()))
-
-
-def _trim(table: dict[Any, Any], size: int) -> None:
-    while len(table) > size:
-        del table[next(iter(table))]

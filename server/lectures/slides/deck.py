@@ -9,11 +9,12 @@ from typing import Any, NamedTuple, cast
 
 from server.cluster.commands import CommandRefused
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lectures.slides.recorder import ClipSegment, Part, Work
+from server.lectures.slides.recorder import ClipSegment, Part
 from server.lectures.slides.schema import Slide, SlideKind, SlideNote, SlidePress, SlideRun, SlideSpeaker
 from server.run.scenario import write_scenario
 from server.run.start import OWN, Start
 from server.sharing.links import SharedRun, scenario_of, write_link
+from server.work import Work
 
 SKIP = "Skip to the result"
 AHEAD = 4

@@ -13,7 +13,6 @@ from server.lectures.slides.clips import Clips, fingerprint
 from server.lectures.slides.deck import Deck, Draft
 from server.lectures.slides.items import Item
 from server.lectures.slides.lessons import LessonLayout
-from server.lectures.slides.recorder import Work
 from server.lectures.slides.scenarios import prediction_of, scenario_drafts
 from server.lectures.slides.stories import story_drafts
 from server.lessons.lookup import BrokenFile, NoSuchPage, find_story
@@ -29,6 +28,7 @@ from server.run.start import Start
 from server.sharing import links
 from server.sharing.exchange import own_scenario
 from server.systems import SYSTEMS
+from server.work import Work
 
 COMPARED = ("power-failure", "async,quorum,sync")
 """The scenario and the runs of a comparison that names none."""

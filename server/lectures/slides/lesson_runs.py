@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from server.lectures.slides.clips import Clip, ClipRecipe, fingerprint
 from server.lectures.slides.lag import CHARTS, LagSampler
-from server.lectures.slides.recorder import Recorder, Work, skip, steps_until
+from server.lectures.slides.recorder import Recorder, skip, steps_until
 from server.lessons.blocks.focus import Focus
 from server.lessons.blocks.questions import Option, Question
 from server.lessons.blocks.sentences import Sentence
@@ -22,6 +22,7 @@ from server.lessons.rehearsals import Rehearsals
 from server.lessons.requests import start_of
 from server.lessons.results import sentence_result
 from server.lessons.session import Act, LearnerRecord, Session
+from server.work import Work
 
 SETTLE_US = 30_000_000
 """How long a goal may take to be reached after the last line of its solution."""

@@ -12,7 +12,6 @@ from server.lectures.slides.clips import ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.lesson_runs import LessonRuns
 from server.lectures.slides.questions import Asked, why_not
-from server.lectures.slides.recorder import Work
 from server.lectures.slides.schema import SlideFocus, SlideNote, SlideQuestion
 from server.lessons.blocks.block import Block
 from server.lessons.blocks.decision import Decision
@@ -32,6 +31,7 @@ from server.lessons.blocks.tries import Tries
 from server.lessons.blocks.your_system import YourSystem
 from server.lessons.library import Library
 from server.lessons.records import Lesson, Step
+from server.work import Work
 
 NOTE_LABELS = {
     "say": "Say",

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from server.run.frames import StepFrame
 from server.view.document import Patch
+from server.work import Work
 
 _REPLACED: dict[Any, Any] = {}
 """Marks a place in the state that a later patch sets or deletes."""
 
 
-def merged(steps: Sequence[StepFrame]) -> Generator[None, None, StepFrame]:
+def merged(steps: Sequence[StepFrame]) -> Work[StepFrame]:
     """Return one step with the same effect as several, without the patches that later ones overwrite."""
     later: dict[Any, Any] = {}
     kept: list[Patch] = []

@@ -11,10 +11,10 @@ from server.lectures.slides import prose
 from server.lectures.slides.clips import ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.prose import BESIDE_OPTIONS_MAX, paragraph
-from server.lectures.slides.recorder import Work
 from server.lectures.slides.schema import SlideNote, SlideQuestion
 from server.lessons import results
 from server.lessons.blocks.questions import Option, Question
+from server.work import Work
 
 NO_MATCH = "This run matches none of the answers."
 

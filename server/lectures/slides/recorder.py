@@ -5,11 +5,11 @@ from __future__ import annotations
 import hashlib
 import zlib
 from bisect import bisect_right
-from collections.abc import Callable, Generator, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from copy import deepcopy
 from dataclasses import dataclass
 from itertools import groupby
-from typing import Any, Literal, NamedTuple, TypeVar
+from typing import Any, Literal, NamedTuple
 
 from server.captions.cues import cue_at
 from server.captions.pacing import playback_cue, playback_rate
@@ -22,10 +22,8 @@ from server.run.frames import StepFrame
 from server.run.run import Run
 from server.sharing.links import SharedRun, shared_run
 from server.sharing.pieces import json_pieces
+from server.work import Work
 
-Result = TypeVar("Result")
-Work = Generator[None, None, Result]
-"""Long work that pauses regularly."""
 Part = Literal["before", "playing", "after"]
 
 EVENTS_MAX = 80_000

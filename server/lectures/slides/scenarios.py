@@ -12,13 +12,14 @@ from server.lectures.slides import prose
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.questions import Asked
-from server.lectures.slides.recorder import ClipSegment, Recorder, Work, skip, steps_until
+from server.lectures.slides.recorder import ClipSegment, Recorder, skip, steps_until
 from server.lessons.blocks.questions import Question
 from server.lessons.fields import load
 from server.lessons.measures import Gauge
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
 from server.run.scenario import Scenario
+from server.work import Work
 
 STEP = "run"
 MOMENT_MS_MIN = 4_000

@@ -11,13 +11,14 @@ from server.cluster.commands import CommandRefused
 from server.lectures.slides import prose
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
 from server.lectures.slides.deck import SKIP, Draft, Shot
-from server.lectures.slides.recorder import ClipSegment, Side, Work, packed
+from server.lectures.slides.recorder import ClipSegment, Side, packed
 from server.lessons.stories.cache import VOCABULARY
 from server.lessons.stories.film import Film
 from server.lessons.stories.filming import REST_MS, filming
 from server.lessons.stories.findings import TOPICS
 from server.lessons.stories.story import SystemsStory
 from server.sharing.links import read_link
+from server.work import Work
 
 LAST_PRESS_MS_MIN = 2_000
 """A shorter end of a film plays with its last moment."""

@@ -5,7 +5,7 @@ A film is a pure function of its story, so it's made once for all visitors and n
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 
 from server.captions.pacing import FLIGHT_SHOWN_US, WAITING_RATE
@@ -28,6 +28,7 @@ from server.lessons.stories.sketch import REMOVED_SHOWN_US, sketch
 from server.lessons.stories.story import StoryPanel, SystemsStory
 from server.run.run import Run
 from server.sharing.links import shared_run, write_link
+from server.work import Work
 
 REST_MS = 1_500
 """How long playback rests at a moment."""
@@ -54,7 +55,7 @@ class FrameRecorder:
         self._looks_us = [story.begins_us, story.ends_us]
         """The times at which the page may change although nothing happens."""
 
-    def play(self) -> Generator[None, None, FilmPanel]:
+    def play(self) -> Work[FilmPanel]:
         """Play the run, pausing after each step. Raises `CommandRefused` if it contradicts the story."""
         run, title = self.run, self.run.system.title
         while self.story.ends_us in self._looks_us:
@@ -166,7 +167,7 @@ class FrameRecorder:
                 yield {"line": 0, "from_us": from_us, "until_us": until_us, "during": says, "after": says}
 
 
-def filming(story: SystemsStory, *, is_tour: bool = False) -> Generator[None, None, Film]:
+def filming(story: SystemsStory, *, is_tour: bool = False) -> Work[Film]:
     """Play a story, pausing regularly. Raises `CommandRefused` if a run contradicts it.
 
     A tour explains each message, so it rests exactly at its moments, and twice as long."""
