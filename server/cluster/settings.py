@@ -12,13 +12,12 @@ from dataclasses import dataclass, fields, replace
 
 from server.cluster.acknowledge import COMMIT_LEVELS
 from server.cluster.commands import CommandRefused
+from server.cluster.families import FETCH_POLICIES as FETCH_POLICIES
 from server.cluster.families import (
-    FAMILIES,
     PROTOCOLS,
     Family,
     choose_family,
 )
-from server.cluster.families import FETCH_POLICIES as FETCH_POLICIES
 from server.cluster.limits import LIMITS as LIMITS
 from server.cluster.limits import MILLISECOND as MILLISECOND
 from server.cluster.limits import NODE_LETTERS as NODE_LETTERS
@@ -285,8 +284,6 @@ class Settings:
 _DEFAULTS = Settings()
 
 CLIENT_CHOOSES = "Here the client chooses what a write waits for: set wait-for."
-NOT_IN_FETCH = FAMILIES["fetch"].unused_settings
-"""Settings that every run records, but that the protocol `fetch` has no use for."""
 
 _NEED_IDS = {
     "standby-writes": "accept", "wait-point": "after-visible", "follower-confirms": False,

@@ -5,7 +5,6 @@ Every `observe` here is called with the run's facts after each event of the clus
 
 from __future__ import annotations
 
-from server.cluster.commands import CommandRefused
 from server.language import Expression, compile_condition, spoken_time
 from server.language.facts import Facts
 from server.lessons.blocks.task import Clause, Nudge, Task
@@ -114,11 +113,3 @@ class TaskWatch:
         """Return everything a learner can see of the task, to detect changes."""
         clauses = tuple((clause.is_held, clause.is_broken) for clause in self.clauses)
         return clauses, self.reached_us, self.is_late, self.nudge
-
-
-def holds_now(text: str, facts: Facts) -> bool:
-    """Return whether a condition holds now; false if it names something that doesn't exist yet."""
-    try:
-        return compile_condition(text).holds(facts)
-    except CommandRefused:
-        return False

@@ -1,4 +1,4 @@
-"""Lesson and interview pages: browser permissions, handouts and errors in lesson files."""
+"""Lesson and interview pages: browser permissions and errors in lesson files."""
 
 from __future__ import annotations
 
@@ -10,16 +10,11 @@ from pathlib import Path
 import pytest
 from flask.testing import FlaskClient
 
-from server.lessons import handout
-from server.lessons.check.player import Player, Truths
-from server.lessons.handout import Handouts
 from server.lessons.library import Library, watch
-from server.lessons.play import LessonPlay
 from server.rooms.catalogue import ours
 from server.web import app as web
 from server.web.app import open_rooms
 from server.web.store import Store
-from server.work import Work
 from tests.support.small_lesson import SCENE, SMALL, folder, library
 from tests.support.web_client import browser_of
 
@@ -49,70 +44,6 @@ def test_every_belief_leads_to_what_refutes_it(browser: FlaskClient) -> None:
     links = set(re.findall(r'href="(/(?:lessons|interview)/[^"]+)"', browser.get("/glossary").text))
     assert any(link.startswith("/interview/") for link in links)
     assert [link for link in links if browser.get(unescape(link)).status_code != 200] == []
-
-
-# --- the answer key as data ----------------------------------------------------------------------
-
-
-def test_what_a_handout_needs_is_played_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A handout's results match the check's and are cached until the scene changes."""
-    found = library(tmp_path)
-    handouts, played = Handouts(found), []
-    begun = LessonPlay.performing
-    monkeypatch.setattr(
-        LessonPlay, "performing", lambda play, act, events: played.append(act) or begun(play, act, events)
-    )
-
-    def truths() -> Truths:
-        played.clear()
-        return done(handouts.truths(found.lessons["small"]))
-
-    player = Player(found, found.lessons["small"])
-    player.play()
-    assert truths() == player.truths[0][1]
-    assert played
-    assert truths() == player.truths[0][1]
-    assert not played
-    (tmp_path / "scenes/plain.yaml").write_text(SCENE + "seed: 5\n")
-    found.refresh()
-    truths()
-    assert played
-
-
-def test_a_goal_is_given_time_on_paper_too(tmp_path: Path) -> None:
-    """A handout's results match the check's even if the solution ends before its last write is done."""
-    text = SMALL.replace('solution: [ "write x 1", "wait 3s" ]', 'solution: [ "write x 1" ]')
-    text = text.replace("{ run: bet, probe", "{ do: look, probe")
-    found = library(tmp_path, text)
-    small = found.lessons["small"]
-    player = Player(found, small)
-    player.play()
-    truths = done(Handouts(found).truths(small))
-    assert truths["bet"] == {"do:look": 2}
-    assert truths == player.truths[0][1]
-
-
-def test_a_handout_is_not_played_without_end(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A handout leaves an answer blank if its run takes too long or fails."""
-    found = library(tmp_path)
-    monkeypatch.setattr(handout, "SLICES_MAX", 1)
-    short = done(Handouts(found).truths(found.lessons["small"]))
-    monkeypatch.undo()
-    assert short.keys() < done(Handouts(found).truths(found.lessons["small"])).keys()
-    refused = SMALL.replace('do: [ "write y 1"', 'do: [ "resume B"')
-    small = library(tmp_path / "refused", refused)
-    known = handout.answers(small.lessons["small"], done(Handouts(small).truths(small.lessons["small"])))
-    assert "bet" not in known["questions"]
-    assert known["questions"]["seen"]["happened"] == "1"
-
-
-def done(work: Work[Truths]) -> Truths:
-    """Do the work at once."""
-    while True:
-        try:
-            next(work)
-        except StopIteration as end:
-            return end.value
 
 
 # --- a file that cannot be read ------------------------------------------------------------------

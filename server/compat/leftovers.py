@@ -1,0 +1,19 @@
+"""Small names that have lost their last use."""
+
+from __future__ import annotations
+
+from server.cluster.commands import CommandRefused
+from server.cluster.families import FAMILIES
+from server.language import compile_condition
+from server.language.facts import Facts
+
+NOT_IN_FETCH = FAMILIES["fetch"].unused_settings
+"""Settings that every run records, but that the protocol `fetch` has no use for."""
+
+
+def holds_now(text: str, facts: Facts) -> bool:
+    """Return whether a condition holds now; false if it names something that doesn't exist yet."""
+    try:
+        return compile_condition(text).holds(facts)
+    except CommandRefused:
+        return False
