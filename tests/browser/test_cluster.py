@@ -217,7 +217,7 @@ test_step_by_step = journeys.test_step_by_step
 
 
 DIFFERENCES = """async () => {
-  const { difference } = await import('/static/js/core/store.js');
+  const { difference } = await import('/static/js/core/state.js');
   const log = (first, ...terms) => terms.map((term, position) => ({ index: first + position, term }));
   const pairs = [
     [log(1, 1, 1, 2, 2), log(1, 1, 1, 1, 1, 1)],
@@ -236,7 +236,7 @@ DIFFERENCES = """async () => {
 
 def test_what_a_log_lacks_is_told_by_index_and_term(page: Page) -> None:
     """Logs are compared by index and term to count their extra and missing entries."""
-    page.goto("/static/js/core/store.js")
+    page.goto("/static/js/core/state.js")
     assert page.evaluate(DIFFERENCES) == [
         [2, 3],
         [1, 0],

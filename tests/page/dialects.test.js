@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import test from "node:test";
 
 import { withArticle } from "../../static/js/core/phrases.js";
-import * as store from "../../static/js/core/store.js";
+import * as vocabulary from "../../static/js/core/vocabulary.js";
 import { nodeActions } from "../../static/js/panels/node-actions.js";
 import * as dialects from "../../static/js/systems/dialects/index.js";
 import { actorName } from "../../static/js/systems/skin/actors.js";
@@ -15,17 +15,17 @@ const { runs, bare, product_words } = JSON.parse(readFileSync(process.env.PRESET
 const PRODUCT_WORDS = new RegExp(product_words);
 const shipped = Object.keys(runs).filter((name) => !bare.includes(name));
 
-store.offerSkins(findSkin);
+vocabulary.offerSkins(findSkin);
 
 /** Return all that a skin says about some states, as one text. */
 function everythingShown(states) {
   const shown = states.map((state) => {
-    const skin = store.skinOf(state);
+    const skin = vocabulary.skinOf(state);
     const waiting = { outcome: "pending", waits_for: {}, kind: "read", key: "x" };
     return [
       skin.view(state),
       skin.cancelActions({ ...state, operations: { 1: waiting } }),
-      store.roleLabels(state),
+      vocabulary.roleLabels(state),
       state.others.map((actor) => actorName(state, actor)),
       Object.keys(state.nodes).map((node) => [
         [skin.logName, skin.status, skin.positions].map((say) => say(state, node)),
@@ -86,24 +86,24 @@ test("each label of a preset is shown, so a misspelled key can’t hide", () => 
 
 test("the textbook has its family’s capabilities, but no skin", () => {
   const textbook = (dialect) => ({ run: { dialect } });
-  assert.deepEqual(["votes", "primary"].map(textbook).map(store.needsSkins), [false, true]);
-  assert.equal(store.skinOf(textbook("fetch")), undefined);
-  assert.equal(store.dialectOf(textbook("fetch")).fetches, true);
-  assert.equal(store.dialectOf(textbook("primary")).needsMajority, undefined);
+  assert.deepEqual(["votes", "primary"].map(textbook).map(vocabulary.needsSkins), [false, true]);
+  assert.equal(vocabulary.skinOf(textbook("fetch")), undefined);
+  assert.equal(vocabulary.dialectOf(textbook("fetch")).fetches, true);
+  assert.equal(vocabulary.dialectOf(textbook("primary")).needsMajority, undefined);
 });
 
 test("labels are built from a preset’s words", () => {
   const [[kafka], [mysql], [postgresql]] = [runs.kafka, runs.mysql, runs.postgresql];
-  assert.deepEqual(store.roleLabels(postgresql), { A: "Primary", B: "Standby", C: "Standby" });
+  assert.deepEqual(vocabulary.roleLabels(postgresql), { A: "Primary", B: "Standby", C: "Standby" });
   assert.deepEqual(
-    [kafka, mysql, postgresql, { run: {} }].map((state) => store.termWords(2, ", ", state)),
+    [kafka, mysql, postgresql, { run: {} }].map((state) => vocabulary.termWords(state, 2, ", ")),
     [", epoch 2", "", ", timeline 2", ", term 2"],
   );
   assert.deepEqual(
     [
-      store.countedAs(1, "entry", kafka),
-      store.countedAs(2, "node", kafka),
-      store.countedAs(2, "entry", postgresql),
+      vocabulary.countedAs(kafka, 1, "entry"),
+      vocabulary.countedAs(kafka, 2, "node"),
+      vocabulary.countedAs(postgresql, 2, "entry"),
     ],
     ["1 record", "2 brokers", "2 entries"],
   );

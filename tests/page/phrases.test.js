@@ -6,7 +6,8 @@ import test from "node:test";
 import { fit, fitLabel } from "../../static/js/diagram/svg.js";
 import * as phrases from "../../static/js/core/phrases.js";
 import { aroundData, assignment, counted, ownWords, quoted } from "../../static/js/core/phrases.js";
-import { applyPatch, operationWords } from "../../static/js/core/store.js";
+import { applyPatch } from "../../static/js/core/store.js";
+import { operationWords } from "../../static/js/core/vocabulary.js";
 
 /** How the server spells some awkward texts. */
 const spellings = JSON.parse(readFileSync(process.env.PHRASES, "utf8"));

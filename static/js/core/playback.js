@@ -3,7 +3,8 @@
  * Time on the page. `Clock` turns frames, which arrive in bursts, into steady time. `Playback` plays, pauses
  * and seeks, in the live run and in its recorded past.
  */
-import { firstAfter, cueAt, paceOf } from "./store.js";
+import { cueAt, paceOf } from "./state.js";
+import { firstAfter } from "./store.js";
 
 /** @typedef {import("./store.js").Store} Store */
 

@@ -3,7 +3,7 @@
  * Replaces `connection.js` in a recording that plays without a server. It answers from the recorded data
  * where it can and refuses everything that would need a live run.
  */
-import { operationWords } from "./store.js";
+import { operationWords } from "./vocabulary.js";
 
 /**
  * @typedef {object} Recording

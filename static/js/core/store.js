@@ -5,7 +5,7 @@
  * `Store` applies the server's patches to immutable documents: a patch copies the few objects on its path
  * and shares the rest, so widgets can compare by identity and a keyframe of the past costs next to nothing.
  */
-import { assignment, capital, isolated, number, plural, quoted, spelled, timestamp } from "./phrases.js";
+import { cueAt, ofShard, paceOf } from "./state.js";
 
 /** The scenario of a calm cluster: one client, x=1 on every node, and no load. It works with any settings. */
 export const CALM = "calm-start";
@@ -14,11 +14,6 @@ export const CALM = "calm-start";
 const STEPS_PER_KEYFRAME = 250;
 /** Steps to keep before the oldest are dropped. */
 const STEPS_MAX = 20_000;
-/** The page's newest document. It decides how precise times are, and whose words are used. @type {ClusterState | null} */
-let pageState = null;
-
-/** Use this document's words and precision, on a page that draws several runs. @param {ClusterState} state */
-export const speakOf = (state) => void (pageState = state);
 
 /**
  * Return a copy of `value` that this round of patches may change in place.
@@ -322,7 +317,6 @@ export class Store {
     this.follows = frame.follows;
     this.undo = frame.undo ?? this.undo;
     this.#hurriedUntilUs = frame.hurried_until_us;
-    pageState = this.newest;
     for (const listener of this.#listeners) listener();
   }
 
@@ -394,219 +388,4 @@ export function firstAfter(items, timeUs) {
     else high = middle;
   }
   return low;
-}
-
-// --- reading a document: what several widgets say in the same words -----------------------------
-
-/**
- * Return the cue that covers a time, out of one and those that follow it.
- * @template {{ until_us: number, then: Cue | null }} Cue
- * @param {Cue | null | undefined} cue @param {number} us @returns {Cue | null}
- */
-export function cueAt(cue, us) {
-  while (cue && us >= cue.until_us) cue = cue.then;
-  return cue ?? null;
-}
-
-/** Return the cues that set the speed of playback. @param {ClusterState | null} state @returns {PaceState | null} */
-export const paceOf = (state) => state?.timing ?? state?.pace ?? state?.moment ?? null;
-
-/** @type {((state: ClusterState) => Skin) | undefined} */
-let findSkin;
-
-/** Let `dialectOf` and `skinOf` find skins, now that they have loaded. @param {typeof findSkin} find */
-export const offerSkins = (find) => void (findSkin = find);
-
-/** All that the first load knows of dialects: enough for the textbook with its default settings. */
-const FIRST_DIALECT = { name: "votes", needsMajority: true };
-
-/** Return whether a run can't be drawn until `systems/skin/skin.js` has loaded. @param {ClusterState} state */
-export const needsSkins = ({ run }) => Boolean(run.words) || run.dialect !== FIRST_DIALECT.name;
-
-/** Return how a run's family is drawn, under a preset or in the textbook. @param {ClusterState} state @returns {Capabilities} */
-export const dialectOf = (state) => findSkin?.(state) ?? FIRST_DIALECT;
-
-/** Return the skin of a run that imitates a real system. @param {ClusterState | null} [state] */
-export const skinOf = (state = pageState) => (state?.run?.words ? findSkin?.(state) : undefined);
-
-const TEXTBOOK_WORDS = Object.fromEntries(
-  ["leader", "follower", "node", "shard", "log", "entry", "term"]
-    .flatMap((noun) => [noun, plural(2, noun)])
-    .map((word) => [word, word]),
-);
-
-/** Return a run's vocabulary: its system's word for each of the textbook's. @param {ClusterState | null} [state] @returns {Record<string, string>} */
-export const wordsOf = (state = pageState) => ({ ...TEXTBOOK_WORDS, ...state?.run?.words });
-
-/** Return a count with a system's word for a noun: `2 brokers`. @param {number} count @param {string} noun @param {ClusterState} [state] */
-export const countedAs = (count, noun, state) => `${number(count)} ${wordsOf(state)[plural(count, noun)]}`;
-
-/** Return `term 2` in a system's words, after `before`; nothing if it has no terms. @param {number} term @param {string} [before] @param {ClusterState | null} [state] */
-export const termWords = (term, before = "", state = pageState) =>
-  state?.run?.has_terms === false ? "" : `${before}${wordsOf(state).term} ${term}`;
-
-/** Return a place in a log: `index 3`, or `offset 2` if logs count from 0. @param {number} index @param {string} [noun] */
-export const positionWords = (index, noun = "index") =>
-  skinOf()?.fetches && index > 0 ? `offset ${index - 1}` : `${noun} ${index}`;
-
-/** Return where a flushed entry is. */
-export const flushedWords = () => skinOf()?.flushed ?? "on disk";
-
-/** Return a moment of the run: `4.82 s`, with more decimals if it plays in real time. @param {number} us */
-export const seconds = (us) => timestamp(us, pageState?.pace ? 4 : 2);
-
-/** Return the latency of a slow link. In real time, it's at least that between two continents. @param {number} usualUs */
-export const slowed = (usualUs) => Math.max(4 * usualUs, pageState?.pace ? 100_000 : 0);
-
-/** @type {WeakMap<ClusterState, ClusterState[]>} */
-const parts = new WeakMap();
-
-/**
- * Return one shard as if it were the whole cluster, so that no widget has to know of shards.
- * @param {ClusterState} state @param {number} shard @returns {ClusterState}
- */
-export function ofShard(state, shard) {
-  if (!(state.leaders?.length > 1 || state.settings?.["replication-factor"])) return state;
-  /** @type {<T>(all: Record<string, T>, change: (each: T) => T | false | null) => Record<string, T>} */
-  const keep = (all, change) =>
-    Object.fromEntries(
-      Object.entries(all)
-        .map(([name, each]) => [name, change(each)])
-        .filter(([, each]) => each),
-    );
-  const isOwn = (/** @type {{ shard: number, kind: string }} */ each) =>
-    each.shard === shard && each.kind !== "keys";
-  const known = parts.get(state) ?? [];
-  parts.set(state, known);
-  return (known[shard] ??= {
-    ...state,
-    leaders: [state.leaders[shard] ?? null],
-    assignments: state.assignments?.slice(shard, shard + 1),
-    nodes: keep(state.nodes, (node) => node.replicas[shard] && { ...node, replicas: [node.replicas[shard]] }),
-    clients: keep(state.clients, (client) => ({
-      ...client,
-      knows: [client.knows[shard]],
-      noticed_us: [client.noticed_us[shard]],
-      cached_until_us: [client.cached_until_us[shard]],
-    })),
-    operations: keep(state.operations, (each) => isOwn(each) && each),
-    messages: keep(state.messages, (each) => isOwn(each) && each),
-    traffic: state.traffic && { ...state.traffic, flows: state.traffic.flows.filter(isOwn) },
-  });
-}
-
-/** @param {ClusterState} state @param {string} node */
-export function replicaOf(state, node) {
-  return /** @type {Replica} */ (state.nodes[node].replicas[0]);
-}
-
-/** Return the index of a log's last entry, or 0 if it's empty. @param {Replica} replica */
-export function lastIndex(replica) {
-  return replica.log.length > 0 ? replica.log[replica.log.length - 1].index : 0;
-}
-
-/**
- * Compare two logs. If an entry has the same index and term in both, all entries before it match too (Raft
- * §5.3). Where a log starts late, count the entries before its start as shared.
- * @param {LogPlace[]} ours the leader's @param {LogPlace[]} theirs
- * @returns {{ missing: number, extra: number }} how many of our entries they lack, and how many extra ones they have
- */
-export function difference(ours, theirs) {
-  const last = ours.at(-1)?.index ?? 0;
-  const end = theirs.at(-1)?.index ?? 0;
-  const first = theirs[0]?.index ?? 1;
-  for (let position = ours.length - 1; position >= 0 && ours[position].index >= first; position--) {
-    const { index, term } = ours[position];
-    if (theirs[index - first]?.term === term) return { missing: last - index, extra: end - index };
-  }
-  const shared = Math.min(last, end, Math.max(first, ours[0]?.index ?? 1) - 1);
-  return { missing: last - shared, extra: end - shared };
-}
-
-/** Return how many of a log's last entries are writes: a new leader's empty one isn't. @param {Entry[]} log @param {number} count */
-export const writesAmong = (log, count) =>
-  count > 0 ? count - log.slice(-count).filter(({ key }) => key === null).length : 0;
-
-/** Compare a node's log with the leader's. Without a leader there is no difference. @param {ClusterState} state @param {string} node */
-export function apart(state, node) {
-  const [leader] = state.leaders;
-  return leader === null || leader === node
-    ? { missing: 0, extra: 0 }
-    : difference(replicaOf(state, leader).log, replicaOf(state, node).log);
-}
-
-/** Return a display name for each node's role. A follower keeps its number, whoever joins or leaves. @param {ClusterState} state @returns {Record<string, string>} */
-export function roleLabels(state, hasNumbers = true) {
-  /** @type {Record<string, string>} */
-  const labels = {};
-  const [leader] = state.leaders;
-  const words = wordsOf(state);
-  const [leads, follows] = [capital(words.leader), capital(words.follower)];
-  for (const node in state.nodes) {
-    const { role, voter, leaving, follower_number, rebuilding } = replicaOf(state, node);
-    const { condition } = state.nodes[node];
-    const down = condition ?? "dead";
-    if (state.nodes[node].state === "dead") labels[node] = role === "leader" ? `${down}, was ${leads}` : down;
-    else if (condition === "stopping") labels[node] = "Stopping";
-    else if (rebuilding) labels[node] = "Rebuilding";
-    else if (role === "leader") labels[node] = node === leader ? leads : `Old ${words.leader}`;
-    else if (role === "candidate") labels[node] = "Candidate";
-    else if (!voter) labels[node] = leaving ? "Leaving" : "Joining";
-    else
-      labels[node] =
-        !hasNumbers || follower_number === null || skinOf(state) ? follows : `${follows} ${follower_number}`;
-  }
-  return labels;
-}
-
-/** Return whether nodes ask for votes in different terms, which have to be told apart. @param {ClusterState} state */
-export const hasMixedElections = (state) =>
-  new Set(
-    Object.keys(state.nodes)
-      .map((node) => replicaOf(state, node))
-      .flatMap(({ role, term }) => (role === "candidate" ? term : [])),
-  ).size > 1;
-
-/** Return how many votes elect a leader, and how many voters there are. @param {ClusterState} state */
-export function majority(state) {
-  const voters = Object.values(state.nodes).filter((node) => node.replicas[0]?.voter).length;
-  return { voters, needed: Math.floor(voters / 2) + 1 };
-}
-
-/** Describe an operation in a few words: `write x=3`, `read x`. @param {Operation} operation */
-export function operationWords({ kind, key, value, expected }) {
-  if (kind === "write") return assignment(key, value);
-  if (kind !== "cas") return `${kind} ${spelled(key)}`;
-  const name = key.includes(":") && quoted(key) === key ? isolated(`"${key}"`) : spelled(key);
-  return `${name}:${expected === null ? "∅" : spelled(expected)}→${spelled(value ?? "")}`;
-}
-
-/** Return the followers that a write's OK is waiting for, such as `C (dead)`, and how many of them it needs. @param {ClusterState} state @param {Operation} operation */
-export function awaited(state, { waits_for }) {
-  const names = (waits_for?.nodes ?? []).map((name) => {
-    const condition = state.nodes[name]?.state ?? "up";
-    return condition === "up" ? name : `${name} (${condition})`;
-  });
-  return { more: waits_for?.more ?? 0, names };
-}
-
-/** Return whether an idle cluster sends such a message, too. @param {MessageState} message */
-export const isIdle = ({ kind, routine }) => routine ?? kind === "heartbeat";
-
-/** An eye can follow requests that are at least this far apart, on average. */
-const FOLLOWED_FROM_US = 50_000;
-
-/** Return whether a client's background traffic of one kind is too fast to draw each request. @param {ClusterState} state @param {string} client @param {"read" | "write"} kind */
-export function isFlow(state, client, kind) {
-  const interval = state.clients[client]?.load[kind] ?? null;
-  return interval !== null && interval < FOLLOWED_FROM_US;
-}
-
-/** Return the state without its lost marks, as it looks before anyone notices the loss. @param {ClusterState} state @returns {ClusterState} */
-export function withoutLosses(state) {
-  const operations = Object.entries(state.operations).map(([id, operation]) => [
-    id,
-    { ...operation, lost: false, lost_because: null },
-  ]);
-  return { ...state, operations: Object.fromEntries(operations) };
 }

@@ -1,7 +1,8 @@
 // @ts-check
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
 import { duration, number, spelled } from "../core/phrases.js";
-import { awaited, isFlow, operationWords, seconds, wordsOf } from "../core/store.js";
+import { isFlow } from "../core/state.js";
+import { awaited, operationWords, seconds, wordsOf } from "../core/vocabulary.js";
 import { isWalled, makeLink, tagBoxes, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
@@ -94,7 +95,9 @@ export function linkOf(state, layout, client) {
 }
 
 /** Say where a client's cached name or proxy points, and how long it took to find a new leader. @param {ClusterState} state @param {string} client */
-function addressWords({ settings: { discovery }, clients, leaders }, client) {
+function addressWords(state, client) {
+  const { settings, clients, leaders } = state;
+  const { discovery } = settings;
   if (discovery !== "names" && discovery !== "proxy") return "";
   const { knows, noticed_us, cached_until_us } = clients[client];
   const isRight = knows[0] === leaders[0];
@@ -103,7 +106,7 @@ function addressWords({ settings: { discovery }, clients, leaders }, client) {
   if (isRight && noticed_us[0])
     return `${isProxy ? "proxy" : "lookup"} found ${knows[0]} after ${duration(noticed_us[0])}`;
   if (isProxy) return `proxy ${isRight ? "" : "still "}points to ${knows[0]}`;
-  return `${knows[0]} cached until ${seconds(cached_until_us[0] ?? 0)}`;
+  return `${knows[0]} cached until ${seconds(state, cached_until_us[0] ?? 0)}`;
 }
 
 /** @param {LinkFigure} figure @param {ClientLink} link @param {Layout} layout @param {import("./lanes.js").TagBox[]} taken the labels so far; this adds its own */
@@ -260,7 +263,8 @@ function lastWords(operation, state, hasAsked) {
     return { texts: [...trouble, `${what} …`], class: operation.kind === "read" ? "reading" : "writing" };
   }
   if (operation.lost) return { texts: [`${what} OK, then lost`, `${what} lost`, "lost"], class: "bad" };
-  const at = operation.returned_us === null || wording.isPlain ? "" : ` at ${seconds(operation.returned_us)}`;
+  const at =
+    operation.returned_us === null || wording.isPlain ? "" : ` at ${seconds(state, operation.returned_us)}`;
   if (operation.outcome === "unknown") return { texts: [`${what}: no answer`, `${what} ?`], class: "doubt" };
   if (operation.outcome === "failed")
     return { texts: [`${what} failed${at}`, `${what} failed`, "failed"], class: "bad" };

@@ -4,7 +4,8 @@
  * upper one holds everything that moves with time (messages, election rings), so that a frame repaints only
  * that. The diagram knows nothing about the socket, the panels or the rules of replication.
  */
-import { lastIndex, needsSkins, replicaOf, skinOf } from "../core/store.js";
+import { lastIndex, replicaOf } from "../core/state.js";
+import { needsSkins, skinOf } from "../core/vocabulary.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
 import { layOut, leastHeight, leastWidth } from "./layout.js";

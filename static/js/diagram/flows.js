@@ -4,7 +4,7 @@
  * Operations that a visitor starts are still drawn message by message.
  */
 import { loadStyles } from "../core/dom.js";
-import { isFlow, replicaOf } from "../core/store.js";
+import { isFlow, replicaOf } from "../core/state.js";
 import { clientPath, isClient, landingY, laneY, pathOf, portOf } from "./layout.js";
 import { Keyed, set, shape } from "./svg.js";
 

@@ -5,7 +5,8 @@
  * box.
  */
 import { counted, duration, EXACT } from "../core/phrases.js";
-import { dialectOf, hasMixedElections, lastIndex, majority, replicaOf, skinOf } from "../core/store.js";
+import { hasMixedElections, lastIndex, majority, replicaOf } from "../core/state.js";
+import { dialectOf, skinOf } from "../core/vocabulary.js";
 import { hubAt, hubWidth, isClient, landingY, laneY, measuresOf, pathOf, portOf, sideOf } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { wording } from "./wording.js";

@@ -7,7 +7,8 @@
  * client was told OK. A red, dashed and labelled cell is an acknowledged write that was lost.
  */
 import { assignments } from "../core/phrases.js";
-import { apart, lastIndex, replicaOf, skinOf, wordsOf, writesAmong } from "../core/store.js";
+import { apart, lastIndex, replicaOf, writesAmong } from "../core/state.js";
+import { skinOf, wordsOf } from "../core/vocabulary.js";
 import { CELL_HEIGHT, CELL_PITCH, LOG_LINE_HEIGHT, LOG_TERMS_HEIGHT, POSITION_PITCH } from "./layout.js";
 import {
   clamp,

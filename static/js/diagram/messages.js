@@ -7,7 +7,8 @@
  * another: copies of one message travel as one until there's room between them, answers queue, and whatever
  * still doesn't fit becomes a dot.
  */
-import { isFlow, isIdle, replicaOf, skinOf } from "../core/store.js";
+import { isFlow, isIdle, replicaOf } from "../core/state.js";
+import { skinOf } from "../core/vocabulary.js";
 import { linkOf, tagAt } from "./clients.js";
 import { sharedCutX, tagBoxes } from "./lanes.js";
 import {

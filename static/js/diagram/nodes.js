@@ -1,7 +1,8 @@
 // @ts-check
 /** The nodes: a circle each, with letter, role and term. */
 import { counted } from "../core/phrases.js";
-import { hasMixedElections, lastIndex, majority, replicaOf, roleLabels, skinOf } from "../core/store.js";
+import { hasMixedElections, lastIndex, majority, replicaOf } from "../core/state.js";
+import { roleLabels, skinOf } from "../core/vocabulary.js";
 import { apartWords } from "./logs.js";
 import { clamp, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
 import { wording } from "./wording.js";

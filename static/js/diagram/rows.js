@@ -4,7 +4,8 @@
  * line above them says what the clients were told.
  */
 import { counted } from "../core/phrases.js";
-import { lastIndex, operationWords, replicaOf, skinOf } from "../core/store.js";
+import { lastIndex, replicaOf } from "../core/state.js";
+import { operationWords, skinOf } from "../core/vocabulary.js";
 import { ANSWERS_HEIGHT, COLUMNS } from "./layout.js";
 import { hasTicks, isReadable, isRecycled, makeTick, termColour } from "./logs.js";
 import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "./svg.js";

@@ -1,6 +1,7 @@
 // @ts-check
 /** The sides of a split network: a named box behind the nodes of each. */
-import { dialectOf, majority } from "../core/store.js";
+import { majority } from "../core/state.js";
+import { dialectOf } from "../core/vocabulary.js";
 import { SIDE_NAME_HEIGHT } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
 import { clientName, clientsShown, sideLabel, wording } from "./wording.js";

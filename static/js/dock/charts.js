@@ -6,7 +6,8 @@
  */
 import { isShortcut, make, setText } from "../core/dom.js";
 import { duration, EXACT, withArticle } from "../core/phrases.js";
-import { isFlow, seconds, wordsOf } from "../core/store.js";
+import { isFlow } from "../core/state.js";
+import { seconds, wordsOf } from "../core/vocabulary.js";
 import { KINDS } from "../core/traffic.js";
 import { blank, coloursNow, SANS } from "./canvas.js";
 import { SHARE_WINDOW_US } from "./series-model.js";
@@ -19,7 +20,7 @@ import { steer, ticks, viewButtons } from "./view.js";
 /** @typedef {{ name: string, colour: string, dash: number[], kind: "step" | "line" | "dots" | "crosses", points: Dot[] }} Plotted */
 /** @typedef {{ curves: Plotted[], most: number, bands?: { from_us: number, to_us: number }[] }} Reading */
 /** @typedef {{ chart: Chart, canvas: HTMLCanvasElement, field: HTMLElement, value: HTMLElement, sum: HTMLElement, legend: HTMLElement, named: string, width: number, height: number, zoom: number }} Figure */
-/** @typedef {{ title: string, unit: string, name?: string, says: (value: number) => string, read(series: Series, from: number, to: number, columns: number, colours: Colours): Reading, at(series: Series, us: number): string, sum(series: Series, us: number): string }} Chart */
+/** @typedef {{ title: string, unit: string, name?: string, says: (value: number) => string, read(series: Series, from: number, to: number, columns: number, colours: Colours): Reading, at(series: Series, us: number, words: Record<string, string>): string, sum(series: Series, us: number, words: Record<string, string>): string }} Chart */
 
 const REFRESH_MS = 90;
 /** A lesson's axes start out large, so that they rarely change and its curves can be compared. */
@@ -195,15 +196,15 @@ const CHARTS = [
         bands: series.leaderless,
       };
     },
-    at(series, us) {
+    at(series, us, { leader }) {
       const share = series.shareAt(us);
-      return `${share === null ? "no recent requests" : `${Math.round(share * 100)} % answered`}${series.isLeaderless(us) ? `, no ${wordsOf().leader}` : ""}`;
+      return `${share === null ? "no recent requests" : `${Math.round(share * 100)} % answered`}${series.isLeaderless(us) ? `, no ${leader}` : ""}`;
     },
-    sum(series, us) {
+    sum(series, us, { leader }) {
       const without = leaderlessUs(series, us);
       const ended = series.endingsWithin(-1, us);
       const answered = ended.filter((ending) => ending.isAnswered).length;
-      return `${ended.length === 0 ? "no requests finished" : `${Math.round((answered / ended.length) * 100)} % answered`}, ${duration(without)} without ${withArticle(wordsOf().leader)}`;
+      return `${ended.length === 0 ? "no requests finished" : `${Math.round((answered / ended.length) * 100)} % answered`}, ${duration(without)} without ${withArticle(leader)}`;
     },
   },
 ];
@@ -231,7 +232,7 @@ export class ChartsTab {
       make(
         "div",
         { className: "chart-grid" },
-        ...CHARTS.toSpliced(1, 0, ...lagCharts(wordsOf())).map((chart) => this.#make(chart)),
+        ...CHARTS.toSpliced(1, 0, ...lagCharts(wordsOf(page.store.newest))).map((chart) => this.#make(chart)),
       ),
       make("p", { className: "hint" }, "At this rate, throughput and latency are in the Load tab."),
     );
@@ -380,13 +381,17 @@ export class ChartsTab {
     upright(context, x(shownUs), plot, colours.ink, 1.5, []);
     if (this.#readUs !== null) upright(context, x(readUs), plot, colours["ink-3"], 1, [3, 3]);
     context.restore();
-    const words = chart.at(feed.series, readUs);
-    setText(value, this.#readUs === null ? words : `${seconds(readUs)}: ${words}`);
+    const state = page.store.newest;
+    const words = chart.at(feed.series, readUs, wordsOf(state));
+    setText(value, this.#readUs === null ? words : `${seconds(state, readUs)}: ${words}`);
     field.setAttribute("aria-valuemax", (page.store.nowUs / 1e6).toFixed(2));
     field.setAttribute("aria-valuenow", (readUs / 1e6).toFixed(2));
-    field.setAttribute("aria-valuetext", `${seconds(readUs)}: ${words}`);
-    setText(sum, `${chart.title} up to ${seconds(shownUs)}: ${chart.sum(feed.series, shownUs)}.`);
-    const without = `no ${wordsOf().leader}: ${duration(leaderlessUs(feed.series, shownUs))}`;
+    field.setAttribute("aria-valuetext", `${seconds(state, readUs)}: ${words}`);
+    setText(
+      sum,
+      `${chart.title} up to ${seconds(state, shownUs)}: ${chart.sum(feed.series, shownUs, wordsOf(state))}.`,
+    );
+    const without = `no ${wordsOf(state).leader}: ${duration(leaderlessUs(feed.series, shownUs))}`;
     const named =
       reading.curves.map((curve) => curve.name + curve.colour).join() +
       (reading.bands === undefined ? "" : without);

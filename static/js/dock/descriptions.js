@@ -1,30 +1,35 @@
 // @ts-check
 /** Descriptions of events without narration, derived from the fields they changed. */
 import { withArticle } from "../core/phrases.js";
-import { countedAs, positionWords, seconds, wordsOf } from "../core/store.js";
+import { countedAs, positionWords, seconds, wordsOf } from "../core/vocabulary.js";
 
 /** @typedef {import("./spacetime-model.js").SpaceTime} SpaceTime */
 
-/** @param {number} index */
-const entryAt = (index) => positionWords(index, wordsOf().entry);
+/** @param {ClusterState | null} state @param {number} index */
+const entryAt = (state, index) => positionWords(state, index, wordsOf(state).entry);
 
-/** For each event: the field of a replica that changed, and a sentence about its new value. @type {Record<string, [string, (node: string, value: any) => string]>} */
-const OF_REPLICA = {
-  "term.advanced": ["term", (node, term) => `${node} is now in ${wordsOf().term} ${term}.`],
+/**
+ * Return for each event the field of a replica that changed, and a sentence about its new value.
+ * @param {ClusterState | null} state @returns {Record<string, [string, (node: string, value: any) => string]>}
+ */
+const replicaSentences = (state) => ({
+  "term.advanced": ["term", (node, term) => `${node} is now in ${wordsOf(state).term} ${term}.`],
   "timer.set": [
     "election_at_us",
     (node, us) =>
-      us === null ? `${node}’s election timer is off.` : `${node}’s election timer fires at ${seconds(us)}.`,
+      us === null
+        ? `${node}’s election timer is off.`
+        : `${node}’s election timer fires at ${seconds(state, us)}.`,
   ],
   "leader.recognised": [
     "leader",
     (node, leader) =>
       leader === null
-        ? `${node} doesn’t know of ${withArticle(wordsOf().leader)}.`
-        : `${node} believes ${leader} is the ${wordsOf().leader}.`,
+        ? `${node} doesn’t know of ${withArticle(wordsOf(state).leader)}.`
+        : `${node} believes ${leader} is the ${wordsOf(state).leader}.`,
   ],
   "leader.started": ["role", (node) => `${node} leads.`],
-  "leader.stepped_down": ["role", (node) => `${node} is ${withArticle(wordsOf().follower)} again.`],
+  "leader.stepped_down": ["role", (node) => `${node} is ${withArticle(wordsOf(state).follower)} again.`],
   "election.started": ["role", (node) => `${node} becomes a candidate.`],
   "vote.counted": ["votes", (node, votes) => `${node} has the votes of ${votes.join(" and ")}.`],
   "handover.started": [
@@ -35,35 +40,42 @@ const OF_REPLICA = {
   "entry.appended": [
     "log",
     (node, entry) =>
-      `${node} appends ${entry.label} to its ${wordsOf().log} at ${positionWords(entry.index)}.`,
+      `${node} appends ${entry.label} to its ${wordsOf(state).log} at ${positionWords(state, entry.index)}.`,
   ],
   "entry.received": [
     "log",
-    (node, entry) => `${node} receives ${entry.label} at ${positionWords(entry.index)}.`,
+    (node, entry) => `${node} receives ${entry.label} at ${positionWords(state, entry.index)}.`,
   ],
-  "entry.applied": ["applied_index", (node, index) => `${node} applies ${entryAt(index)}.`],
+  "entry.applied": ["applied_index", (node, index) => `${node} applies ${entryAt(state, index)}.`],
   "log.flushed": [
     "flushed_index",
-    (node, index) => `${node} has flushed its ${wordsOf().log} up to ${entryAt(index)}.`,
+    (node, index) => `${node} has flushed its ${wordsOf(state).log} up to ${entryAt(state, index)}.`,
   ],
   "log.truncated": [
     "log",
-    (node, count) => `${node} truncates its ${wordsOf().log} to the first ${countedAs(count, "entry")}.`,
+    (node, count) =>
+      `${node} truncates its ${wordsOf(state).log} to the first ${countedAs(state, count, "entry")}.`,
   ],
-  "commit.advanced": ["commit_index", (node, index) => `${node} learns that ${entryAt(index)} is committed.`],
+  "commit.advanced": [
+    "commit_index",
+    (node, index) => `${node} learns that ${entryAt(state, index)} is committed.`,
+  ],
   "snapshot.installed": [
     "applied_index",
-    (node, index) => `${node} takes over a snapshot up to ${entryAt(index)}.`,
+    (node, index) => `${node} takes over a snapshot up to ${entryAt(state, index)}.`,
   ],
-  "store.rebuilt": ["applied_index", (node, index) => `${node} rebuilt its store up to ${entryAt(index)}.`],
-};
+  "store.rebuilt": [
+    "applied_index",
+    (node, index) => `${node} rebuilt its store up to ${entryAt(state, index)}.`,
+  ],
+});
 
-/** Describe the changes made by an event without narration. Empty if none of them is visible. @param {Step} step @param {SpaceTime} space @returns {string} */
-export function describeStep({ name, patches }, space) {
+/** Describe the changes made by an event without narration. Empty if none of them is visible. @param {ClusterState | null} state @param {Step} step @param {SpaceTime} space @returns {string} */
+export function describeStep(state, { name, patches }, space) {
   const first = (/** @type {string} */ holder) =>
     patches.find(([, path]) => path[0] === holder && path.length > 1);
-  if (name in OF_REPLICA) {
-    const [field, says] = OF_REPLICA[name];
+  const [field, says] = replicaSentences(state)[name] ?? [];
+  if (says) {
     // Any event may remove an old message from the picture. That isn't what the event is about.
     const patch = patches.find(
       ([kind, path]) =>
@@ -94,7 +106,7 @@ export function describeStep({ name, patches }, space) {
       const patch = patches.find(([, path]) => path[0] === "clients" && path[2] === "knows");
       if (patch === undefined) return "";
       return patch[2] === null
-        ? `Client ${patch[1][1]} no longer knows of ${withArticle(wordsOf().leader)}.`
+        ? `Client ${patch[1][1]} no longer knows of ${withArticle(wordsOf(state).leader)}.`
         : `Client ${patch[1][1]} now believes that ${patch[2]} leads.`;
     }
     case "node":

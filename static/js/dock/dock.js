@@ -4,7 +4,7 @@
  * open at a time. Only that one is drawn, at most once a frame.
  */
 import { byId, isShortcut, loadStyles, make } from "../core/dom.js";
-import { skinOf } from "../core/store.js";
+import { skinOf } from "../core/vocabulary.js";
 import { wording } from "../diagram/wording.js";
 import { storage } from "../panels/inspect.js";
 import { explanation } from "../panels/why.js";
@@ -83,7 +83,7 @@ export class Dock {
   }
 
   get #currentSystem() {
-    return skinOf() && this.page.store.newest?.run?.system;
+    return skinOf(this.page.store.newest) && this.page.store.newest?.run?.system;
   }
 
   get #isOpen() {

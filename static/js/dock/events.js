@@ -7,7 +7,8 @@ import { make, makeButton, setText } from "../core/dom.js";
 import { provenance } from "../panels/provenance.js";
 import { marked } from "../panels/narrator.js";
 import { counted } from "../core/phrases.js";
-import { firstAfter, seconds } from "../core/store.js";
+import { firstAfter } from "../core/store.js";
+import { seconds } from "../core/vocabulary.js";
 import { select } from "./operations.js";
 import { Rows } from "./rows.js";
 import { operationAt } from "./spacetime-model.js";
@@ -141,7 +142,7 @@ export class EventsTab {
         (words === "" ||
           step.text?.toLowerCase().includes(words) ||
           step.name.includes(words) ||
-          (step.text === null && describeStep(step, this.feed.space).toLowerCase().includes(words)))
+          (step.text === null && this.#describe(step).toLowerCase().includes(words)))
       )
         this.#list.push(step);
     }
@@ -152,7 +153,7 @@ export class EventsTab {
     if (kind === "told") return step.text !== null;
     if (kind === "all") return true;
     // Events with no narration and no description appear only under *Everything*.
-    if (step.text === null && describeStep(step, this.feed.space) === "") return false;
+    if (step.text === null && this.#describe(step) === "") return false;
     const first = step.name.split(".")[0];
     if (first !== "operation" && first !== "request") return KIND_OF[first] === kind;
     const operation = operationOf(step);
@@ -179,6 +180,11 @@ export class EventsTab {
     else cells[1].querySelector("b")?.remove();
   }
 
+  /** @param {Step} step */
+  #describe(step) {
+    return describeStep(this.page.store.newest, step, this.feed.space);
+  }
+
   /** @param {HTMLElement} row @param {HTMLElement[]} cells @param {Step} step */
   #write(row, cells, step) {
     const { page } = this;
@@ -188,7 +194,7 @@ export class EventsTab {
     // Only on the text: the explanation card must not cover the buttons.
     if (operation !== null) cells[1].dataset.operation = operation;
     cells[0].append(
-      makeButton(seconds(step.at_us), () => page.seek(step.at_us), {
+      makeButton(seconds(page.store.newest, step.at_us), () => page.seek(step.at_us), {
         className: "event-time",
         title: "Show this moment",
         tabIndex: -1,
@@ -196,11 +202,7 @@ export class EventsTab {
     );
     const text = make("span", { className: "event-text" });
     if (step.text !== null) text.append(...marked(step.text));
-    else
-      text.append(
-        `${describeStep(step, this.feed.space)} `,
-        make("code", { className: "event-name" }, step.name),
-      );
+    else text.append(`${this.#describe(step)} `, make("code", { className: "event-name" }, step.name));
     cells[1].append(text);
     // On a row marked LOST, explain the loss rather than the event.
     const explain = () =>
@@ -229,10 +231,12 @@ export class EventsTab {
   #tell(step) {
     const operation = operationOf(step);
     const course = operation === null ? undefined : this.feed.space.course(operation);
-    const words = step.text ?? (describeStep(step, this.feed.space) || step.name);
+    const words = step.text ?? (this.#describe(step) || step.name);
     setText(
       this.says,
-      course === undefined ? words : `${words} ${provenance(operationAt(course, this.#shownUs)).join(" ")}`,
+      course === undefined
+        ? words
+        : `${words} ${provenance(this.page.store.newest, operationAt(course, this.#shownUs)).join(" ")}`,
     );
   }
 

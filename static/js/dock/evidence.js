@@ -6,7 +6,7 @@
 import { make, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
 import { counted, spelled } from "../core/phrases.js";
-import { operationWords, seconds } from "../core/store.js";
+import { operationWords, seconds } from "../core/vocabulary.js";
 import { whyWrite } from "../panels/why.js";
 import { whenChanged } from "./report.js";
 
@@ -204,7 +204,7 @@ function timelineRow(page, operation, from, length) {
     make(
       "span",
       { className: "times" },
-      `${seconds(operation.called_us)} – ${operation.returned_us === null ? "no answer" : seconds(operation.returned_us)}`,
+      `${seconds(page.store.newest, operation.called_us)} – ${operation.returned_us === null ? "no answer" : seconds(page.store.newest, operation.returned_us)}`,
     ),
     make(
       "span",

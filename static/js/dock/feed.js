@@ -1,7 +1,7 @@
 // @ts-check
 /** Keeps the dock's data in step with the store. Each step is processed once, as it arrives. */
 import { stepOfShard } from "../core/shard-steps.js";
-import { ofShard } from "../core/store.js";
+import { ofShard } from "../core/state.js";
 import { Series } from "./series-model.js";
 import { SpaceTime } from "./spacetime-model.js";
 

@@ -6,7 +6,7 @@
 import { make, makeButton, setText } from "../core/dom.js";
 import { light } from "../diagram/spotlight.js";
 import { counted } from "../core/phrases.js";
-import { flushedWords, positionWords, seconds, termWords, wordsOf } from "../core/store.js";
+import { flushedWords, positionWords, seconds, termWords, wordsOf } from "../core/vocabulary.js";
 import { trackWrite, whyWrite } from "../panels/why.js";
 import { whenChanged } from "./report.js";
 
@@ -90,7 +90,7 @@ export class LedgerTab {
     this.says.textContent =
       known.length === 0
         ? "No writes yet."
-        : `${counted(known.length, "write")}${store.viewUs === null ? "" : ` by ${seconds(store.viewUs)}`}, newest first${lost > 0 ? `; ${lost} told OK and then LOST` : ""}`;
+        : `${counted(known.length, "write")}${store.viewUs === null ? "" : ` by ${seconds(store.newest, store.viewUs)}`}, newest first${lost > 0 ? `; ${lost} told OK and then LOST` : ""}`;
     this.#drawHeads(nodes);
     for (const [id, { row }] of this.#rows) {
       if (lines.some((line) => line.operation === id)) continue;
@@ -113,11 +113,12 @@ export class LedgerTab {
   #drawHeads(nodes) {
     if (this.#heads === nodes.join()) return;
     this.#heads = nodes.join();
+    const { leader, log } = wordsOf(this.page.store.newest);
     const heads = [
       "Write",
       "Fate",
       "Called",
-      `In the ${wordsOf().leader}’s ${wordsOf().log}`,
+      `In the ${leader}’s ${log}`,
       ...nodes.map((node) => `On ${node}`),
       "Committed",
       "OK sent",
@@ -128,6 +129,7 @@ export class LedgerTab {
 
   /** @param {LifeLine} line @param {string[]} nodes */
   #drawRow(line, nodes) {
+    const state = this.page.store.newest;
     const drawn = JSON.stringify([line, nodes]);
     let held = this.#rows.get(line.operation);
     if (held === undefined) {
@@ -155,23 +157,27 @@ export class LedgerTab {
     while (row.childElementCount > 1) row.lastElementChild?.remove();
     row.append(
       fate.cell,
-      cell(seconds(line.called_us)),
+      cell(seconds(state, line.called_us)),
       cell(
         ...line.entries.map(
           ({ index, term, created_by, created_us }) =>
-            `${positionWords(index)}${termWords(term, ", ")}, by ${created_by} at ${seconds(created_us)}`,
+            `${positionWords(state, index)}${termWords(state, term, ", ")}, by ${created_by} at ${seconds(state, created_us)}`,
         ),
       ),
       ...nodes.map((node) =>
-        whole?.nodes[node]?.replicas[line.shard] === null ? make("td") : copiesCell(line, node),
+        whole?.nodes[node]?.replicas[line.shard] === null ? make("td") : copiesCell(state, line, node),
       ),
-      cell(...line.entries.map(({ committed_us }) => (committed_us === null ? "–" : seconds(committed_us)))),
+      cell(
+        ...line.entries.map(({ committed_us }) =>
+          committed_us === null ? "–" : seconds(state, committed_us),
+        ),
+      ),
       cell(
         line.confirmed_us === null
           ? "–"
-          : `${seconds(line.confirmed_us)}${line.confirmed_by ? ` by ${line.confirmed_by}` : ""}`,
+          : `${seconds(state, line.confirmed_us)}${line.confirmed_by ? ` by ${line.confirmed_by}` : ""}`,
       ),
-      cell(told(line)),
+      cell(told(state, line)),
     );
     // A button that moves to the new cell has lost it.
     if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
@@ -234,11 +240,11 @@ function cell(...lines) {
   return make("td", {}, ...(lines.length === 0 ? ["–"] : lines.map((line) => make("div", {}, line))));
 }
 
-/** @param {LifeLine} line */
-function told({ outcome, returned_us }) {
+/** @param {ClusterState | null} state @param {LifeLine} line */
+function told(state, { outcome, returned_us }) {
   if (outcome === "pending") return "waiting";
   if (outcome === "unknown") return "nothing: unknown";
-  return `${outcome === "ok" ? "OK" : "refused"}${returned_us === null ? "" : ` at ${seconds(returned_us)}`}`;
+  return `${outcome === "ok" ? "OK" : "refused"}${returned_us === null ? "" : ` at ${seconds(state, returned_us)}`}`;
 }
 
 /** Return the outcome of a write. @param {LifeLine} line @returns {{ tone: string, cell: HTMLElement }} */
@@ -270,8 +276,8 @@ function fateOf(line) {
     : fate("doubt", "told OK, not yet committed");
 }
 
-/** Draw a node's copies of a write as small log cells. @param {LifeLine} line @param {string} node */
-function copiesCell(line, node) {
+/** Draw a node's copies of a write as small log cells. @param {ClusterState | null} state @param {LifeLine} line @param {string} node */
+function copiesCell(state, line, node) {
   const copies = line.entries.flatMap(({ copies: all }) => all[node] ?? []);
   if (copies.length === 0)
     return make("td", {}, make("span", { className: "hidden" }, "never received"), blank("–"));
@@ -281,14 +287,16 @@ function copiesCell(line, node) {
     ...copies.map((copy) => {
       const stages = {
         received: copy.received_us,
-        [flushedWords()]: copy.flushed_us,
+        [flushedWords(state)]: copy.flushed_us,
         applied: copy.applied_us,
       };
       const words = Object.entries(stages).flatMap(([stage, us]) =>
-        us === null ? [] : `${stage} ${seconds(us)}`,
+        us === null ? [] : `${stage} ${seconds(state, us)}`,
       );
       if (copy.gone_us !== null)
-        words.push(`gone ${seconds(copy.gone_us)}${copy.gone_because ? ` (${copy.gone_because})` : ""}`);
+        words.push(
+          `gone ${seconds(state, copy.gone_us)}${copy.gone_because ? ` (${copy.gone_because})` : ""}`,
+        );
       const latest = copy.gone_us ?? copy.applied_us ?? copy.flushed_us ?? copy.received_us;
       const mark = make("span", {
         "aria-hidden": "true",
@@ -299,7 +307,7 @@ function copiesCell(line, node) {
         { className: "copy-line", title: words.join("\n") },
         make("span", { className: "hidden" }, words.join(", ")),
         mark,
-        blank(latest === null ? "" : seconds(latest)),
+        blank(latest === null ? "" : seconds(state, latest)),
       );
     }),
   );

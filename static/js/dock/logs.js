@@ -6,17 +6,16 @@
 import { isShortcut, make, setText } from "../core/dom.js";
 import { apartWords, hasTicks } from "../diagram/logs.js";
 import { trackWrite } from "../panels/why.js";
+import { lastIndex, replicaOf } from "../core/state.js";
 import {
   flushedWords,
-  lastIndex,
   positionWords,
-  replicaOf,
   roleLabels,
   seconds,
   skinOf,
   termWords,
   wordsOf,
-} from "../core/store.js";
+} from "../core/vocabulary.js";
 
 /** A column's width in CSS pixels. The style sheet uses the same value. */
 const PITCH = 68;
@@ -61,7 +60,7 @@ export class LogsTab {
       "div",
       { className: "dock-tab logs" },
       this.frameElement,
-      make("div", { className: "log-foot" }, legend(), this.says),
+      make("div", { className: "log-foot" }, legend(page.store.newest), this.says),
     );
     const look = () => {
       const { scrollLeft, clientWidth } = this.frameElement;
@@ -143,7 +142,7 @@ export class LogsTab {
       setText(row.name, node);
       const late = apartWords(state, node);
       const known = leader === null ? undefined : replicaOf(state, leader).progress[node];
-      const about = `${labels[node]}${state.nodes[node].state === "paused" ? ", paused" : ""}${termWords(replica.term, ", ")}${late === "" ? "" : `, ${late}`}${known === undefined || !hasTicks(state) || isNarrow.matches ? "" : ` · match ${known.match}, next ${known.next}`}`;
+      const about = `${labels[node]}${state.nodes[node].state === "paused" ? ", paused" : ""}${termWords(state, replica.term, ", ")}${late === "" ? "" : `, ${late}`}${known === undefined || !hasTicks(state) || isNarrow.matches ? "" : ` · match ${known.match}, next ${known.next}`}`;
       setText(row.about, about);
       row.element.dataset.state = state.nodes[node].state === "dead" ? "dead" : replica.role;
       const cells = cellsOf(state, node, leader, from, to);
@@ -176,7 +175,7 @@ export class LogsTab {
       head = make(
         "span",
         { className: "log-index", role: "columnheader" },
-        String(skinOf()?.fetches ? index - 1 : index),
+        String(skinOf(this.#state)?.fetches ? index - 1 : index),
       );
       this.indexes.append(head);
       this.#cells.set(key, head);
@@ -232,7 +231,10 @@ export class LogsTab {
     element.title = words;
     element.setAttribute("aria-colindex", String(cell.index - this.#first + 2));
     setText(element.children[0], cell.entry.label);
-    setText(element.children[1], termWords(cell.entry.term) && wordsOf().term[0] + cell.entry.term);
+    setText(
+      element.children[1],
+      termWords(this.#state, cell.entry.term) && wordsOf(this.#state).term[0] + cell.entry.term,
+    );
     setText(element.children[2], ` ${words}`);
   }
 
@@ -261,7 +263,7 @@ export class LogsTab {
     const { id, client, called_us, lost_because } = operation;
     const lost = lost_because ? ` LOST: ${lost_because}` : "";
     this.says.replaceChildren(
-      `${words}. Asked by client ${client} at ${seconds(called_us)}.${lost} `,
+      `${words}. Asked by client ${client} at ${seconds(this.#state, called_us)}.${lost} `,
       trackWrite(this.page, id, entry.label),
     );
   }
@@ -340,8 +342,8 @@ function cellsOf(state, node, leader, from, to) {
     const isCommitted = index <= replica.commit_index;
     const isApplied = index <= replica.applied_index;
     const facts = [
-      `${node}, ${positionWords(index)}: ${entry.label}${termWords(entry.term, ", ")}`,
-      isFlushed ? flushedWords() : "in memory",
+      `${node}, ${positionWords(state, index)}: ${entry.label}${termWords(state, entry.term, ", ")}`,
+      isFlushed ? flushedWords(state) : "in memory",
       isCommitted ? "committed" : "",
       isApplied ? "applied" : "",
       isDivergent ? `not in the ${wordsOf(state).log} of ${leader}` : "",
@@ -364,23 +366,23 @@ function cellsOf(state, node, leader, from, to) {
       index: entry.index,
       entry,
       isDiscarded: true,
-      words: `${node}, ${positionWords(entry.index)}: ${entry.label}${termWords(entry.term, ", ")}, discarded (${entry.reason})${isLost ? ", acknowledged and lost" : ""}`,
+      words: `${node}, ${positionWords(state, entry.index)}: ${entry.label}${termWords(state, entry.term, ", ")}, discarded (${entry.reason})${isLost ? ", acknowledged and lost" : ""}`,
       class: `gone${isLost ? " lost" : ""}`,
     });
   }
   return cells;
 }
 
-/** Return the legend for the marks on a cell. */
-function legend() {
-  const { leader, log } = wordsOf();
+/** Return the legend for the marks on a cell. @param {ClusterState | null} state */
+function legend(state) {
+  const { leader, log } = wordsOf(state);
   const mark = (/** @type {string} */ className, /** @type {string} */ words) =>
     make("li", {}, make("span", { className: `log-cell sample ${className}` }), words);
   return make(
     "ul",
     { className: "log-legend", "aria-label": "Marks on a log entry" },
     mark("", "in memory"),
-    mark("flushed", flushedWords()),
+    mark("flushed", flushedWords(state)),
     mark("flushed committed", "committed"),
     mark("flushed applied", "applied"),
     mark("flushed divergent", `not in the ${leader}’s ${log}`),

@@ -3,7 +3,7 @@
 import { make, setText } from "../core/dom.js";
 import { duration, EXACT, number } from "../core/phrases.js";
 import { provenance } from "../panels/provenance.js";
-import { operationWords, seconds } from "../core/store.js";
+import { operationWords, seconds } from "../core/vocabulary.js";
 import { Rows } from "./rows.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 
@@ -151,18 +151,19 @@ export class OperationsTab {
 
   /** @param {HTMLElement} row @param {HTMLElement[]} cells @param {Course} course */
   #fill(row, cells, course) {
+    const state = this.page.store.newest;
     const operation = operationAt(course, this.#shownUs);
     const problem = problemOf(operation);
     row.classList.toggle("lit", this.page.highlighted?.operation === operation.id);
     row.dataset.problem = problem ?? "";
     row.dataset.kind = operation.kind;
-    const sentences = provenance(operation);
+    const sentences = provenance(state, operation);
     const words = [
       String(operation.id),
       operation.client,
       operationWords(operation),
-      seconds(operation.called_us),
-      operation.returned_us === null ? "–" : seconds(operation.returned_us),
+      seconds(state, operation.called_us),
+      operation.returned_us === null ? "–" : seconds(state, operation.returned_us),
       "",
       outcomeWords(operation),
       problem === null ? "" : VERDICTS[problem],
@@ -184,7 +185,7 @@ export class OperationsTab {
 
   /** @param {Course} course */
   #tell(course) {
-    setText(this.says, provenance(operationAt(course, this.#shownUs)).join(" "));
+    setText(this.says, provenance(this.page.store.newest, operationAt(course, this.#shownUs)).join(" "));
   }
 
   /** Scroll to an item selected elsewhere. */

@@ -3,7 +3,8 @@
  * The data behind the charts: follower lag, times without a leader, and operations by outcome. It is built
  * up from steps, like the lifelines, and sampled for a window when drawn.
  */
-import { difference, firstAfter, writesAmong } from "../core/store.js";
+import { difference, writesAmong } from "../core/state.js";
+import { firstAfter } from "../core/store.js";
 
 /** @typedef {{ at_us: number, value: number | null }} Sample a value from `at_us` on; null if there is none */
 /** @typedef {{ at_us: number, latency_us: number, isRead: boolean, isAnswered: boolean, operation: number }} Ending */

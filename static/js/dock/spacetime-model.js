@@ -6,7 +6,8 @@
  * Anything still going on ends at `Infinity`. Everything is stored with the time at which it became known,
  * so that any moment can be shown as it looked then.
  */
-import { isIdle, operationWords, termWords } from "../core/store.js";
+import { isIdle } from "../core/state.js";
+import { operationWords, termWords } from "../core/vocabulary.js";
 
 /** @typedef {"commit" | "kill" | "restart" | "pause" | "resume" | "join" | "leave" | "election" | "leader" | "deposed" | "truncate" | "command"} SignKind */
 /** @typedef {{ from_us: number, to_us: number, role: Replica["role"], term: number, condition: NodeState["state"], isOld: boolean, beginsTerm: boolean }} Segment */
@@ -85,6 +86,8 @@ export class SpaceTime {
   #slots = new Map();
   /** @type {Map<string, { role: Replica["role"], term: number, condition: NodeState["state"] }>} */
   #nodes = new Map();
+  /** The state before the first step, for its vocabulary. @type {ClusterState | null} */
+  #begun = null;
   /** Set if the current step has changed a node. */
   #isTouched = false;
   /** @type {Sign | null} the newest command */
@@ -92,6 +95,7 @@ export class SpaceTime {
 
   /** Set up the state before the first step. @param {ClusterState} state @param {number} us */
   begin(state, us) {
+    this.#begun = state;
     [this.leader] = state.leaders;
     for (const id in state.clients) this.#addLane(id, true, us);
     for (const id of state.others ?? []) this.#addLane(id, false, us);
@@ -379,7 +383,7 @@ export class SpaceTime {
       kind === "truncate"
         ? `−${discarded}`
         : kind === "election" || kind === "leader"
-          ? termWords(node?.term ?? 0)
+          ? termWords(this.#begun, node?.term ?? 0)
           : "";
     // The initial nodes didn't join.
     if (kind === "join" && step.at_us === 0) return;

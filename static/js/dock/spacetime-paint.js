@@ -4,7 +4,7 @@
  * future and the selection get their different looks.
  */
 import { spelled } from "../core/phrases.js";
-import { operationWords, seconds, skinOf, termWords, wordsOf } from "../core/store.js";
+import { operationWords, seconds, skinOf, termWords, wordsOf } from "../core/vocabulary.js";
 import { blank, MONO, Room, SANS, Strokes, termInk } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { ticks } from "./view.js";
@@ -20,6 +20,7 @@ import { ticks } from "./view.js";
 /**
  * @typedef {object} Scene
  * @property {SpaceTime} space
+ * @property {ClusterState | null} state for its vocabulary
  * @property {import("./view.js").TimeView} view
  * @property {number} width in CSS pixels
  * @property {number} height
@@ -220,7 +221,7 @@ function drawLifelines(context, scene, room) {
   // The start of a term takes precedence over the label of a term already under way at the left edge.
   terms.sort((a, b) => Number(a.x <= scene.left + 2) - Number(b.x <= scene.left + 2));
   for (const { x, y, term, lane } of terms) {
-    const words = termWords(term);
+    const words = termWords(scene.state, term);
     if (!room.take(`below ${lane}`, x, x + context.measureText(words).width + 6)) continue;
     context.fillStyle = termInk(colours, term);
     context.fillText(words, x + 1, y + 14);
@@ -605,7 +606,7 @@ function drawCursor(context, scene) {
   context.fill();
   context.font = `600 11px ${MONO}`;
   context.textAlign = "center";
-  const words = seconds(scene.shownUs);
+  const words = seconds(scene.state, scene.shownUs);
   const half = context.measureText(words).width / 2;
   context.fillText(words, Math.max(scene.left + half, Math.min(scene.width - half - 2, x)), height - 5);
 }
@@ -626,7 +627,7 @@ function drawLabels(context, scene) {
     context.fillStyle = colours["ink-2"];
     const name = lane.isClient ? (isNarrow ? `Cl. ${id}` : `Client ${id}`) : id;
     const segment = lane.segments.findLast((each) => each.from_us <= scene.shownUs) ?? lane.segments[0];
-    const says = segment === undefined ? "" : conditionWords(segment, isNarrow);
+    const says = segment === undefined ? "" : conditionWords(segment, isNarrow, scene.state);
     const isTwoLined = says !== "" && pitch >= 30;
     context.fillText(name, isNarrow ? 8 : 16, y + (isTwoLined ? -2 : 4));
     if (!isTwoLined) continue;
@@ -639,10 +640,10 @@ function drawLabels(context, scene) {
 /** @type {Record<string, string>} */
 const SHORT_ROLES = { follower: "foll.", candidate: "cand." };
 
-/** @param {Segment} segment @param {boolean} [isNarrow] */
-function conditionWords({ role, condition, isOld, term }, isNarrow) {
+/** @param {Segment} segment @param {boolean} isNarrow @param {ClusterState | null} state */
+function conditionWords({ role, condition, isOld, term }, isNarrow, state) {
   if (condition === "dead") return "dead";
-  const name = isOld ? `old ${wordsOf().leader}` : (wordsOf()[role] ?? role);
+  const name = isOld ? `old ${wordsOf(state).leader}` : (wordsOf(state)[role] ?? role);
   const shown = (isNarrow && SHORT_ROLES[name]) || name;
-  return `${condition === "paused" ? "‖ " : ""}${shown}${skinOf() ? "" : `, t${term}`}`;
+  return `${condition === "paused" ? "‖ " : ""}${shown}${skinOf(state) ? "" : `, t${term}`}`;
 }

@@ -5,7 +5,8 @@
  */
 import { isShortcut, make, makeButton, setText } from "../core/dom.js";
 import { provenance } from "../panels/provenance.js";
-import { cueAt, operationWords, seconds, termWords, wordsOf } from "../core/store.js";
+import { cueAt } from "../core/state.js";
+import { operationWords, seconds, termWords, wordsOf } from "../core/vocabulary.js";
 import { coloursNow } from "./canvas.js";
 import { operationAt, problemOf } from "./spacetime-model.js";
 import { AXIS_BOTTOM, AXIS_TOP, barOf, lineOf, paint, plotWidth, xOf, yOf } from "./spacetime-paint.js";
@@ -150,6 +151,7 @@ export class SpaceTimeTab {
     const lit = page.highlighted;
     this.#scene = {
       space: feed.space,
+      state: page.store.newest,
       view,
       width,
       height,
@@ -250,11 +252,12 @@ export class SpaceTimeTab {
 
   /** Describe an item in a sentence. @param {Item} item */
   words(item) {
-    if (item.type === "message") return messageWords(item);
-    if (item.type === "sign") return `${seconds(item.from_us)}: ${signWords(item)}`;
+    const state = this.page.store.newest;
+    if (item.type === "message") return messageWords(state, item);
+    if (item.type === "sign") return `${seconds(state, item.from_us)}: ${signWords(state, item)}`;
     const operation = operationAt(item, Math.max(this.page.store.shownUs, item.from_us));
     const problem = problemOf(operation);
-    return `${operationWords(operation)}${problem === null ? "" : `, ${problem}`}: ${provenance(operation).join(" ")}`;
+    return `${operationWords(operation)}${problem === null ? "" : `, ${problem}`}: ${provenance(state, operation).join(" ")}`;
   }
 
   // --- keys ------------------------------------------------------------------------------------------
@@ -419,10 +422,10 @@ const happened = (words) => ({
   command: "",
 });
 
-/** @param {import("./spacetime-model.js").Sign} sign */
-function signWords({ kind, lane, label, says }) {
+/** @param {ClusterState | null} state @param {import("./spacetime-model.js").Sign} sign */
+function signWords(state, { kind, lane, label, says }) {
   if (kind === "command") return `command “${label}”. ${says}`.trim();
-  return says || `${lane} ${happened(wordsOf())[kind]} ${label}`.trim();
+  return says || `${lane} ${happened(wordsOf(state))[kind]} ${label}`.trim();
 }
 
 /** @type {Record<string, string>} reasons why a message didn't arrive */
@@ -437,15 +440,15 @@ const FATES = {
 /** Kinds of messages that aren't called by their own name. @type {Partial<Record<MessageKind, string>>} */
 const KINDS = { "vote-request": "request for a vote", ok: "answer", refused: "refusal" };
 
-/** @param {import("./spacetime-model.js").Flight} flight */
-function messageWords({ kind, label, source, target, term, from_us, to_us, arrives_us, fate }) {
+/** @param {ClusterState | null} state @param {import("./spacetime-model.js").Flight} flight */
+function messageWords(state, { kind, label, source, target, term, from_us, to_us, arrives_us, fate }) {
   const name = (/** @type {string} */ address) => (/^\d/.test(address) ? `client ${address}` : address);
   const what = `${KINDS[kind] ?? kind} ${kind === "heartbeat" ? "" : label}`.trim();
   const end =
     fate === "delivered"
-      ? `arrived at ${seconds(to_us)}`
+      ? `arrived at ${seconds(state, to_us)}`
       : fate === ""
-        ? `arrives at ${seconds(arrives_us)}`
-        : `${FATES[fate]} at ${seconds(to_us)}`;
-  return `${seconds(from_us)}: ${what} from ${name(source)} to ${name(target)}${term === null ? "" : termWords(term, ", ")}, ${end}`;
+        ? `arrives at ${seconds(state, arrives_us)}`
+        : `${FATES[fate]} at ${seconds(state, to_us)}`;
+  return `${seconds(state, from_us)}: ${what} from ${name(source)} to ${name(target)}${term === null ? "" : termWords(state, term, ", ")}, ${end}`;
 }

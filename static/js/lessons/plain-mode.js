@@ -2,7 +2,7 @@
 /** Simplifies the diagram for a plain lesson: clients get their names, and captions become subtitles. */
 import { sentenceOf, wording } from "../diagram/wording.js";
 import { byId, make, setText } from "../core/dom.js";
-import { cueAt } from "../core/store.js";
+import { cueAt } from "../core/state.js";
 import { unbroken } from "./marks.js";
 
 /**

@@ -6,7 +6,7 @@
 import { byId } from "../core/dom.js";
 import { spotOf } from "../diagram/spots.js";
 import { clamp, shape } from "../diagram/svg.js";
-import { cueAt } from "../core/store.js";
+import { cueAt } from "../core/state.js";
 
 /** How long the end of a replay stays on screen, at least and at most. */
 const END_MS = { least: 1200, most: 3600 };

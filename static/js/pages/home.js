@@ -8,7 +8,7 @@ import { address } from "../core/connection.js";
 import { wording } from "../diagram/wording.js";
 import { byId, make, setText } from "../core/dom.js";
 import { aroundData, assignment } from "../core/phrases.js";
-import { replicaOf } from "../core/store.js";
+import { replicaOf } from "../core/state.js";
 
 /** The visitor's client and key. */
 const CLIENT = "1";

@@ -16,7 +16,8 @@ import { actionsOf } from "../panels/node-actions.js";
 import { keysAreOn, keysOf, pressKey } from "./keys.js";
 import { Painter } from "./painter.js";
 import { Clock, Playback } from "../core/playback.js";
-import { cueAt, ofShard, paceOf, Store, withoutLosses } from "../core/store.js";
+import { cueAt, ofShard, paceOf, withoutLosses } from "../core/state.js";
+import { Store } from "../core/store.js";
 
 const TOAST_MS = 7000;
 /** How often the clock is updated during playback: each change costs a layout. */

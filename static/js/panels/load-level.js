@@ -2,7 +2,7 @@
 /** The choice of background load: off, gentle, busy or too much. */
 import { byId, setText } from "../core/dom.js";
 import { capital, withArticle } from "../core/phrases.js";
-import { wordsOf } from "../core/store.js";
+import { wordsOf } from "../core/vocabulary.js";
 import { KINDS, MANY_KEYS, OVERLOAD } from "../core/traffic.js";
 
 /** The key of light traffic in one shard, so that the visitor's own keys stay untouched. */
@@ -40,7 +40,7 @@ export function showLoadLevel(state) {
   for (const radio of byId("load").querySelectorAll("input")) radio.checked = radio.value === level;
   const { capacity } = state.settings;
   const limit = capacity
-    ? ` ${capital(withArticle(wordsOf().node))} can handle ${capacity} requests a second.`
+    ? ` ${capital(withArticle(wordsOf(state).node))} can handle ${capacity} requests a second.`
     : "";
   setText(byId("load-hint"), loadHint(state) + limit);
 }

@@ -5,7 +5,8 @@
  */
 import { loadStyles, LOCKED, make } from "../core/dom.js";
 import { capital, counted, duration, EXACT } from "../core/phrases.js";
-import { roleLabels, seconds, skinOf, slowed, termWords, wordsOf } from "../core/store.js";
+import { slowed } from "../core/state.js";
+import { roleLabels, seconds, skinOf, termWords, wordsOf } from "../core/vocabulary.js";
 import { clientsShown, numberedLabel } from "../diagram/wording.js";
 import { isolationCommands, spoken, usualLatencyUs } from "./node-actions.js";
 import { moveActions, regionActions } from "./regions.js";
@@ -20,7 +21,7 @@ export function openTargetMenu(page, target, at, element) {
     case "node":
       return void openMenu(
         page,
-        `${capital(wordsOf().node)} ${target.id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[target.id]}`}`,
+        `${capital(wordsOf(state).node)} ${target.id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[target.id]}`}`,
         [
           ...page.nodeActions(target.id),
           ...moveActions(state, target.id),
@@ -63,7 +64,7 @@ function openMessageMenu(page, message, at, element) {
   if (wasPlaying) page.pause();
   const menu = openMenu(
     page,
-    `${message.kind} ${message.kind === "heartbeat" ? "" : message.label} · ${spoken(message.source)} → ${spoken(message.target)}, ${messageFacts(message)}`,
+    `${message.kind} ${message.kind === "heartbeat" ? "" : message.label} · ${spoken(message.source)} → ${spoken(message.target)}, ${messageFacts(page.store.newest, message)}`,
     [
       { label: "Drop", commands: [`drop message ${message.id}`], tone: "danger" },
       { label: "Delay 1 s", commands: [`delay message ${message.id} 1s`] },
@@ -79,10 +80,10 @@ function openMessageMenu(page, message, at, element) {
   });
 }
 
-/** Describe a message's contents and timing. @param {MessageState} message */
-function messageFacts({ term, count, sent_us, arrives_us }) {
+/** Describe a message's contents and timing. @param {ClusterState | null} state @param {MessageState} message */
+function messageFacts(state, { term, count, sent_us, arrives_us }) {
   const carried = count > 0 ? `${counted(count, "entry")}, ` : "";
-  return `${carried}${term === null || !termWords(term) ? "" : `${termWords(term)}, `}sent ${seconds(sent_us)}, arrives ${seconds(arrives_us)}`;
+  return `${carried}${term === null || !termWords(state, term) ? "" : `${termWords(state, term)}, `}sent ${seconds(state, sent_us)}, arrives ${seconds(state, arrives_us)}`;
 }
 
 /**
@@ -143,7 +144,7 @@ export function linkActions({ source, target }, state) {
   const b = spoken(target);
   const there = state.links[`${source}>${target}`];
   const back = state.links[`${target}>${source}`];
-  const slow = slowed(usualLatencyUs(state, source, target));
+  const slow = slowed(state, usualLatencyUs(state, source, target));
   /** @type {Action[]} */
   const actions = [];
   if (!there?.cut || !back?.cut) actions.push({ label: "Cut", commands: [`cut ${a} ${b}`], tone: "danger" });

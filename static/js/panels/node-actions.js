@@ -1,7 +1,8 @@
 // @ts-check
 /** The actions for a node of the textbook cluster. */
 import { duration, EXACT } from "../core/phrases.js";
-import { skinOf, slowed, wordsOf } from "../core/store.js";
+import { slowed } from "../core/state.js";
+import { skinOf, wordsOf } from "../core/vocabulary.js";
 import { isWalled } from "../diagram/lanes.js";
 
 /** Return an action that sends one command. @param {string} kind @param {string} label @param {string} command @param {string} [about] @returns {Action} */
@@ -176,8 +177,8 @@ function slowActions(node, others, state) {
   return [
     {
       label: "Slow network",
-      commands: links(slowed),
-      about: `${duration(slowed(latencyUs), EXACT)}${state.regions ? " or more" : ""} to every other node`,
+      commands: links((us) => slowed(state, us)),
+      about: `${duration(slowed(state, latencyUs), EXACT)}${state.regions ? " or more" : ""} to every other node`,
     },
     sends("slow", "Slow disk", `set flush 1s on ${node}`, "a flush takes 1 s"),
     sends("slow", "Slow to apply", `set apply 1s on ${node}`, "takes 1 s to apply each entry"),

@@ -2,7 +2,8 @@
 /** The number of nodes. A cluster changes by one node at a time, so quick presses wait their turn. */
 import { byId, setText } from "../core/dom.js";
 import { capital } from "../core/phrases.js";
-import { CALM, skinOf, wordsOf } from "../core/store.js";
+import { CALM } from "../core/store.js";
+import { skinOf, wordsOf } from "../core/vocabulary.js";
 import { offer } from "./fields.js";
 
 const NODES_MIN = 2;
@@ -29,7 +30,9 @@ export class NodeCount {
     this.#due += change;
     const waitsFor = changing(state);
     if (waitsFor && this.#due !== 0)
-      page.say(`${capital(wordsOf().nodes)} come and go one at a time. The next one waits for ${waitsFor}.`);
+      page.say(
+        `${capital(wordsOf(page.store.newest).nodes)} come and go one at a time. The next one waits for ${waitsFor}.`,
+      );
     this.draw();
   }
 
@@ -69,12 +72,12 @@ export class NodeCount {
       page,
       byId("remove-node"),
       remove,
-      count > NODES_MIN ? "" : `A cluster needs two ${wordsOf().nodes}.`,
+      count > NODES_MIN ? "" : `A cluster needs two ${wordsOf(state).nodes}.`,
     );
     // A new cluster would end a lesson.
     const isOffered = (page.offers(add) || page.offers(remove)) && !(isFixed(state) && page.store.lesson);
     byId("node-stepper").hidden = !isOffered;
-    setText(byId("nodes-title"), capital(wordsOf().nodes));
+    setText(byId("nodes-title"), capital(wordsOf(state).nodes));
     setText(byId("node-count"), String(count));
     if (this.#due !== 0 && !changing(state)) void this.#send(this.#due > 0 ? add : remove);
   }

@@ -2,7 +2,7 @@
 /** *Write* and *Read*, and the options behind their arrows: key, value, client and node. */
 import { byId, placeBeside, setText } from "../core/dom.js";
 import { quoted, spelled } from "../core/phrases.js";
-import { wordsOf } from "../core/store.js";
+import { wordsOf } from "../core/vocabulary.js";
 import { numberedLabel } from "../diagram/wording.js";
 import { field, fill, list, offer, readRoutes } from "./fields.js";
 
@@ -110,7 +110,10 @@ export class Operations {
       buttonOf("write"),
       `Write ${key}=${value}${expected && ` if ${expected}`}${to && ` to ${to}`}${by}`,
     );
-    setText(buttonOf("read"), `Read ${key}${from && ` from ${readRoutes(wordsOf())[from] ?? from}`}${by}`);
+    setText(
+      buttonOf("read"),
+      `Read ${key}${from && ` from ${readRoutes(wordsOf(this.page.store.newest))[from] ?? from}`}${by}`,
+    );
     const shown = byId("operations").dataset.shows ?? "write";
     setText(byId("send-operation"), shown === "read" ? "Read" : "Write");
     setText(byId("delete"), `Delete ${key}`);

@@ -1,7 +1,8 @@
 // @ts-check
 /** The card for heavy traffic: how much of it gets through in each setup tried so far, and what to try next. */
 import { loadStyles, make, makeButton, setText } from "../core/dom.js";
-import { CALM, countedAs } from "../core/store.js";
+import { CALM } from "../core/store.js";
+import { countedAs } from "../core/vocabulary.js";
 import { OVERLOAD, perSecond, roundedRate } from "../core/traffic.js";
 import { makeOfferButton, take } from "./offers.js";
 
@@ -115,7 +116,7 @@ export class LoadCard {
 /** Describe what a row measures: `2 shards on 6 nodes, hot key`. @param {ClusterState} state */
 function describe(state) {
   const [shards, nodes] = [Number(state.settings.shards), Object.keys(state.nodes).length];
-  const cluster = `${countedAs(shards, "shard", state)} on ${countedAs(nodes, "node", state)}`;
+  const cluster = `${countedAs(state, shards, "shard")} on ${countedAs(state, nodes, "node")}`;
   return state.traffic?.demand?.has_hot_key ? `${cluster}, hot key` : cluster;
 }
 

@@ -6,7 +6,7 @@
  */
 import { make } from "../core/dom.js";
 import { duration, EXACT, spelled } from "../core/phrases.js";
-import { awaited, operationWords, positionWords, seconds, skinOf, wordsOf } from "../core/store.js";
+import { awaited, operationWords, positionWords, seconds, skinOf, wordsOf } from "../core/vocabulary.js";
 import { meaningsOf } from "../diagram/marks.js";
 import { numberedLabel } from "../diagram/wording.js";
 
@@ -21,8 +21,12 @@ const SESSION_PROMISES = [
 const SHOW_AFTER_MS = 120;
 const HIDE_AFTER_MS = 220;
 
-/** Explain an operation's answer, sentence by sentence. @param {Operation} operation @param {ClusterState} [state] the cluster, to explain a missing answer @returns {string[]} */
-export function provenance(operation, state) {
+/**
+ * Explain an operation's answer, sentence by sentence.
+ * @param {ClusterState | null} state @param {Operation} operation
+ * @param {boolean} [isShown] true if the state is that of the operation's moment @returns {string[]}
+ */
+export function provenance(state, operation, isShown) {
   const {
     client,
     kind,
@@ -38,11 +42,11 @@ export function provenance(operation, state) {
     lost_because,
     attempts,
   } = operation;
-  const who = state ? numberedLabel(state, client) : `Client ${client}`;
-  const asked = `${who}, ${operationWords(operation)}, asked at ${seconds(called_us)}${attempts > 1 ? ` (${attempts} tries)` : ""}.`;
-  if (outcome === "pending") return [asked, ...awaiting(operation, state)];
+  const who = state && isShown ? numberedLabel(state, client) : `Client ${client}`;
+  const asked = `${who}, ${operationWords(operation)}, asked at ${seconds(state, called_us)}${attempts > 1 ? ` (${attempts} tries)` : ""}.`;
+  if (outcome === "pending") return [asked, ...awaiting(operation, isShown ? state : null)];
   if (outcome === "unknown") return [asked, "No answer came: it may or may not have happened."];
-  const at = returned_us === null ? "" : ` at ${seconds(returned_us)}`;
+  const at = returned_us === null ? "" : ` at ${seconds(state, returned_us)}`;
   if (outcome === "failed") return [asked, `Refused${node ? ` by ${node}` : ""}${at}.`];
   if (kind !== "read")
     return [
@@ -54,7 +58,7 @@ export function provenance(operation, state) {
     result === null ? `nothing stored for ${spelled(key)}` : `${spelled(key)} = ${spelled(result)}`;
   const which =
     version > 0
-      ? `, version ${version} (the ${wordsOf().entry} at ${positionWords(version)})`
+      ? `, version ${version} (the ${wordsOf(state).entry} at ${positionWords(state, version)})`
       : ", before any write of it";
   return [
     asked,
@@ -63,9 +67,9 @@ export function provenance(operation, state) {
   ];
 }
 
-/** Explain why there is no answer yet, as far as the page can tell. @param {Operation} operation @param {ClusterState} [state] @returns {string[]} */
+/** Explain why there is no answer yet, as far as the page can tell. @param {Operation} operation @param {ClusterState | null} state @returns {string[]} */
 function awaiting(operation, state) {
-  if (state === undefined) return ["No answer yet."];
+  if (state === null) return ["No answer yet."];
   const { client, target } = operation;
   if (state.nodes[target]?.state === "dead") {
     const why =
@@ -168,7 +172,7 @@ class Provenance {
     const operation = this.#subject && this.#operation(this.#subject);
     if (!operation || state === null || !this.#subject?.isConnected) return this.#show(null);
     const marks = this.#subject.matches(".cell, .message") ? meaningsOf([this.#subject]) : [];
-    const lines = [...provenance(operation, state), ...this.#broken(operation.id), ...marks];
+    const lines = [...provenance(state, operation, true), ...this.#broken(operation.id), ...marks];
     const said = lines.join("\n");
     if (this.card.dataset.said === said) return;
     this.card.dataset.said = said;

@@ -1,7 +1,7 @@
 // @ts-check
 /** The actions for regions: ready layouts, moving a node or a client, and breaking or repairing a whole region. */
 import { capital, isolated, quoted } from "../core/phrases.js";
-import { wordsOf } from "../core/store.js";
+import { wordsOf } from "../core/vocabulary.js";
 import { partitionCommands, sidesOf, spoken } from "./node-actions.js";
 
 /**

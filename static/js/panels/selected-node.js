@@ -2,7 +2,8 @@
 /** The selected node, or else the leader: its facts and its actions. */
 import { block, byId, LOCKED, make, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
 import { assignments, capital, duration, EXACT, plural } from "../core/phrases.js";
-import { apart, lastIndex, replicaOf, roleLabels, skinOf, wordsOf } from "../core/store.js";
+import { apart, lastIndex, replicaOf } from "../core/state.js";
+import { roleLabels, skinOf, wordsOf } from "../core/vocabulary.js";
 
 /** @param {Page} page @param {ClusterState} state @param {string | null} node */
 export function showNode(page, state, node) {
@@ -10,7 +11,7 @@ export function showNode(page, state, node) {
   if (node === null) return;
   setText(
     byId("inspector-title"),
-    `${capital(wordsOf().node)} ${node} · ${roleLabels(state)[node]}${state.nodes[node].state === "paused" ? " · paused" : ""}`,
+    `${capital(wordsOf(state).node)} ${node} · ${roleLabels(state)[node]}${state.nodes[node].state === "paused" ? " · paused" : ""}`,
   );
   const facts = nodeFacts(state, node);
   const host = byId("inspector-facts");
@@ -73,19 +74,19 @@ function nodeFacts(state, node) {
       if (other !== node)
         facts.push([
           `lag of ${other}${condition === "up" ? "" : ` (${condition})`}`,
-          entries(apart(state, other)),
+          lagWords(state, apart(state, other)),
         ]);
     }
   } else
     facts.push([
-      `behind the ${wordsOf().leader}`,
-      leader === null ? `no ${wordsOf().leader}` : entries(apart(state, node)),
+      `behind the ${wordsOf(state).leader}`,
+      leader === null ? `no ${wordsOf(state).leader}` : lagWords(state, apart(state, node)),
     ]);
   for (const name of ["flush", "apply"])
     if (own[name] !== undefined) facts.push([`${name} takes`, duration(Number(own[name]), EXACT)]);
   return facts;
 }
 
-/** @param {{ missing: number, extra: number }} difference */
-const entries = ({ missing, extra }) =>
-  `${missing} ${wordsOf()[plural(missing, "entry")]}${extra > 0 ? `, ${extra} extra` : ""}`;
+/** @param {ClusterState} state @param {{ missing: number, extra: number }} difference */
+const lagWords = (state, { missing, extra }) =>
+  `${missing} ${wordsOf(state)[plural(missing, "entry")]}${extra > 0 ? `, ${extra} extra` : ""}`;

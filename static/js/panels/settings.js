@@ -2,7 +2,9 @@
 /** The drawer behind *More settings*. Every control sends a command, and shows what the run then has. */
 import { byId, setText } from "../core/dom.js";
 import { duration, EXACT } from "../core/phrases.js";
-import { CALM, dialectOf, majority } from "../core/store.js";
+import { majority } from "../core/state.js";
+import { CALM } from "../core/store.js";
+import { dialectOf } from "../core/vocabulary.js";
 import { fill, list, onChange } from "./fields.js";
 import { loadCommands, showLoadLevel } from "./load-level.js";
 import { layoutCommands, LAYOUTS } from "./regions.js";

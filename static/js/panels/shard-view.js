@@ -2,7 +2,7 @@
 /** Switches between the overview of all shards and the usual diagram of one. Loaded for the first run with shards. */
 import { byId, loadStyles, make, makeButton, setText } from "../core/dom.js";
 import { capital } from "../core/phrases.js";
-import { wordsOf } from "../core/store.js";
+import { wordsOf } from "../core/vocabulary.js";
 import { Overview } from "../diagram/shards/overview.js";
 import { rolesOf } from "../diagram/shards/words.js";
 
@@ -48,11 +48,11 @@ export class Shards {
     this.bar.hidden = showsAll || whole.shards.length < 2;
     setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);
     if (this.bar.hidden) return;
-    setText(this.back, `← All ${wordsOf().shards}`);
+    setText(this.back, `← All ${wordsOf(whole).shards}`);
     if (hadFocus) this.back.focus({ preventScroll: true });
     if (this.choice.length !== whole.shards.length)
       this.choice.replaceChildren(
-        ...whole.shards.map((_, each) => new Option(`${capital(wordsOf().shard)} ${each}`)),
+        ...whole.shards.map((_, each) => new Option(`${capital(wordsOf(whole).shard)} ${each}`)),
       );
     if (this.choice.selectedIndex !== shard) this.choice.selectedIndex = shard;
     setText(this.roles, rolesOf(whole, shard));

@@ -7,7 +7,7 @@ import { makeCopyButton } from "../core/clipboard.js";
 import { address, request } from "../core/connection.js";
 import { loadStyles, make, makeButton, saveFile, showDialog } from "../core/dom.js";
 import { number } from "../core/phrases.js";
-import { seconds } from "../core/store.js";
+import { seconds } from "../core/vocabulary.js";
 
 await loadStyles(new URL("../../css/share.css", import.meta.url));
 
@@ -79,7 +79,7 @@ function linkSection(page) {
     "label",
     { className: "moment", hidden: true },
     there,
-    make("span", {}, `Show this moment, ${seconds(momentUs)}`),
+    make("span", {}, `Show this moment, ${seconds(page.store.newest, momentUs)}`),
   );
   const row = copyRow("Link to this run");
   const frame = copyRow("HTML to embed this run");

@@ -5,7 +5,7 @@
  */
 import { request } from "../core/connection.js";
 import { fit } from "../diagram/svg.js";
-import { seconds } from "../core/store.js";
+import { seconds } from "../core/vocabulary.js";
 
 const SVG = "http://www.w3.org/2000/svg";
 /** The style properties to copy, with their default values. @type {Record<string, string>} */
@@ -41,7 +41,11 @@ export function drawing(page) {
   const layers = /** @type {SVGSVGElement[]} */ ([
     ...document.querySelectorAll(`#diagram > svg${page.store.showsAll ? ".overview" : ":not(.overview)"}`),
   ]);
-  return standalone(layers, `A replication cluster at ${seconds(page.store.shownUs)}`, captions(page));
+  return standalone(
+    layers,
+    `A replication cluster at ${seconds(page.store.newest, page.store.shownUs)}`,
+    captions(page),
+  );
 }
 
 /**
@@ -98,7 +102,7 @@ function captions(page) {
   const modified = run.modified.length > 0 ? ` · Modified: ${run.modified.join(", ")} off` : "";
   return [
     told ?? "",
-    `Follow the Leader · ${run.title ?? run.system} · seed ${run.seed} · ${seconds(page.store.shownUs)}${modified}`,
+    `Follow the Leader · ${run.title ?? run.system} · seed ${run.seed} · ${seconds(page.store.newest, page.store.shownUs)}${modified}`,
   ];
 }
 

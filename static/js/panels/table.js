@@ -3,7 +3,8 @@
 import { byId, make } from "../core/dom.js";
 import { assignments, spelled } from "../core/phrases.js";
 import { rolesOf } from "../diagram/shards/words.js";
-import { apart, lastIndex, operationWords, replicaOf, roleLabels, seconds, skinOf } from "../core/store.js";
+import { apart, lastIndex, replicaOf } from "../core/state.js";
+import { operationWords, roleLabels, seconds, skinOf } from "../core/vocabulary.js";
 import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../core/traffic.js";
 
 const REFRESH_MS = 400;
@@ -168,7 +169,7 @@ function messageTable(state) {
       message.label,
       message.source,
       message.target,
-      message.dropped_us === null ? seconds(message.arrives_us) : `dropped: ${message.reason}`,
+      message.dropped_us === null ? seconds(state, message.arrives_us) : `dropped: ${message.reason}`,
     ]),
   );
 }
@@ -182,7 +183,7 @@ function operationTable(state) {
     operations.map((operation) => [
       operation.client,
       operationWords(operation),
-      seconds(operation.called_us),
+      seconds(state, operation.called_us),
       operation.node ?? operation.target,
       operation.lost ? `acknowledged, lost: ${operation.lost_because ?? ""}` : operation.outcome,
       `${operation.result === null ? "" : spelled(operation.result)}${operation.stale ? ` stale: ${operation.staleness ?? ""}` : ""}`,

@@ -4,7 +4,9 @@
  * moment of the run and continue from there on a new branch.
  */
 import { byId, isDark } from "../core/dom.js";
-import { firstAfter, ofShard, replicaOf, seconds, termWords } from "../core/store.js";
+import { ofShard, replicaOf } from "../core/state.js";
+import { firstAfter } from "../core/store.js";
+import { seconds, termWords } from "../core/vocabulary.js";
 
 /** @type {Record<MarkKind, string>} names of the marks */
 const NAMES = {
@@ -110,7 +112,9 @@ export class Timeline {
     if (!this.#isDragged) scrub.value = viewUs === null ? scrub.max : String(viewUs);
     scrub.setAttribute(
       "aria-valuetext",
-      viewUs === null ? `now, ${seconds(store.nowUs)}` : `${seconds(shownUs)} of ${seconds(store.nowUs)}`,
+      viewUs === null
+        ? `now, ${seconds(store.newest, store.nowUs)}`
+        : `${seconds(store.newest, shownUs)} of ${seconds(store.newest, store.nowUs)}`,
     );
     document.body.classList.toggle("past", viewUs !== null);
     // A button that appeared now would move the timeline under the pointer.
@@ -125,7 +129,7 @@ export class Timeline {
     /** @type {HTMLElement} */ (select.parentElement).hidden = branches.length < 2;
     const words = branches.map(
       (each) =>
-        `${"· ".repeat(depth(branches, each))}${each.name}${each.parent === null ? "" : ` from ${seconds(each.at_us)}`}`,
+        `${"· ".repeat(depth(branches, each))}${each.name}${each.parent === null ? "" : ` from ${seconds(this.page.store.newest, each.at_us)}`}`,
     );
     if ([...select.options].map((option) => option.text).join("\n") !== words.join("\n")) {
       select.replaceChildren(
@@ -208,7 +212,7 @@ export class Timeline {
       Math.round((shownUs / store.nowUs) * width),
       Math.round(store.nowUs / 1e5),
       isDark(),
-      termWords(1),
+      termWords(store.newest, 1),
     ].join();
     if (drawn === this.#drawn || width === 0) return;
     this.#drawn = drawn;
@@ -231,10 +235,10 @@ export class Timeline {
       context.fillStyle = colour(`--t${((term - 1) % TERM_COLOURS) + 1}`);
       context.fillRect(x(since), middle - 2, Math.max(1, x(until) - x(since)), 4);
       // A lone term needs no name, and a newcomer hasn't met the word yet.
-      if (hasManyTerms && x(until) - x(since) > 7.4 * termWords(term).length) {
+      if (hasManyTerms && x(until) - x(since) > 7.4 * termWords(store.newest, term).length) {
         context.font = "10px Inter, system-ui, sans-serif";
         context.fillStyle = colour("--ink-3");
-        context.fillText(termWords(term), x(since) + 3, height - 2);
+        context.fillText(termWords(store.newest, term), x(since) + 3, height - 2);
       }
     });
     for (const [kind, name] of PAINTED) this.#paintMarks(context, kind, colour(name), x, middle);

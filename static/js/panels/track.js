@@ -8,7 +8,9 @@ import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from ".
 import { Diagram } from "../diagram/diagram.js";
 import { light } from "../diagram/spotlight.js";
 import { capital } from "../core/phrases.js";
-import { applyPatch, firstAfter, ofShard, seconds } from "../core/store.js";
+import { ofShard } from "../core/state.js";
+import { applyPatch, firstAfter } from "../core/store.js";
+import { seconds } from "../core/vocabulary.js";
 
 /** How far to let messages travel after a stop, as a fraction of their way. At first, their sender hides them. */
 const ON_THE_WAY = 0.4;
@@ -153,7 +155,7 @@ class Track {
     const isNext = place === this.#place + 1;
     this.#place = place;
     const { at_us, text } = stops[place];
-    const time = `${seconds(at_us)}${at_us > this.track.now_us ? ", still to come:" : ""}`;
+    const time = `${seconds(this.track.state, at_us)}${at_us > this.track.now_us ? ", still to come:" : ""}`;
     this.text.replaceChildren(make("b", {}, time), ` ${text}`);
     [...this.stops.children].forEach((label, position) => label.classList.toggle("passed", position < place));
     const chosen = this.stops.children[place];

@@ -2,7 +2,7 @@
 /** The playback bar: play and pause, the clock and the speed. */
 import { byId, setText } from "../core/dom.js";
 import { number } from "../core/phrases.js";
-import { seconds } from "../core/store.js";
+import { seconds } from "../core/vocabulary.js";
 import { set } from "../diagram/svg.js";
 
 /** The most switches to name in the label of a modified run. */
@@ -33,14 +33,14 @@ export class Transport {
     setText(byId("seed"), `seed ${store.start.seed}`);
     const title = document.getElementById("system-title");
     setText(title, store.state?.run.title ?? title?.dataset.otherwise ?? "");
-    if (store.viewUs !== null || !isPlaying) setText(byId("time"), seconds(store.shownUs));
+    if (store.viewUs !== null || !isPlaying) setText(byId("time"), seconds(store.newest, store.shownUs));
     if (store.state) showModified(store.state.run.modified);
   }
 
   /** Update the clock. @param {number} timeUs @param {number} rate virtual seconds per real second */
   tick(timeUs, rate) {
     const { store, isPlaying } = this.page;
-    setText(byId("time"), seconds(timeUs));
+    setText(byId("time"), seconds(this.page.store.newest, timeUs));
     showPace(store, isPlaying ? rate : store.speed);
   }
 }

@@ -1,7 +1,8 @@
 // @ts-check
 /** The verbs that break a cluster, and those that repair it. */
 import { byId, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
-import { lastIndex, ofShard, replicaOf, skinOf, wordsOf } from "../core/store.js";
+import { lastIndex, ofShard, replicaOf } from "../core/state.js";
+import { skinOf, wordsOf } from "../core/vocabulary.js";
 import { offer } from "./fields.js";
 
 /** The kinds of node actions that become verbs when a node needs them, with their `data-verb`. */
@@ -30,7 +31,9 @@ export class Verbs {
     this.#kill.addEventListener("click", () => {
       const kills = leadersOf(page).map((node) => ({ label: `Kill ${node}`, commands: [`kill ${node}`] }));
       this.#act(
-        kills.length > 1 ? { label: `Kill which ${wordsOf().leader}?`, more: kills } : kills[0],
+        kills.length > 1
+          ? { label: `Kill which ${wordsOf(page.store.newest).leader}?`, more: kills }
+          : kills[0],
         this.#kill,
       );
     });
@@ -51,12 +54,12 @@ export class Verbs {
   draw(state) {
     const { page } = this;
     const [leader] = leadersOf(page);
-    setText(this.#kill, `Kill ${wordsOf().leader}`);
+    setText(this.#kill, `Kill ${wordsOf(state).leader}`);
     offer(
       page,
       this.#kill,
       `kill ${leader ?? "leader"}`,
-      leader ? "" : `There’s no ${wordsOf().leader} right now.`,
+      leader ? "" : `There’s no ${wordsOf(state).leader} right now.`,
     );
     const heals = isCut(state);
     const split = byId("split");

@@ -5,7 +5,7 @@
  * question is shown at the top.
  */
 import { make, makeButton } from "../core/dom.js";
-import { operationWords, seconds } from "../core/store.js";
+import { operationWords, seconds } from "../core/vocabulary.js";
 
 /** True to show indexes, terms and event names. Applies to every explanation. */
 let isPrecise = false;
@@ -80,7 +80,7 @@ export async function explanation(page, close, sequence, operation) {
   function draw() {
     toggle.setAttribute("aria-pressed", String(isPrecise));
     const end = chain.find((reason) => reason.asked) ?? chain[chain.length - 1];
-    if (end) asked.replaceChildren(make("b", {}, `${seconds(end.at_us)} `), words(end));
+    if (end) asked.replaceChildren(make("b", {}, `${seconds(page.store.newest, end.at_us)} `), words(end));
     list.replaceChildren(...chain.map((reason) => link(page, reason)));
   }
 }
@@ -98,7 +98,7 @@ const words = ({ plain, precise }) => (isPrecise ? precise : plain);
 
 /** @param {Page} page @param {Reason} reason */
 function link(page, reason) {
-  const time = seconds(reason.at_us);
+  const time = seconds(page.store.newest, reason.at_us);
   const go = () => {
     page.pause();
     page.seek(reason.at_us);

@@ -25,7 +25,8 @@ import {
 import { clientsShown } from "../wording.js";
 import { drawLevel } from "../work.js";
 import { assignment, capital, counted, isolated } from "../../core/phrases.js";
-import { countedAs, difference, operationWords, wordsOf, writesAmong } from "../../core/store.js";
+import { difference, writesAmong } from "../../core/state.js";
+import { countedAs, operationWords, wordsOf } from "../../core/vocabulary.js";
 import { perSecond } from "../../core/traffic.js";
 import { denseGridOf } from "./dense.js";
 import { Wires } from "./wires.js";
@@ -264,7 +265,7 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   set(figure.condition, { y: radius + (isDense ? 14 : 18) });
   const holds = node.replicas.slice(0, state.shards.length).some(Boolean);
   const role =
-    leads > 0 ? `leads ${countedAs(leads, "shard", state)}` : holds ? wordsOf(state).follower : "spare";
+    leads > 0 ? `leads ${countedAs(state, leads, "shard")}` : holds ? wordsOf(state).follower : "spare";
   const refusal = isWorking && hasRoom ? state.traffic?.refusals[name] : undefined;
   show(figure.leads, !isDense);
   write(

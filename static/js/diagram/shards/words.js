@@ -2,7 +2,7 @@
 /** The shards in words, for the overview, its table and screen readers. */
 import { print } from "../svg.js";
 import { counted, number, plural, spelled, withArticle } from "../../core/phrases.js";
-import { wordsOf } from "../../core/store.js";
+import { wordsOf } from "../../core/vocabulary.js";
 
 const listed = new Intl.ListFormat("en-GB");
 
@@ -47,7 +47,8 @@ export function rolesOf(state, shard) {
 }
 
 /** Say what matters most about all shards: keys that move, a hot key, or else how to go on. @param {ClusterState} state */
-export function headline({ shards, resharding }) {
+export function headline(state) {
+  const { shards, resharding } = state;
   const sum = (/** @type {"keys" | "rate"} */ field) => shards.reduce((all, each) => all + each[field], 0);
   const percent = (/** @type {number} */ share) => `${Math.round(100 * share)}%`;
   if (resharding?.is_done === false) return `Moving keys: ${number(resharding.moved)} so far.`;
@@ -57,5 +58,5 @@ export function headline({ shards, resharding }) {
   if (resharding !== null && resharding.keys > 0)
     return `${number(resharding.moved)} of ${counted(resharding.keys, "key")} moved (${percent(resharding.moved / resharding.keys)}).`;
   if (print.leastSize > 0) return ""; // Nobody in a hall can select one.
-  return `Select ${withArticle(wordsOf().shard)} to look inside.`;
+  return `Select ${withArticle(wordsOf(state).shard)} to look inside.`;
 }

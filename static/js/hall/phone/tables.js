@@ -3,7 +3,8 @@
 import { request } from "../../core/connection.js";
 import { make } from "../../core/dom.js";
 import { counted } from "../../core/phrases.js";
-import { operationWords, replicaOf, roleLabels } from "../../core/store.js";
+import { replicaOf } from "../../core/state.js";
+import { operationWords, roleLabels } from "../../core/vocabulary.js";
 
 const ENTRIES_SHOWN = 10;
 const OPERATIONS_SHOWN = 10;

@@ -2,7 +2,7 @@
 /** The cluster on a case's whiteboard: the diagram, with a ✓ on each node that has a write when it's confirmed. */
 import { byId, setText } from "../../core/dom.js";
 import { Clock } from "../../core/playback.js";
-import { roleLabels } from "../../core/store.js";
+import { roleLabels } from "../../core/vocabulary.js";
 import { Diagram } from "../../diagram/diagram.js";
 import { clamp, Keyed, set, shape } from "../../diagram/svg.js";
 import { clientLabel, wording } from "../../diagram/wording.js";

@@ -7,7 +7,9 @@ import { connect, request } from "../../core/connection.js";
 import { block, byId, isShortcut, make, setText } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { Clock, Playback } from "../../core/playback.js";
-import { CALM, cueAt, ofShard, paceOf, seconds, Store } from "../../core/store.js";
+import { cueAt, ofShard, paceOf } from "../../core/state.js";
+import { CALM, Store } from "../../core/store.js";
+import { seconds } from "../../core/vocabulary.js";
 import { Diagram } from "../../diagram/diagram.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import "../../lessons/theme.js";
@@ -239,7 +241,7 @@ function showVerdict({ verdict }) {
   setText(byId("verdict-headline"), verdict.headline);
   setText(byId("verdict-detail"), verdict.detail);
   byId("difference").hidden = difference === null;
-  if (difference) setText(byId("difference"), `First difference: ${seconds(difference.at_us)}`);
+  if (difference) setText(byId("difference"), `First difference: ${seconds(store.newest, difference.at_us)}`);
 }
 
 function redraw() {

@@ -1,7 +1,8 @@
 // @ts-check
 /** Followers copy transactions with global IDs into a relay log, and apply them from there. */
 import { capital } from "../../core/phrases.js";
-import { lastIndex, replicaOf, wordsOf } from "../../core/store.js";
+import { lastIndex, replicaOf } from "../../core/state.js";
+import { wordsOf } from "../../core/vocabulary.js";
 import { label, leads, running, upstreamOf } from "./neutral.js";
 import { primary } from "./primary.js";
 

@@ -1,7 +1,8 @@
 // @ts-check
 /** Followers fetch from their leader, and a controller elects one of those that are in sync. */
 import { capital } from "../../core/phrases.js";
-import { lastIndex, replicaOf, termWords, wordsOf } from "../../core/store.js";
+import { lastIndex, replicaOf } from "../../core/state.js";
+import { termWords, wordsOf } from "../../core/vocabulary.js";
 import { label, leads, neutral } from "./neutral.js";
 
 /** @type {Dialect["isAwaited"]} */
@@ -18,7 +19,7 @@ export const fetch = {
     switchover: `makes it the preferred ${wordsOf(state).leader}`,
   }),
   status(state, node) {
-    if (leads(state, node)) return termWords(replicaOf(state, node).term, "", state);
+    if (leads(state, node)) return termWords(state, replicaOf(state, node).term);
     return isInSync(state, node) ? "in sync" : "out of sync";
   },
   isAwaited: isInSync,

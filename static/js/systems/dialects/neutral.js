@@ -1,7 +1,8 @@
 // @ts-check
 /** What's true of any family. The other dialects start from it, and a family without one uses it as it is. */
 import { capital } from "../../core/phrases.js";
-import { replicaOf, termWords, wordsOf } from "../../core/store.js";
+import { replicaOf } from "../../core/state.js";
+import { termWords, wordsOf } from "../../core/vocabulary.js";
 
 /** @param {ClusterState} state @param {string} node */
 export const leads = (state, node) => replicaOf(state, node).role === "leader";
@@ -24,7 +25,7 @@ export const neutral = {
   positionCount: 2,
   actions: () => ({}),
   logName: (state) => label(state, "log", wordsOf(state).log),
-  status: (state, node) => termWords(replicaOf(state, node).term, "", state),
+  status: (state, node) => termWords(state, replicaOf(state, node).term),
   isAwaited: (state, node) => replicaOf(state, node).voter,
   isConnected: () => true,
   positions: (state, node) => [

@@ -1,6 +1,6 @@
 // @ts-check
 /** Followers copy the leader that a person has pointed them at. */
-import { replicaOf } from "../../core/store.js";
+import { replicaOf } from "../../core/state.js";
 import { neutral } from "./neutral.js";
 
 /** @type {Dialect} */

@@ -1,6 +1,7 @@
 // @ts-check
 /** Followers connect to their leader, which streams its log and tracks three positions for each. */
-import { apart, lastIndex, replicaOf, termWords, wordsOf } from "../../core/store.js";
+import { apart, lastIndex, replicaOf } from "../../core/state.js";
+import { termWords, wordsOf } from "../../core/vocabulary.js";
 import { label, leads } from "./neutral.js";
 import { primary } from "./primary.js";
 
@@ -65,7 +66,7 @@ export const streaming = {
     };
   },
   status(state, node) {
-    if (leads(state, node)) return termWords(replicaOf(state, node).term, "", state);
+    if (leads(state, node)) return termWords(state, replicaOf(state, node).term);
     const sender = senderOf(state, node);
     if (replicaOf(state, node).stopped) return `${wordsOf(state).log} is gone`;
     if (sender === undefined) return apart(state, node).extra > 0 ? "diverged" : "disconnected";

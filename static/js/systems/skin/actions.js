@@ -1,6 +1,7 @@
 // @ts-check
 /** The actions that a real system has, under its own names. */
-import { apart, operationWords, replicaOf, skinOf } from "../../core/store.js";
+import { apart, replicaOf } from "../../core/state.js";
+import { operationWords, skinOf } from "../../core/vocabulary.js";
 
 /** Return what an action does, in the preset's words or else in its dialect's. @param {ClusterState} state @param {string} kind */
 const aboutOf = (state, kind) => state.run.labels?.[kind] ?? skinOf(state)?.actions(state)[kind];

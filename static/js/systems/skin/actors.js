@@ -4,7 +4,7 @@ import { makeLink, troubleBetween } from "../../diagram/lanes.js";
 import { laneY, pathOf } from "../../diagram/layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, write } from "../../diagram/svg.js";
 import { capital, timestamp, withArticle } from "../../core/phrases.js";
-import { wordsOf } from "../../core/store.js";
+import { wordsOf } from "../../core/vocabulary.js";
 import { label } from "../dialects/neutral.js";
 
 /** @typedef {import("../../diagram/layout.js").Layout} Layout */

@@ -2,7 +2,7 @@
 /** The controls for a real system: its settings, its own view of the cluster, and the evidence. */
 import { byId, make } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
-import { skinOf } from "../../core/store.js";
+import { skinOf } from "../../core/vocabulary.js";
 import { drawStatusView } from "../status-view.js";
 import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
 import { Parameters } from "./parameters.js";

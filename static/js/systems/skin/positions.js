@@ -2,7 +2,8 @@
 /** A system's own marks on the logs: a bar for each position, the high watermark, and errant transactions. */
 import { ANSWERS_HEIGHT, CELL_PITCH, POSITION_PITCH } from "../../diagram/layout.js";
 import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../../diagram/svg.js";
-import { lastIndex, replicaOf, skinOf } from "../../core/store.js";
+import { lastIndex, replicaOf } from "../../core/state.js";
+import { skinOf } from "../../core/vocabulary.js";
 import { drawCascade, drawDisk, makeCascade, makeDisk } from "./streams.js";
 
 /** @typedef {import("../../diagram/layout.js").Layout} Layout */

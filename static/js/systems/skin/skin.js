@@ -1,7 +1,7 @@
 // @ts-check
 /** The skins and the parts that draw them. The page loads them only for a run that `needsSkins`. */
 import { loadStyles } from "../../core/dom.js";
-import { offerSkins } from "../../core/store.js";
+import { offerSkins } from "../../core/vocabulary.js";
 import { findSkin } from "./skins.js";
 
 export { Actors } from "./actors.js";

@@ -1,7 +1,8 @@
 // @ts-check
 /** The chart that a step is about, such as `chart:behind` or `chart:load-writes`. */
 import { make } from "../../core/dom.js";
-import { firstAfter, wordsOf } from "../../core/store.js";
+import { firstAfter } from "../../core/store.js";
+import { wordsOf } from "../../core/vocabulary.js";
 import { samplesOf } from "../../core/traffic.js";
 import { CHARTS, drawFigure, makeFigure } from "../../dock/load.js";
 import { chart as lineChart } from "../../lessons/load-gauge.js";

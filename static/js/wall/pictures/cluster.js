@@ -1,6 +1,6 @@
 // @ts-check
 /** The picture of one recorded run, drawn as its lesson or sentence asks. */
-import { cueAt, withoutLosses } from "../../core/store.js";
+import { cueAt, withoutLosses } from "../../core/state.js";
 import { spotOf } from "../../diagram/spots.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import { logStyleOf, topicsOf } from "../../interview/question/sentence-marks.js";

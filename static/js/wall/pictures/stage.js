@@ -1,7 +1,7 @@
 // @ts-check
 /** The diagram with its gauge, in large print: it shows the fullest form that fits. The overview fits anywhere. */
 import { make, setText } from "../../core/dom.js";
-import { lastIndex, ofShard, speakOf } from "../../core/store.js";
+import { lastIndex, ofShard } from "../../core/state.js";
 import { Diagram } from "../../diagram/diagram.js";
 import { COLUMNS } from "../../diagram/layout.js";
 import { denseHeight } from "../../diagram/shards/dense.js";
@@ -96,9 +96,8 @@ export class Stage {
     return this.chart !== null || this.look.gauge === "load" || this.look.gauge === "status";
   }
 
-  /** Words and labels are the page's, and other pictures may have changed them. @param {ClusterState} state */
-  #speakOf(state) {
-    speakOf(state);
+  /** Labels are the page's, and other pictures may have changed them. */
+  #speakOf() {
     wording.isPlain = this.look.isPlain ?? false;
     wording.hidesIdleClients = !this.look.showsIdleClients;
   }
@@ -134,7 +133,7 @@ export class Stage {
   /** @param {ClusterState[]} states @param {number} width @param {Form} form */
   #heightOf(states, width, form) {
     const heights = states.map((state) => {
-      this.#speakOf(state);
+      this.#speakOf();
       const line = form.part !== "all" && state.others.length > 0 ? HEIGHTS.line : 0;
       return this.diagram.leastHeight(this.#partOf(state), width, form) + line;
     });
@@ -148,7 +147,7 @@ export class Stage {
 
   /** Return whether a form shows a state without shrinking. It writes the line about actors, which takes its room first. @param {ClusterState} state @param {Form} form */
   #fits(state, form) {
-    this.#speakOf(state);
+    this.#speakOf();
     this.#drawActors(state, form);
     const [{ width, height }, part] = [sizeOf(this.host), this.#partOf(state)];
     const { diagram } = this;
@@ -160,7 +159,7 @@ export class Stage {
   #formsFor([last]) {
     const { logs } = this.look;
     // These need the wall's width more than they need the clients.
-    this.#speakOf(last);
+    this.#speakOf();
     const isWide = this.diagram.leastWidth(this.#partOf(last), "nodes") > NARROW_WIDTH;
     if (this.#hasChart || isWide) return [{ logs: "none", part: "nodes" }];
     if (!this.#hasWideRows(last)) return [{ logs, part: "all" }];
@@ -190,7 +189,7 @@ export class Stage {
   async layOut(states) {
     const { root, diagram, look } = this;
     const [last] = states;
-    this.#speakOf(last);
+    this.#speakOf();
     root.classList.toggle("beside", this.#hasChart && root.clientWidth >= BESIDE_FROM);
     // A table takes its room first.
     this.#drawPromises(last);
@@ -207,7 +206,7 @@ export class Stage {
     const first = this.#forms.findIndex((form) => states.every((state) => this.#fits(state, form)));
     this.#forms = first < 0 ? [] : this.#forms.slice(first);
     const form = this.#forms.at(0);
-    this.#speakOf(states[0]);
+    this.#speakOf();
     this.#drawActors(states[0], form);
     root.toggleAttribute("data-overview", form === undefined);
     this.#overview?.root.remove();
@@ -227,7 +226,7 @@ export class Stage {
     // In the middle of a run, more candidates or clients may need more room.
     if (state !== this.#drawn && this.#forms.length > 0 && !this.#fits(state, this.#forms[0]))
       void this.#choose([state]);
-    this.#speakOf(state);
+    this.#speakOf();
     if (this.#overview === null) this.diagram.draw(this.#partOf(state), selected, timeUs);
     else this.diagram.drawOverview(withRow(state));
     this.chart?.draw(state, timeUs);

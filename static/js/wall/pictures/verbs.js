@@ -1,6 +1,6 @@
 // @ts-check
 /** The few verbs of a live cluster on the wall. */
-import { skinOf, wordsOf } from "../../core/store.js";
+import { skinOf, wordsOf } from "../../core/vocabulary.js";
 import { actionsOf, isolationCommands } from "../../panels/node-actions.js";
 import { isCut, leadersOf, neededRepairs } from "../../panels/verbs.js";
 
