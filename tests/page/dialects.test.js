@@ -46,7 +46,7 @@ test("every family has a dialect, and every dialect a family", () => {
 test("a wiped old primary can be rebuilt, but not rewound", () => {
   const state = structuredClone(runs.postgresql[0]);
   const kinds = () =>
-    store
+    vocabulary
       .skinOf(state)
       .nodeActions(state, "A", nodeActions({ whole: state, shard: 0 }, "A"))
       .map(({ kind }) => kind);

@@ -8,7 +8,7 @@ import { stopwatch } from "../core/phrases.js";
 
 const TICK_MS = 250;
 
-export class Clock {
+export class AnswerTimer {
   #lengthMs = 0;
   /** The time used before `#sinceMs`. */
   #usedMs = 0;

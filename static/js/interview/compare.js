@@ -23,11 +23,11 @@ import { keepNote, keptNote } from "./notes.js";
  * @returns {{ element: HTMLElement, finish(): void }} `finish` saves a score of zero if nothing was ever ticked
  */
 export function comparison({ id, sentences, rubric, language, english }, own, key) {
-  const tongue = { language: language ?? "", english };
+  const locale = { language: language ?? "", english };
   const number = (/** @type {number} */ place) =>
     make("span", { className: "point-number", "aria-hidden": "true" }, String(place + 1));
   const spans = sentences.map(({ id: name, say, covers }) => {
-    const span = told(make("span", { id: `said-${name}` }), say, tongue);
+    const span = told(make("span", { id: `said-${name}` }), say, locale);
     span.append(...rubric.flatMap((point, place) => (covers.includes(point.id) ? [number(place)] : [])));
     return span;
   });
@@ -36,7 +36,7 @@ export function comparison({ id, sentences, rubric, language, english }, own, ke
     const covering = spans.filter((_, at) => sentences[at].covers.includes(point.id));
     const box = make("input", { type: "checkbox", value: point.id, checked: ticked?.includes(point.id) });
     if (covering.length > 0) box.setAttribute("aria-describedby", covering.map((span) => span.id).join(" "));
-    const text = told(make("span"), point.text, tongue);
+    const text = told(make("span"), point.text, locale);
     const row = make("label", {}, box, text, covering.length > 0 ? number(place) : "");
     const light = (/** @type {HTMLElement[]} */ lit) => () =>
       spans.forEach((span) => span.classList.toggle("lit", lit.includes(span)));

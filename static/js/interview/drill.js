@@ -7,7 +7,7 @@ import { load, summaryOf } from "../lessons/progress.js";
 import { told } from "../lessons/questions.js";
 import "../lessons/theme.js";
 import { Answer, strongAnswer } from "./answer.js";
-import { Clock } from "./clock.js";
+import { AnswerTimer } from "./clock.js";
 import { comparison } from "./compare.js";
 import { nextQuestion, reasonFor } from "./drill-order.js";
 import { StageBar } from "./stages.js";
@@ -43,7 +43,7 @@ const sitting = history.state ?? {
   wanted: [...new Set(here.searchParams.getAll("question"))].filter(exists),
   isAnswered: false,
 };
-const clock = new Clock();
+const clock = new AnswerTimer();
 const face = clock.face();
 face.classList.add("large");
 /** @type {Record<string, () => void>} */
@@ -138,9 +138,9 @@ async function open(id) {
 function drill(question) {
   clear();
   const key = `drill:${sitting.sinceMs}:${sitting.asked.length}`;
-  const tongue = { language: question.language ?? "", english: question.english };
+  const locale = { language: question.language ?? "", english: question.english };
   const heading = (/** @type {string} */ text) =>
-    told(make("h2", { className: "talk-says", tabIndex: -1 }), text, tongue);
+    told(make("h2", { className: "talk-says", tabIndex: -1 }), text, locale);
   const last = load().drills[question.id];
   const followUp = question.follow_ups[(last?.times ?? 0) % question.follow_ups.length];
   const closed = followUp ? ["answer"] : ["answer", "follow-up"];
@@ -181,7 +181,7 @@ function drill(question) {
     const model = make(
       "div",
       { className: "model-answer" },
-      strongAnswer("A strong answer", told(make("span"), followUp.answer, tongue)),
+      strongAnswer("A strong answer", told(make("span"), followUp.answer, locale)),
     );
     followed = make("div", { className: "comparison" }, second.shown(), model);
     follow();

@@ -5,7 +5,7 @@
  */
 import { address } from "../core/connection.js";
 import { byId, isConfirmed, make, setText } from "../core/dom.js";
-import { Panel as Controls } from "../panels/controls.js";
+import { Controls } from "../panels/controls.js";
 import { Limits } from "./controls.js";
 import { drawItems } from "./items.js";
 import { followFilms, setPlain } from "./plain-mode.js";
@@ -34,7 +34,7 @@ const PLAYED = ["run", "show", "refute", "sentence"];
 /** Actions that open a step. Time runs from then on, unless the step stands still. */
 const ENTERED = ["again", "open", "next", "restore"];
 
-export class Panel {
+export class LessonPanel {
   /** @type {LessonState | null} */
   #drawn = null;
   #isAsked = false;

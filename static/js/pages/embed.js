@@ -8,7 +8,7 @@ import { openLink, whenReady } from "./opening.js";
 /** How much of the frame must be visible before it plays. */
 const SEEN = 0.3;
 
-export class Panel {
+export class EmbedPanel {
   /** @param {Page} page */
   constructor(page) {
     void begin(page);

@@ -267,7 +267,7 @@ const holds = (state, node, write) =>
 
 // --- the panel -----------------------------------------------------------------------------------
 
-export class Panel {
+export class HomeTour {
   /** @type {Turn} */
   #turn = {};
   #shown = "";

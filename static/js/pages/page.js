@@ -364,22 +364,21 @@ for (const kind of ["pointerover", "focusin"]) {
 
 // --- what this page has besides -------------------------------------------------------------------
 
-/** @type {Record<string, () => Promise<{ Panel: new (page: Page) => { change(): void } }>>} */
+/** @type {Record<string, () => Promise<new (page: Page) => { change(): void }>>} */
 const PANELS = {
-  home: () => import("./home.js"),
-  lesson: () =>
+  home: async () => (await import("./home.js")).HomeTour,
+  lesson: async () =>
     "interview" in document.body.dataset
-      ? import("../interview/question/panel.js")
-      : import("../lessons/lesson.js"),
-  real: () => import("./real/real.js"),
-  configuration: () => import("../systems/configuration.js"),
-  embed: () => import("./embed.js"),
-  replay: () => import("./replay.js"),
+      ? (await import("../interview/question/panel.js")).QuestionPanel
+      : (await import("../lessons/lesson.js")).LessonPanel,
+  play: async () => (await import("../panels/controls.js")).Controls,
+  real: async () => (await import("./real/real.js")).RealPanel,
+  configuration: async () => (await import("../systems/configuration.js")).ConfigurationPanel,
+  embed: async () => (await import("./embed.js")).EmbedPanel,
+  replay: async () => (await import("./replay.js")).ReplayPanel,
 };
 const card = document.body.dataset.page === "play" ? import("../panels/card.js") : null;
-const { Panel } = await (
-  PANELS[document.body.dataset.page ?? ""] ?? (() => import("../panels/controls.js"))
-)();
+const Panel = await (PANELS[document.body.dataset.page ?? ""] ?? PANELS.play)();
 panels.push(new Panel(page));
 // After the controls, because it points at their buttons.
 if (card !== null) panels.push(new (await card).Card(page));

@@ -1,7 +1,7 @@
 // @ts-check
 /** Extras for a recording: it starts from the beginning, and can be played again. */
 
-export class Panel {
+export class ReplayPanel {
   #hasBegun = false;
 
   /** @param {Page} page */

@@ -9,7 +9,7 @@ import { NodeCount } from "./node-count.js";
 import { Operations } from "./operations.js";
 import { Verbs } from "./verbs.js";
 
-export class Panel {
+export class Controls {
   /** The parts of the state that the controls show, as last drawn. @type {unknown[]} */
   #drawn = [];
   /** How many controls wait for an answer. */

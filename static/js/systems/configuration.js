@@ -25,7 +25,7 @@ const SEARCHING = { mood: "waiting", says: "Trying five ordinary faults…", not
 const field = /** @type {HTMLTextAreaElement} */ (byId("text"));
 const bytesMax = Number(byId("paste").dataset.bytesMax);
 
-export class Panel {
+export class ConfigurationPanel {
   /** Ends the requests that are under way. */
   #stop = new AbortController();
   /** @type {Setup | null} */

@@ -12,8 +12,8 @@ const WIDTH = 1920;
 /**
  * How each layout shares the wall: the largest type of each part, and the height that it may take before its
  * type shrinks. The picture gets the rest.
- * @typedef {[sizePx: number, heightPx: number]} Room
- * @type {Record<string, { title: Room, text: Room, options?: Room }>}
+ * @typedef {[sizePx: number, heightPx: number]} TextBudget
+ * @type {Record<string, { title: TextBudget, text: TextBudget, options?: TextBudget }>}
  */
 const LAYOUTS = {
   poster: { title: [112, 520], text: [48, 300] },
@@ -25,7 +25,7 @@ const LAYOUTS = {
   "question-beside": { title: [46, 228], text: [30, 150], options: [34, 580] },
   quiz: { title: [68, 270], text: [40, 160], options: [44, 500] },
 };
-const CAPTION = /** @type {Room} */ ([44, 130]);
+const CAPTION = /** @type {TextBudget} */ ([44, 130]);
 
 /** @param {Slide} slide */
 function layoutOf({ kind, question, picture, html, number }) {

@@ -12,7 +12,7 @@ function paceWords(seconds, from, until) {
     : "time to move on";
 }
 
-export class Clock {
+export class LectureTimer {
   /** @type {ConsoleDocument | null} */
   #doc = null;
   #heardMs = 0;

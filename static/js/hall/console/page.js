@@ -4,7 +4,7 @@ import { address } from "../../core/connection.js";
 import { byId, isShortcut, setText } from "../../core/dom.js";
 import { joinHall } from "../../core/hall.js";
 import { listen } from "../../wall/clicker.js";
-import { Clock } from "./clock.js";
+import { LectureTimer } from "./clock.js";
 import { LiveControls } from "./live.js";
 import { drawNow, fitNotes, Previews } from "./now.js";
 import { drawOrder } from "./order.js";
@@ -19,7 +19,7 @@ let doc = null;
 let [outage, refusal] = ["", ""];
 
 const privacy = new Privacy(draw);
-const clock = new Clock(act);
+const clock = new LectureTimer(act);
 const selfTest = new SelfTest(act);
 const live = new LiveControls();
 const previews = new Previews();

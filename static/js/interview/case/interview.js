@@ -1,7 +1,7 @@
 // @ts-check
 /** What the stages of a case share: the case, the attempt, the run, the clock and the candidate's answers. */
 import { Answer } from "../answer.js";
-import { Clock } from "../clock.js";
+import { AnswerTimer } from "../clock.js";
 import { forgetNotes, keepNote, keptNote, noteKeys } from "../notes.js";
 import { completed, newAttempt, redesign, restoreAttempt } from "./attempt.js";
 import { CaseRun } from "./run.js";
@@ -22,7 +22,7 @@ import { CaseRun } from "./run.js";
  */
 
 export class Interview {
-  clock = new Clock();
+  clock = new AnswerTimer();
   /** Recordings live here, and nowhere else. @type {Map<string, Answer>} */
   #answers = new Map();
   #prefix;

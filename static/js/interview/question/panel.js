@@ -1,11 +1,11 @@
 // @ts-check
 /** The page of an interview question: a lesson whose steps are taken screen by screen, and whose sentences play. */
 import { byId } from "../../core/dom.js";
-import { Panel as LessonPanel } from "../../lessons/lesson.js";
+import { LessonPanel } from "../../lessons/lesson.js";
 import { Evidence } from "./evidence.js";
 import { Walkthrough, hasPlan } from "./walkthrough.js";
 
-export class Panel extends LessonPanel {
+export class QuestionPanel extends LessonPanel {
   /** @param {Page} page */
   constructor(page) {
     super(page);

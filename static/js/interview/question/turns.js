@@ -2,7 +2,7 @@
 /** The candidate's turns: an answer against the clock, first to the question and then to each follow-up. */
 import { byId, make } from "../../core/dom.js";
 import { Answer } from "../answer.js";
-import { Clock } from "../clock.js";
+import { AnswerTimer } from "../clock.js";
 import { comparison } from "../compare.js";
 import { forgetNotes, keepNote, keptNote } from "../notes.js";
 
@@ -11,7 +11,7 @@ import { forgetNotes, keepNote, keptNote } from "../notes.js";
 const SECONDS = { question: 90, followUp: 60 };
 
 export class Turns {
-  clock = new Clock();
+  clock = new AnswerTimer();
   #face = this.clock.face();
   /** A recording lasts only as long as its box. @type {Map<string, Answer>} */
   #answers = new Map();

@@ -21,7 +21,7 @@ export class Walkthrough {
   /** @type {LessonState | null} */
   #lesson = null;
 
-  /** @param {import("../../lessons/lesson.js").Panel} panel */
+  /** @param {import("../../lessons/lesson.js").LessonPanel} panel */
   constructor(panel) {
     this.panel = panel;
     const { root, steps } = panel;

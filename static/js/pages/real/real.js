@@ -2,13 +2,13 @@
 /** The page of real servers: the playground's controls, with commands that go to the servers themselves. */
 import { request } from "../../core/connection.js";
 import { byId, make, setText } from "../../core/dom.js";
-import { Panel as Controls } from "../../panels/controls.js";
+import { Controls } from "../../panels/controls.js";
 import { Twin } from "./twin.js";
 
 /** Commands that menus don't offer here, because only the simulator has them. */
 const SIMULATED = /^(add|remove|cas|loss|drop|delay|duplicate|deliver|set (flush|apply|clock)) /;
 
-export class Panel {
+export class RealPanel {
   /** The request that the servers are working on, in words. */
   #doing = "";
   #isStarting = false;
