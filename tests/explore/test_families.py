@@ -115,7 +115,7 @@ RULES: dict[str, tuple[str, int, type, str, Callable[..., Any], str]] = {
         lambda follower, term, how: follower.replica.open_for_writes(term, how), "survives_failover",
     ),
     "a delete that found no row changes none": (
-        "binlog", 108, RowChange, "conflict",
+        "binlog", 12, RowChange, "conflict",
         lambda change, has_row: "missing row" if change.kind == "delete" and not has_row else None,
         "copies_agree",
     ),

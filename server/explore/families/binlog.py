@@ -93,7 +93,7 @@ class BinlogFaults(RandomFaults):
 
     def _weighted(self) -> Weighted:
         own = ((self._rejoin_all, 10), (self._fill_relay_log, 8), (self._write_to_replica, 5))
-        return (*super()._weighted(), *own, (self._open_source, 4))
+        return (*super()._weighted(), *own, (self._open_source, 4), (self._delete_twice, 4))
 
     def _do(self, command: commands.Command) -> bool:
         is_risky = isinstance(command, commands.Promote | commands.RemoveNode)
@@ -122,6 +122,12 @@ class BinlogFaults(RandomFaults):
         for node in (self._other_than(self._leader_or_any()), None):
             change = self._delete if self._chance(30) else self._next_write
             self._do(change(key, client, node))
+
+    def _delete_twice(self) -> None:
+        """Log a change that finds no row. Random operations rarely do, since most keys have a value."""
+        key, client = self._pick(self.keys), self._pick(self.clients)
+        for _ in range(2):
+            self._do(self._delete(key, client, None))
 
     def _open_source(self) -> None:
         """Switch `read_only` off or on everywhere: with it, a source that has restarted refuses writes."""
@@ -156,6 +162,8 @@ class BinlogRecovery(Recovery):
         super().settle()
 
     def _lose_source(self) -> None:
+        if len(self.trial.entries) % 2:  # The other runs lose it in the middle of their faults.
+            self._leave_write_in_relay_logs()
         source, _ = self.simulation.leadership.newest[0]
         self.trial.execute(commands.Partition(((source,),)))  # Its messages in flight are lost too.
         self.trial.execute(commands.Kill(source))
@@ -164,6 +172,13 @@ class BinlogRecovery(Recovery):
         self._promote(0)
         for says in self.trial.judges.ledger.lost.values():
             self._break("survives_failover", says, "ever(lost > 0)")
+
+    def _leave_write_in_relay_logs(self) -> None:
+        self._end_faults(self.simulation.nodes)
+        self._take_back_settings()
+        self._wait(self._failover_us())
+        self.trial.execute(commands.SetSetting("apply-delay", 3 * SECOND))
+        self._ask(commands.Write(self._key_in(0), "last"))
 
     def _promote(self, shard: int) -> None:
         """Promote a replica if there's no source, and wait until it has applied its relay log."""
@@ -199,7 +214,10 @@ class BinlogRecovery(Recovery):
         trace = self.simulation.trace
         names = self._ever_errant()
         names += [each.node for each in trace if isinstance(each, events.StandbyDiverged)]
-        names += [e.node for e in trace if isinstance(e, events.ReplicationStopped) and e.reason == "purged"]
+        stops = [each for each in trace if isinstance(each, events.ReplicationStopped)]
+        # A replica that stops at a row falls behind the purge as a result, so the purge doesn't excuse it.
+        at_row = {each.node for each in stops if each.reason in ("missing row", "duplicate key")}
+        names += [each.node for each in stops if each.reason == "purged" and each.node not in at_row]
         return [each for each in self._replicas() if each is not source and each.machine.name in names]
 
     def _ever_errant(self) -> list[str]:
