@@ -17,6 +17,7 @@ from server.lessons.cases.records import DesignCase
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.check.cases import check_case
 from server.lessons.library import Library
+from server.lessons.lookup import find_case
 from server.rooms.catalogue import ours
 from tests.support.cases import SMALL_CASE, finished, write_case
 from tests.support.web_client import browser_of
@@ -25,6 +26,7 @@ LUCKY = ("cut A B, cut A C, wait 200ms, kill A,", "load stop, wait 1s, kill A,")
 """The leader dies when everything has been copied, so no design loses anything in the break."""
 SEARCH = SMALL_CASE[SMALL_CASE.index("search:\n") : SMALL_CASE.index("probes_count")]
 ALONE = {"mode": "alone"}
+HELD = {"trials_count": 2, "faults": ["the leader is cut off"], "breach": None}
 
 
 def outcome_of(case: DesignCase, design: dict[str, str]) -> Any:
@@ -55,8 +57,17 @@ def test_a_lucky_run_holds_nothing_and_the_run_that_breaks_it_plays(tmp_path: Pa
 
     outcome = outcome_of(case, {"mode": "majority"})
     assert outcome["holds"]
-    assert result_of(outcome, "lost")["finding"] == {"trials_count": 2, "breach": None}
+    assert result_of(outcome, "lost")["finding"] == HELD
     assert outcome["debrief"]["tried"]["faults"] == ["the leader is cut off"]
+
+
+@pytest.mark.slow
+def test_a_limit_names_the_faults_under_which_it_was_measured() -> None:
+    case = find_case(ours().library, "comments")
+    debrief = outcome_of(case, {})["debrief"]
+    faults = {each["label"]: each["finding"]["faults"] for each in debrief["results"]}
+    assert faults["to reload in Asia"] == ["an ordinary evening"]
+    assert faults["confirmed comments lost"] == debrief["tried"]["faults"]
 
 
 def test_a_step_of_a_trial_is_played_only_if_its_condition_holds_by_then(tmp_path: Path) -> None:
@@ -78,7 +89,7 @@ def test_a_step_of_a_trial_is_played_only_if_its_condition_holds_by_then(tmp_pat
 def test_a_write_that_is_still_on_its_way_is_no_breach(tmp_path: Path) -> None:
     case = load_case(write_case(tmp_path, "partition A, load writes 2/s", "wipe A, load stop"))
     assert finished(case, "trial", ALONE, trial=0, step=0).judges.lost_count > 0
-    assert result_of(outcome_of(case, ALONE), "lost")["finding"] == {"trials_count": 2, "breach": None}
+    assert result_of(outcome_of(case, ALONE), "lost")["finding"] == HELD
 
 
 def test_a_trial_that_goes_wrong_counts_for_nothing_and_fails_the_check(tmp_path: Path) -> None:

@@ -198,7 +198,7 @@ class _CaseReader:
     def _search(self, fields: Fields | None, results: tuple[Figure, ...]) -> SearchPlan | None:
         if fields is None:
             return None
-        names, self.names = self.names, dict(self.names)  # What only a trial measures isn't known afterwards.
+        names, self.names = self.names, dict(self.names)  # A trial's names aren't known afterwards.
         traffic = self._script(fields, "first")
         search = SearchPlan(
             moments_us=tuple(_moment_us(text, place) for text, place in fields.texts("moments")) or (0,),

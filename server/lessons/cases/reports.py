@@ -201,5 +201,8 @@ def _with_finding(
 ) -> schema.CaseResult:
     for each in search.findings if search else []:
         if each.figure is figure and each.trials_count:
-            return {**result, "finding": {"trials_count": each.trials_count, "breach": each.breach}}
+            finding: schema.CaseFinding = {
+                "trials_count": each.trials_count, "faults": each.fault_names, "breach": each.breach,
+            }  # fmt: skip
+            return {**result, "finding": finding}
     return result

@@ -112,6 +112,8 @@ class CaseFinding(TypedDict):
 
     trials_count: int
     """How many trials measured it."""
+    faults: list[str]
+    """The faults of those trials."""
     breach: CaseBreach | None
 
 

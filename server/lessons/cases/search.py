@@ -7,7 +7,7 @@ after each of the smaller troubles under `before`. The result says what was trie
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -31,6 +31,8 @@ class CaseTrial(NamedTuple):
     seed: int
     idle_us: int
     faults: tuple[CaseStep, ...]
+    fault_name: str
+    """The name of the last of them."""
 
 
 def trials_of(case: DesignCase, design: Design) -> list[CaseTrial]:
@@ -38,13 +40,13 @@ def trials_of(case: DesignCase, design: Design) -> list[CaseTrial]:
     if case.search is None:
         return []
     before, faults = (
-        [each.step for each in named if each.step.when is None or each.step.when.holds(ChoiceFacts(design))]
+        [each for each in named if each.step.when is None or each.step.when.holds(ChoiceFacts(design))]
         for named in (case.search.before, case.search.faults)
     )
     return [
-        CaseTrial(case.seed + number, idle_us, (*first, fault))
+        CaseTrial(case.seed + number, idle_us, (*first, fault.step), fault.name)
         for first, fault, (number, idle_us) in product(
-            [(), *((each,) for each in before)], faults, enumerate(case.search.moments_us)
+            [(), *((each.step,) for each in before)], faults, enumerate(case.search.moments_us)
         )
     ]
 
@@ -60,6 +62,8 @@ class LimitFinding:
 
     figure: Figure
     trials_count: int = 0
+    fault_names: list[str] = field(default_factory=list)
+    """The faults under which it was measured."""
     worst: int | float | None = None
     breach: CaseBreach | None = None
 
@@ -131,11 +135,13 @@ class DesignSearch:
         self.problems += run.faults
         if not run.faults:
             self.played_count += 1
-            captions = run.report["steps"]
-            fault = " ".join(each["say"] for each in captions[: len(self._trials[self._number].faults)])
+            trial, captions = self._trials[self._number], run.report["steps"]
+            fault = " ".join(each["say"] for each in captions[: len(trial.faults)])
             for position, result in self._measured.items():
                 finding = self.findings[position]
                 finding.trials_count += 1
+                if trial.fault_name not in finding.fault_names:
+                    finding.fault_names.append(trial.fault_name)
                 finding.worst = max(finding.worst or 0, result["value"])
                 if result["ok"] is False and finding.breach is None:
                     finding.breach = {

@@ -1225,6 +1225,8 @@ interface CaseBreach {
 interface CaseFinding {
   /** How many trials measured it. */
   trials_count: number;
+  /** The faults of those trials. */
+  faults: string[];
   breach: CaseBreach | null;
 }
 

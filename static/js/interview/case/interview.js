@@ -1,5 +1,5 @@
 // @ts-check
-/** What the stages of a case share: the case, the attempt, the run, the clock and the candidate's answers. */
+/** The state that the stages of a case share: the case, the attempt, the run, the clock and the candidate's answers. */
 import { Answer } from "../answer.js";
 import { AnswerTimer } from "../clock.js";
 import { forgetNotes, keepNote, keptNote, noteKeys } from "../notes.js";

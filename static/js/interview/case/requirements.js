@@ -29,7 +29,7 @@ export class Requirements {
         {},
         make("th", { scope: "row" }, ...parts.words(result.label), this.#limit(result)),
         make("td", {}, ...this.#inThisRun(result)),
-        make("td", {}, ...this.#inSearch(result)),
+        make("td", {}, ...this.#inSearch(result, tried)),
       ),
     );
     const head = make("tr", {}, ...titles.map((text) => make("th", { scope: "col" }, text)));
@@ -85,8 +85,8 @@ export class Requirements {
     return [parts.figure({ ...result, ok: result.ok === false ? false : null }), make("small", {}, says)];
   }
 
-  /** @param {CaseResult} result */
-  #inSearch(result) {
+  /** @param {CaseResult} result @param {CaseTried | undefined} tried */
+  #inSearch(result, tried) {
     const { ok, limit, finding } = result;
     if (limit === null) return [];
     const detail = (/** @type {string} */ text) => make("small", {}, " ", ...parts.words(text));
@@ -103,9 +103,12 @@ export class Requirements {
       return [parts.figure({ text: "Doesn’t hold", ok: false }), detail("This run has shown it.")];
     if (finding === undefined)
       return [parts.figure({ text: "Not searched", ok: null }), detail("One run can’t show that it holds.")];
+    const runs = counted(finding.trials_count, "run");
     return [
       parts.figure({ text: "Holds", ok: this.interview.credited(result).ok }),
-      detail(`under the faults below, in ${counted(finding.trials_count, "run")}`),
+      finding.faults.length === tried?.faults.length
+        ? detail(`under the faults below, in ${runs}`)
+        : detail(`in ${runs}, measured only under these: ${finding.faults.join("; ")}`),
     ];
   }
 }

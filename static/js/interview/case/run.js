@@ -10,7 +10,7 @@ const TAKEN = "Another tab is using your cluster, so the picture may not be your
 
 export class CaseRun {
   store = new Store();
-  /** What's wrong with the connection; empty if nothing is. */
+  /** The connection's problem; empty if it has none. */
   outage = "";
   /** @type {Wish | null} */
   #wish = null;
@@ -18,7 +18,7 @@ export class CaseRun {
   /** How many requests haven't been answered yet. */
   #pending = 0;
   #refusal = "";
-  /** Whether the server has shown the wish since it was made. */
+  /** True if the server has shown the wish since it was made. */
   #wasShown = false;
   /** The newest report on the design that's wished for. @type {CaseReport | null} */
   #report = null;

@@ -13,7 +13,7 @@ const CAPTION_MS = 3600;
 export class Steps {
   /** False once the candidate has taken over with *Back* or *Next*, and after a reload. */
   #isAutomatic = false;
-  /** Whether the step shown is played, or only its end is shown. */
+  /** True if the step is played; false if only its end is shown. */
   #isPlayed = false;
   /** The step whose caption is being timed. */
   #timed = -1;
