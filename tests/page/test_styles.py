@@ -11,6 +11,7 @@ from tests.support.serving import ROOT
 
 PRODUCERS = ("templates/**/*.html", "static/js/**/*.js", "server/**/*.py", "server/**/*.toml")
 COMMENT = re.compile(r'/\*.*?\*/|\{#.*?#\}|""".*?"""|^\s*(?://|#) [^\n]*', re.DOTALL | re.MULTILINE)
+FACTORS = ("0.75", "0.88", "1", "1.1", "1.3", "1.75", "2.1")
 
 
 def code(path: Path) -> str:
@@ -39,3 +40,42 @@ def test_every_class_and_id_is_produced() -> None:
         if not is_produced(name)
     }
     assert not unused, "\n".join(sorted(unused))
+
+
+def test_every_size_of_type_is_a_token() -> None:
+    """A size is a token, a listed multiple of the size around it, or a share of the window."""
+    tokens = set(re.findall(r"(--type-[\w-]+):", code(ROOT / "static/css/tokens.css")))
+    allowed = tokens | {"--text", "--sans", "--mono", "0"}
+    allowed |= {form.format(factor) for factor in FACTORS for form in ("{}em", "{}rem", "* {}")}
+    used: set[str] = set()
+    strays = []
+    for path in ROOT.glob("static/css/**/*.css"):
+        for name, value in re.findall(r"(?<![\w-])(font|font-size|--text): ([^;]+)", code(path)):
+            size = re.sub(r"^\d00 |/.*", "", value) if name == "font" else value  # No weight or line height.
+            parts = set(re.findall(r"--[\w-]+|(?:\* )?[\d.]+[a-z%]*|\b(?:small|medium|large)r?\w*", size))
+            used |= parts
+            if any(part not in allowed and not part.endswith(("vw", "vh")) for part in parts):
+                strays.append(f"{path.relative_to(ROOT)}: {name}: {value}")
+    assert not strays, "Use a size from static/css/tokens.css:\n" + "\n".join(strays)
+    assert tokens <= used
+
+
+def test_every_width_in_a_query_is_a_breakpoint() -> None:
+    listed = re.search(r"BREAKPOINTS = \{(.*?)\}", code(ROOT / "static/js/core/dom.js"))
+    assert listed
+    widths = [int(width) for width in re.findall(r"\d+", listed[1])]
+    allowed = {f"max-width: {width}px" for width in widths}
+    allowed |= {f"min-width: {width + 1}px" for width in widths}
+    strays = [
+        f"{path.relative_to(ROOT)}: {condition}"
+        for path in ROOT.glob("static/css/**/*.css")
+        for query in re.findall(r"@(?:media|container)[^{]*", code(path))
+        for condition in re.findall(r"\(([^()]*width[^()]*)\)", query)
+        if condition not in allowed
+    ]
+    strays += [
+        f"{path.relative_to(ROOT)}: {query}"
+        for path in ROOT.glob("static/js/**/*.js")
+        for query in re.findall(r"matchMedia\(.*width: \d.*|innerWidth [<>]=? \d+", code(path))
+    ]
+    assert not strays, "Use one of the BREAKPOINTS in static/js/core/dom.js:\n" + "\n".join(strays)

@@ -84,6 +84,15 @@ export function saveFile(name, blob) {
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
+/**
+ * The widest window of each layout, in pixels. A media query can't read a variable, so style sheets repeat these
+ * numbers as `max-width`, or add 1 for `min-width`.
+ */
+const BREAKPOINTS = { phone: 619, narrow: 900, tablet: 1059, small: 1279, laptop: 1699 };
+
+/** Return the query that matches up to a breakpoint. @param {keyof typeof BREAKPOINTS} name */
+export const upTo = (name) => matchMedia(`(max-width: ${BREAKPOINTS[name]}px)`);
+
 /** Return whether the page is dark: by the visitor's choice, or else the system's. */
 export const isDark = () =>
   (document.documentElement.dataset.theme ?? (prefersDark().matches ? "dark" : "light")) === "dark";

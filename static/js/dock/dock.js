@@ -3,7 +3,7 @@
  * The dock that *Inspect* opens: views of the run in tabs, beside the tools for moving through time. One view is
  * open at a time. Only that one is drawn, at most once a frame.
  */
-import { byId, isShortcut, loadStyles, make } from "../core/dom.js";
+import { byId, isShortcut, loadStyles, make, upTo } from "../core/dom.js";
 import { skinOf } from "../core/vocabulary.js";
 import { wording } from "../diagram/wording.js";
 import { storage } from "../panels/inspect.js";
@@ -290,12 +290,12 @@ export class Dock {
   #wishedHeight() {
     return (
       Number(storage()?.getItem(KEY)) ||
-      Math.max(180, Math.min(340, innerHeight * (innerWidth > 900 ? 0.26 : 0.22)))
+      Math.max(180, Math.min(340, innerHeight * (upTo("narrow").matches ? 0.22 : 0.26)))
     );
   }
 
   get #mostHeight() {
-    return Math.max(HEIGHT_MIN, Math.round(innerHeight * (innerWidth > 900 ? 0.7 : 0.6)));
+    return Math.max(HEIGHT_MIN, Math.round(innerHeight * (upTo("narrow").matches ? 0.6 : 0.7)));
   }
 
   /** @param {number} height @param {boolean} [isKept] */

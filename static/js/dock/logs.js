@@ -3,7 +3,7 @@
  * The logs tab: every node's log, aligned by index so that differences stand out. Only visible cells are
  * created.
  */
-import { isShortcut, make, setText } from "../core/dom.js";
+import { isShortcut, make, setText, upTo } from "../core/dom.js";
 import { apartWords, hasTicks } from "../diagram/logs.js";
 import { trackWrite } from "../panels/why.js";
 import { lastIndex, replicaOf } from "../core/state.js";
@@ -20,7 +20,7 @@ import {
 /** A column's width in CSS pixels. The style sheet uses the same value. */
 const PITCH = 68;
 /** Too narrow to show the leader's progress for each follower beside its log. */
-const isNarrow = matchMedia("(max-width: 900px)");
+const isNarrow = upTo("narrow");
 const SPARE = 3;
 const TERM_COLOURS = 6;
 

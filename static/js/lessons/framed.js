@@ -4,6 +4,8 @@
  * The host may be anyone, so messages contain nothing that isn't already on screen.
  */
 
+import { upTo } from "../core/dom.js";
+
 /** The cluster's least height when it is next to the lesson. */
 const HEIGHT_MIN = 640;
 
@@ -49,8 +51,7 @@ export function tellParent(lesson) {
 
 /** Return the height at which nothing scrolls. It must not depend on the frame's height, or both would keep growing. */
 function neededHeight() {
-  if (matchMedia("(max-width: 900px)").matches)
-    return Math.ceil(document.body.getBoundingClientRect().height);
+  if (upTo("narrow").matches) return Math.ceil(document.body.getBoundingClientRect().height);
   const height = (/** @type {string} */ selector) =>
     /** @type {HTMLElement | null} */ (document.querySelector(selector))?.offsetHeight ?? 0;
   const body = /** @type {HTMLElement} */ (document.getElementById("lesson-body"));

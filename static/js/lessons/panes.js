@@ -1,7 +1,7 @@
 // @ts-check
 /** Tabs for the lesson and the cluster, for screens too narrow to show them side by side. */
 
-import { makeButton } from "../core/dom.js";
+import { makeButton, upTo } from "../core/dom.js";
 
 const KEYS = { ArrowRight: 1, ArrowLeft: -1 };
 
@@ -31,7 +31,7 @@ export function offerPanes() {
   document.addEventListener("lesson:step", () => show("lesson"));
   // Switch to the cluster when something starts playing.
   document.addEventListener("lesson:watch", () => {
-    if (matchMedia("(max-width: 900px)").matches) show("cluster");
+    if (upTo("narrow").matches) show("cluster");
   });
   offerWayBack(show);
   document.addEventListener("lesson:changed", (event) => {

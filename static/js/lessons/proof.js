@@ -3,7 +3,7 @@
  * Ties a lesson's words to the diagram: a line from a verdict to the place that proves it, and a replay of the
  * part of the run that refutes an answer.
  */
-import { byId } from "../core/dom.js";
+import { byId, upTo } from "../core/dom.js";
 import { spotOf } from "../diagram/spots.js";
 import { clamp, shape } from "../diagram/svg.js";
 import { cueAt } from "../core/state.js";
@@ -16,7 +16,7 @@ const REACH = 24;
 const GAP = 7;
 const BEND = 8;
 
-const narrow = matchMedia("(max-width: 900px)");
+const narrow = upTo("narrow");
 
 export class Proof {
   /** The verdict and the place that proves it. @type {{ from: Element, spot: Spot | { chart: true } } | null} */

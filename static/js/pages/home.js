@@ -6,7 +6,7 @@
  */
 import { address } from "../core/connection.js";
 import { wording } from "../diagram/wording.js";
-import { byId, make, setText } from "../core/dom.js";
+import { byId, make, setText, upTo } from "../core/dom.js";
 import { aroundData, assignment } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
 
@@ -285,7 +285,7 @@ export class HomeTour {
   constructor(page) {
     this.page = page;
     wording.isPlain = wording.isBare = true;
-    const narrow = matchMedia("(max-width: 900px)");
+    const narrow = upTo("narrow");
     const arrange = () => void page.diagram.showLogs(narrow.matches ? "rows" : "columns", 3);
     narrow.addEventListener("change", arrange);
     arrange();

@@ -1,7 +1,7 @@
 // @ts-check
 /** The page of a story: the same failure on several systems, in step. */
 import { makeCopyButton } from "../core/clipboard.js";
-import { byId, make, makeButton, offerTheme, setText } from "../core/dom.js";
+import { byId, make, makeButton, offerTheme, setText, upTo } from "../core/dom.js";
 import { timestamp } from "../core/phrases.js";
 import { frameAt, showLabel } from "./film.js";
 import { films, Player } from "./player.js";
@@ -21,7 +21,7 @@ class Take {
     this.sketch = new Sketch(this.#part(".sketch"), draw);
     const settings = this.#part(".take-settings");
     settings.append(makeCopyButton("Copy", () => settings.dataset.text ?? ""));
-    if (matchMedia("(max-width: 760px)").matches) settings.removeAttribute("open");
+    if (upTo("phone").matches) settings.removeAttribute("open");
   }
 
   /** Draw one moment. Return the verdict as a sentence if it's new. @param {number} timeUs */

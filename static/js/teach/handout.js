@@ -1,13 +1,13 @@
 // @ts-check
 /** Draws the pictures of a handout with the wall's own component, scaled to the width of the page. */
-import { byId, make, offerTheme, setText } from "../core/dom.js";
+import { byId, make, offerTheme, setText, upTo } from "../core/dom.js";
 import { Picture, heightFor } from "../wall/pictures/picture.js";
 
 /** The boxes that every picture fits, in the wall's pixels. A phone gets the one that's nearly square. */
 const WIDE_PX = 1760;
 const [NARROW_WIDTH_PX, NARROW_HEIGHT_PX] = [1000, 800];
 
-const isNarrow = matchMedia("(max-width: 619px)").matches;
+const isNarrow = upTo("phone").matches;
 const sizes = new ResizeObserver((entries) => {
   for (const { target, contentRect } of entries) {
     /** @type {HTMLElement} */ (target).style.setProperty("--shown-width", String(contentRect.width));

@@ -18,7 +18,7 @@ import { Inspect } from "../../panels/inspect.js";
 import { Timeline } from "../../panels/timeline.js";
 import { showTransport, Transport } from "../../panels/transport.js";
 import { Undo } from "../../panels/undo.js";
-import { isWide, showFigures } from "./figures.js";
+import { narrow, showFigures } from "./figures.js";
 import { buttonOf, isDead, Verbs } from "./verbs.js";
 
 /** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, verdict: ComparisonVerdict, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
@@ -271,7 +271,7 @@ store.subscribe(() => {
   clock.follow(store, performance.now());
   change();
 });
-isWide.addEventListener("change", change);
+narrow.addEventListener("change", change);
 setInterval(() => {
   const verdict = shown()?.verdict;
   if (verdict) setText(byId("spoken"), `${verdict.headline} ${verdict.detail}`);

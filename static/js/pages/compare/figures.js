@@ -1,6 +1,6 @@
 // @ts-check
 /** The table of what each run has cost and lost. */
-import { byId, make } from "../../core/dom.js";
+import { byId, make, upTo } from "../../core/dom.js";
 import { duration, number } from "../../core/phrases.js";
 
 const latency = (/** @type {number | null} */ us) => (us === null ? "–" : duration(us));
@@ -25,17 +25,17 @@ export const FIGURES = [
 ];
 
 /** A wide window has a row for each run, and a narrow one a column. */
-export const isWide = matchMedia("(min-width: 900px)");
+export const narrow = upTo("narrow");
 
 /** @param {Record<string, Figures>} figures by run @param {number} nowUs */
 export function showFigures(figures, nowUs) {
   const table = byId("figures");
   const runs = Object.values(figures);
   const words = runs.map((run) => [run.title, ...FIGURES.map(([, say]) => say(run, nowUs))]);
-  const said = JSON.stringify([words, isWide.matches]);
+  const said = JSON.stringify([words, narrow.matches]);
   if (table.dataset.said === said) return;
   table.dataset.said = said;
-  const [ofFigure, ofRun] = isWide.matches ? ["col", "row"] : ["row", "col"];
+  const [ofFigure, ofRun] = narrow.matches ? ["row", "col"] : ["col", "row"];
   const byRun = [
     [make("td"), ...FIGURES.map(([title]) => make("th", { scope: ofFigure }, title))],
     ...words.map(([title, ...values], run) => [
@@ -45,7 +45,7 @@ export function showFigures(figures, nowUs) {
       ),
     ]),
   ];
-  const lines = isWide.matches ? byRun : byRun[0].map((_, place) => byRun.map((cells) => cells[place]));
+  const lines = narrow.matches ? byRun[0].map((_, place) => byRun.map((cells) => cells[place])) : byRun;
   const [head, ...rows] = lines.map((cells) => make("tr", {}, ...cells));
   table.replaceChildren(table.children[0], make("thead", {}, head), make("tbody", {}, ...rows));
 }
