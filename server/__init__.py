@@ -1,5 +1,7 @@
 """Follow the Leader: watch leader-follower replication happen.
 
+The Python API is `Cluster`, `sweep` and `CommandRefused`: see docs/python.md. Other new names are private.
+
 Modules and names that have moved since a release can still be imported from their old places, and renamed
 attributes answer to their old names. `moved.txt` lists them all, and nothing in it is imported until a
 program asks for it.
@@ -16,11 +18,28 @@ from importlib.util import spec_from_file_location
 from operator import attrgetter
 from pathlib import Path
 from types import ModuleType
+from typing import TYPE_CHECKING
 
 from server import paths
 
+if TYPE_CHECKING:
+    from server.scripting import Cluster, CommandRefused, sweep
+
+__all__ = ["Cluster", "CommandRefused", "sweep"]
+
 __version__ = "0.3.0"
 """The only place that names the version; the package's metadata is built from it."""
+
+
+def __getattr__(name: str) -> object:
+    """Import the Python API only when it's used, because every other module imports this one."""
+    if name not in __all__:
+        raise AttributeError(f"module 'server' has no attribute {name!r}")
+    return getattr(import_module("server.scripting"), name)
+
+
+def __dir__() -> list[str]:
+    return [*__all__, "__version__"]
 
 
 @cache

@@ -6,11 +6,11 @@ import secrets
 from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
-from server import paths
 from server.cluster.commands import CommandRefused
 from server.rooms.broadcast import Delivery
 from server.rooms.table import INTERRUPTED
 from server.run.encoded import compact, dumps, has_encoded
+from server.sharing import replay
 from server.work import Result, Work
 
 if TYPE_CHECKING:
@@ -93,10 +93,7 @@ class PageHost:
             yield
         if self._unpack is not None:
             raise CommandRefused(NOT_LOADED)
-        from jinja2 import Environment, FileSystemLoader
-
-        templates = Environment(loader=FileSystemLoader(paths.folder("templates")), autoescape=True)
-        return lambda name, **values: templates.get_template(name).render(values)
+        return replay.renderer()
 
     def deliver(self, deliveries: Iterable[Delivery]) -> None:
         """Queue each payload for its tab."""

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from server import paths
 from server.rooms.registry import Rooms
 from server.rooms.room import Room, StillLoading
-from server.sharing import exchange, recording
-from server.sharing.pieces import gathered, json_pieces
+from server.sharing import exchange, replay
+from server.sharing.pieces import gathered
 from server.work import Work
 
 REPLAY = "replay.html"
@@ -31,11 +30,4 @@ def _replay(rooms: Rooms, room: Room, render: Callable[..., str]) -> Work[Iterat
     history = yield from rooms.history(room.key)
     if history is None:
         raise StillLoading
-    about = exchange.about(room.run)
-    yield
-    document = {**history, **about, "now_us": room.run.now_us, "start": room.run.start}
-    first = history["steps"][0] if history["steps"] else None
-    begins_us = first["at_us"] if first is not None and first["sequence"] > 0 else None
-    page = render("replay.html", place=recording.PLACE, begins_us=begins_us, **about)
-    yield
-    return recording.assemble(page, paths.folder("static"), json_pieces(document))
+    return (yield from replay.write_page(room.run, history, render))

@@ -9,6 +9,7 @@ import pickle
 import re
 import subprocess
 import sys
+from collections.abc import Iterator
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -28,6 +29,7 @@ from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.trace import write_trace
 from server.web.store import Store
+from tests.released.corpus import CORPORA
 from tests.support.serving import ROOT
 
 
@@ -46,6 +48,31 @@ def test_every_row_of_the_table_leads_to_the_moved_thing() -> None:
                 assert not re.search(member.format(attribute), source), f"{old}.{was} is in use"
             else:
                 assert getattr(import_module(old), was) is getattr(target, now), f"{old}.{was}"
+
+
+def test_the_table_grows_only_for_released_names() -> None:
+    """A new row is about a name that a corpus has, or that an earlier row leads to. Others are private."""
+    earlier, new = (ROOT / "server/moved.txt").read_text("utf-8").split("\n# From here on")
+    offered = {
+        (check.removeprefix("names in server."), name)
+        for corpus in CORPORA
+        for check, found in corpus.expected.items()
+        if check.startswith("names in ")
+        for name in found["signatures"]
+    }
+    offered |= {(target, now) for _, _, target, now in rows(earlier)}
+    for old, was, target, now in rows(new.partition("\n")[2]):
+        member = "." in was and any(was == name or was.endswith(f".{name}") for _, name in offered)
+        is_whole = was == "*" and any(module == old for module, _ in offered)
+        assert member or is_whole or {(old, was), (old, "*")} & offered, f"{old}.{was} is private"
+        offered.add((target, now))
+
+
+def rows(text: str) -> Iterator[tuple[str, str, str, str]]:
+    """Yield the old module and name, and the new ones, of each name in a part of moved.txt."""
+    for old, target, *names in filter(None, (line.partition("#")[0].split() for line in text.splitlines())):
+        for was, _, now in (name.partition("=") for name in names):
+            yield old, was, target, now or was
 
 
 def test_a_program_for_the_first_release_runs() -> None:

@@ -16,27 +16,14 @@ from pathlib import Path
 from types import ModuleType
 
 PREFIX = "names in "
-PUBLIC_MODULES = ("server.cluster.commands", "server.cluster.events")
-"""Modules that are public without an `__all__`: a script gives these commands and reads these events."""
 
 
-def public_modules() -> list[str]:
-    paths = [path for path in Path("server").rglob("*.py") if "\n__all__ = " in path.read_text("utf-8")]
-    names = {".".join(path.with_suffix("").parts).removesuffix(".__init__") for path in paths}
-    return sorted(names.union(PUBLIC_MODULES))
-
-
-def public_names(module: ModuleType) -> Iterator[str]:
-    """Yield a module's public names, and those of its classes' members. A package's include its modules'."""
-    homes = {name: f"{getattr(value, '__module__', '')}." for name, value in vars(module).items()}
-    own = [name for name, home in homes.items() if home.startswith(f"{module.__name__}.")]
-    for name in getattr(module, "__all__", own):
-        if name.startswith("_"):
-            continue
+def public_names(package: ModuleType) -> Iterator[str]:
+    """Yield the names of the Python API, and those of its classes' members. docs/python.md lists them too."""
+    for name in package.__all__:
         yield name
-        if inspect.isclass(value := getattr(module, name)):
-            members = [each for each in vars(value) if each not in getattr(value, "__slots__", ())]
-            yield from (f"{name}.{each}" for each in members if not each.startswith("_"))
+        if inspect.isclass(value := getattr(package, name)):
+            yield from (f"{name}.{each}" for each in vars(value) if not each.startswith("_"))
 
 
 def parameters(value: object) -> str | None:
@@ -69,7 +56,7 @@ def main() -> None:
         frozen = json.loads(Path(sys.argv[1]).read_text("utf-8"))
         names = {check.removeprefix(PREFIX): list(each["signatures"]) for check, each in frozen.items()}
     else:
-        names = {each: list(public_names(importlib.import_module(each))) for each in public_modules()}
+        names = {"server": list(public_names(importlib.import_module("server")))}
     print(
         json.dumps({PREFIX + each: {"signatures": describe(each, names[each])} for each in names}, indent=1)
     )

@@ -15,7 +15,7 @@ from server.explore.sweeps import results
 from server.explore.sweeps.command import play_one
 from server.explore.sweeps.sweep import read_sweep
 from server.run.run import Run
-from server.sharing import recording
+from server.sharing import replay
 from tests.support.exports import stamps, written
 from tests.support.serving import ROOT
 
@@ -79,7 +79,7 @@ def test_no_value_ends_the_script_element_of_a_recording(run: Run) -> None:
             texts.append(data)
 
     state = json.dumps(run.state, ensure_ascii=False)
-    page = "".join(recording.assemble(recording.PLACE, ROOT / "static", [state]))
+    page = "".join(replay.assemble(replay.PLACE, ROOT / "static", [state]))
     Reader().feed(page)
     [data] = [text for text in texts if '"verdicts":' in text]
     assert "<" not in data

@@ -109,8 +109,8 @@ export function offerTheme(changed) {
   button?.addEventListener("click", () => {
     const theme = isDark() ? "light" : "dark";
     document.documentElement.dataset.theme = theme;
-    // A cookie, so that the server renders the next page in the right theme.
-    document.cookie = `theme=${theme}; path=/; max-age=31536000; samesite=strict`;
+    // A cookie, so that the server renders the next page in the right theme. A sandboxed frame has none.
+    if (origin !== "null") document.cookie = `theme=${theme}; path=/; max-age=31536000; samesite=strict`;
     update();
   });
   prefersDark().addEventListener("change", update);

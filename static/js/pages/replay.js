@@ -1,8 +1,8 @@
 // @ts-check
-/** Extras for a recording: it starts from the beginning, and can be played again. */
+/** Extras for a recording: it starts from the beginning (in a notebook, at the end), and can be played again. */
 
 export class ReplayPanel {
-  #hasBegun = false;
+  #hasBegun = "opensAtEnd" in document.body.dataset;
 
   /** @param {Page} page */
   constructor(page) {

@@ -9,14 +9,42 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
+from typing import Any
 
-from server import bundle
+from server import bundle, paths
 from server.cluster.commands import CommandRefused
+from server.cluster.phrases import timestamp
+from server.run.comparison import AnyRun
+from server.sharing import exchange
+from server.sharing.pieces import json_pieces
+from server.work import Work
 
 PLACE = "<!-- offline -->"
 """The marker in the page's head where the script, styles and data are inserted."""
+
+
+def renderer() -> Callable[..., str]:
+    """Return a function that fills in a template by its name, for callers without Flask."""
+    from jinja2 import Environment, FileSystemLoader  # A site's engine fetches it only when it's needed.
+
+    templates = Environment(loader=FileSystemLoader(paths.folder("templates")), autoescape=True)
+    return lambda name, **values: templates.get_template(name).render(values)
+
+
+def write_page(
+    run: AnyRun, history: Mapping[str, Any], render: Callable[..., str], *, opens_at_end: bool = False
+) -> Work[Iterator[str]]:
+    """Return the file in pieces. `history` has the run's `steps`, and its `state` before the first."""
+    about = exchange.about(run)
+    yield
+    document = {**history, **about, "now_us": run.now_us, "start": run.start}
+    first = history["steps"][0] if history["steps"] else None
+    begins = timestamp(first["at_us"], 1) if first is not None and first["sequence"] > 0 else None
+    page = render("replay.html", place=PLACE, begins=begins, opens_at_end=opens_at_end, **about)
+    yield
+    return assemble(page, paths.folder("static"), json_pieces(document))
 
 
 def assemble(page: str, static: Path, recording: Iterable[str]) -> Iterator[str]:
