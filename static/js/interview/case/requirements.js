@@ -108,7 +108,7 @@ export class Requirements {
       parts.figure({ text: "Holds", ok: this.interview.credited(result).ok }),
       finding.faults.length === tried?.faults.length
         ? detail(`under the faults below, in ${runs}`)
-        : detail(`in ${runs}, measured only under these: ${finding.faults.join("; ")}`),
+        : detail(`in ${runs}. Only tried with: ${finding.faults.join("; ")}`),
     ];
   }
 }
