@@ -195,6 +195,8 @@ def _without_leader(state: Record) -> str:
     if state["assignments"]:
         return "There's no leader until the controller picks one."
     if "leader_key" in state:
+        if state["settings"]["agent-pause"]:
+            return "The agents are paused, so there's no leader until you promote a follower."
         return "There's no leader until an agent takes the leader key."
     if state["settings"]["failover"] == "manual":
         return "There's no leader until you promote a follower."
