@@ -1,7 +1,8 @@
-"""Validates messages from browsers. Each becomes a checked record or is refused, naming the invalid field.
+"""Validates messages and files from browsers. Each becomes a checked record, or a refusal names the field.
 
 A record's annotations are its rules. No type is coerced, except that a whole number will do for a float.
-pydantic would do this, but it's a binary library, which the engine in the browser can't load.
+A field can be a record too. pydantic would do this, but it's a binary library, which the engine in the
+browser can't load.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Mapping
-from dataclasses import MISSING, fields
+from dataclasses import MISSING, fields, is_dataclass
 from functools import cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
@@ -40,23 +41,27 @@ def read_request(name: object, payload: object) -> Request:
 
 def read_message(kinds: Mapping[str, type[Record]], name: object, payload: object) -> Record:
     """Return a message as a checked record. Raises `CommandRefused` with a sentence that names the field."""
-    kind: Any = kinds.get(name) if isinstance(name, str) else None
+    kind = kinds.get(name) if isinstance(name, str) else None
     if kind is None:
         raise CommandRefused(f"Unknown message. Known messages: {', '.join(kinds)}.")
     if not isinstance(payload, dict):
         raise CommandRefused(f"The message {name} takes a single JSON object.")
-    known, values = _fields(kind), {}
+    return read_record(kind, payload, f"message {name}")
+
+
+def read_record(kind: type[Record], payload: Mapping[str, Any], called: str, place: Place = ()) -> Record:
+    """Return a JSON object as a checked record. A refusal refers to the whole object as `called`."""
+    known, values = _fields(kind), {}  # type: ignore[arg-type]
     for field, (hint, is_needed) in known.items():
         if field in payload:
-            values[field] = _checked(payload[field], hint, (field,))
+            values[field] = _checked(payload[field], hint, (*place, field))
         elif is_needed:
-            raise CommandRefused(f"The field {field} is missing from the message {name}.")
+            raise CommandRefused(f"The field {field} is missing from the {called}.")
     for field in payload:
         if field not in known:
             listed = ", ".join(known) or "none"
-            raise CommandRefused(f"The message {name} has no field {_named((field,))}. Its fields: {listed}.")
-    record: Record = kind(**values)
-    return record
+            raise CommandRefused(f"The {called} has no field {_named((field,))}. Its fields: {listed}.")
+    return kind(**values)
 
 
 @cache
@@ -84,10 +89,15 @@ def _checked(value: Any, hint: Any, place: Place) -> Any:
     if kind is Union or kind is UnionType:
         return None if value is None and NoneType in inner else _any_of(value, inner, place)
     if kind is Literal:
-        if not isinstance(value, str) or value not in inner:
+        if type(value) is not type(inner[0]) or value not in inner:
             *others, last = map(repr, inner)
-            raise CommandRefused(f"The field {_named(place)} must be {', '.join(others)} or {last}.")
+            choices = f"{', '.join(others)} or {last}" if others else last
+            raise CommandRefused(f"The field {_named(place)} must be {choices}.")
         return value
+    if isinstance(kind, type) and is_dataclass(kind):
+        if type(value) is not dict:
+            raise _WrongType(_invalid(place, "input should be a valid dictionary"))
+        return read_record(kind, value, f"entry {_named(place)}", place)
     if kind is float and type(value) is int and value.bit_length() < 1_000:
         value = float(value)
     if type(value) is not kind or (kind is str and rules and _SURROGATE.search(value)):
@@ -147,4 +157,4 @@ def _invalid(place: Place, why: str) -> str:
 
 
 def _named(place: Place) -> str:
-    return ".".join(str(part)[:40] for part in place[:2])
+    return ".".join(str(part)[:40] for part in place)

@@ -27,7 +27,7 @@ StepKey = Annotated[Key, re.compile(f"^{_STEP}$")]
 QuizKey = Annotated[Key, re.compile(f"^{_STEP}#{_NAME}$")]
 DrillKey = Annotated[Key, re.compile(f"^{_NAME}$")]
 ChallengeKey = Annotated[Key, re.compile(f"^{_NAME}@[0-9]{{1,6}}$")]
-DateOrNone = Annotated[str | None, re.compile("^[0-9]{4}-[0-9]{2}-[0-9]{2}$")]
+DateOrNone = Annotated[str, re.compile("^[0-9]{4}-[0-9]{2}-[0-9]{2}$")] | None
 Keys = Annotated[list[Key], MaxLen(_NAMES_MAX)]
 
 

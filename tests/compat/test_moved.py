@@ -93,6 +93,21 @@ print("".join(mermaid.write_mermaid(run)))
     assert "sequenceDiagram" in done.stdout
 
 
+@pytest.mark.slow
+def test_only_old_names_load_old_code() -> None:
+    """The server starts without `server.compat` and pydantic, and an old program still gets its model."""
+    program = """
+import sys
+import server.__main__, server.web.app
+assert not {"pydantic", "server.compat"} & set(sys.modules)
+from server.progress import Progress, read_document
+found = read_document(b'{"version": 1, "steps": {}, "quizzes": {}, "drills": {}}')
+assert isinstance(found, Progress) and found.model_dump()["plans"] == {}
+"""
+    done = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, encoding="utf-8")
+    assert done.stderr == ""
+
+
 def test_a_renamed_attribute_answers_to_its_old_name() -> None:
     """It can be read, called and set, even if it now belongs to a part of the object."""
     rooms: Any = Rooms(ours(), Store(None), lambda: 7.0)

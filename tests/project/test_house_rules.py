@@ -55,7 +55,7 @@ ONLY_IN: dict[str, set[str]] = {
     "engineio": {"web"},
     "werkzeug": {"web"},
     "markupsafe": {"web"},
-    "pydantic": {"web"},
+    "pydantic": {"compat"},
     "segno": {"web"},
     "prometheus_client": {"web"},
     "sqlite3": {"web"},

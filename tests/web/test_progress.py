@@ -4,14 +4,21 @@ from __future__ import annotations
 
 import json
 import sqlite3
+from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
+from functools import reduce
+from itertools import product
+from operator import getitem
 from pathlib import Path
 from typing import Any
 
 import pytest
 from flask.testing import FlaskClient
+from pydantic import ValidationError
 
 from server.cluster.commands import CommandRefused
+from server.compat.models import ProgressFile
 from server.rooms import transfer as progress
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
@@ -20,7 +27,7 @@ from server.web import app as web
 from server.web.app import open_rooms
 from server.web.migrations import MIGRATIONS
 from server.web.store import Store
-from server.web.transfer import TransferStore, read_document
+from server.web.transfer import TransferStore, read_progress
 from tests.support.rooms import FakeClock
 
 STEP = {"done": True, "tries": 1, "hints": 0, "prediction": '"some"', "seen": 2, "at": 1_700_000_000_000}
@@ -163,13 +170,16 @@ def changed(part: str, value: object) -> bytes:
 @pytest.mark.parametrize(
     ("body", "says"),
     [
-        (b"", "Invalid JSON"),
-        (b"[]", "should be an object"),
-        (b"[" * 100_000, "Invalid JSON"),
+        (b"", "must be a JSON object"),
+        (b"[]", "must be a JSON object"),
+        (b"[" * 100_000, "must be a JSON object"),
         (b'{"version": 1, "version": 2}', "version"),
-        (changed("version", 0), "version"),
+        (changed("version", 0), "The field version must be 1."),
+        (changed("version", True), "version"),
+        (changed("steps", {"one/look@1": {}}), "done is missing from the entry steps.one/look@1"),
+        (changed("steps", {"one/look@1": STEP | {"prediction": "\ud800"}}), "prediction"),
         (json.dumps({"version": 2, "badges": []}).encode(), "from a newer version"),
-        (changed("name", "Ada"), "name: Extra inputs"),
+        (changed("name", "Ada"), "The file has no field name"),
         (changed("steps", []), "steps"),
         (changed("steps", {"<b>": STEP}), "steps.<b>"),
         (changed("steps", {"one/look@1\n": STEP}), "steps"),
@@ -193,7 +203,30 @@ def test_what_is_no_progress_is_refused(body: bytes, says: str) -> None:
     if says == "larger than":
         body = body + b" " * progress.DOCUMENT_BYTES_MAX
     with pytest.raises(CommandRefused, match=says):
-        read_document(body)
+        read_progress(body)
+
+
+def places(value: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, ...]]:
+    for key in value if isinstance(value, dict) else range(len(value)) if isinstance(value, list) else ():
+        yield (*path, key)
+        yield from places(value[key], (*path, key))
+
+
+def test_progress_is_taken_and_read_as_pydantic_would() -> None:
+    """Each value of a whole document is replaced by values of every type, and then removed."""
+    values = [None, 0, 2, -1, 0.5, 2**60, float("inf"), "", "é", "x" * 501, "2027-01-31", "staff", ["a"], {}]
+    for (*path, last), value in product(places(WHOLE), [*values, ...]):
+        document = json.loads(json.dumps(WHOLE))
+        holder = reduce(getitem, path, document)
+        holder[last] = value
+        if value is ...:
+            del holder[last]
+        body, by_us, by_pydantic = json.dumps(document).encode(), None, None
+        with suppress(CommandRefused):
+            by_us = read_progress(body)
+        with suppress(ValidationError):
+            by_pydantic = ProgressFile.model_validate_json(body).model_dump_json()
+        assert by_us == by_pydantic, (path, last, value)
 
 
 # --- the codes -----------------------------------------------------------------------------------

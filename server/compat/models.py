@@ -1,4 +1,4 @@
-"""Turns a record's annotations into a pydantic model, for the progress files that browsers upload."""
+"""Turns a record's annotations into a pydantic model. Nothing else loads pydantic."""
 
 from __future__ import annotations
 
@@ -8,6 +8,9 @@ from functools import cache
 from typing import Annotated, Any, Union, get_args, get_origin, get_type_hints
 
 from pydantic import BaseModel, ConfigDict, Field, StringConstraints, create_model
+
+from server.rooms.progress import ProgressDocument
+from server.web.transfer import read_progress
 
 
 class Checked(BaseModel):
@@ -37,3 +40,11 @@ def _translated(hint: Any) -> Any:
         return checker(hint)
     origin: Any = get_origin(hint)
     return origin[tuple(map(_translated, get_args(hint)))] if origin in (Annotated, dict, Union) else hint
+
+
+ProgressFile = checker(ProgressDocument)
+
+
+def read_document(body: bytes) -> Checked:
+    """Return the progress document in a request's body. Raises `CommandRefused` if it isn't valid."""
+    return ProgressFile.model_validate_json(read_progress(body))
