@@ -155,6 +155,7 @@ FAMILIES = {family.name: family for family in _TABLE}
 """Every family by its name."""
 PROTOCOLS = {family.protocol: family for family in _TABLE if not family.chosen_by}
 """The family for each value of `protocol`, unless a setting chooses another."""
+_OFF = (None, False, "none")
 _VARIANTS = {
     name: [family for family in _TABLE if family.protocol == name and family.chosen_by] for name in PROTOCOLS
 }
@@ -168,9 +169,14 @@ def family_of(settings: Mapping[str, Any]) -> Family:
 def choose_family(protocol: str, value_of: Callable[[str], object]) -> Family:
     """Return a protocol's family, given a function that returns a setting's value."""
     for family in _VARIANTS[protocol]:
-        if value_of(family.chosen_by) not in (None, False, "none"):
+        if value_of(family.chosen_by) not in _OFF:
             return family
     return PROTOCOLS[protocol]
+
+
+def chosen_families(protocol: str, value_of: Callable[[str], object]) -> list[Family]:
+    """Return all families of a protocol whose setting is on. `Settings` refuses more than one."""
+    return [family for family in _VARIANTS[protocol] if value_of(family.chosen_by) not in _OFF]
 
 
 @cache

@@ -7,7 +7,7 @@ of a setting's stored name is its unit (`heartbeat_us`); people leave it out (`s
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, fields, replace
 
 from server.cluster.acknowledge import COMMIT_LEVELS
@@ -17,6 +17,7 @@ from server.cluster.families import (
     PROTOCOLS,
     Family,
     choose_family,
+    chosen_families,
 )
 from server.cluster.limits import LIMITS as LIMITS
 from server.cluster.limits import MILLISECOND as MILLISECOND
@@ -256,8 +257,9 @@ class Settings:
                 raise CommandRefused(
                     CLIENT_CHOOSES if is_policy else f"{name} doesn't apply here: {family.unused_because}."
                 )
-        if self.streaming and self.transaction_ids != "none":
-            raise CommandRefused("A run can have streaming or transaction-ids, but not both.")
+        for other in chosen_families(self.protocol, self.value):
+            if other is not family:
+                raise CommandRefused(f"A run can have {family.chosen_by} or {other.chosen_by}, but not both.")
         if self.agents and not family.managed_replica:
             raise CommandRefused("Agents only work with streaming: turn that on, too.")
         if family.shards_refusal and (self.shards, self.replication_factor) != (1, 0):
@@ -620,6 +622,22 @@ _TABLE = (
             minimum=1, maximum=100_000),
 )  # fmt: skip
 
+
+def check_table(rows: Iterable[Setting]) -> None:
+    """Raise `TypeError` unless each row has its field in `Settings`, and each field has its row."""
+    named = {row.attribute: row.name for row in rows}
+    stored = [each.name for each in fields(Settings)]
+    for attribute, name in named.items():
+        if attribute not in stored:
+            raise TypeError(
+                f"The setting {name} has no field. Add {attribute} with its default at the end of Settings."
+            )
+    for attribute in stored:
+        if attribute not in named:
+            raise TypeError(f"Settings.{attribute} has no row. Add a Setting for it to _TABLE.")
+
+
+check_table(_TABLE)
 SETTINGS: dict[str, Setting] = {row.name: row for row in _TABLE}
 """Every setting by its public name, in the order that help shows them."""
 
@@ -675,6 +693,3 @@ def _check_splits(keys: list[str]) -> None:
         raise CommandRefused(f"That makes {len(keys) + 1} shards. The limit is {LIMITS.shards_max}.")
     if list(map(alphabetical, keys)) != sorted(set(map(alphabetical, keys))):
         raise CommandRefused("These ranges would overlap. Name each split once, in alphabetical order.")
-
-
-assert {item.attribute for item in _TABLE} == {item.name for item in fields(Settings)}

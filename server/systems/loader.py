@@ -9,42 +9,74 @@ Settings have their stored values, except that times are written with a unit: `l
 from __future__ import annotations
 
 import tomllib
+from collections.abc import Iterable
+from dataclasses import MISSING, fields
 from pathlib import Path
 from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import SETTINGS, Settings
-from server.systems.parameters import KINDS, Parameter, Value, Values, read_amount
+from server.systems.parameters import KINDS, BadValue, Parameter, Value, Values, read_amount
 from server.systems.system import ConfigurationFile, Conflict, System
 
 FOLDER = Path(__file__).parent
 TEXTBOOK = System("textbook", "Textbook", "The general idea, slow enough to follow every message by eye.")
 
 
-def _stored(values: Values) -> dict[str, Value]:
+class BadPreset(Exception):
+    """A mistake in a preset's file."""
+
+
+def _stored(values: Values, place: str) -> dict[str, Value]:
+    for name in values:
+        if name not in SETTINGS:
+            raise BadPreset(f"{place} names the setting {name}, which doesn't exist.")
     return {
         name: int(read_amount(str(value), "us")) if SETTINGS[name].kind == "time" else value
         for name, value in values.items()
     }
 
 
-def _parameter(name: str, fields: dict[str, Any], shared: dict[str, Any]) -> Parameter:
-    if "choices" in fields:
-        fields["choices"] = {text: _stored(values) for text, values in fields["choices"].items()}
-    return KINDS[fields["kind"]](name=name, **shared | fields)
+def _require(keys: dict[str, Any], needed: Iterable[str], place: str) -> None:
+    if missing := [name for name in needed if name not in keys]:
+        raise BadPreset(f"{place} needs the key {missing[0]}.")
+
+
+def _record(kind: type[Any], keys: dict[str, Any], place: str) -> Any:
+    """Make a record of a table's keys. Raises `BadPreset` if one is missing or unknown."""
+    known = {each.name: each for each in fields(kind) if each.init}
+    if unknown := [name for name in keys if name not in known]:
+        raise BadPreset(f"{place} can't have the key {unknown[0]}. Keys: {', '.join(known)}.")
+    needed = (name for name, each in known.items() if each.default is each.default_factory is MISSING)
+    _require(keys, needed, place)
+    return kind(**keys)
+
+
+def _parameter(name: str, keys: dict[str, Any], shared: dict[str, Any]) -> Any:
+    place = f"[parameters.{name}]"
+    if keys.get("kind") not in KINDS:
+        raise BadPreset(f"{place} needs the key kind, with one of {', '.join(KINDS)}.")
+    if "choices" in keys:
+        keys["choices"] = {text: _stored(values, place) for text, values in keys["choices"].items()}
+    return _record(KINDS[keys["kind"]], {"name": name, **shared, **keys}, place)
 
 
 def _load(path: Path) -> tuple[int, System]:
-    fields = tomllib.loads(path.read_text(encoding="utf-8"))
-    order = fields.pop("order")
-    shared = {"file": next(iter(fields["files"])), "number_forms": fields.pop("number_forms", ())}
-    fields |= {
-        "settings": _stored(fields["settings"]),
-        "files": {name: ConfigurationFile(**each) for name, each in fields["files"].items()},
-        "parameters": {name: _parameter(name, each, shared) for name, each in fields["parameters"].items()},
-        "conflicts": [Conflict(**each) for each in fields.get("conflicts", ())],
-    }
-    return order, System(path.stem, **fields)
+    """Return a preset's place in menus, and the preset. Raises `BadPreset`, with the file's name."""
+    try:
+        keys = tomllib.loads(path.read_text(encoding="utf-8"))
+        _require(keys, ("order", "settings", "files", "parameters"), "the preset")
+        order, files = keys.pop("order"), keys["files"].items()
+        shared = {"file": next(iter(keys["files"]), ""), "number_forms": keys.pop("number_forms", ())}
+        keys |= {
+            "settings": _stored(keys["settings"], "[settings]"),
+            "files": {name: _record(ConfigurationFile, each, f"[files.{name}]") for name, each in files},
+            "parameters": {name: _parameter(name, each, shared) for name, each in keys["parameters"].items()},
+            "conflicts": [_record(Conflict, each, "[[conflicts]]") for each in keys.get("conflicts", ())],
+        }
+        return order, _record(System, {"name": path.stem, **keys}, "the preset")
+    except (BadPreset, BadValue, tomllib.TOMLDecodeError) as problem:
+        raise BadPreset(f"{path.name}: {problem}") from None
 
 
 SYSTEMS: dict[str, System] = {TEXTBOOK.name: TEXTBOOK} | {

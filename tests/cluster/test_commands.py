@@ -154,7 +154,7 @@ REFUSALS: list[tuple[Sequence[Command], Command, str]] = [
     ((), commands.Heal("A", "Q"), "There is no node Q here."),
     ((), commands.Partition((("A", "B", "C"),)), "A partition needs nodes on both sides"),
     ((), commands.Partition((("A",), ("A", "B"))), "A is named twice: put it in one group."),
-    ((), commands.Partition((("A", "1"), ("B", "1"))), "client 1 is named twice"),
+    ((), commands.Partition((("A", "1"), ("B", "1"))), "Client 1 is named twice"),
     ((), commands.SetLatency("A", "B", False, 61 * SECOND), "latency must be from 0 µs to 60,000,000 µs"),
     ((), commands.SetLatency("clients", None, False, -1), "client-latency must be from 0 µs"),
     ((), commands.SetLoss("A", "B", False, 101), "Loss must be from 0% to 100%, not 101%."),
@@ -213,7 +213,8 @@ def test_refusal_is_a_sentence_and_changes_nothing(
     with pytest.raises(CommandRefused) as refused:
         run.execute(command)
     assert says in str(refused.value)
-    assert str(refused.value)[0].isupper() or not str(refused.value)[0].isalpha() or " " in str(refused.value)
+    first = str(refused.value).split()[0]
+    assert not first[0].islower() or first in (*SETTINGS, "followers")  # These are quoted as they're typed.
     assert str(refused.value).endswith(".")
     for each in (run, untouched):
         each.execute(commands.Write("y", "1"))

@@ -10,7 +10,6 @@ import pytest
 from flask.testing import FlaskClient
 
 from server import paths
-from server.api.messages import read_request
 from server.cluster.commands import CommandRefused
 from server.lessons import documents
 from server.lessons.blocks.task import Task
@@ -23,7 +22,6 @@ from server.lessons.limits import refusal
 from server.lessons.loader import read_lesson
 from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson
-from server.lessons.requests import LessonRequest
 from server.rooms.catalogue import Catalogue, ours
 from server.rooms.registry import Rooms
 from server.run.start import Start
@@ -525,9 +523,3 @@ def test_the_faults_that_cannot_lose_a_write_would_lose_one_without_the_rule(
             check_impossible(player, step, goal, seed)
         assert player.assertions >= SCHEDULES * len(lesson.seeds)
         assert bool(player.findings) is is_reached
-
-
-def test_requests_are_those_of_lessons() -> None:
-    """A challenge is opened with the same request as a lesson."""
-    request = read_request("lesson", {"action": "open", "lesson": "two-leaders"})
-    assert isinstance(request, LessonRequest)

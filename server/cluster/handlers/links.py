@@ -17,6 +17,7 @@ from server.cluster.handlers.targets import (
     spoken,
 )
 from server.cluster.messages import Address
+from server.cluster.phrases import capital
 from server.cluster.settings import check_value
 
 if TYPE_CHECKING:
@@ -56,7 +57,7 @@ def _groups(
         addresses = tuple(address for end in group for address in find_ends(simulation, end))
         for address in addresses:
             if address in seen:
-                refuse(f"{spoken(address)} is named twice: put it in one group.")
+                refuse(f"{capital(spoken(address))} is named twice: put it in one group.")
             seen[address] = None
         groups.append(addresses)
     rest = tuple(name for name in simulation.nodes if name not in seen)

@@ -11,6 +11,7 @@ from pathlib import Path
 from queue import Empty, SimpleQueue
 
 from server.cluster.commands import CommandRefused
+from server.cluster.phrases import timestamp
 from server.files import console
 from server.language import Expect, ExpectRefusal, Wait, WaitUntil, parse
 from server.language.help import help_text
@@ -43,7 +44,7 @@ class Terminal:
                 event = tape.trace[step["sequence"]]
                 self.say(write_event(event, event.cause, event.sequence in tape.inferred).rstrip())
             elif step["text"]:
-                self.say(f"{step['at_us'] / 1e6:8.3f} s  {step['text']}")
+                self.say(f"{timestamp(step['at_us'], 3):>10}  {step['text']}")
         for each in self.twin.differences:
             if each not in known and not self.as_json:
                 self.say(f"  ≠ {each.about}: {each.real} on the servers, {each.simulated} in the simulator")
