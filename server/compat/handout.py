@@ -16,14 +16,13 @@ from server.language import Expect
 from server.lessons import results
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.sentences import Sentence
 from server.lessons.blocks.tries import Tries
 from server.lessons.check.player import Player, Truths, merge
 from server.lessons.library import Library, scenes_of
 from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson, Step
+from server.lessons.records import Lesson
 from server.lessons.requests import start_of
-from server.lessons.session import Act, LearnerRecord
+from server.lessons.session import LearnerRecord
 from server.work import SharedWork, Work
 
 SLICE_EVENTS = 500
@@ -56,49 +55,34 @@ class Handouts:
 
 def _playing(library: Library, lesson: Lesson, truths: Truths) -> Iterator[None]:
     """Play a lesson, a slice at a time. If something stops early, its questions aren't measured."""
-    player = Player(library, lesson)
+    player, seed = Player(library, lesson), lesson.seeds[0]
     play: LessonPlay | None = None
-    for step in lesson.steps:
+    for plan in lesson.plan.values():
         try:
-            if play is not None and play.can_go_on(step):
-                play.enter(step)
+            if play is not None and play.can_go_on(plan.step):
+                play.enter(plan.step)
             else:
-                play = player.open(step, lesson.seeds[0])
+                play = player.open(plan.step, seed)
             if play is not None:
-                yield from _through(player, play, step)
+                for act in plan.path:
+                    yield from play.performing(act, SLICE_EVENTS)
+                    if act.kind == "setup":
+                        player.settle(play)
+                merge(truths, play.session.memory.measured)
         except CommandRefused:
             play = None
-        if play is not None:
-            merge(truths, play.session.memory.measured)
-        for experiment in step.experiments:
-            own = player.open(step, lesson.seeds[0], f"run:{experiment.id}") if experiment.setup else None
-            if own is not None:
+        for act in plan.apart:
+            if (own := player.open(plan.step, seed, act.place)) is not None:
                 with suppress(CommandRefused):
-                    yield from own.performing(Act("run", experiment.id, experiment.script), SLICE_EVENTS)
+                    yield from own.performing(act, SLICE_EVENTS)
                 merge(truths, own.session.memory.measured)
-    for step in lesson.steps if lesson.kind == "interview" else ():
-        for item in step.sentences:
+        for act in plan.sentences if lesson.kind == "interview" else ():
             with suppress(CommandRefused):
-                yield from _sentence(library, lesson, step, item, truths)
-
-
-def _sentence(library: Library, lesson: Lesson, step: Step, item: Sentence, truths: Truths) -> Iterator[None]:
-    """Play a sentence, and store the learner's record of it under its place."""
-    place = f"item:{item.id}"
-    play = LessonPlay(start_of(lesson, step, {}, place), lesson, step, library, is_ready=False)
-    yield from islice(play.before, SLICE_EVENTS, None, SLICE_EVENTS)
-    yield from play.performing(Act("sentence", item.id, item.script), SLICE_EVENTS)
-    truths[place] = play.session.memory.as_json()
-
-
-def _through(player: Player, play: LessonPlay, step: Step) -> Iterator[None]:
-    """Play a step's solution and experiments in this run."""
-    if step.task is not None and not step.task.is_impossible:
-        yield from play.performing(Act("setup", step.id, step.task.solution), SLICE_EVENTS)
-        player.settle(play)
-    for experiment in step.experiments:
-        if experiment.setup is None:
-            yield from play.performing(Act("run", experiment.id, experiment.script), SLICE_EVENTS)
+                start = start_of(lesson, plan.step, {}, act.place)
+                own = LessonPlay(start, lesson, plan.step, library, is_ready=False)
+                yield from islice(own.before, SLICE_EVENTS, None, SLICE_EVENTS)
+                yield from own.performing(act, SLICE_EVENTS)
+                truths[act.stage] = own.session.memory.as_json()
 
 
 # --- the answers -----------------------------------------------------------------------------------

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from server.cluster.commands import CommandRefused
 from server.lectures.order import Entry
 from server.lectures.presses import left_out
-from server.lectures.slides import Decks, Slide
+from server.lectures.slides import Deck, Decks, Slide
 from server.lectures.slides.schema import SlidePicture
 from server.work import Work
 
@@ -22,8 +22,9 @@ class Printed:
 
     slide: Slide
     has_title: bool
-    """False if the heading or the slide before it has the same title."""
+    """False if it continues the slide before it, or has the heading's title."""
     picture: SlidePicture | None
+    has_kicker: bool = True
     result: Slide | None = None
     """The answer to the question that it asks, in the key."""
 
@@ -71,27 +72,28 @@ def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Work[list[Sectio
     sections = []
     for step, title, _ in deck.steps:
         own = [each for each in slides if each["id"].partition("/")[0] == step]
-        section = _section(title, own, answers) if has_answers else _section(title, _unanswered(own), {})
+        own = own if has_answers else _unanswered(deck, own)
+        section = _section(deck, title, own, answers if has_answers else {})
         sections += [section] if section.parts else []
     return sections
 
 
-def _unanswered(slides: list[Slide]) -> list[Slide]:
+def _unanswered(deck: Deck, slides: list[Slide]) -> list[Slide]:
     """Return a step's slides without those that answer or explain what it asks."""
     kept, is_asked = [], False
     for slide in slides:
-        name = [*slide["id"].split("/"), ""][1]
-        is_asked = is_asked or slide["question"] is not None or name == "goal"
-        is_told = name == "explain" or (slide["kind"] == "result" and name != "say")
-        if not (is_asked and is_told) and not (name == "follow-up" and slide["kind"] == "words"):
+        paper = deck.paper(slide["id"])
+        is_asked = is_asked or slide["question"] is not None or paper == "question"
+        if paper != "key" and not (is_asked and paper == "answer"):
             kept.append(slide)
     return kept
 
 
-def _section(title: str, slides: list[Slide], answers: dict[str, Slide]) -> Section:
+def _section(deck: Deck, title: str, slides: list[Slide], answers: dict[str, Slide]) -> Section:
     """Return a step with each answer below its question, and each picture once."""
     section, shown = Section(title), set()
     slides = [each for each in slides if each["kind"] not in NOT_PRINTED and each["answer"] is None]
+    slides = [each for each in slides if deck.paper(each["id"]) != "nothing"]
     # Without their captions, the stills of a story look alike. The last one has the outcome.
     moments = [each for each in slides if each["kind"] == "result" and each["id"].startswith("story/")]
     slides = [each for each in slides if each not in moments[:-1]]
@@ -104,7 +106,9 @@ def _section(title: str, slides: list[Slide], answers: dict[str, Slide]) -> Sect
             picture = None
         shown.add(picture and key)
         result = answers.get(question["id"]) if question else None
-        is_continued = slide["kind"] == "words" and slide["id"].rpartition(".")[2].isdigit()
-        section.parts.append(Printed(slide, slide["title"] != title and not is_continued, picture, result))
-        title = slide["title"] if slide["kind"] == "poster" and "follow-up" in slide["id"] else section.title
+        is_key = deck.paper(slide["id"]) == "key"
+        is_continued = is_key or (slide["kind"] == "words" and slide["id"].rpartition(".")[2].isdigit())
+        section.parts.append(
+            Printed(slide, slide["title"] != title and not is_continued, picture, not is_key, result)
+        )
     return section

@@ -44,7 +44,7 @@ def digests_of(scenes: Scenes, lesson: Lesson) -> dict[str, str]:
     for question in lesson.questions():
         if (measure := question.measure) is not None:
             order = {option.id: option.when for option in question.options if option.when}
-            runs = [stages.get(stage) for stage in _stages(question)]
+            runs = [stages.get(stage) for stage in question.stages]
             found[f"question:{question.id}"] = [measure.form, measure.text, measure.at, order, runs]
     return {
         name: hashlib.sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()[:8]
@@ -65,7 +65,7 @@ def carried_over(
         if question.id in old.answers and _is_valid(question, old.answers[question.id]):
             new.answers[question.id] = old.answers[question.id]
         values = old.measured.get(question.id, {}) if f"question:{question.id}" in unchanged else {}
-        for stage in _stages(question):
+        for stage in question.stages:
             if stage in values and _fits(question, values[stage]):
                 new.measured.setdefault(question.id, {})[stage] = values[stage]
             else:
@@ -92,11 +92,6 @@ def _unchanged(now: dict[str, str], lesson: Lesson, stored: Mapping[str, Any]) -
     rewritten = {f"item:{item.id}" for step in lesson.steps for item in step.sentences if item.number}
     then = stored.get("digests", {name: digest for name, digest in now.items() if name not in rewritten})
     return {name for name, digest in now.items() if then.get(name) == digest}
-
-
-def _stages(question: Question) -> list[str]:
-    measure = question.measure
-    return [] if measure is None else [stage for stage in (measure.stage, measure.versus) if stage]
 
 
 def _is_valid(question: Question, answer: Any) -> bool:

@@ -6,7 +6,10 @@ from collections.abc import Iterable
 from typing import Any
 
 from server.lessons.library import Library
+from server.lessons.plan import StepPlan
 from server.lessons.records import Lesson, Step
+from server.lessons.schema import PagePlan, PlannedRequest, PlannedStep, QuestionScreen
+from server.lessons.screens import screens_of
 from server.lessons.translation import BASE, name_of, plain_texts
 
 FOLDERS = {"lesson": "lessons", "interview": "interview", "challenge": "challenges", "outage": "outages"}
@@ -72,9 +75,36 @@ def lesson_page(library: Library, lesson: Lesson, step: str, language: str | Non
     ids = list(library.of_kind(lesson.kind))
     return {
         "lesson": document(library, lesson, language=language),
+        "plan": page_plan(library.translated(lesson, language)),
         "step": step if lesson.step(step) is not None else None,
         "place": ids.index(lesson.id) + 1,
         "count": len(ids),
+    }
+
+
+def page_plan(lesson: Lesson) -> PagePlan:
+    """Return a lesson's plan for its page."""
+    screens = screens_of(lesson) if lesson.kind == "interview" else []
+    steps = [_planned_step(plan, screens) for plan in lesson.plan.values()]
+    first = steps[0]["open"].copy()
+    if not screens:  # A learner goes on where they stopped, but a candidate starts with the bare question.
+        del first["step"]
+    return {"open": first, "steps": steps, "screens": screens}
+
+
+def _planned_step(plan: StepPlan, screens: list[QuestionScreen]) -> PlannedStep:
+    lesson, step, task = plan.lesson, plan.step, plan.step.task
+    request: PlannedRequest = {"action": "open", "lesson": lesson.id, "step": step.id}
+    if lesson.language:
+        request["language"] = lesson.language
+    if plan.is_paused:
+        request["still"] = True
+    return {
+        "id": step.id,
+        "open": request,
+        "has_task": task is not None,
+        "afterwards": [run.id for run in step.experiments if task is not None and run.line > task.line],
+        "screen": next((place for place, each in enumerate(screens[2:], 2) if each["step"] == step.id), 0),
     }
 
 

@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import SETTINGS, Settings
 from server.language import Wait
+from server.lessons.blocks.declarations import Act
 from server.lessons.blocks.questions import Show
 from server.lessons.blocks.scene import Setup
-from server.lessons.fields import Commands
 from server.lessons.legacy import LEGACY_SETTINGS
 from server.lessons.records import Lesson, Step
 from server.run.scenario import Scenario, ScriptLine
@@ -27,7 +27,6 @@ class Opening:
     """Earlier steps to play first: their solutions and experiments lead here."""
     is_home: bool = True
     """True if this is the step's own run, where its goal counts."""
-    speed: float | None = None
 
 
 class Scenes:
@@ -46,16 +45,9 @@ class Scenes:
 
 def open_step(scenes: Scenes, lesson: Lesson, step: Step, seed: int | None = None) -> Opening:
     """Return the opening of a step's run, which may have begun in an earlier step."""
-    base = lesson.base(step)
-    setup = base.setup or Setup()
-    first, last = lesson.steps.index(base), lesson.steps.index(step)
-    opening = _opening(scenes, lesson, (setup,), seed)
-    own = step.setup
-    return replace(
-        opening,
-        prelude=lesson.steps[first:last],
-        speed=own.speed if own is not None else None,
-    )
+    plan = lesson.plan[step.id]
+    opening = _opening(scenes, lesson, (plan.start,), seed)
+    return replace(opening, prelude=tuple(each.step for each in plan.earlier))
 
 
 def open_place(
@@ -68,38 +60,25 @@ def open_place(
     if place is None:
         return open_step(scenes, lesson, step, seed)
     kind, _, name = place.partition(":")
-    if kind == "run":
-        experiment = lesson.experiment(name)
-        if experiment is not None and experiment.setup is not None:
-            base = lesson.base(step).setup or Setup()
-            setups = (experiment.setup,) if experiment.setup.use else (base, experiment.setup)
-            return replace(_opening(scenes, lesson, setups, seed), is_home=False)
-    elif kind == "show":
+    if kind == "show":
         question, _, option = name.partition(".")
-        show = show_of(lesson, question, option)
-        if show.is_scene:
-            scene = scenes.find(show.setup.use or "")
-            return Opening(replace(scene, script=()), show.setup.use or "", is_home=False)
-        if not show.is_from_step:
-            base = lesson.base(step_of_question(lesson, question)).setup or Setup()
-            setups = (show.setup,) if show.setup.use else (base, show.setup)
-            bare = tuple(replace(setup, script=()) if setup is show.setup else setup for setup in setups)
-            return replace(_opening(scenes, lesson, bare, seed), is_home=False)
-        return replace(open_step(scenes, lesson, step_of_question(lesson, question), seed), is_home=False)
-    elif kind == "item":
-        item = lesson.sentence(name)
-        if item is not None and item.is_from_step:
-            own = next(each for each in lesson.steps if item in each.sentences)
-            return replace(open_step(scenes, lesson, own, seed), is_home=False)
-        if item is not None:
-            return replace(_opening(scenes, lesson, (item.setup,), seed), is_home=False)
+        return replace(_open_show(scenes, lesson, question, option, seed), is_home=False)
+    if kind == "run" and (experiment := lesson.experiment(name)) and experiment.setup is not None:
+        return replace(_open_apart(scenes, lesson, step, experiment.setup, seed), is_home=False)
+    if kind == "item" and (item := lesson.sentence(name)):
+        if item.is_from_step:
+            return replace(open_step(scenes, lesson, lesson.act(place)[0].step, seed), is_home=False)
+        return replace(_opening(scenes, lesson, (item.setup,), seed), is_home=False)
     raise CommandRefused(f"The lesson {lesson.id} has no place called {place!r}.")
 
 
-def show_lines(scenes: Scenes, lesson: Lesson, question: str, option: str) -> Commands:
-    """Return the commands that refute an option."""
-    show = show_of(lesson, question, option)
-    return scenes.find(show.setup.use or "").script if show.is_scene else show.setup.script
+def refutation(scenes: Scenes, lesson: Lesson, question: str, option: str) -> Act:
+    """Return the act that refutes an option. Raises `CommandRefused` if there is none."""
+    show, name = show_of(lesson, question, option), f"{question}.{option}"
+    lines = scenes.find(show.setup.use or "").script if show.is_scene else show.setup.script
+    if not lines:
+        raise CommandRefused(f"The answer {name} has no run to show.")
+    return Act("refute", name, lines, place=f"show:{name}")
 
 
 def show_of(lesson: Lesson, question: str, option: str) -> Show:
@@ -111,14 +90,19 @@ def show_of(lesson: Lesson, question: str, option: str) -> Show:
     return chosen.show
 
 
-def step_of_question(lesson: Lesson, question: str) -> Step:
-    """Return the step that contains a question."""
-    return next(step for step in lesson.steps if any(each.id == question for each in step.questions))
+def _open_show(scenes: Scenes, lesson: Lesson, question: str, option: str, seed: int | None) -> Opening:
+    show = show_of(lesson, question, option)
+    if show.is_scene:
+        return Opening(replace(scenes.find(show.setup.use or ""), script=()), show.setup.use or "")
+    step = next(step for step in lesson.steps if any(each.id == question for each in step.questions))
+    if show.is_from_step:
+        return open_step(scenes, lesson, step, seed)
+    return _open_apart(scenes, lesson, step, replace(show.setup, script=()), seed)
 
 
-def step_of_run(lesson: Lesson, run: str) -> Step:
-    """Return the step that contains an experiment."""
-    return next(step for step in lesson.steps if any(each.id == run for each in step.experiments))
+def _open_apart(scenes: Scenes, lesson: Lesson, step: Step, setup: Setup, seed: int | None) -> Opening:
+    """Return the opening of a run beside the step's own. Without a scene, it starts from the step's."""
+    return _opening(scenes, lesson, (setup,) if setup.use else (lesson.plan[step.id].start, setup), seed)
 
 
 def _opening(scenes: Scenes, lesson: Lesson, setups: tuple[Setup, ...], seed: int | None) -> Opening:

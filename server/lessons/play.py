@@ -18,16 +18,14 @@ from server.cluster.commands import CommandRefused, SetSetting
 from server.cluster.events import Event
 from server.guarantees import Finding
 from server.language import Wait, WaitUntil, parse_saved, print_command
-from server.lessons.blocks.focus import Focus
-from server.lessons.blocks.tries import Tries
+from server.lessons.blocks.declarations import Act
 from server.lessons.carry_over import carried_over, digests_of
-from server.lessons.fields import Commands
 from server.lessons.gauges import read_gauges
 from server.lessons.library import Library
 from server.lessons.limits import single_commands
-from server.lessons.opening import Opening, open_place, show_lines
+from server.lessons.opening import Opening, open_place, refutation
 from server.lessons.records import Lesson, Step
-from server.lessons.session import Act, Session
+from server.lessons.session import Session
 from server.lessons.subtitles import Subtitles
 from server.lessons.timing import Rehearsal, Timing
 from server.narration import Telling
@@ -41,6 +39,8 @@ LESSON_LINE = "lesson "
 """The prefix of lines that are meant for the lesson, not the cluster."""
 OWN_LINES = ("answer", "hint")
 """The lines that only change the learner's record, and leave the run alone."""
+SETTLE_US = 30_000_000
+"""How long a goal can take after the last command of its solution."""
 BUSY_EVENTS = 5_000
 """A sentence under load that has more events than this plays at one speed."""
 
@@ -72,8 +72,7 @@ class LessonPlay(Run):
         self.library = library
         self.opening: Opening = open_place(library.scenes, lesson, step, start.place, start.seed)
         self._digests = digests_of(library.scenes, lesson)
-        blocks = (block for each in lesson.steps for block in each.blocks)
-        self._has_gauges = any(isinstance(block, Focus) and block.gauge != "none" for block in blocks)
+        self._has_gauges = any(each.focus and each.focus.gauge != "none" for each in lesson.steps)
         kind, _, name = (start.place or "").partition(":")
         self.sentence = next((each for each in lesson.said if (kind, name) == ("item", each.id)), None)
         """The sentence of an interview answer that this run is for, if any."""
@@ -257,7 +256,7 @@ class LessonPlay(Run):
         """Begin a step in this run, applying its scene's changes first."""
         setup = step.setup
         if setup is not None and not setup.is_fresh and self.session.is_home:
-            self.perform(Act("setup", step.id, _setup_lines(step)))
+            self.perform(Act("setup", step.id, (*setting_lines(setup.settings), *setup.script)))
         self.is_touched = False
         self.entered_us = self.now_us
         self.session.enter(step, self.facts())
@@ -276,21 +275,14 @@ class LessonPlay(Run):
         self.attach(self.session)
         self.session.counts = False
         for earlier in self.opening.prelude:
-            yield from self._go_through(earlier)
+            self.enter(earlier)
+            for act in self.session.plan.path:
+                yield from self.performing(act, 1)
         self.session.counts = True
         self.enter(step)
         if self.sentence is not None and self.sentence.before:
             self.session.watch(self.sentence, self.facts())
             yield from self.performing(Act("setup", self.sentence.id, self.sentence.before), 1)
-
-    def _go_through(self, step: Step) -> Iterator[None]:
-        """Play an earlier step's solution and experiments, as if the learner had done them."""
-        self.enter(step)
-        if step.task is not None:
-            yield from self.performing(Act("setup", step.id, step.task.solution), 1)
-        for experiment in step.experiments:
-            if experiment.setup is None:
-                yield from self.performing(Act("run", experiment.id, experiment.script), 1)
 
     def perform(self, act: Act) -> None:
         """Play something to the end at once. Raises `CommandRefused` if it stops early."""
@@ -322,12 +314,7 @@ class LessonPlay(Run):
         if act.kind == "sentence" and self.sentence is not None and self._timing is None:
             self._rehearsal = Rehearsal(self.state, self.now_us, self.event_count)
         is_film = self.session.lesson.is_plain and act.kind != "setup"
-        is_brief = act.kind == "sentence" and any(
-            isinstance(block, Tries) and block.is_brief for block in self.session.step.blocks
-        )
-        if act.kind == "run" and (experiment := self.session.lesson.experiment(act.name)) is not None:
-            is_brief = experiment.is_brief
-        self._subtitles = Subtitles(self.pacer is not None, is_brief=is_brief) if is_film else None
+        self._subtitles = Subtitles(self.pacer is not None, is_brief=act.is_brief) if is_film else None
         self._play_script(self.now_us)
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:
@@ -356,36 +343,29 @@ class LessonPlay(Run):
             case "step":
                 self._check_idle()
                 self.enter(self._following(rest))
-            case "run":
+            case "run" | "show" | "refute" | "sentence":
                 self._check_idle()
-                self.session.check_may_run(rest)
-                experiment = self.session.lesson.experiment(rest)
-                assert experiment is not None
-                self.begin(Act("run", rest, experiment.script))
-            case "show":
-                self._check_idle()
-                task = self.session.step.task
-                if task is None or not task.solution:
-                    raise CommandRefused("This step has no solution to show.")
-                self.begin(Act("show", self.session.step.id, task.solution))
-            case "refute":
-                self._check_idle()
-                question, _, option = rest.partition(".")
-                self.begin(Act("refute", rest, self._refutation(question, option)))
-            case "sentence":
-                self._check_idle()
-                item = self.session.lesson.sentence(rest)
-                if item is None:
-                    raise CommandRefused(f"This answer has no sentence called {rest}.")
-                self.begin(Act("sentence", rest, item.script))
+                self.begin(self.act_of(action, rest))
             case _:
                 raise CommandRefused(f"Lessons have no action called {action[:40]}.")
 
-    def _refutation(self, question: str, option: str) -> Commands:
-        lines = show_lines(self.library.scenes, self.session.lesson, question, option)
-        if not lines:
-            raise CommandRefused(f"The answer {question}.{option} has no run to show.")
-        return lines
+    def act_of(self, kind: str, name: str) -> Act:
+        """Return what a learner asks to have played. Raises `CommandRefused` if they can't have it."""
+        session, lesson = self.session, self.session.lesson
+        if kind == "run":
+            session.check_may_run(name)
+            return lesson.act(f"run:{name}")[1]
+        if kind == "refute":
+            question, _, option = name.partition(".")
+            return refutation(self.library.scenes, lesson, question, option)
+        if kind == "sentence":
+            if lesson.sentence(name) is None:
+                raise CommandRefused(f"This answer has no sentence called {name}.")
+            return lesson.act(f"item:{name}")[1]
+        solution = session.plan.act(f"do:{session.step.id}")
+        if solution is None or not solution.lines:
+            raise CommandRefused("This step has no solution to show.")
+        return solution
 
     def _check_idle(self) -> None:
         if self.session.act is not None:
@@ -409,8 +389,7 @@ class LessonPlay(Run):
         if may_pass:
             ahead = (each for each in ahead if each is step or each.setup or each.task or each.experiments)
         is_next = next(ahead, None) is step
-        needs_own = step.setup is not None and (step.setup.is_fresh or step.setup.is_still)
-        return is_next and not needs_own and self.session.is_home
+        return is_next and not self.session.lesson.plan[step.id].needs_new_run and self.session.is_home
 
     def has_happened(self) -> bool:
         """Return whether the goal and all experiments that the next step builds on have happened in this run.
@@ -420,7 +399,7 @@ class LessonPlay(Run):
         is_reached = session.step.task is None or (
             session.task is not None and session.task.reached_us is not None
         )
-        due = [run.id for run in session.step.experiments if run.setup is None]
+        due = [act.name for act in session.plan.path if act.kind == "run"]
         return is_reached and session.stopped is None and all(name in session.played for name in due)
 
     def may_measure(self, experiment: str) -> bool:
@@ -428,18 +407,9 @@ class LessonPlay(Run):
 
         It can't run twice, nor after the learner has changed something in a step without a task, nor later
         than a still step began."""
-        step = self.session.step
-        has_moved = step.setup is not None and step.setup.is_still and self.now_us > self.entered_us
-        has_changed = self.is_touched and step.task is None
+        has_moved = self.session.plan.scene.is_still and self.now_us > self.entered_us
+        has_changed = self.is_touched and self.session.step.task is None
         return experiment not in self.session.played and not has_moved and not has_changed
-
-
-def _setup_lines(step: Step) -> tuple[ScriptLine, ...]:
-    """Return the commands of a scene block that continues a run."""
-    setup = step.setup
-    assert setup is not None
-    lines = [*setting_lines(setup.settings), *setup.script]
-    return tuple(lines)
 
 
 def setting_lines(settings: dict[str, str | int | bool]) -> list[ScriptLine]:

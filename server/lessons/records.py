@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 
 from server.lessons.blocks.block import Block
+from server.lessons.blocks.declarations import Act
+from server.lessons.blocks.focus import Focus
 from server.lessons.blocks.follow_ups import FollowUps
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.report import Report
@@ -16,6 +19,7 @@ from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences
 from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain, Prose
+from server.lessons.plan import StepPlan, plan_of
 from server.systems.versions import FIRST_VERSION
 
 
@@ -32,6 +36,11 @@ class Step:
     def setup(self) -> Setup | None:
         """Its scene block."""
         return next((each for each in self.blocks if isinstance(each, Setup)), None)
+
+    @property
+    def focus(self) -> Focus | None:
+        """Its focus block."""
+        return next((each for each in self.blocks if isinstance(each, Focus)), None)
 
     @property
     def task(self) -> Task | None:
@@ -59,12 +68,17 @@ class Step:
         return [item for each in self.blocks if isinstance(each, Sentences) for item in each.items]
 
     @property
+    def begins_with_prose(self) -> bool:
+        """True if text comes right under its heading."""
+        return any(isinstance(each, Prose) for each in self.blocks[:1])
+
+    @property
     def words(self) -> int:
         """The number of words in its prose."""
         return sum(each.words for each in self.blocks if isinstance(each, Prose))
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Lesson:
     """A lesson, an interview question, a challenge or an outage."""
 
@@ -113,11 +127,23 @@ class Lesson:
     """The heading under which an interview question is listed."""
     is_first: bool = False
     """True for the interview questions to practise first."""
-    _questions: tuple[Question, ...] = field(init=False, repr=False, compare=False)
 
-    def __post_init__(self) -> None:
-        # A learner's progress goes through them for each experiment, after every change.
-        object.__setattr__(self, "_questions", tuple(each for step in self.steps for each in step.questions))
+    @cached_property
+    def plan(self) -> dict[str, StepPlan]:
+        """The plan of each step, by the step's id."""
+        return plan_of(self)
+
+    @cached_property
+    def _questions(self) -> list[Question]:
+        return [each for step in self.steps for each in step.questions]
+
+    def act(self, stage: str) -> tuple[StepPlan, Act]:
+        """Return the act of a stage that the lesson has, with the plan of its step."""
+        return next((plan, act) for plan in self.plan.values() if (act := plan.act(stage)) is not None)
+
+    def predictions(self, run: str) -> list[Question]:
+        """Return the predictions that an experiment answers."""
+        return [each for each in self._questions if each.is_prediction and f"run:{run}" in each.stages]
 
     def step(self, name: str) -> Step | None:
         """Return the step with this id, or `None`."""

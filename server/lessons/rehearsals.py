@@ -6,7 +6,6 @@ from collections.abc import Iterator
 
 from server.language import Wait, WaitUntil
 from server.lessons.play import LessonPlay
-from server.lessons.session import Act
 from server.lessons.timing import Timing
 from server.work import BoundedCache, Work
 
@@ -37,7 +36,7 @@ def _rehearsed(play: LessonPlay) -> Work[Timing]:
     length_us = sum(line.action.time_us for line in item.script if isinstance(line.action, Wait))
     double = LessonPlay(play.lesson_start, session.lesson, session.step, play.library, is_ready=False)
     yield from double.before
-    double.begin(Act("sentence", item.id, item.script))
+    double.begin(item.act)
     while double.session.act is not None and double.step():
         double.take_steps()
         if is_fixed and double.is_busy:

@@ -11,9 +11,8 @@ from typing import Annotated, Any, Literal
 from annotated_types import Len, MaxLen, Predicate
 
 from server.cluster.commands import CommandRefused
-from server.lessons.blocks.scene import Setup
+from server.lessons.blocks.declarations import Act
 from server.lessons.library import Library
-from server.lessons.opening import show_of, step_of_run
 from server.lessons.play import LESSON_LINE, LessonPlay
 from server.lessons.records import Lesson, Step
 from server.lessons.session import checked_answer
@@ -98,12 +97,12 @@ def plan(library: Library, request: LessonRequest, run: object, kept: Mapping[st
         case "explore":
             return Plan(line=f"{LESSON_LINE}explore")
         case "restore":
-            return _fresh(run, run.session.step)
+            return _fresh(run)
         case "again":
             lesson, first = run.session.lesson, run.session.lesson.steps[0]
             return Plan(start_of(lesson, first, {}), speed=_first_speed(lesson, first, run))
         case "show":
-            return _show(run)
+            return _fresh(run, run.act_of("show", ""))
         case "run":
             return _run(run, _needed(request.run, "run"))
         case "refute":
@@ -125,10 +124,11 @@ def _needed(value: str | None, name: str) -> str:
     return value
 
 
-def _fresh(run: LessonPlay, step: Step, place: str | None = None, line: str | None = None) -> Plan:
-    lesson, memory = run.session.lesson, run.memory
-    speed = step.setup.speed if step.setup is not None else None
-    return Plan(start_of(lesson, step, memory, place), line, speed)
+def _fresh(run: LessonPlay, act: Act | None = None) -> Plan:
+    """Return the plan for the step's run anew, or for the new run in which an act is played."""
+    session = run.session
+    start = start_of(session.lesson, session.step, run.memory, act.place if act else None)
+    return Plan(start, LESSON_LINE + act.command if act else None, session.plan.scene.speed)
 
 
 def _open(
@@ -145,42 +145,32 @@ def _open(
     if run is None or run.session.lesson.id != lesson.id:
         step = step or lesson.steps[0]
         # Don't carry a speed over from another lesson: half a second may matter here.
-        speed = (lesson.base(step).setup or Setup()).speed or 1.0
+        speed = lesson.plan[step.id].start.speed or 1.0
         return Plan(start_of(lesson, step, kept.get(lesson.id, {})), speed=speed)
     present = run.session
     if step is None:
         found = library.locate(lesson, present.step.id, request.language)
         step = found[1] if found is not None and found[0].id == lesson.id else lesson.steps[0]
-    is_same = present.lesson.revision == lesson.revision
-    if is_same and present.step.id == step.id:
-        return Plan()
-    if is_same and run.can_go_on(step) and present.act is None and run.has_happened():
-        return Plan(line=f"{LESSON_LINE}step {step.id}", speed=_speed(step))
-    return Plan(start_of(lesson, step, run.memory), speed=_first_speed(lesson, step, run))
+    if present.lesson.revision != lesson.revision:
+        return Plan(start_of(lesson, step, run.memory), speed=_first_speed(lesson, step, run))
+    return Plan() if present.step.id == step.id else _go_to(run, lesson, step)
 
 
-def _speed(step: Step) -> float | None:
-    return step.setup.speed if step.setup is not None else None
-
-
-def _first_speed(lesson: Lesson, step: Step, run: LessonPlay | None) -> float | None:
+def _first_speed(lesson: Lesson, step: Step, run: LessonPlay) -> float | None:
     """Return the speed for a step's new run, resetting one that the previous step had set."""
-    own = (lesson.base(step).setup or Setup()).speed
-    if own is not None or run is None:
-        return own
-    before = run.session.lesson.base(run.session.step).setup
-    return 1.0 if before is not None and before.speed is not None else None
+    return lesson.plan[step.id].start.speed or (1.0 if run.session.plan.start.speed else None)
 
 
 def _next(run: LessonPlay) -> Plan:
-    steps = run.session.lesson.steps
-    place = steps.index(run.session.step)
-    if place + 1 >= len(steps):
-        raise CommandRefused("This is the last step.")
-    step = steps[place + 1]
-    if run.can_go_on(step) and run.session.act is None and run.has_happened():
-        return Plan(line=f"{LESSON_LINE}step {step.id}", speed=_speed(step))
     lesson = run.session.lesson
+    if run.session.step.id == lesson.steps[-1].id:
+        raise CommandRefused("This is the last step.")
+    return _go_to(run, lesson, lesson.steps[lesson.steps.index(run.session.step) + 1])
+
+
+def _go_to(run: LessonPlay, lesson: Lesson, step: Step) -> Plan:
+    if run.can_go_on(step) and run.session.act is None and run.has_happened():
+        return Plan(line=f"{LESSON_LINE}step {step.id}", speed=lesson.plan[step.id].scene.speed)
     return Plan(start_of(lesson, step, run.memory), speed=_first_speed(lesson, step, run))
 
 
@@ -194,43 +184,25 @@ def _answer(run: LessonPlay, question: str, answer: Any) -> str:
     return line
 
 
-def _show(run: LessonPlay) -> Plan:
-    step = run.session.step
-    if step.task is None or not step.task.solution:
-        raise CommandRefused("This step has no solution to show.")
-    return _fresh(run, step, line=f"{LESSON_LINE}show")
-
-
 def _run(run: LessonPlay, name: str) -> Plan:
-    session = run.session
-    session.check_may_run(name)
-    experiment = session.lesson.experiment(name)
-    assert experiment is not None
-    line = f"{LESSON_LINE}run {name}"
-    if experiment.setup is not None:
-        return _fresh(run, step_of_run(session.lesson, name), f"run:{name}", line)
-    if not session.is_home or session.act is not None or not run.may_measure(name):
-        left_by = session.cluster_left_by(name)
-        if left_by is not None:
-            which = f"“{left_by.text}”" if left_by.text else "the experiment above"
-            raise CommandRefused(f"The cluster has changed since you ran {which}. Run it again first.")
-        return _fresh(run, session.step, line=line)
-    return Plan(line=line)
+    session, act = run.session, run.act_of("run", name)
+    if act.place is None and session.is_home and session.act is None and run.may_measure(name):
+        return Plan(line=LESSON_LINE + act.command)
+    left_by = session.plan.cluster_left_by(name)
+    if left_by is not None:
+        which = f"“{left_by.text}”" if left_by.text else "the experiment above"
+        raise CommandRefused(f"The cluster has changed since you ran {which}. Run it again first.")
+    return _fresh(run, act)
 
 
 def _refute(run: LessonPlay, question: str, option: str) -> Plan:
-    session = run.session
-    show_of(session.lesson, question, option)
-    if question not in session.memory.answers:
+    act = run.act_of("refute", f"{question}.{option}")
+    if question not in run.session.memory.answers:
         raise CommandRefused("Answer the question first.")
-    line = f"{LESSON_LINE}refute {question}.{option}"
-    return _fresh(run, session.step, f"show:{question}.{option}", line)
+    return _fresh(run, act)
 
 
 def _sentence(run: LessonPlay, name: str) -> Plan:
-    session = run.session
-    if session.lesson.sentence(name) is None:
-        raise CommandRefused(f"This answer has no sentence called {name}.")
-    fresh = _fresh(run, session.step, f"item:{name}", f"{LESSON_LINE}sentence {name}")
-    is_timed = any(each.id == name for each in session.lesson.said)
+    fresh = _fresh(run, run.act_of("sentence", name))
+    is_timed = any(each.id == name for each in run.session.lesson.said)
     return replace(fresh, speed=1.0) if is_timed else fresh

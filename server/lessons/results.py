@@ -28,11 +28,8 @@ OTHER_WAY = "This run didn't match any of the answers. Restore the scene and run
 
 def is_measured(question: Question, measured: Measured) -> bool:
     """Return whether every stage that the question needs has been measured."""
-    measure = question.measure
     found = measured.get(question.id, {})
-    if measure is None or measure.stage not in found:
-        return False
-    return measure.versus is None or measure.versus in found
+    return question.measure is not None and all(stage in found for stage in question.stages)
 
 
 def matched(question: Question, measured: Measured) -> list[str]:
@@ -400,7 +397,7 @@ def _is_done(session: Session, step: Step) -> bool:
         return False
     if not all(block.is_done(memory.items) for block in step.blocks if isinstance(block, Sentences)):
         return False
-    own = [f"run:{run.id}" for run in step.experiments] + [f"do:{step.id}"]
+    own = [act.stage for act in session.lesson.plan[step.id].acts]
     for question in step.questions:
         if memory.answers.get(question.id) is None:
             return False

@@ -1,4 +1,4 @@
-"""The types of a learner's progress as pages get it; `results.py` builds it.
+"""The types of a learner's progress, which `results.py` builds, and of the plan that a page gets.
 
 `static/js/core/wire.d.ts` is generated from these types.
 """
@@ -9,6 +9,7 @@ from typing import Annotated, Literal, NotRequired, TypedDict
 
 LessonAnswer = Annotated[str | list[str] | int | float, "LessonAnswer"]
 """The id of an option, several of them, or a number."""
+ScreenKind = Literal["ask", "compare", "sentence", "follow-up", "senior", "quiz", "cluster"]
 
 
 class Line(TypedDict):
@@ -168,3 +169,60 @@ class LessonState(TypedDict):
     """The language it's translated into."""
     english: list[str]
     """The texts of a translated lesson that are still English."""
+
+
+class PlannedRequest(TypedDict):
+    """A `lesson` message that a page sends as it is."""
+
+    action: Literal["open", "sentence"]
+    lesson: NotRequired[str]
+    step: NotRequired[str]
+    language: NotRequired[str]
+    still: NotRequired[bool]
+    item: NotRequired[str]
+
+
+class ScreenNeed(TypedDict):
+    """Something to do on a screen: give any answer or the right one, play something, or finish a step."""
+
+    kind: Literal["answer", "right", "run", "sentence", "step"]
+    ids: list[str]
+    """Any one of them is enough."""
+
+
+class QuestionScreen(TypedDict):
+    """A screen of an interview question. A `quiz` has a senior's notes in place of the cluster."""
+
+    kind: ScreenKind
+    step: str
+    id: str
+    """Unique within its step."""
+    stage: str
+    """Its name in the stage bar."""
+    parts: list[int]
+    """The parts of its step that it shows, by position."""
+    needs: list[ScreenNeed]
+    request: PlannedRequest | None
+    """Plays the run that it's about."""
+
+
+class PlannedStep(TypedDict):
+    """A step, as far as a page must know it before it's opened."""
+
+    id: str
+    open: PlannedRequest
+    has_task: bool
+    afterwards: list[str]
+    """The experiments below its task."""
+    screen: int
+    """The position of the screen that its address leads to."""
+
+
+class PagePlan(TypedDict):
+    """The plan of a lesson, for its page."""
+
+    open: PlannedRequest
+    """The first request if the address names no step."""
+    steps: list[PlannedStep]
+    screens: list[QuestionScreen]
+    """Empty unless it's an interview question."""

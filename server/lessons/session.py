@@ -9,35 +9,25 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 from copy import copy
-from dataclasses import dataclass
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from server.cluster.commands import CommandRefused
 from server.language import Expression, compile_expression
 from server.language.facts import Facts
 from server.lessons import results
+from server.lessons.blocks.declarations import Act
 from server.lessons.blocks.questions import Question
 from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.sentences import Sentence
 from server.lessons.clauses import TaskWatch, WatchedCondition
-from server.lessons.fields import Commands
 from server.lessons.limits import locked, refusal
 from server.lessons.measures import Gauge, ReplayWatch, measured
+from server.lessons.plan import StepPlan
 from server.lessons.records import Lesson, Step
 
 ANSWER_MAX = 1e12
 """The largest number accepted as an answer."""
-
-
-@dataclass(slots=True)
-class Act:
-    """Commands that are being played for the learner."""
-
-    kind: str
-    """run, show, refute or sentence; setup for what comes before a step."""
-    name: str
-    lines: Commands
-    done: int = 0
 
 
 class Learned(NamedTuple):
@@ -146,6 +136,11 @@ class Session:
         self._document: dict[str, Any] | None = None
 
     @property
+    def plan(self) -> StepPlan:
+        """The plan of the current step."""
+        return self.lesson.plan[self.step.id]
+
+    @property
     def is_solving(self) -> bool:
         """True while the learner still has to reach this step's goal."""
         return self.task is not None and self.task.reached_us is None
@@ -160,7 +155,7 @@ class Session:
     def snapshot(self) -> Session:
         """Return a copy that shows this moment and doesn't watch the run. The goal isn't copied."""
         other = copy(self)
-        other.act, other.played, other._document = copy(self.act), list(self.played), None
+        other.played, other._document = list(self.played), None
         other.replays = {name: each.snapshot() for name, each in self.replays.items()}
         other._gauges, other._task_gauges, other._expectation, other._values = [], [], None, []
         return other
@@ -270,7 +265,7 @@ class Session:
     def progress(self, done: int) -> None:
         """Note how many lines of the current act are done."""
         if self.act is not None and self.act.done != done:
-            self.act.done = done
+            self.act = replace(self.act, done=done)
             self._changed()
 
     def end(self, facts: Facts, stopped: str | None) -> None:
@@ -291,11 +286,7 @@ class Session:
 
     def _gauges_of(self, stage: str, facts: Facts) -> list[Gauge]:
         """Return a gauge for each question that this stage measures."""
-        return [
-            Gauge(question, facts)
-            for question in self.lesson.questions()
-            if question.measure is not None and stage in (question.measure.stage, question.measure.versus)
-        ]
+        return [Gauge(question, facts) for question in self.lesson.questions() if stage in question.stages]
 
     def _record(self, stage: str, gauges: list[Gauge], facts: Facts) -> None:
         for gauge in gauges:
@@ -306,7 +297,7 @@ class Session:
     def answer(self, name: str, answer: Any) -> None:
         """Store an answer. Raises `CommandRefused` if it isn't valid or the question is closed."""
         question = self._question(name)
-        if question.block == "observe" and not results.is_measured(question, self.memory.measured):
+        if question.is_observation and not results.is_measured(question, self.memory.measured):
             raise CommandRefused("Try it first: this question asks what you saw.")
         if not self.is_open(question):
             raise CommandRefused("This question is closed: you've already seen the right answer.")
@@ -337,51 +328,16 @@ class Session:
 
     def waiting_for(self, run: str) -> list[Question]:
         """Return the predictions that the learner must make before this experiment gives them away."""
-        return [
-            question
-            for question in self.lesson.questions()
-            if question.block == "predict"
-            and question.measure is not None
-            and f"run:{run}" in (question.measure.stage, question.measure.versus)
-            and question.id not in self.memory.answers
-            and self._is_here_or_before(question)
-        ]
+        unanswered = (each for each in self.lesson.predictions(run) if each.id not in self.memory.answers)
+        return [each for each in unanswered if self._is_here_or_before(each)]
 
     def run_before(self, name: str) -> Experiment | None:
-        """Return the experiment that must run before `name`, or `None`.
-
-        An experiment that answers a prediction comes before its follow-ups."""
-        for run in self.step.experiments:
-            if run.id == name:
-                break
-            if run.id not in self.memory.runs and self._predicted(run.id) - self._predicted(name):
+        """Return the experiment that the learner must run before `name`, or `None`."""
+        for run in self.plan.runs_before(name):
+            if run.id not in self.memory.runs:
                 return run
-        left_by = self.cluster_left_by(name)
-        if left_by is not None and (left_by.id not in self.played or name in self.played):
-            return left_by
-        return None
-
-    def cluster_left_by(self, name: str) -> Experiment | None:
-        """Return the experiment whose cluster `name` continues, or `None` if it starts its own."""
-        follow_up = self.lesson.experiment(name)
-        if follow_up is None or follow_up.setup is not None or follow_up not in self.step.experiments:
-            return None
-        earlier = self.step.experiments[: self.step.experiments.index(follow_up)]
-        before = [
-            run for run in earlier if run.setup is None and self._predicted(run.id) - self._predicted(name)
-        ]
-        return before[-1] if before else None
-
-    def _predicted(self, run: str) -> set[str]:
-        """Return the ids of the predictions that an experiment answers."""
-        stage = f"run:{run}"
-        return {
-            question.id
-            for question in self.lesson.questions()
-            if question.block == "predict"
-            and question.measure is not None
-            and stage in (question.measure.stage, question.measure.versus)
-        }
+        left_by = self.plan.cluster_left_by(name)
+        return left_by if left_by and (left_by.id not in self.played or name in self.played) else None
 
     def check_allowed(self, text: str) -> None:
         """Refuse a command that the step doesn't allow."""
@@ -428,7 +384,7 @@ class Session:
         """Return whether the learner can answer a question now."""
         if question.measure is None:
             return self.memory.answers.get(question.id) != question.answer
-        if question.block == "observe" and not results.is_measured(question, self.memory.measured):
+        if question.is_observation and not results.is_measured(question, self.memory.measured):
             return False  # It asks what the learner saw, and nothing has happened yet.
         return results.result(question, self.memory.answers, self.memory.measured) is None
 

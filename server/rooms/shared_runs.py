@@ -149,9 +149,9 @@ class SharedRuns:
     def _step_ahead(self, lesson: Lesson, step: Step) -> Iterator[None]:
         """Record a step's scene, and what its buttons play."""
         lines: dict[str | None, list[str]] = {None: []}
-        for run in step.experiments if step.task is None else ():
-            lines.setdefault(f"run:{run.id}" if run.setup else None, []).append(f"run {run.id}")
-        lines |= {f"item:{item.id}": [f"sentence {item.id}"] for item in step.sentences}
+        plan = lesson.plan[step.id]
+        for act in plan.acts if step.task is None else plan.sentences:
+            lines.setdefault(act.place, []).append(act.command)
         for place, played in lines.items():
             segment = self._scene(start_of(lesson, step, {}, place))
             for line in played:

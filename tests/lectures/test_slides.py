@@ -14,11 +14,10 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.lectures.slides import Deck, Decks, Item, Slide, prose, public, recorder
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lessons.blocks import INTERVIEW
+from server.lessons.blocks.declarations import Act
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.requests import start_of
-from server.lessons.session import Act
 from server.rooms.catalogue import Catalogue, ours
 from server.run.comparison import AnyRun
 from server.run.run import Run
@@ -219,14 +218,6 @@ def test_a_question_plays_each_sentence_then_asks_its_follow_ups(tmp_path: Path)
     assert slides[0]["title"] == question.question
     assert question.follow_ups is not None
     assert [each["title"] for each in slides].count(question.follow_ups.questions[0]["ask"]) == 2
-
-
-def test_every_block_has_its_slides() -> None:
-    """A new kind of block needs a case in `LessonLayout`, or a line here."""
-    assert set(INTERVIEW) == {
-        "scene", "focus", "predict", "do", "run", "try", "observe", "explain", "quiz", "poster", "track",
-        "your_system", "note", "short_answer", "hides", "senior", "follow_ups", "rubric",
-    }  # fmt: skip
 
 
 def test_a_translation_has_the_originals_answers() -> None:

@@ -8,11 +8,12 @@ from itertools import groupby
 import pytest
 
 from server.captions.cues import cue_at, pace, reading_ms
+from server.lessons.blocks.declarations import Act
+from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.tries import Tries
 from server.lessons.check.player import Player
 from server.lessons.play import LessonPlay
 from server.lessons.records import Lesson, Step
-from server.lessons.session import Act
 from server.rooms.catalogue import ours
 
 SILENCE_MS_MAX = 2_600
@@ -38,11 +39,9 @@ def stretches(play: LessonPlay, act: Act, speed: float) -> Iterator[tuple[str, f
 
 def films(step: Step) -> Iterator[tuple[Act, str | None]]:
     """Yield everything that a step can play, with the place where it begins."""
-    for experiment in step.experiments:
-        yield Act("run", experiment.id, experiment.script), None
-    if any(isinstance(block, Tries) for block in step.blocks):
-        for option in step.sentences:
-            yield Act("sentence", option.id, option.script), f"item:{option.id}"
+    for block in step.blocks:
+        if isinstance(block, Experiment | Tries):
+            yield from ((act, act.place if act.kind == "sentence" else None) for act in block.acts)
 
 
 def first_film(lesson_id: str, step_id: str) -> tuple[LessonPlay, Act]:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from server.lessons.blocks.declarations import Act
 from server.lessons.play import LessonPlay
 from server.lessons.requests import start_of
-from server.lessons.session import Act
 from server.rooms.catalogue import ours
 from server.view.schema import ClusterState
 from tests.support.wire_types import misfits

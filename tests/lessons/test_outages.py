@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 
 from server.lectures.slides import Decks, Item
+from server.lessons.blocks.declarations import Act
 from server.lessons.check.advice import check_advice
 from server.lessons.check.player import Player
 from server.lessons.check.templates import OUTAGE
 from server.lessons.fields import LessonError
 from server.lessons.library import Library
 from server.lessons.loader import read_lesson
-from server.lessons.session import Act
 from server.rooms.catalogue import Catalogue
 from server.work import finish
 from tests.support import small_lesson

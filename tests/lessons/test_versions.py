@@ -10,6 +10,7 @@ import pytest
 
 from server.cluster import CommandRefused, versions
 from server.lessons import results
+from server.lessons.blocks.declarations import Act
 from server.lessons.check import command as checking
 from server.lessons.check.advice import check_advice
 from server.lessons.check.player import play_lesson
@@ -17,7 +18,6 @@ from server.lessons.check.rules import check_course, check_text
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.requests import start_of
-from server.lessons.session import Act
 from server.lessons.translation import gaps
 from server.systems.versions import VERSION
 from tests.support.serving import ROOT

@@ -14,8 +14,8 @@ from server.cluster import CommandRefused, Settings, Simulation
 from server.cluster.events import Event
 from server.guarantees import Judges
 from server.language import parse
+from server.lessons.blocks.declarations import Act
 from server.lessons.play import LessonPlay
-from server.lessons.session import Act
 from server.rooms import checkpoints
 from server.rooms.catalogue import ours
 from server.rooms.checkpoints import RunCopy

@@ -11,6 +11,7 @@ from server.cluster.commands import CommandRefused
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.recorder import ClipSegment, Part
 from server.lectures.slides.schema import Slide, SlideKind, SlideNote, SlidePress, SlideRun, SlideSpeaker
+from server.lessons.blocks.declarations import Paper
 from server.run.scenario import write_scenario
 from server.run.start import OWN, Start
 from server.sharing.links import SharedRun, scenario_of, write_link
@@ -58,6 +59,8 @@ class Draft:
     shot: Shot | None = None
     measured: Callable[[Clips], Work[dict[str, Any]]] | None = None
     """Returns the fields that depend on a run. `right` and `notes` go to the speaker."""
+    paper: Paper | None = None
+    """`None` leaves it to its block. Without one, a result is an answer and the rest is text."""
     notes: Sequence[SlideNote] = ()
     detours: dict[int, list[Draft]] = field(default_factory=dict)
     """The slides that follow it only if the hall chose an option, by the option's number."""
@@ -127,6 +130,13 @@ class Deck:
             return name
         step, firsts = name.partition("/")[0], {each.id: each.first for each in self.steps}
         return firsts.get(step) or firsts.get(self._former_steps.get(step, ""), self.first)
+
+    def paper(self, name: str) -> Paper:
+        """Return how a slide is printed."""
+        draft = self._drafts[name]
+        if draft.kind == "result" and draft.paper in (None, "question"):
+            return "answer"
+        return draft.paper or "text"
 
     def slide(self, name: str) -> Work[Slide]:
         """Return a slide, playing the runs that it needs. If one fails, the speaker's notes say why."""

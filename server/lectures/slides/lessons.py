@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import asdict
+from collections.abc import Iterable, Sequence
 from functools import partial
 from typing import Any
 
@@ -12,42 +11,23 @@ from server.lectures.slides.clips import ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.lesson_runs import LessonRuns
 from server.lectures.slides.questions import Asked, why_not
-from server.lectures.slides.schema import SlideFocus, SlideNote, SlideQuestion
+from server.lectures.slides.schema import SlideNote, SlideQuestion
 from server.lessons.blocks.block import Block
-from server.lessons.blocks.decision import Decision
-from server.lessons.blocks.focus import Focus
-from server.lessons.blocks.follow_ups import FollowUps
-from server.lessons.blocks.note import Note
-from server.lessons.blocks.poster import Poster
+from server.lessons.blocks.declarations import Paper
 from server.lessons.blocks.questions import Option, Question
-from server.lessons.blocks.report import Report
-from server.lessons.blocks.rubric import Rubric
-from server.lessons.blocks.run import Experiment
-from server.lessons.blocks.sentences import Sentence, Sentences
-from server.lessons.blocks.task import Task
-from server.lessons.blocks.texts import Explain, Prose, Written
-from server.lessons.blocks.track import Track
-from server.lessons.blocks.tries import Tries
-from server.lessons.blocks.your_system import YourSystem
+from server.lessons.blocks.sentences import Sentence
+from server.lessons.blocks.texts import Explain
 from server.lessons.library import Library
 from server.lessons.records import Lesson, Step
 from server.work import Work
 
-NOTE_LABELS = {
-    "say": "Say",
-    "ask": "Ask",
-    "watch_for": "Watch for",
-    "if_low": "If few are right",
-    "if_high": "If most are right",
-}
-
 
 class LessonLayout:
-    """The slides of some steps of a lesson."""
+    """The slides of some steps of a lesson. It's the `Wall` that their blocks get."""
 
     def __init__(self, library: Library, lesson: Lesson, steps: Sequence[Step]) -> None:
         self.drafts: list[Draft] = []
-        self._lesson = lesson
+        self.lesson = lesson
         self._runs = LessonRuns(library, lesson)
         self._played: dict[str, Shot] = {}
         """The stages that have been shown, each with its end."""
@@ -57,130 +37,122 @@ class LessonLayout:
         """The explanations that wait for one of those questions."""
         for place, step in enumerate(steps):
             first = len(self.drafts)
-            self._step, self._look = step, _look(lesson, step)
-            opening = {**self._look, "is_asked": any(block.block == "predict" for block in step.blocks)}
-            self._shot = (
-                Shot(self._runs.opening(step), "after", opening) if _has_picture(lesson, step) else None
-            )
+            self._begin(step)
             self._lay_out(steps[place + 1 :])
             crumb = f"{lesson.title} · {place + 1} of {len(steps)}" if len(steps) > 1 else lesson.title
             for draft in self.drafts[first:]:
                 for each in (draft, *(each for detour in draft.detours.values() for each in detour)):
                     each.fields |= {"crumb": crumb, "language": lesson.language}
-                    each.notes = _notes(step)
+                    each.notes = [*self._notes, *self._later_notes]
+
+    def _begin(self, step: Step) -> None:
+        lesson, self.step = self.lesson, step
+        self._notes: list[SlideNote] = []
+        self._later_notes: list[SlideNote] = []
+        """The notes of blocks that are mainly for learners."""
+        self._look: dict[str, Any] = {
+            "is_plain": lesson.is_plain,
+            "topics": [*lesson.needs, *lesson.concepts],
+        }
+        for block in step.blocks:
+            self._look |= block.look
+        wishes = {block.is_about_cluster for block in step.blocks}
+        has_picture = True in wishes or (
+            lesson.kind == "lesson" and not (lesson.is_plain and False in wishes)
+        )
+        look = {**self._look, "is_asked": any(each.is_prediction for each in step.questions)}
+        self._shot = Shot(self._runs.opening(step), "after", look) if has_picture else None
 
     def _lay_out(self, later: Sequence[Step]) -> None:
-        lesson, step, first = self._lesson, self._step, len(self.drafts)
-        if self._heading != step.title and not isinstance(next(iter(step.blocks), None), Prose):
-            self._add("question", "poster", "Show the question", title=self._heading)
+        lesson, step, first = self.lesson, self.step, len(self.drafts)
+        if self._heading != step.title and not step.begins_with_prose:
+            self.poster("question", "Show the question", title=self._heading)
         for block in step.blocks:
-            self._block(block)
-        coming = {stage for each in later for stage in _stages(each)}
+            self._block, own = block, len(self.drafts)
+            block.slides(self)
+            for draft in self.drafts[own:]:
+                draft.paper = draft.paper or block.paper
+        coming = {act.stage for each in later for act in lesson.plan[each.id].acts}
         for asked in list(self._open):  # No vote is left without its result.
             for stage in asked.stages.keys() - coming - self._played.keys() if asked in self._open else ():
-                self._stage(stage, asked.question.ask, "Run it")
+                self.play(stage, "Run it", "", asked.question.ask)
         if step is lesson.steps[-1]:
             self._closing()
         if len(self.drafts) == first:
-            self._words("title", [""], f"Show “{step.title}”")
+            self._add("title", "words", f"Show “{step.title}”", self._shot, title=self._heading, html="")
 
     @property
     def _heading(self) -> str:
-        lesson = self._lesson
-        return lesson.question if lesson.question and self._step is lesson.steps[0] else self._step.title
-
-    @property
-    def _space(self) -> prose.Space:
-        return prose.WITHOUT_PICTURE if self._shot is None else prose.WITH_PICTURE
+        lesson = self.lesson
+        return lesson.question if lesson.question and self.step is lesson.steps[0] else self.step.title
 
     def _add(self, name: str, kind: Any, press: str, shot: Shot | None = None, **fields: Any) -> Draft:
-        self.drafts.append(Draft(f"{self._step.id}/{name}", kind, press, fields, shot))
+        self.drafts.append(Draft(f"{self.step.id}/{name}", kind, press, fields, shot))
         return self.drafts[-1]
-
-    def _words(self, name: str, pages: Sequence[str], press: str, **fields: str) -> None:
-        for number, html in enumerate(pages, 1):
-            own, says = (name, press) if number == 1 else (f"{name}.{number}", "Show more")
-            self._add(own, "words", says, self._shot, **{"title": self._heading, "html": html, **fields})
 
     def _name(self, block: Block) -> str:
         """Return a name for a block without an id: its kind and its number in the step."""
-        step = next(each for each in self._lesson.steps if block in each.blocks)
+        step = next(each for each in self.lesson.steps if block in each.blocks)
         number = [each for each in step.blocks if each.block == block.block].index(block) + 1
-        return f"{block.block}/{number}" if step is self._step else f"{block.block}/{step.id}/{number}"
-
-    def _block(self, block: Block) -> None:
-        match block:
-            case Poster():
-                self._poster(block)
-            case Explain():
-                self._held.append(block)
-                self._explain()
-            case Report():
-                self._report(block)
-            case Written():
-                self._words(
-                    self._name(block), prose.pages(block.text, self._space), f"Show “{self._heading}”"
-                )
-            case Question():
-                self._question(block)
-            case Experiment():
-                press = f"Run it: {block.text}" if block.text else "Run it"
-                self._stage(f"run:{block.id}", self._step.title, press, block.text or "")
-            case Task():
-                self._task(block)
-            case Tries():
-                self._tries(block)
-            case Sentences():
-                self._sentences(block)
-            case FollowUps():
-                self._follow_ups(block)
-            case Rubric():
-                pages = prose.listing((point["text"] for point in block.points), self._space)
-                self._words("rubric", pages, "Show the checklist", title="Score yourself")
-
-    def _poster(self, poster: Poster) -> None:
-        text = poster.text or (self._lesson.keep if self._step is not self._lesson.steps[-1] else None)
-        if text:
-            words = {"kicker": poster.title or "", "title": text, "html": poster.html}
-            self._add("poster", "poster", "Show the opening line", None, **words)
-
-    def _report(self, report: Report) -> None:
-        shot, self._shot = self._shot, None
-        pages = prose.pages(f"{report.text}\n\n{report.title}: <{report.url}>", self._space)
-        self._words("report", pages, "Say what was simplified", title="What we simplified")
-        self._shot = shot
+        return f"{block.block}/{number}" if step is self.step else f"{block.block}/{step.id}/{number}"
 
     def _closing(self) -> None:
-        lesson, self._shot = self._lesson, None
+        lesson = self.lesson
         if lesson.paragraph and not lesson.keep:
-            pages = prose.paragraphs(lesson.paragraph, self._space)
-            self._words("end", pages, "Show the whole answer", title=lesson.question or lesson.title)
+            title = lesson.question or lesson.title
+            self.words("end", "Show the whole answer", plain=lesson.paragraph, has_picture=False, title=title)
         else:
-            self._add(
-                "end", "poster", "Show the takeaway", kicker=lesson.title, title=lesson.keep or lesson.goal
-            )
+            self.poster("end", "Show the takeaway", kicker=lesson.title, title=lesson.keep or lesson.goal)
+
+    # --- words ---
+
+    def words(
+        self, name: str = "", press: str = "", *, markdown: str = "", plain: str = "",
+        points: Iterable[str] = (), has_picture: bool = True, paper: Paper | None = None, **fields: str,
+    ) -> None:  # fmt: skip
+        """Add a text, on as many slides as it needs."""
+        shot = self._shot if has_picture else None
+        space, name = prose.space_beside(shot), name or self._name(self._block)
+        pages = [
+            *prose.pages(markdown, space),
+            *prose.paragraphs(plain, space),
+            *prose.listing(points, space),
+        ]
+        for number, html in enumerate(pages, 1):
+            own, says = (name, press) if number == 1 else (f"{name}.{number}", "Show more")
+            words = {"title": self._heading, "html": html, **fields}
+            self._add(own, "words", says or f"Show “{self._heading}”", shot, **words).paper = paper
+
+    def poster(self, name: str, press: str, **fields: str) -> None:
+        """Add a slide in large type."""
+        self._add(name, "poster", press, None, **fields)
+
+    def note(self, label: str, lines: list[str]) -> None:
+        """Add a note for the presenter."""
+        notes = self._notes if self._block.is_for_presenter else self._later_notes
+        notes.append({"label": label, "lines": lines})
 
     # --- questions and their runs ---
 
-    def _question(self, question: Question) -> None:
-        measure = question.measure
-        stages = [] if measure is None else [each for each in (measure.stage, measure.versus) if each]
+    def ask(self, question: Question) -> None:
+        """Add a question."""
+        stages = question.stages
         asked = Asked(question, {stage: self._runs.stage(stage) for stage in stages})
         self._open.append(asked)
-        if question.block != "observe":
+        if not question.is_observation:
             shot = self._shot
-            if stages and stages[0] in set(_stages(self._step)) - self._played.keys():
+            if stages and stages[0] not in self._played and self.lesson.plan[self.step.id].act(stages[0]):
                 shot = Shot(asked.stages[stages[0]], "before", self._look)
-            self.drafts.append(asked.asking(self._step.id, shot))
+            self.drafts.append(asked.asking(self.step.id, shot))
         self._answer()
 
-    def _stage(self, stage: str, title: str, press: str, kicker: str = "") -> None:
-        """Add the run of an experiment or a solution, then its result and the answers that it gives."""
+    def play(self, stage: str, press: str, kicker: str, title: str = "") -> None:
+        """Add an act's run and its result, then the answers that it gives."""
         shot = Shot(self._runs.stage(stage), "playing", self._look)
         self._shot = self._played[stage] = shot.at("after")
-        name = stage.replace(":", "/")
+        name, title = stage.replace(":", "/"), title or self.step.title
         run = self._add(name, "run", press, shot, title=title, kicker=kicker)
-        asked = next((each for each in self._due() if each.question.block != "observe"), None)
+        asked = next((each for each in self._due() if not each.question.is_observation), None)
         if asked is None:
             self._add(f"{name}/result", "result", SKIP, self._shot, title=title, kicker=kicker)
         else:
@@ -191,14 +163,14 @@ class LessonLayout:
     def _due(self) -> list[Asked]:
         """Return the open questions whose runs have all been shown, predictions first."""
         due = [each for each in self._open if each.stages.keys() <= self._played.keys()]
-        return sorted(due, key=lambda each: each.question.block == "observe")
+        return sorted(due, key=lambda each: each.question.is_observation)
 
     def _answer(self) -> None:
         for asked in self._due():
             self._open.remove(asked)
-            question, step = asked.question, self._step
+            question, step = asked.question, self.step
             shot = self._played[next(iter(asked.stages))] if asked.stages else self._shot
-            if question.block == "observe":
+            if question.is_observation:
                 self.drafts.append(asked.asking(step.id, shot))
             press = SKIP if self.drafts[-1].kind == "run" else "Show the answer"
             is_explained = any(question.id in each.after for each in (*step.explains, *self._held))
@@ -208,96 +180,83 @@ class LessonLayout:
         self._explain()
 
     def _disproof(self, question: Question, option: Option) -> Shot | None:
-        recipe = self._runs.refutation(self._step, question, option)
+        recipe = self._runs.refutation(self.step, question, option)
         return None if recipe is None else Shot(recipe, "playing", self._look)
+
+    def explain(self, explain: Explain) -> None:
+        """Add an explanation, now or once its questions are answered."""
+        self._held.append(explain)
+        self._explain()
 
     def _explain(self) -> None:
         """Add the explanations that no longer give anything away."""
         waiting = {each.question.id for each in self._open}
         for explain in [each for each in self._held if waiting.isdisjoint(each.after)]:
             self._held.remove(explain)
-            pages = prose.pages(explain.text, self._space)
+            pages = prose.pages(explain.text, prose.space_beside(self._shot))
             last = self.drafts[-1] if self.drafts else None
             is_bare = last is not None and last.id.endswith("/result") and "html" not in last.fields
-            if last and is_bare and last.step == self._step.id and len(pages) == 1 and not explain.reveal_if:
+            if last and is_bare and last.step == self.step.id and len(pages) == 1 and not explain.reveal_if:
                 last.fields["html"] = pages[0]
             else:
-                self._words(self._name(explain), pages, "Explain it", kicker=self._meant_for(explain))
+                name, kicker = self._name(explain), self._meant_for(explain)
+                self.words(name, "Explain it", markdown=explain.text, paper=explain.paper, kicker=kicker)
 
     def _meant_for(self, explain: Explain) -> str:
-        questions = ((self._lesson.question_named(name), option) for name, option in explain.reveal_if)
+        questions = ((self.lesson.question_named(name), option) for name, option in explain.reveal_if)
         options = (question.option(name) for question, name in questions if question is not None)
         said = " or ".join(f"“{option.text}”" for option in options if option is not None)
         return said and f"If you said {said}"
 
-    def _task(self, task: Task) -> None:
-        kicker = "The goal: any one of these" if task.need == "any" and len(task.goal) > 1 else "The goal"
-        pages = prose.listing((clause.text for clause in task.goal), self._space)
-        self._words("goal", pages, "Show the goal", kicker=kicker)
-        if task.solution:
-            self._stage(f"do:{self._step.id}", self._step.title, "Play the solution", "One solution")
-
     # --- sentences ---
 
-    def _sentences(self, block: Sentences) -> None:
-        title = block.ask if isinstance(block, YourSystem) else self._step.title
-        for number, item in enumerate(block.items, 1):
-            look = {**self._look, "marks": list(item.marks)} if type(block) is Sentences else self._look
-            look = {**look, "below": item.picture} if item.picture else look
-            shot = Shot(self._runs.sentence(self._step, item), "playing", look)
-            count = f"{number} of {len(block.items)}"
-            fields = {"kicker": f"{title} · {count}", "title": item.say}
-            self._add(f"say/{item.id}/run", "run", f"Play sentence {count}", shot, **fields)
-            result = self._add(f"say/{item.id}", "result", SKIP, shot.at("after"), **fields)
-            result.measured = partial(_measured_sentence, shot.recipe)
+    def sentence(self, item: Sentence, press: str, kicker: str, *, has_marks: bool) -> None:
+        """Add a sentence's run, and what that measured."""
+        look = {**self._look, "marks": list(item.marks)} if has_marks else self._look
+        look = {**look, "below": item.picture} if item.picture else look
+        shot = Shot(self._runs.stage(item.act.stage), "playing", look)
+        self._add(f"say/{item.id}/run", "run", press, shot, kicker=kicker, title=item.say)
+        result = self._add(f"say/{item.id}", "result", SKIP, shot.at("after"), kicker=kicker, title=item.say)
+        result.measured = partial(_measured_sentence, shot.recipe)
 
-    def _tries(self, block: Tries) -> None:
-        options = [item.say for item in block.items]
-        name = f"try.{block.items[0].id}" if block is not _first_try(self._step) else "try"
-        question: SlideQuestion = {
-            "id": f"{self._step.id}.{name}", "ask": block.ask, "options": options, "is_vote": True,
-        }  # fmt: skip
-        solving = [number for number, item in enumerate(block.items, 1) if item.solves]
-        is_decision = isinstance(block, Decision)
-        right = [] if is_decision else solving
-        ask = self._add(
-            name, "ask", "Ask the question", self._shot, title=block.ask, question=question, right=right
-        )
-        for number, item in enumerate(block.items, 1):
-            shot = Shot(self._runs.sentence(self._step, item), "playing", self._look)
-            fields = {"title": block.ask, "question": question, "chosen": number, "right": right}
-            own = f"{self._step.id}/try/{item.id}"
-            measured = partial(_measured_try, shot.recipe, item)
-            run = Draft(f"{own}/run", "run", f"Try {number}: {item.say}", fields, shot)
-            result = Draft(own, "result", SKIP, dict(fields), shot.at("after"), measured)
-            drafts = [run, result]
-            says = f"*This is what really happened.* {item.why}" if is_decision and item.solves else item.why
-            if len(says or "") <= prose.BESIDE_OPTIONS_MAX:
-                result.fields["html"] = prose.paragraph(says)
-            else:
-                for page, html in enumerate(prose.paragraphs(says or "", prose.WITH_PICTURE), 1):
-                    told = {"title": item.say, "html": html}
-                    drafts.append(Draft(f"{own}/why/{page}", "words", "Explain it", told, result.shot))
-            if number != solving[0]:
-                ask.detours[number] = drafts
-                continue
-            why = [each.why or "" for each in block.items]
-            result.fields |= {"answer": {"right": right, "why": why}, "notes": why_not(why, right)}
-            self.drafts += drafts
-            self._shot = result.shot
-        if is_decision:
-            runs = [(item, self._runs.sentence(self._step, item)) for item in block.items]
+    def choices(self, ask: str, items: Sequence[Sentence], *, has_right_answer: bool) -> None:
+        """Add a vote on runs. The first one that solves follows it, and the others are detours."""
+        is_first = all(each.id != f"{self.step.id}/try" for each in self.drafts)
+        name = "try" if is_first else f"try.{items[0].id}"
+        options = [item.say for item in items]
+        question = SlideQuestion(id=f"{self.step.id}.{name}", ask=ask, options=options, is_vote=True)
+        solving = [number for number, item in enumerate(items, 1) if item.solves]
+        right = solving if has_right_answer else []
+        fields: dict[str, Any] = {"title": ask, "question": question, "right": right}
+        vote = self._add(name, "ask", "Ask the question", self._shot, **fields)
+        for number, item in enumerate(items, 1):
+            is_real = item.solves and not has_right_answer
+            says = f"*This is what really happened.* {item.why}" if is_real else item.why or ""
+            vote.detours[number] = self._choice(item, says, {**fields, "chosen": number})
+        self.drafts += (drafts := vote.detours.pop(solving[0]))
+        why, result = [item.why or "" for item in items], drafts[1]
+        result.fields |= {"answer": {"right": right, "why": why}, "notes": why_not(why, right)}
+        self._shot = result.shot
+        if not has_right_answer:
+            runs = [(item, self._runs.stage(item.act.stage)) for item in items]
             costs = self._add(f"{name}/costs", "result", "Compare the costs", title="What each choice costs")
             costs.measured = partial(_measured_costs, runs)
 
-    def _follow_ups(self, block: FollowUps) -> None:
-        shot, self._shot = self._shot, None
-        for number, pair in enumerate(block.questions, 1):
-            fields = {"kicker": f"Follow-up {number} of {len(block.questions)}", "title": pair["ask"]}
-            self._add(f"follow-up/{number}", "poster", f"Ask follow-up {number}", None, **fields)
-            pages = prose.paragraphs(pair["answer"], self._space)
-            self._words(f"follow-up/{number}/answer", pages, "Show a strong answer", **fields)
-        self._shot = shot
+    def _choice(self, item: Sentence, says: str, fields: dict[str, Any]) -> list[Draft]:
+        """Return the run of a choice, its result, and any slides that its explanation needs."""
+        name, recipe = f"{self.step.id}/try/{item.id}", self._runs.stage(item.act.stage)
+        shot, measured = Shot(recipe, "playing", self._look), partial(_measured_try, recipe, item)
+        run = Draft(f"{name}/run", "run", f"Try {fields['chosen']}: {item.say}", fields, shot)
+        drafts = [run, result := Draft(name, "result", SKIP, dict(fields), shot.at("after"), measured)]
+        if len(says) <= prose.BESIDE_OPTIONS_MAX:
+            result.fields["html"] = prose.paragraph(says)
+            return drafts
+        for page, html in enumerate(prose.paragraphs(says, prose.WITH_PICTURE), 1):
+            told = {"title": item.say, "html": html}
+            drafts.append(
+                Draft(f"{name}/why/{page}", "words", "Explain it", told, result.shot, paper="answer")
+            )
+        return drafts
 
 
 def _measured_sentence(recipe: ClipRecipe, clips: Clips) -> Work[dict[str, Any]]:
@@ -322,44 +281,3 @@ def _measured_costs(runs: Sequence[tuple[Sentence, ClipRecipe]], clips: Clips) -
         choice = f"{item.say} (*what really happened*)" if item.solves else item.say
         rows.append((choice, found["says"] if found is not None and found["held"] else ""))
     return {"html": prose.table(rows)}
-
-
-def _first_try(step: Step) -> Block:
-    return next(block for block in step.blocks if isinstance(block, Tries))
-
-
-def _stages(step: Step) -> list[str]:
-    solved = [f"do:{step.id}"] if step.task is not None and step.task.solution else []
-    return [*solved, *(f"run:{each.id}" for each in step.experiments)]
-
-
-def _has_picture(lesson: Lesson, step: Step) -> bool:
-    """Return whether a step's words are about its cluster."""
-    kinds = {block.block for block in step.blocks}
-    if kinds & {"scene", "focus", "run", "do", "try", "decide", "predict", "observe"}:
-        return True
-    return lesson.kind == "lesson" and not (lesson.is_plain and kinds & {"poster", "quiz"})
-
-
-def _look(lesson: Lesson, step: Step) -> dict[str, Any]:
-    look: dict[str, Any] = {"is_plain": lesson.is_plain, "topics": [*lesson.needs, *lesson.concepts]}
-    for focus in (block for block in step.blocks if isinstance(block, Focus)):
-        fields = {name: value for name, value in asdict(focus).items() if name in SlideFocus.__annotations__}
-        look["focus"] = {**fields, "targets": list(focus.targets)}
-    return look
-
-
-def _notes(step: Step) -> list[SlideNote]:
-    notes: list[SlideNote] = [
-        {
-            "label": label,
-            "lines": [beat.strip() for beat in block.texts[name].split("[beat]") if beat.strip()],
-        }
-        for block in step.blocks
-        if isinstance(block, Note)
-        for name, label in NOTE_LABELS.items()
-        if name in block.texts
-    ]
-    # A track is for going through at one's own pace, which a hall can't.
-    offers = [block.text for block in step.blocks if isinstance(block, Track)]
-    return [*notes, {"label": "For home, in the lesson", "lines": offers}] if offers else notes

@@ -41,6 +41,11 @@ class _Piece(NamedTuple):
     closing: str = ""
 
 
+def space_beside(picture: object) -> Space:
+    """Return the space on a slide with this picture, which may be `None`."""
+    return WITHOUT_PICTURE if picture is None else WITH_PICTURE
+
+
 def pages(markdown: str, space: Space) -> list[str]:
     """Return a text as pages of HTML, as few as possible and about equally full."""
     pieces = [piece for node in parsed(markdown).children for piece in _pieces(node, space)]

@@ -106,7 +106,7 @@ class Asked:
         """Return slides for an explanation that's too long for the result's or, if the right answer has
         none at all, for the reasons against the others."""
         question, likely = self.question, self._likely
-        space = prose.WITHOUT_PICTURE if shot is None else prose.WITH_PICTURE
+        space = prose.space_beside(shot)
 
         def pages(right: Sequence[int]) -> list[str]:
             if len(self._why(likely)) > BESIDE_OPTIONS_MAX:
@@ -124,7 +124,15 @@ class Asked:
 
         count, fields = len(pages(likely)), {"title": question.ask}
         return [
-            Draft(f"{name}/why/{place + 1}", "words", "Explain it", dict(fields), shot, partial(page, place))
+            Draft(
+                f"{name}/why/{place + 1}",
+                "words",
+                "Explain it",
+                dict(fields),
+                shot,
+                partial(page, place),
+                "answer",
+            )
             for place in range(count)
         ]
 

@@ -1,12 +1,7 @@
 """The blocks of lessons, interview questions, challenges and outages.
 
-Each block is a class that says how it's read, translated and shown, and a template with the block's name in
-`templates/blocks/`. To add one, write both and name it here.
-
-The template gets `block`, which is what `page` returns. An element with `data-script="name"` is passed to
-`start` in `static/js/lessons/name.js`, with the lesson's id and the page. List that module under
-`BLOCK_SCRIPTS` in `lesson.js`. The wall and the handout show the slides that `lectures/slides/lessons.py`
-makes of a block.
+Each block is a class, and a template with the block's name in `templates/blocks/`. To add one, write both and
+name it here; `docs/architecture.md` has an example.
 
 Conditions are stored as text that is known to compile. Each session compiles its own, because `ever(…)` and
 the like keep state. Times are in microseconds of virtual time.

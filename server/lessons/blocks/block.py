@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, fields, replace
 from typing import TYPE_CHECKING, Any, ClassVar, Self
 
+from server.lessons.blocks.declarations import Act, Paper, ScreenPart, Wall
 from server.lessons.fields import Fields
 
 if TYPE_CHECKING:
@@ -36,22 +37,36 @@ class Said(str):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Block:
-    """One block of a step. A subclass adds its own fields, and overrides what it does differently."""
+    """One block of a step. A subclass adds fields, and declares `read`, `slides`, `screen` and `paper`."""
 
     block: str = ""
     """Its name in the file, such as `predict`. The loader fills in this field and the next."""
     line: int = 0
 
+    paper: ClassVar[Paper]
+    """How its slides are printed."""
     once_per: ClassVar[str | None] = None
     """`step` or `file` if that can have only one of these blocks."""
     is_for_presenter: ClassVar[bool] = False
     """True if learners don't get it."""
+    is_about_cluster: ClassVar[bool | None] = None
+    """True if its step's slides show the cluster; False if a plain lesson's do without it."""
+    pauses: ClassVar[bool] = False
+    """True if a lesson's step that has it opens with time paused."""
 
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
         """Read the block from its YAML. Raises `LessonError`.
 
         `step` is the id of its step, and `number` counts the blocks of this class in the step, from 1."""
+        raise NotImplementedError
+
+    def slides(self, wall: Wall) -> None:
+        """Put the block on the wall."""
+        raise NotImplementedError
+
+    def screen(self) -> list[ScreenPart]:
+        """Return its parts in an interview question. Its template puts `<!--part-->` between two."""
         raise NotImplementedError
 
     def linked(self, lesson: Lesson, step: Step) -> Block:
@@ -69,6 +84,16 @@ class Block:
         return {"kind": self.block, **self._own()}
 
     @property
+    def acts(self) -> list[Act]:
+        """Everything that it can play."""
+        return []
+
+    @property
+    def look(self) -> dict[str, Any]:
+        """The fields that it adds to each `SlidePicture` of its step."""
+        return {}
+
+    @property
     def setups(self) -> list[Setup]:
         """The beginnings of all runs that it can start."""
         return []
@@ -80,6 +105,17 @@ class Block:
 
     def _own(self) -> dict[str, Any]:
         return {each.name: getattr(self, each.name) for each in fields(self) if each not in fields(Block)}
+
+
+@dataclass(frozen=True, slots=True)
+class Reading(Block):
+    """A block that asks nothing of a candidate, and that a handout always has."""
+
+    paper = "text"
+
+    def screen(self) -> list[ScreenPart]:
+        """Join the screen before it."""
+        return [ScreenPart("text")]
 
 
 def spoken(record: Mapping[str, Any], say: Say, key: str) -> dict[str, Any]:

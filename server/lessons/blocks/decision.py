@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Self
 
+from server.lessons.blocks.declarations import Wall
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, read_measured
 from server.lessons.blocks.tries import Tries
@@ -27,6 +28,10 @@ class Decision(Tries):
         if not script and not all(each.script for each in choices):
             raise fields.error("do", "list the commands that each option plays.")
         return cls(choices, fields.text("ask"), (), script, fields.flag("brief", False))
+
+    def slides(self, wall: Wall) -> None:
+        """Let the hall decide."""
+        wall.choices(self.ask, self.items, has_right_answer=False)
 
     def page(self) -> dict[str, Any]:
         """Return the question, the choices, and which one was really made."""

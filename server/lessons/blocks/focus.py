@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Self
+from typing import Any, Self
 
-from server.lessons.blocks.block import Block
+from server.lessons.blocks.block import Reading
+from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 
 
 @dataclass(frozen=True, slots=True)
-class Focus(Block):
+class Focus(Reading):
     """The parts of the diagram to look at."""
 
     targets: tuple[str, ...]
@@ -26,6 +27,7 @@ class Focus(Block):
     ring of consistent hashing."""
 
     once_per = "step"
+    is_about_cluster = True
 
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
@@ -34,3 +36,11 @@ class Focus(Block):
         entries = fields.whole("entries", 2, 8) if "entries" in fields else None
         gauge = fields.choice("gauge", ("none", "lease", "outage", "wait", "leaderless", "ring"), "none")
         return cls(fields.words("targets"), fields.flag("dim", True), logs, entries, gauge)
+
+    def slides(self, wall: Wall) -> None:
+        """Add none: it only changes the step's `look`."""
+
+    @property
+    def look(self) -> dict[str, Any]:
+        """Its fields, as a `SlideFocus`."""
+        return {"focus": {**self._own(), "targets": list(self.targets)}}

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Self
 
 from server.lessons.blocks.block import Block, Say, spoken
+from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.fields import Fields
 
 
@@ -16,6 +17,7 @@ class FollowUps(Block):
     questions: tuple[dict[str, str], ...]
     """The texts `ask` and `answer` of each."""
 
+    paper = "text"
     once_per = "file"
 
     @classmethod
@@ -25,6 +27,22 @@ class FollowUps(Block):
             "questions", lambda each: {"ask": each.text("ask"), "answer": each.text("answer")}, at_least=1
         )
         return cls(pairs)
+
+    def slides(self, wall: Wall) -> None:
+        """Ask each question, then show its answer."""
+        for number, pair in enumerate(self.questions, 1):
+            name, title = f"follow-up/{number}", pair["ask"]
+            kicker = f"Follow-up {number} of {len(self.questions)}"
+            wall.poster(name, f"Ask follow-up {number}", kicker=kicker, title=title)
+            wall.words(
+                f"{name}/answer", "Show a strong answer", plain=pair["answer"], has_picture=False,
+                paper="key", kicker=kicker, title=title,
+            )  # fmt: skip
+
+    def screen(self) -> list[ScreenPart]:
+        """Give each question a screen."""
+        numbers = range(1, len(self.questions) + 1)
+        return [ScreenPart("follow-up", "Follow-ups", [f"follow-up-{number}"]) for number in numbers]
 
     def spoken(self, say: Say, key: str) -> Block:
         """Replace the questions and answers."""

@@ -5,12 +5,18 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from server.lessons.blocks.block import Block, Say, spoken
+from server.lessons.blocks.block import Block, Reading, Say, spoken
+from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
+
+LABELS = {
+    "say": "Say", "ask": "Ask", "watch_for": "Watch for", "if_low": "If few are right",
+    "if_high": "If most are right",
+}  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True)
-class Note(Block):
+class Note(Reading):
     """Notes for the presenter."""
 
     texts: dict[str, str]
@@ -22,6 +28,12 @@ class Note(Block):
         """Read the notes, all of which are optional."""
         names = ("say", "ask", "watch_for", "minutes", "if_low", "if_high")
         return cls({name: fields.text(name) for name in names if name in fields or fields.take(name)})
+
+    def slides(self, wall: Wall) -> None:
+        """Give the presenter each note, with a line for each beat."""
+        for name, label in LABELS.items():
+            if name in self.texts:
+                wall.note(label, [beat.strip() for beat in self.texts[name].split("[beat]") if beat.strip()])
 
     def spoken(self, say: Say, key: str) -> Block:
         """Replace the notes, but not the minutes."""

@@ -5,13 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Self
 
-from server.lessons.blocks.block import Block, Said
+from server.lessons.blocks.block import Reading, Said
+from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 from server.lessons.markdown import render
 
 
 @dataclass(frozen=True, slots=True)
-class Poster(Block):
+class Poster(Reading):
     """A sentence in place of the diagram, until something is played."""
 
     text: str | None
@@ -22,6 +23,8 @@ class Poster(Block):
     """Markdown below it, such as a small table."""
 
     once_per = "step"
+    pauses = True
+    is_about_cluster = False
 
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
@@ -32,6 +35,14 @@ class Poster(Block):
     def html(self) -> str:
         """The rendered `detail`."""
         return render(self.detail)[0] if self.detail else ""
+
+    def slides(self, wall: Wall) -> None:
+        """Show the sentence, unless it's the takeaway that's about to close the lesson."""
+        text = self.text or (wall.lesson.keep if wall.step is not wall.lesson.steps[-1] else None)
+        if text:
+            wall.poster(
+                "poster", "Show the opening line", kicker=self.title or "", title=text, html=self.html
+            )
 
     def page(self) -> dict[str, Any]:
         """Return the texts, with `detail` rendered."""

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Self
 from server.language import Match, compile_condition, compile_expression, compile_match
 from server.language.vocabulary import NUMBER, TEXT, TIME, Kind
 from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.blocks.scene import Setup, opening
 from server.lessons.fields import IDENTIFIER, Fields, Place, as_saved
 
@@ -127,6 +128,8 @@ class Question(Block):
     proof: str | None
     """The place on the diagram that shows what happened, such as `log:B:6` for an entry."""
 
+    paper = "question"
+
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
         """Read a question."""
@@ -153,6 +156,36 @@ class Question(Block):
             slips, read_proof(fields),
         )  # fmt: skip
 
+    def slides(self, wall: Wall) -> None:
+        """Ask the hall."""
+        wall.ask(self)
+
+    def screen(self) -> list[ScreenPart]:
+        """Wait for an answer: in a quiz, for the right one."""
+        if self.block == "quiz":
+            return [ScreenPart("quiz", "Quiz", [self.id], {"kind": "right", "ids": [self.id]})]
+        return [ScreenPart("activity", "Predict", [self.id], {"kind": "answer", "ids": [self.id]})]
+
+    @property
+    def is_about_cluster(self) -> bool:  # type: ignore[override]
+        """False for a quiz."""
+        return self.block != "quiz"
+
+    @property
+    def is_prediction(self) -> bool:
+        """True if it must be answered before its run."""
+        return self.block == "predict"
+
+    @property
+    def is_observation(self) -> bool:
+        """True if it can only be answered after its run."""
+        return self.block == "observe"
+
+    @property
+    def stages(self) -> list[str]:
+        """The stages in which it's measured."""
+        return [each for each in (self.measure.stage, self.measure.versus) if each] if self.measure else []
+
     def linked(self, lesson: Lesson, step: Step) -> Block:
         """Fill in the stage in which it's measured."""
         if self.measure is None:
@@ -173,8 +206,7 @@ class Question(Block):
         before = [run for run in reversed(step.experiments) if run.line < self.line]
         later = [run for each in lesson.steps[place + 1 :] for run in each.experiments]
         earlier = [run for each in reversed(lesson.steps[:place]) for run in reversed(each.experiments)]
-        is_prediction = self.block == "predict"
-        runs = [*after, *before, *later, *earlier] if is_prediction else [*before, *after, *earlier, *later]
+        runs = after + before + later + earlier if self.is_prediction else before + after + earlier + later
         return f"run:{runs[0].id}" if runs else ""
 
     def spoken(self, say: Say, key: str) -> Block:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Self
 
 from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.declarations import Wall
 from server.lessons.blocks.texts import Written
 from server.lessons.fields import Fields
 from server.lessons.markdown import render
@@ -28,6 +29,13 @@ class Report(Written):
         if not re.fullmatch(r"https?://\S+", url):
             raise fields.error("url", "write the report's whole address, beginning with https://.")
         return cls(source, *render(source), fields.text("title"), url)
+
+    def slides(self, wall: Wall) -> None:
+        """Show the text, then the link."""
+        text = f"{self.text}\n\n{self.title}: <{self.url}>"
+        wall.words(
+            "report", "Say what was simplified", markdown=text, has_picture=False, title="What we simplified"
+        )
 
     def spoken(self, say: Say, key: str) -> Block:
         """Return the block with its text and the link's title replaced by `say`."""

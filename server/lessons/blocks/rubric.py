@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Self
 
-from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.block import Block, Reading, Say
+from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 
 
 @dataclass(frozen=True, slots=True)
-class Rubric(Block):
+class Rubric(Reading):
     """Points for candidates to score themselves against."""
 
     points: tuple[dict[str, str], ...]
@@ -26,6 +27,11 @@ class Rubric(Block):
         )
         fields.unique("points", [point["id"] for point in points])
         return cls(points)
+
+    def slides(self, wall: Wall) -> None:
+        """List the points."""
+        points = (point["text"] for point in self.points)
+        wall.words("rubric", "Show the checklist", points=points, title="Score yourself")
 
     def spoken(self, say: Say, key: str) -> Block:
         """Replace the text of each point."""

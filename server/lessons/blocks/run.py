@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Any, Self
 
 from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup, opening
 from server.lessons.fields import Commands, Fields
 
@@ -22,6 +23,9 @@ class Experiment(Block):
     is_brief: bool = False
     """True if the captions leave out the steps that every operation takes."""
 
+    paper = "answer"
+    is_about_cluster = True
+
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
         """Read an experiment."""
@@ -32,6 +36,14 @@ class Experiment(Block):
             raise fields.error("do", "an experiment needs at least one command.")
         return cls(name, text, setup, script, fields.flag("brief", False))
 
+    def slides(self, wall: Wall) -> None:
+        """Play the experiment."""
+        wall.play(f"run:{self.id}", f"Run it: {self.text}" if self.text else "Run it", self.text or "")
+
+    def screen(self) -> list[ScreenPart]:
+        """Share a screen with its prediction, and wait until it has run."""
+        return [ScreenPart("activity", "Predict", [self.id], {"kind": "run", "ids": [self.id]})]
+
     def spoken(self, say: Say, key: str) -> Block:
         """Replace the button's text."""
         return Block.spoken(self, say, f"run.{self.id}")
@@ -41,6 +53,12 @@ class Experiment(Block):
         lines = [line.text for line in self.script]
         fresh = self.setup is not None
         return {"kind": self.block, "id": self.id, "text": self.text, "fresh": fresh, "lines": lines}
+
+    @property
+    def acts(self) -> list[Act]:
+        """The experiment."""
+        place = None if self.setup is None else f"run:{self.id}"
+        return [Act("run", self.id, self.script, self.line, place, self.is_brief)]
 
     @property
     def setups(self) -> list[Setup]:

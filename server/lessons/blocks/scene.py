@@ -5,13 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any, Self
 
-from server.lessons.blocks.block import Block
+from server.lessons.blocks.block import Reading
+from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Commands, Fields
 from server.run.frames import SPEED_MAX, SPEED_MIN
 
 
 @dataclass(frozen=True, slots=True)
-class Setup(Block):
+class Setup(Reading):
     """How a new run begins or, without a scene, what changes in the current one."""
 
     use: str | None = None
@@ -28,6 +29,7 @@ class Setup(Block):
     """True if time stands still until something is played, always from the same moment."""
 
     once_per = "step"
+    is_about_cluster = True
 
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
@@ -49,6 +51,9 @@ class Setup(Block):
     def is_fresh(self) -> bool:
         """True if it needs a new run."""
         return self.use is not None
+
+    def slides(self, wall: Wall) -> None:
+        """Add none: it's the picture on the step's other slides."""
 
     def page(self) -> dict[str, Any]:
         """Return what the page needs to know before the step begins."""

@@ -8,6 +8,7 @@ from typing import Any, Self, TypedDict
 
 from server.language import compile_expression
 from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup, opening
 from server.lessons.fields import Commands, Fields, as_saved
 from server.lessons.measured import VALUE
@@ -55,6 +56,11 @@ class Sentence:
     is_from_step: bool = False
     """True if it continues the run that its step begins with, whatever `setup` says."""
 
+    @property
+    def act(self) -> Act:
+        """Its commands, in a run of their own."""
+        return Act("sentence", self.id, self.script, self.line, f"item:{self.id}")
+
 
 @dataclass(frozen=True, slots=True)
 class Sentences(Block):
@@ -62,6 +68,7 @@ class Sentences(Block):
 
     items: tuple[Sentence, ...]
 
+    paper = "text"
     once_per = "step"
 
     @classmethod
@@ -69,6 +76,20 @@ class Sentences(Block):
         """Read the sentences, each with the commands that prove it."""
         name = "points" if fields.called == "hides" else "sentences"
         return cls(fields.records(name, read_sentence, at_least=1))
+
+    def slides(self, wall: Wall) -> None:
+        """Play each sentence."""
+        self._play(wall, wall.step.title, has_marks=True)
+
+    def _play(self, wall: Wall, title: str, *, has_marks: bool) -> None:
+        for number, item in enumerate(self.items, 1):
+            count = f"{number} of {len(self.items)}"
+            wall.sentence(item, f"Play sentence {count}", f"{title} · {count}", has_marks=has_marks)
+
+    def screen(self) -> list[ScreenPart]:
+        """Give each sentence a screen."""
+        stage = "What it hides" if self.block == "hides" else "Play"
+        return [ScreenPart("sentence", stage, [item.id for item in self.items])]
 
     def spoken(self, say: Say, key: str) -> Self:
         """Replace each sentence, and what its run measured."""
@@ -101,6 +122,11 @@ class Sentences(Block):
     def is_done(self, played: Mapping[str, bool]) -> bool:
         """Return whether the learner has played every sentence; `played` says whether each one held."""
         return all(item.id in played for item in self.items)
+
+    @property
+    def acts(self) -> list[Act]:
+        """The sentences."""
+        return [item.act for item in self.items]
 
     @property
     def setups(self) -> list[Setup]:

@@ -7,6 +7,7 @@ from typing import Any, Self
 
 from server.language import Directive
 from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.fields import Commands, Fields
 
 CLAUSE_KINDS = ("now", "ever", "always", "held", "order")
@@ -56,7 +57,9 @@ class Task(Block):
     is_impossible: bool
     """True if no commands can reach the goal and the learner should find out why. Challenges only."""
 
+    paper = "question"
     once_per = "step"
+    is_about_cluster = True
 
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
@@ -92,6 +95,17 @@ class Task(Block):
         fields.unique("nudges", [nudge.id for nudge in task.nudges])
         return task
 
+    def slides(self, wall: Wall) -> None:
+        """List the goal, then play the solution."""
+        kicker = "The goal: any one of these" if self.need == "any" and len(self.goal) > 1 else "The goal"
+        wall.words("goal", "Show the goal", points=(clause.text for clause in self.goal), kicker=kicker)
+        if self.solution:
+            wall.play(f"do:{self.id}", "Play the solution", "One solution")
+
+    def screen(self) -> list[ScreenPart]:
+        """Wait until its step is done."""
+        return [ScreenPart("activity", "Try it", [self.id], {"kind": "step", "ids": [self.id]})]
+
     def spoken(self, say: Say, key: str) -> Block:
         """Replace the texts of the goal, the nudges and the hints."""
         own = f"do.{self.id}"
@@ -114,6 +128,11 @@ class Task(Block):
             "forbid": list(self.forbid),
             "impossible": self.is_impossible,
         }
+
+    @property
+    def acts(self) -> list[Act]:
+        """The solution, which has no lines if the goal is impossible."""
+        return [Act("show", self.id, self.solution, self.line)]
 
     @property
     def misconceptions(self) -> list[tuple[str, int]]:

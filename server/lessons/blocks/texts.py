@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Self
 
-from server.lessons.blocks.block import Block, Said, Say
+from server.lessons.blocks.block import Block, Reading, Said, Say
+from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.fields import Fields, Place
 from server.lessons.markdown import render
 
@@ -14,7 +15,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Written(Block):
+class Written(Reading):
     """A block with Markdown in it."""
 
     text: str
@@ -27,6 +28,10 @@ class Written(Block):
         """Read the text and render it."""
         source = fields.text("text")
         return cls(source, *render(source))
+
+    def slides(self, wall: Wall) -> None:
+        """Show the text under the step's heading."""
+        wall.words(markdown=self.text)
 
     def spoken(self, say: Say, key: str) -> Block:
         """Replace the text, and render it again if it's translated."""
@@ -52,6 +57,10 @@ class Senior(Written):
 
     once_per = "file"
 
+    def screen(self) -> list[ScreenPart]:
+        """Take a screen of its own."""
+        return [ScreenPart("senior", "Wrap-up", ["senior"])]
+
 
 @dataclass(frozen=True, slots=True)
 class Explain(Written):
@@ -65,6 +74,8 @@ class Explain(Written):
     has_own_after: bool
     """True if its author wrote `after`. If not, it waits for everything above it."""
 
+    paper = "answer"
+
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
         """Read an explanation and what it waits for."""
@@ -77,6 +88,10 @@ class Explain(Written):
             reveal.append((question, option))
         after = fields.words("after")
         return cls(source, *render(source), after, tuple(reveal), number - 1, bool(after))
+
+    def slides(self, wall: Wall) -> None:
+        """Show the text once its questions are answered."""
+        wall.explain(self)
 
     def linked(self, lesson: Lesson, step: Step) -> Block:
         """Without `after`, wait for the measured questions of this step and the one before.

@@ -6,12 +6,13 @@ from dataclasses import dataclass
 from typing import Self
 
 from server.cluster.commands import CompareAndSet, Delete, Write
-from server.lessons.blocks.block import Block
+from server.lessons.blocks.block import Reading
+from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 
 
 @dataclass(frozen=True, slots=True)
-class Track(Block):
+class Track(Reading):
     """An offer, once the step is done, to go through a write at one's own pace."""
 
     text: str
@@ -27,3 +28,7 @@ class Track(Block):
         if len(script) != 1 or not isinstance(script[0].action, Write | CompareAndSet | Delete):
             raise fields.error("do", "name the one write to go through: `do: [ write x 1 ]`.")
         return cls(text, script[0].text)
+
+    def slides(self, wall: Wall) -> None:
+        """Only tell the presenter: a hall can't go at each student's own pace."""
+        wall.note("For home, in the lesson", [self.text])

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 from server.language import Expect
 from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences, read_measured
 from server.lessons.fields import Commands, Fields, Place
@@ -28,6 +29,9 @@ class Tries(Sentences):
     """Commands that each try plays after them."""
     is_brief: bool = False
     """True if the captions leave out the steps that every operation takes."""
+
+    paper = "question"
+    is_about_cluster = True
 
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:
@@ -60,6 +64,15 @@ class Tries(Sentences):
 
         return replace(self, items=tuple(map(begun, self.items)))
 
+    def slides(self, wall: Wall) -> None:
+        """Let the hall choose a setting."""
+        wall.choices(self.ask, self.items, has_right_answer=True)
+
+    def screen(self) -> list[ScreenPart]:
+        """Wait until a setting that does what's asked has been tried."""
+        solving = [item.id for item in self.items if item.solves]
+        return [ScreenPart("activity", "Try it", ["try"], {"kind": "sentence", "ids": solving})]
+
     def spoken(self, say: Say, key: str) -> Self:
         """Replace the question, too."""
         return replace(Sentences.spoken(self, say, key), ask=say(f"{key}.ask", self.ask))
@@ -71,6 +84,11 @@ class Tries(Sentences):
     def is_done(self, played: Mapping[str, bool]) -> bool:
         """Return whether the learner has found a setting that does what's asked."""
         return any(item.solves and played.get(item.id) for item in self.items)
+
+    @property
+    def acts(self) -> list[Act]:
+        """The tries."""
+        return [replace(item.act, is_brief=self.is_brief) for item in self.items]
 
     @property
     def misconceptions(self) -> list[tuple[str, int]]:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Self
 
 from server.lessons.blocks.block import Say
+from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences, read_sentence
 from server.lessons.fields import Fields
@@ -28,6 +29,14 @@ class YourSystem(Sentences):
     def read(cls, fields: Fields, step: str, number: int) -> Self:
         """Read the question and the answers."""
         return cls(fields.records("answers", _read_answer, at_least=2), fields.text("ask"))
+
+    def slides(self, wall: Wall) -> None:
+        """Play each system's answer."""
+        self._play(wall, self.ask, has_marks=False)
+
+    def screen(self) -> list[ScreenPart]:
+        """Join the screen before it."""
+        return [ScreenPart("text")]
 
     def spoken(self, say: Say, key: str) -> Self:
         """Replace the question and the answers."""

@@ -21,7 +21,6 @@ from server.lessons.clauses import TaskWatch
 from server.lessons.fields import Commands
 from server.lessons.play import LessonPlay
 from server.lessons.records import Step
-from server.lessons.session import Act
 from server.run.recorded_source import UNCHANGEABLE, RecordedSource
 
 if TYPE_CHECKING:
@@ -112,7 +111,7 @@ def _check_variant(player: Player, step: Step, task: Task, experiment: Experimen
     says = f"{name}: {WHERE}, its run has every safety rule on; turn one off."
     player.hold(experiment.line, 2, is_other, says, seed)
     watch = _Goal(task, play)
-    if not player.perform(play, Act("run", name, experiment.script), experiment.line, seed):
+    if not player.perform(play, experiment.acts[0], seed):
         return
     play.advance(play.now_us)
     says = f"{name}: {WHERE}, the goal isn't reached even with the rule off."

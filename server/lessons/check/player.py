@@ -14,8 +14,8 @@ from server.cluster.commands import CommandRefused
 from server.language import Directive
 from server.language.facts import Facts
 from server.lessons import results
+from server.lessons.blocks.declarations import Act
 from server.lessons.blocks.questions import Option, Question
-from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.sentences import Sentence
 from server.lessons.blocks.task import Nudge, Task
 from server.lessons.check.answers import count_claim, played_claims
@@ -26,16 +26,12 @@ from server.lessons.check.verdicts import LINGER_US, WHERE, Outcome, Where, said
 from server.lessons.fields import Commands
 from server.lessons.library import Library
 from server.lessons.limits import locked, refusal
-from server.lessons.play import LessonPlay
+from server.lessons.play import SETTLE_US, LessonPlay
 from server.lessons.records import Lesson, Step
-from server.lessons.requests import start_of
-from server.lessons.session import Act
 from server.run.start import Start
 
 IDLE_US = 60_000_000
 """How long to wait before concluding that doing nothing doesn't reach a goal."""
-SETTLE_US = 30_000_000
-"""How long a goal can take after the last command of its solution."""
 
 PLAYED = {
     "setup": "the solution",
@@ -107,7 +103,7 @@ class Player:
                     self._shows(step, question, seed)
             truths.append((Where(seed), self._walk(seed, 0)))
             # If time stands still until the learner acts, one who waits gets the very same run.
-            if any(map(_lingers, self.lesson.steps)):
+            if any(plan.lingers for plan in self.lesson.plan.values()):
                 self._is_late = True
                 truths.append((Where(seed, True), self._walk(seed, LINGER_US)))
                 self._is_late = False
@@ -131,8 +127,7 @@ class Player:
 
     def open(self, step: Step, seed: int, place: str | None = None) -> LessonPlay | None:
         """Open the run of a step, or of another place in it; return `None` if that fails."""
-        start = start_of(self.lesson, step, {}, place)
-        start = Start(seed=seed, lesson=start.lesson, step=start.step, place=place)
+        start = Start(seed=seed, lesson=self.lesson.id, step=step.id, place=place)
         try:
             return BoundedPlay(start, self.lesson, step, self.library, self.effort)
         except CommandRefused as problem:
@@ -142,31 +137,26 @@ class Player:
 
     def _before(self, step: Step) -> tuple[str, ...]:
         """Return the stages of the earlier steps whose run this step continues."""
-        steps = self.lesson.steps
-        earlier = steps[steps.index(self.lesson.base(step)) : steps.index(step)]
-        return tuple(name for each in earlier for name in (f"do:{each.id}", *_runs(each)))
+        earlier = self.lesson.plan[step.id].earlier
+        return tuple(act.stage for plan in earlier for act in plan.acts if act.kind != "sentence")
 
     def _leading_to(self, stage: str) -> tuple[str, ...]:
         """Return the stages that come before a stage in its run."""
-        step = next(each for each in self.lesson.steps if stage in (f"do:{each.id}", *_runs(each)))
-        experiment = self.lesson.experiment(stage.removeprefix("run:")) if stage.startswith("run:") else None
-        if experiment is None:
-            return self._before(step)
-        return () if experiment.setup is not None else (*self._before(step), f"do:{step.id}")
+        plan, act = self.lesson.act(stage)
+        solution = (f"do:{plan.step.id}",) if act.kind == "run" else ()
+        return () if act.place is not None else (*self._before(plan.step), *solution)
 
-    def perform(self, play: LessonPlay, act: Act, line: int, seed: int) -> bool:
+    def perform(self, play: LessonPlay, act: Act, seed: int) -> bool:
         """Play something, counting its `expect` lines as assertions; return whether it reached the end."""
-        stage = {"setup": "do:", "show": "do:", "run": "run:"}.get(act.kind)
-        because = () if stage is None else self._leading_to(stage + act.name)
+        because = self._leading_to(act.stage)
         try:
             play.perform(act)
         except CommandRefused as problem:
-            if stage is not None:
-                self._broken.add(stage + act.name)
+            self._broken.add(act.stage)
             says = f"{act.name}: {WHERE}, {PLAYED[act.kind]} stopped early: {_bare(problem)}"
-            self.hold(line, 0, False, says, seed, because)
+            self.hold(act.line, 0, False, says, seed, because)
             return False
-        self._expectations(play, line, seed, because)
+        self._expectations(play, act.line, seed, because)
         return True
 
     def _expectations(self, play: LessonPlay, line: int, seed: int, because: tuple[str, ...] = ()) -> int:
@@ -217,7 +207,7 @@ class Player:
         if play is None:
             return False
         play.advance(play.now_us + linger_us)
-        if not self.perform(play, Act("show", step.id, task.solution), task.line, seed):
+        if not self.perform(play, task.acts[0], seed):
             return False
         self.settle(play)
         watch = play.session.task
@@ -250,7 +240,7 @@ class Player:
             return
         shown = _Shown(play)
         play.attach(shown)
-        if not self.perform(play, Act("show", step.id, nudge.misfire), nudge.line, seed):
+        if not self.perform(play, Act("show", step.id, nudge.misfire, nudge.line), seed):
             return
         play.advance(play.now_us + nudge.after_us + 100_000)
         shown.observe(play.facts())
@@ -271,8 +261,9 @@ class Player:
     # --- what is played for the learner ---
 
     def _sentence(self, step: Step, item: Sentence, seed: int) -> None:
-        play = self.open(step, seed, f"item:{item.id}")
-        if play is None or not self.perform(play, Act("sentence", item.id, item.script), item.line, seed):
+        _, act = self.lesson.act(f"item:{item.id}")
+        play = self.open(step, seed, act.place)
+        if play is None or not self.perform(play, act, seed):
             return
         held = play.session.memory.items.get(item.id) is True
         self.hold(item.line, 4, held, f"{item.id}: {WHERE}, this doesn't hold: {item.expect}", seed)
@@ -323,7 +314,8 @@ class Player:
         """Play the whole lesson as a learner would; return what was measured."""
         truths: Truths = {}
         play: LessonPlay | None = None
-        for step in self.lesson.steps:
+        for plan in self.lesson.plan.values():
+            step = plan.step
             if play is not None and play.can_go_on(step):
                 try:
                     play.enter(step)
@@ -334,47 +326,30 @@ class Player:
                 play = self.open(step, seed)
             if play is None:
                 continue
-            self._go_through(play, step, seed, linger_us)
+            for act in plan.path:
+                if act.kind == "run":
+                    if plan.lingers:
+                        play.advance(play.now_us + linger_us)
+                    self._experiment(play, act, seed)
+                else:
+                    self.perform(play, act, seed)
+                    self.settle(play)
             merge(truths, play.session.memory.measured)
-            for experiment in step.experiments:
-                if experiment.setup is not None:
-                    merge(truths, self._apart(step, experiment, seed))
+            for act in plan.apart:
+                if (own := self.open(step, seed, act.place)) is not None:
+                    self._experiment(own, act, seed)
+                    merge(truths, own.session.memory.measured)
         return truths
 
-    def _go_through(self, play: LessonPlay, step: Step, seed: int, linger_us: int) -> None:
-        if step.task is not None and not step.task.is_impossible:
-            self.perform(play, Act("setup", step.id, step.task.solution), step.task.line, seed)
-            self.settle(play)
-        for experiment in step.experiments:
-            if experiment.setup is None:
-                if _lingers(step):
-                    play.advance(play.now_us + linger_us)
-                self._experiment(play, experiment, seed)
-
-    def _apart(self, step: Step, experiment: Experiment, seed: int) -> Truths:
-        """Play an experiment in its own run; return what was measured."""
-        play = self.open(step, seed, f"run:{experiment.id}")
-        if play is None:
-            return {}
-        self._experiment(play, experiment, seed)
-        return play.session.memory.measured
-
-    def _experiment(self, play: LessonPlay, experiment: Experiment, seed: int) -> None:
-        act = Act("run", experiment.id, experiment.script)
-        if not self.perform(play, act, experiment.line, seed):
+    def _experiment(self, play: LessonPlay, act: Act, seed: int) -> None:
+        if not self.perform(play, act, seed):
             return
-        for question in self.lesson.questions():
+        for question in (each for each in self.lesson.questions() if each.stages[:1] == [act.stage]):
             for option in question.options:
-                name = f"{question.id}.{option.id}"
-                if option.replay is None or question.measure is None:
-                    continue
-                if question.measure.stage != f"run:{experiment.id}":
-                    continue
-                is_found = len(play.session.replays[name].found_us) == 2
-                says = (
-                    f"{name}: {WHERE}, its replay doesn't happen in this order: {' · '.join(option.replay)}"
-                )
-                self.hold(option.line, 4, is_found, says, seed)
+                if option.replay is not None:
+                    name, order = f"{question.id}.{option.id}", " · ".join(option.replay)
+                    says = f"{name}: {WHERE}, its replay doesn't happen in this order: {order}"
+                    self.hold(option.line, 4, len(play.session.replays[name].found_us) == 2, says, seed)
 
     def _question(self, question: Question, truths: list[tuple[Where, Truths]]) -> None:
         """Check rule 4: in every run, the measured answer is the one that the file marks as right."""
@@ -398,21 +373,7 @@ class Player:
 
     def _stages(self, question: Question) -> tuple[str, ...]:
         """Return the stages in which a question is measured, and those that lead to them."""
-        measure = question.measure
-        assert measure is not None
-        stages = [stage for stage in (measure.stage, measure.versus) if stage]
-        return tuple(name for stage in stages for name in (*self._leading_to(stage), stage))
-
-
-def _lingers(step: Step) -> bool:
-    """Return whether the step's run goes on while a learner waits to start one of its experiments."""
-    is_still = step.setup is not None and step.setup.is_still
-    return not is_still and any(each.setup is None for each in step.experiments)
-
-
-def _runs(step: Step) -> list[str]:
-    """Return the stages of a step's experiments."""
-    return [f"run:{run.id}" for run in step.experiments]
+        return tuple(name for stage in question.stages for name in (*self._leading_to(stage), stage))
 
 
 class _Shown:

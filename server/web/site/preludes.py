@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from server.engine import Engine
-from server.lessons.documents import document
+from server.lessons.documents import page_plan
 from server.lessons.library import Library
 from server.lessons.records import Lesson
 from server.rooms.catalogue import Catalogue
@@ -18,31 +18,20 @@ SCENARIO_SECONDS = 90
 """An embedded scenario plays without an engine until its reader acts."""
 CHARACTERS_MAX = 150_000
 """A busy run's recording ends sooner, because the first picture waits for all of it."""
-SENTENCES = ("short_answer", "hides")
-SCREENS = (*SENTENCES, "decide", "do", "follow_ups", "observe", "predict", "quiz", "run", "senior", "try")
-"""The blocks that begin a screen of a question. If that's a sentence, the page plays it on arrival."""
 
 Request = tuple[str, dict[str, Any]]
 
 
 def openings(library: Library, lesson: Lesson, language: str | None) -> dict[str, list[Request]]:
-    """Return what `static/js/lessons/lesson.js` asks for when a new learner arrives at each step.
+    """Return what a lesson's page asks for when a new learner arrives at each step.
 
     The keys are the steps' ids, but `""` for the first: it's opened without a step in the address."""
-    shown = document(library, lesson, language=language)
-    is_question, found = lesson.kind == "interview", {}
-    for step in shown["steps"]:
-        kinds, is_later = [block["kind"] for block in step["blocks"]], step is not shown["steps"][0]
-        is_still = any(block["kind"] == "scene" and block.get("still") for block in step["blocks"])
-        is_still = is_still or ("do" not in kinds if is_question else "poster" in kinds)
-        fields = {"step": (is_question or is_later) and step["id"], "language": shown["language"]}
-        given = {name: value for name, value in {**fields, "still": is_still}.items() if value}
-        requests: list[Request] = [("lesson", {"action": "open", "lesson": lesson.id, **given})]
-        screen = next((block for block in step["blocks"] if block["kind"] in SCREENS), None)
-        if is_question and is_later and screen is not None and screen["kind"] in SENTENCES:
-            requests.append(("lesson", {"action": "sentence", "item": screen["items"][0]["id"]}))
-        found[step["id"] if is_later else ""] = requests
-    return found
+    plan = page_plan(library.translated(lesson, language))
+    found = {"": [plan["open"]]}
+    for step in plan["steps"][1:]:
+        played = plan["screens"][step["screen"]]["request"] if plan["screens"] else None
+        found[step["id"]] = [step["open"], played] if played else [step["open"]]
+    return {step: [("lesson", dict(each)) for each in requests] for step, requests in found.items()}
 
 
 def designing(case: str) -> list[Request]:

@@ -982,6 +982,58 @@ interface LessonState {
   english: string[];
 }
 
+/** A `lesson` message that a page sends as it is. */
+interface PlannedRequest {
+  action: "open" | "sentence";
+  lesson?: string;
+  step?: string;
+  language?: string;
+  still?: boolean;
+  item?: string;
+}
+
+/** Something to do on a screen: give any answer or the right one, play something, or finish a step. */
+interface ScreenNeed {
+  kind: "answer" | "right" | "run" | "sentence" | "step";
+  /** Any one of them is enough. */
+  ids: string[];
+}
+
+/** A screen of an interview question. A `quiz` has a senior's notes in place of the cluster. */
+interface QuestionScreen {
+  kind: "ask" | "compare" | "sentence" | "follow-up" | "senior" | "quiz" | "cluster";
+  step: string;
+  /** Unique within its step. */
+  id: string;
+  /** Its name in the stage bar. */
+  stage: string;
+  /** The parts of its step that it shows, by position. */
+  parts: number[];
+  needs: ScreenNeed[];
+  /** Plays the run that it's about. */
+  request: PlannedRequest | null;
+}
+
+/** A step, as far as a page must know it before it's opened. */
+interface PlannedStep {
+  id: string;
+  open: PlannedRequest;
+  has_task: boolean;
+  /** The experiments below its task. */
+  afterwards: string[];
+  /** The position of the screen that its address leads to. */
+  screen: number;
+}
+
+/** The plan of a lesson, for its page. */
+interface PagePlan {
+  /** The first request if the address names no step. */
+  open: PlannedRequest;
+  steps: PlannedStep[];
+  /** Empty unless it's an interview question. */
+  screens: QuestionScreen[];
+}
+
 /** A few words, and the kind of news that they are. */
 interface FilmLabel {
   text: string;

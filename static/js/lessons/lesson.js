@@ -4,35 +4,32 @@
  * displays the result and turns clicks into requests. All steps are in the page from the start.
  */
 import { address } from "../core/connection.js";
-import { byId, isConfirmed, make, setText } from "../core/dom.js";
+import { byId, isConfirmed } from "../core/dom.js";
 import { Controls } from "../panels/controls.js";
 import { Limits } from "./controls.js";
+import { drawExperiments, drawPlayed } from "./experiments.js";
+import { drawExplains } from "./explains.js";
 import { drawItems } from "./items.js";
 import { followFilms, setPlain } from "./plain-mode.js";
-import { markAll, offerPointing, words } from "./marks.js";
-import { NEWER_VERSION, fromNewerVersion, learn, keyOf, stepRecord, update } from "./progress.js";
-import { Question, told, tongue } from "./questions.js";
+import { markAll, offerPointing } from "./marks.js";
+import { NEWER_VERSION, fromNewerVersion } from "./progress.js";
+import { Question, tongue } from "./questions.js";
+import { remember, rememberVisit } from "./remember.js";
 import { offerSkip } from "./skip.js";
+import { drawAbsence, drawBar, drawFoot, drawNotices } from "./surroundings.js";
+import { drawTask } from "./task.js";
+
+/** A step's plan, with its position from 0 and its element. @typedef {PlannedStep & { place: number, element: HTMLElement }} ShownStep */
 
 /** The script of each kind of block that has one. @type {Record<string, () => Promise<{ start(root: HTMLElement, lesson: string, page: Page): void }>>} */
 const BLOCK_SCRIPTS = { track: () => import("./track.js") };
 
-const button = (/** @type {string} */ id) => /** @type {HTMLButtonElement} */ (document.getElementById(id));
 const isConnected = () => document.body.dataset.connection === "open";
 /** Embedded lessons must not navigate away. */
 const isFramed = document.body.dataset.framed !== undefined;
 const isInterview = document.body.dataset.interview !== undefined;
-/** The note below an experiment, by its state. @type {Record<string, string>} */
-const RUN_NOTES = {
-  locked: "Answer the question first.",
-  later: "Run the experiment above first.",
-  playing: "Watch the cluster.",
-  done: "Done. Run it again?",
-};
 /** Actions that start playback. */
 const PLAYED = ["run", "show", "refute", "sentence"];
-/** Actions that open a step. Time runs from then on, unless the step stands still. */
-const ENTERED = ["again", "open", "next", "restore"];
 
 export class LessonPanel {
   /** @type {LessonState | null} */
@@ -41,11 +38,11 @@ export class LessonPanel {
   /** Set if this page asked for the next step, so that the focus moves with it. */
   #follows = false;
   /** @type {Map<string, Question>} */
-  #questions = new Map();
+  questions = new Map();
   #step = "";
   /** The room's step while the one in the address is being opened. It must not flash up. @type {string | undefined} */
   #leftStep;
-  #isPlain = document.body.hasAttribute("data-plain");
+  isPlain = document.body.hasAttribute("data-plain");
 
   /** @param {Page} page */
   constructor(page) {
@@ -56,6 +53,8 @@ export class LessonPanel {
     this.id = this.root.dataset.lesson ?? "";
     this.rev = this.root.dataset.rev ?? "1";
     this.language = this.root.dataset.language || undefined;
+    /** @type {PagePlan} */
+    this.plan = JSON.parse(this.root.dataset.plan ?? "");
     this.steps = /** @type {HTMLElement[]} */ ([...this.root.querySelectorAll(".step")]);
     for (const root of this.root.querySelectorAll("[data-question]")) {
       const question = new Question(
@@ -63,19 +62,18 @@ export class LessonPanel {
         (request) => this.act(request),
         async (replay) => (await this.#theProof()).replay(replay),
       );
-      this.#questions.set(question.id, question);
+      this.questions.set(question.id, question);
     }
     markAll(this.root);
     offerPointing(page, this.root);
-    setPlain(this.#isPlain);
-    if (this.#isPlain) followFilms(page);
-    if (this.#isPlain) offerSkip(page);
+    setPlain(this.isPlain);
+    if (this.isPlain) followFilms(page);
+    if (this.isPlain) offerSkip(page);
     this.#listen();
-    this.#addWays();
+    this.#loadOptionalParts();
   }
 
-  /** Load the features that only some visits need. */
-  #addWays() {
+  #loadOptionalParts() {
     if (isFramed) void import("./framed.js").then((module) => module.tellParent(this.id));
     if (this.root.dataset.kind === "challenge")
       void import("./challenge.js").then((module) => new module.Challenge(this.page, this.root));
@@ -87,18 +85,18 @@ export class LessonPanel {
   }
 
   #listen() {
-    button("go-back").addEventListener("click", () => void this.back());
+    byId("go-back").addEventListener("click", () => void this.back());
     let isLeaving = false;
-    button("go-on").addEventListener("click", async () => {
+    byId("go-on").addEventListener("click", async () => {
       if (isLeaving) return; // A second press on a slow connection would skip a step.
       isLeaving = true;
       await this.next().finally(() => (isLeaving = false));
     });
-    button("show-me").addEventListener("click", () => void this.act({ action: "show" }));
-    button("restore").addEventListener("click", () => void this.act({ action: "restore" }));
-    button("explore").addEventListener("click", () => void this.act({ action: "explore" }));
-    document.getElementById("again")?.addEventListener("click", () => void this.beginAgain(button("again")));
-    button("back-home").addEventListener("click", () => void this.goHome());
+    byId("show-me").addEventListener("click", () => void this.act({ action: "show" }));
+    byId("restore").addEventListener("click", () => void this.act({ action: "restore" }));
+    byId("explore").addEventListener("click", () => void this.act({ action: "explore" }));
+    document.getElementById("again")?.addEventListener("click", () => void this.beginAgain(byId("again")));
+    byId("back-home").addEventListener("click", () => void this.goHome());
     // The verdict is written anew once its replay is over.
     document.addEventListener("lesson:replayed", () => {
       if (this.#drawn !== null) void this.#drawProof(this.current.element, this.#drawn);
@@ -125,27 +123,29 @@ export class LessonPanel {
   async act(request) {
     const { page } = this;
     if (page.store.viewUs !== null) page.seek(null);
-    const stands = ENTERED.includes(request.action) && this.#isStill(request);
-    if (!page.report(await page.connection.lesson(stands ? { ...request, still: true } : request)))
-      return false;
-    const isPlayed = PLAYED.includes(request.action);
-    if (isPlayed) document.dispatchEvent(new CustomEvent("lesson:watch"));
+    const place = Math.max(0, this.#place);
+    const entered = { again: 0, restore: place, next: place + 1 }[String(request.action)] ?? -1;
+    const still = request.still ?? this.plan.steps[entered]?.open.still;
+    if (!page.report(await page.connection.lesson({ ...request, still }))) return false;
+    if (PLAYED.includes(request.action)) document.dispatchEvent(new CustomEvent("lesson:watch"));
     return true;
   }
 
-  /** Return whether time stands still in the step that a request opens. @param {LessonRequest} request */
-  #isStill({ action, step }) {
-    const place = action === "again" ? 0 : Math.max(0, this.#place) + (action === "next" ? 1 : 0);
-    const named = this.steps.find((each) => each.dataset.step === step);
-    const still = isInterview ? ":not(:has([data-task]))" : ":has(.poster)";
-    return (named ?? this.steps[place]).matches(`[data-still], ${still}`);
+  /** @param {string | undefined} step */
+  planOf(step) {
+    return this.plan.steps.find(({ id }) => id === step);
+  }
+
+  /** Return the request that opens a step: by default, the one that the address names. @param {string} [step] */
+  #opening(step) {
+    return (this.planOf(step || this.root.dataset.step) ?? this.plan).open;
   }
 
   /** @param {string} step */
   async open(step) {
     if (step === this.#step && this.page.store.lesson?.id === this.id) return;
     this.#follows = true;
-    await this.act({ action: "open", lesson: this.id, step, language: this.language });
+    await this.act(this.#opening(step));
   }
 
   async next() {
@@ -156,13 +156,8 @@ export class LessonPanel {
     }
     if (isFramed) return;
     const { next, folder } = this.root.dataset;
-    location.assign(
-      address(
-        next
-          ? `${folder}/${next}${addressOf("")}`
-          : `${folder}${this.language ? `?language=${this.language}` : ""}`,
-      ),
-    );
+    const query = this.language ? `?language=${this.language}` : "";
+    location.assign(address(next ? `${folder}/${next}${addressOf("")}` : `${folder}${query}`));
   }
 
   /** Clear this lesson's answers and go back to the first step. The button asks for confirmation first. @param {HTMLElement} press */
@@ -175,25 +170,18 @@ export class LessonPanel {
   }
 
   async back() {
-    const before = this.steps[this.#place - 1];
-    if (before) await this.open(before.dataset.step ?? "");
+    if (this.#place > 0) await this.open(this.plan.steps[this.#place - 1].id);
   }
 
   /** Put the step's own run back on the stage. */
   async goHome() {
-    if (this.page.store.lesson?.id === this.id) await this.act({ action: "restore" });
-    else
-      await this.act({
-        action: "open",
-        lesson: this.id,
-        step: this.#step || this.root.dataset.step || undefined,
-        language: this.language,
-      });
+    const isHere = this.page.store.lesson?.id === this.id;
+    await this.act(isHere ? { action: "restore" } : this.#opening(this.#step));
   }
 
   /** @returns {number} */
   get #place() {
-    return this.steps.findIndex((step) => step.dataset.step === this.#step);
+    return this.plan.steps.findIndex(({ id }) => id === this.#step);
   }
 
   /** True if the learner hasn't answered or completed anything yet. */
@@ -211,9 +199,10 @@ export class LessonPanel {
     return this.#proof?.isReplaying === true;
   }
 
-  /** The step that is shown: its position, from 0, and its element. */
+  /** @returns {ShownStep} */
   get current() {
-    return { place: this.#place, element: this.steps[this.#place] ?? this.steps[0] };
+    const place = Math.max(0, this.#place);
+    return { ...this.plan.steps[place], place, element: this.steps[place] };
   }
 
   // --- for an interview question to override -------------------------------------------------------
@@ -238,8 +227,8 @@ export class LessonPanel {
     this.#proof?.change();
     const lesson = store.lesson?.id === this.id ? store.lesson : null;
     if (!this.#isAsked && isConnected()) this.#arrive(lesson);
-    if (lesson === null) return this.#drawAbsence();
-    if (lesson === this.#drawn || lesson.step === this.#leftStep) return;
+    if (lesson === null && this.#drawn !== null) drawAbsence();
+    if (lesson === null || lesson === this.#drawn || lesson.step === this.#leftStep) return;
     if (isOutdated(lesson, this.root)) return;
     this.#show(lesson);
   }
@@ -256,7 +245,7 @@ export class LessonPanel {
     const lesson = { ...state, done: this.doneSteps(state) };
     Object.assign(tongue, { language: lesson.language ?? "", english: lesson.english });
     this.#draw(lesson, before);
-    remember(this.id, this.rev, lesson, before, this.#questions);
+    remember(this.id, this.rev, lesson, before, this.questions);
     document.dispatchEvent(new CustomEvent("lesson:changed", { detail: lesson }));
   }
 
@@ -264,53 +253,46 @@ export class LessonPanel {
   #arrive(lesson) {
     this.#isAsked = true;
     if (fromNewerVersion()) this.page.say(NEWER_VERSION);
-    const step = this.root.dataset.step || undefined;
-    const isSpoken = (lesson?.language ?? undefined) === this.language;
-    const isThere = lesson !== null && isSpoken && (step === undefined || step === lesson.step);
-    if (isThere) return;
-    if (step !== undefined && step !== lesson?.step) this.#leftStep = lesson?.step;
-    void this.act({ action: "open", lesson: this.id, step, language: this.language }).then((isOpen) => {
+    const request = this.#opening();
+    const isOtherStep = request.step !== undefined && request.step !== lesson?.step;
+    if (lesson !== null && !isOtherStep && (lesson.language ?? undefined) === this.language) return;
+    if (isOtherStep) this.#leftStep = lesson?.step;
+    void this.act(request).then((isOpen) => {
       this.#leftStep = undefined;
       if (isOpen) return;
       // The request may have been lost with the connection, so it's sent again once that's back.
-      if (isConnected()) this.#sayAbsent();
+      if (isConnected()) drawAbsence();
       else this.#isAsked = false;
     });
-  }
-
-  /** Show that the room is running something else: another tab took it over, or a new run was started. */
-  #drawAbsence() {
-    if (this.#drawn !== null) this.#sayAbsent();
-  }
-
-  #sayAbsent() {
-    byId("away").toggleAttribute("data-absent", true);
-    byId("away").hidden = false;
-    byId("away-says").textContent = "The cluster is running something else now.";
   }
 
   /** @param {LessonState} lesson @param {LessonState | null} before */
   #draw(lesson, before) {
     if (lesson.step !== this.#step) this.#showStep(lesson.step);
-    this.#drawBar(lesson);
-    this.#drawPlace(lesson);
+    const { current } = this;
+    const { element } = current;
+    drawBar(this, lesson);
+    document.body.toggleAttribute("data-film", lesson.playing !== null || this.isReplaying);
+    // A question's task needs the controls.
+    const needsControls = isInterview && current.has_task && !lesson.place?.startsWith("item:");
+    setPlain(this.isPlain && lesson.place !== "explore" && !needsControls);
+    drawNotices(this, lesson);
     this.limits.apply(lesson);
-    const { element } = this.current;
     /** @type {HTMLElement | null} */
     let fresh = null;
     const waiting = [...element.querySelectorAll(".question.observe[hidden]")];
-    for (const [id, question] of this.#questions) {
+    for (const [id, question] of this.questions) {
       const state = lesson.questions[id];
       if (!state || !question.draw(state, lesson)) continue;
       fresh ??=
         [question.outcome, question.echo].find((shown) => shown !== null && element.contains(shown)) ?? null;
     }
-    drawTask(element, lesson);
-    this.#drawRuns(lesson);
+    if (current.has_task) drawTask(element, lesson);
+    drawExperiments(current, lesson);
     drawItems(lesson);
-    this.#drawExplains(element, lesson);
-    this.#drawPlayed(lesson);
-    this.#drawFoot(lesson);
+    drawExplains(this, lesson);
+    drawPlayed(element, isInterview ? null : lesson.playing);
+    drawFoot(this, lesson);
     this.drawMore(lesson);
     void this.#drawProof(element, lesson);
     // A question that appears after a run may be below the fold, where *Skip* seems to be the only way on.
@@ -330,7 +312,7 @@ export class LessonPanel {
 
   /** Point from the newest verdict to the place that proves it. @param {HTMLElement} step @param {LessonState} lesson */
   async #drawProof(step, { questions, playing }) {
-    const [proved] = [...this.#questions.values()].flatMap(({ id, outcome, echo }) => {
+    const [proved] = [...this.questions.values()].flatMap(({ id, outcome, echo }) => {
       const from = [outcome, echo].find((shown) => shown && !shown.hidden && step.contains(shown));
       const { proof, result } = questions[id];
       return from && proof !== null && result !== null && playing === null ? [{ from, proof }] : [];
@@ -338,28 +320,6 @@ export class LessonPanel {
     if (proved === undefined && this.#proof === null) return;
     const from = proved?.from.querySelector(".truth") ?? null;
     (await this.#theProof()).point(from, proved?.proof ?? null);
-  }
-
-  /** Show explanations once their questions are answered. If one was skipped in an earlier step, link to it. @param {HTMLElement} element @param {LessonState} lesson */
-  #drawExplains(element, { explains, questions }) {
-    for (const each of element.querySelectorAll("[data-explain]")) {
-      const explain = /** @type {HTMLElement} */ (each);
-      const wasHidden = explain.hidden;
-      explain.hidden = !explains[Number(explain.dataset.explain)];
-      if (this.#isPlain && wasHidden) explain.scrollIntoView({ block: "nearest" });
-      const open = (explain.dataset.after ?? "").split(" ").filter((id) => questions[id]?.result === null);
-      const earlier = open
-        .map((id) => this.#questions.get(id))
-        .find((question) => question && !element.contains(question.root));
-      const waiting = /** @type {HTMLElement} */ (explain.nextElementSibling);
-      waiting.hidden =
-        !explain.hidden ||
-        earlier === undefined ||
-        open.some((id) => element.contains(this.#questions.get(id)?.root ?? null));
-      const link = /** @type {HTMLButtonElement} */ (waiting.querySelector("button"));
-      setText(link, earlier?.root.querySelector(".ask")?.textContent ?? "");
-      link.onclick = () => void this.open(earlier?.root.closest(".step")?.getAttribute("data-step") ?? "");
-    }
   }
 
   /** @param {string} id */
@@ -373,132 +333,10 @@ export class LessonPanel {
     document.dispatchEvent(new CustomEvent("lesson:step"));
     if (!isFirst && this.#follows) byId(`title-${id}`).focus({ preventScroll: true });
     this.#follows = false;
-    update((progress) => {
-      const record = stepRecord(progress, keyOf(this.id, id, this.rev));
-      record.seen += 1;
-      record.at = Date.now();
-    });
+    rememberVisit(this.id, this.rev, id);
     if (isInterview) return; // There, the focus changes with each sentence.
     const focus = this.current.element.querySelector("[data-focus]");
     void import("./focus.js").then((module) => module.point(focus, this.page.diagram));
-  }
-
-  /** @param {LessonState} lesson */
-  #drawBar({ done }) {
-    for (const link of this.root.querySelectorAll("[data-to]")) {
-      const id = link.getAttribute("data-to") ?? "";
-      const isDone = done.includes(id);
-      link.className = isDone ? "done" : "";
-      if (id === this.#step) link.setAttribute("aria-current", "step");
-      else link.removeAttribute("aria-current");
-      link.setAttribute("aria-label", `${link.getAttribute("data-name")}${isDone ? ", done" : ""}`);
-    }
-  }
-
-  /** @param {LessonState} lesson */
-  #drawPlace({ place, playing, stopped }) {
-    document.body.toggleAttribute("data-film", playing !== null || this.isReplaying);
-    // A question's task needs the controls.
-    const needsControls =
-      isInterview && !place?.startsWith("item:") && this.current.element.matches(":has([data-task])");
-    setPlain(this.#isPlain && place !== "explore" && !needsControls);
-    const says = placeWords(place, playing, this.current.element, (id) => this.#questions.get(id));
-    byId("away").hidden = says === "";
-    byId("away").removeAttribute("data-absent");
-    byId("away-says").replaceChildren(...words(says));
-    byId("stopped").hidden = stopped === null;
-    byId("stopped").textContent = stopped === null ? "" : `The experiment stopped: ${stopped}`;
-  }
-
-  /** @param {LessonState} lesson */
-  #drawRuns({ runs, playing, goal, done }) {
-    let isNext = true;
-    const task =
-      goal !== null && !goal.reached && !done.includes(this.#step)
-        ? this.current.element.querySelector("[data-task]")
-        : null;
-    for (const each of this.current.element.querySelectorAll("[data-experiment]")) {
-      const run = each.getAttribute("data-experiment") ?? "";
-      const state = runs[run];
-      const press = /** @type {HTMLButtonElement} */ (each.querySelector("button"));
-      turnOff(press, state === "locked" || state === "later" || playing !== null);
-      // Highlight only one button at a time. Experiments below an unsolved task come later.
-      const isAfterwards =
-        task !== null && (task.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
-      press.classList.toggle("primary", isNext && state !== "done" && !isAfterwards);
-      isNext &&= state === "done";
-      const note = /** @type {HTMLElement} */ (each.querySelector(".hint"));
-      note.textContent =
-        RUN_NOTES[state] ?? (isAfterwards ? "Try it yourself first. This is for afterwards." : "");
-    }
-  }
-
-  /** Show the script's lines below the item that is playing. @param {LessonState} lesson */
-  #drawPlayed({ playing }) {
-    const list = byId("played");
-    list.hidden = playing === null || isInterview;
-    if (playing === null || isInterview) return;
-    const id = CSS.escape(playing.id.split(".")[0]);
-    const holder = {
-      run: `[data-experiment="${id}"]`,
-      show: `[data-task="${id}"]`,
-      refute: `[data-question="${id}"]`,
-      sentence: `[data-item="${id}"]`,
-    }[playing.kind];
-    const here = this.current.element;
-    const place =
-      here.querySelector(holder) ??
-      here.querySelector(`[data-echo="${id}"]`) ??
-      this.root.querySelector(holder);
-    const isNew = list.parentElement !== place;
-    if (isNew) place?.append(list);
-    // Checks take no time in the run, and only matter to authors.
-    const lines = playing.lines.filter(({ text }) => !text.startsWith("expect "));
-    const rows = lines.map(({ text, done }, position) => {
-      const isNext = !done && (position === 0 || lines[position - 1].done);
-      return make(
-        "li",
-        { className: done ? "done" : isNext ? "next" : "" },
-        make("span", {}, done ? "✓" : isNext ? "▸" : "·"),
-        make("code", {}, text),
-      );
-    });
-    list.replaceChildren(...rows);
-    const next = /** @type {HTMLElement | null} */ (list.querySelector(".next"));
-    if (next) list.scrollTop = next.offsetTop - 60;
-    if (isNew) list.scrollIntoView({ block: "nearest" });
-  }
-
-  /** @param {LessonState} lesson */
-  #drawFoot(lesson) {
-    const { place, element } = this.current;
-    const isLast = place === this.steps.length - 1;
-    const isDone = lesson.done.includes(this.#step);
-    button("go-back").disabled = place <= 0;
-    const hasTask = lesson.goal !== null || element.querySelector("[data-task]") !== null;
-    button("show-me").hidden = !hasTask || lesson.challenge?.par === null;
-    turnOff(button("show-me"), lesson.playing?.kind === "show");
-    const go = button("go-on");
-    const words = isLast
-      ? this.root.dataset.next
-        ? `Next ${{ lesson: "lesson", interview: "question", challenge: "challenge", outage: "outage" }[lesson.kind]} →`
-        : "Finish"
-      : "Next →";
-    go.hidden = isFramed && isLast;
-    go.textContent = isDone || isLast ? words : "Skip →";
-    go.classList.toggle("primary", isDone);
-    const isAgain =
-      lesson.challenge !== null && lesson.challenge.par !== null && lesson.goal?.reached !== true;
-    const isOver =
-      isLast && !isAgain && this.steps.every((step) => lesson.done.includes(step.dataset.step ?? ""));
-    // An outage ends with its report, which is read from the top.
-    if (isOver && !["challenge", "outage"].includes(lesson.kind) && byId("finish").hidden)
-      requestAnimationFrame(() => byId("finish").scrollIntoView({ block: "nearest" }));
-    byId("finish").hidden = !isOver;
-    button("explore").hidden = lesson.place === "explore";
-    button("explore").disabled = lesson.playing !== null;
-    const again = document.getElementById("again");
-    if (again) again.hidden = this.isNew;
   }
 }
 
@@ -522,118 +360,4 @@ function isOutdated({ revision, language }, root) {
   }
   location.reload();
   return true;
-}
-
-/** Describe the cluster if it isn't showing the step's own scene; otherwise, return an empty string. @param {string | null} place @param {LessonPlaying | null} playing @param {HTMLElement} step @param {(id: string) => Question | undefined} question */
-function placeWords(place, playing, step, question) {
-  if (place === "explore") return "You’re exploring: everything is allowed, and nothing is scored.";
-  if (place?.startsWith("show:")) {
-    const [id, option] = place.slice(5).split(".");
-    const text =
-      question(id)
-        ?.options.find((each) => each.dataset.option === option)
-        ?.querySelector(".text")?.textContent ?? "";
-    return playing === null ? `Here’s why it isn’t “${text}”.` : `Watch why it isn’t “${text}”.`;
-  }
-  if (place?.startsWith("run:") && playing === null && step.querySelector("[data-task]"))
-    return "This is the experiment’s cluster.";
-  return "";
-}
-
-/** @param {HTMLElement} step @param {LessonState} lesson */
-function drawTask(step, { goal, nudge, hints, hints_left: left, playing, place, done, challenge, step: id }) {
-  const task = step.querySelector("[data-task]");
-  if (task === null) return;
-  // A challenge starts over each time, so earlier successes don't count.
-  const isDone = (challenge === null && done.includes(id)) || goal?.reached === true;
-  setText(
-    task.querySelector(".tally"),
-    goal === null
-      ? isDone
-        ? "done"
-        : ""
-      : isDone
-        ? `${goal.of} of ${goal.of} done`
-        : `${goal.held} of ${goal.of} done`,
-  );
-  for (const row of task.querySelectorAll("[data-clause]")) {
-    const clause = goal?.clauses.find((each) => each.id === row.getAttribute("data-clause"));
-    const isHeld = isDone || clause?.held === true;
-    // Until the rest is done, an unbroken condition is only met "so far".
-    const isKept = isHeld && clause?.keeps === true && !isDone && goal?.reached !== true;
-    row.className = isKept ? "kept" : isHeld ? "held" : clause?.broken ? "broken" : "";
-    setText(row.querySelector(".tick"), isHeld && !isKept ? "✓" : clause?.broken ? "✗" : "");
-    setText(
-      row.querySelector(".state"),
-      isKept
-        ? "so far"
-        : isHeld
-          ? "done"
-          : clause?.broken
-            ? "no longer possible: restore the scene"
-            : "not yet",
-    );
-  }
-  const note = /** @type {HTMLElement} */ (task.querySelector(".task-note"));
-  const isBroken = !isDone && goal?.clauses.some((each) => each.broken);
-  const says =
-    isDone && (challenge ?? goal)?.shown
-      ? "That was our solution. Restore the scene to try it yourself."
-      : goal?.late && !isDone
-        ? "Time’s up. Restore the scene to try again."
-        : isBroken
-          ? "You can’t reach the goal from here any more. Restore the scene to try again."
-          : place !== null && goal === null && playing === null && !isDone
-            ? "Go back to the lesson to have your solution checked."
-            : "";
-  note.hidden = says === "";
-  setText(note, says);
-  const box = /** @type {HTMLElement} */ (task.querySelector(".nudge"));
-  box.hidden = nudge === null || isDone;
-  if (box.dataset.says !== (nudge?.says ?? "")) {
-    box.dataset.says = nudge?.says ?? "";
-    told(box, nudge?.says ?? "");
-  }
-  const list = /** @type {HTMLElement} */ (task.querySelector(".hints"));
-  while (list.childElementCount < hints.length) list.append(told(make("li"), hints[list.childElementCount]));
-  while (list.childElementCount > hints.length) list.lastElementChild?.remove();
-  const more = /** @type {HTMLElement} */ (task.querySelector(".take-hint"));
-  more.hidden = left === 0 || isDone;
-  setText(more, `${hints.length === 0 ? "Hint" : "Another hint"} (${left} left)`);
-}
-
-/** Mark a button as unavailable. It keeps the focus, and pressing it still explains why. @param {HTMLButtonElement} press @param {boolean} isOff */
-function turnOff(press, isOff) {
-  press.setAttribute("aria-disabled", String(isOff));
-}
-
-let remembered = "";
-
-/** Save new results to this browser's progress. @param {string} id @param {string} rev @param {LessonState} lesson @param {LessonState | null} before @param {Map<string, Question>} questions */
-function remember(id, rev, lesson, before, questions) {
-  const news = JSON.stringify([lesson.done, lesson.step, lesson.hints.length, lesson.questions]);
-  if (news === remembered) return;
-  remembered = news;
-  const nowMs = Date.now();
-  update((progress) => {
-    for (const step of lesson.done) {
-      const record = stepRecord(progress, keyOf(id, step, rev));
-      if (!record.done) Object.assign(record, { done: true, at: nowMs });
-    }
-    const here = stepRecord(progress, keyOf(id, lesson.step, rev));
-    here.hints = Math.max(here.hints, lesson.hints.length);
-    for (const [name, question] of questions) {
-      const state = lesson.questions[name];
-      if (!state || state.answer === null) continue;
-      const key = keyOf(id, question.root.closest(".step")?.getAttribute("data-step") ?? lesson.step, rev);
-      const record = stepRecord(progress, key);
-      if (question.block === "predict") record.prediction ??= JSON.stringify(state.answer);
-      const isOther = JSON.stringify(state) !== JSON.stringify(before?.questions[name]);
-      if (before !== null && isOther && state.result?.right === false) record.tries += 1;
-      if (question.block === "quiz" && state.result?.right) {
-        const whys = Object.entries(state.result.options).map(([option, { why }]) => [option, why ?? ""]);
-        learn(progress, `${key}#${name}`, state.result.correct[0], Object.fromEntries(whys), nowMs);
-      }
-    }
-  });
 }

@@ -30,6 +30,7 @@ export class Question {
     this.act = act;
     this.replay = replay;
     this.id = root.dataset.question ?? "";
+    this.step = root.closest(".step")?.getAttribute("data-step") ?? "";
     this.block = root.dataset.block ?? "";
     this.choice = root.dataset.choice ?? "one";
     this.run = root.dataset.run ?? "";

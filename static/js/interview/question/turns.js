@@ -6,7 +6,7 @@ import { AnswerTimer } from "../clock.js";
 import { comparison } from "../compare.js";
 import { forgetNotes, keepNote, keptNote } from "../notes.js";
 
-/** @typedef {import("./screens.js").Screen<HTMLElement>} Screen */
+/** @typedef {import("./walkthrough.js").Screen} Screen */
 
 const SECONDS = { question: 90, followUp: 60 };
 
@@ -55,7 +55,7 @@ export class Turns {
     else if (screen.kind === "ask" || screen.kind === "follow-up") this.#ask(screen);
     else this.#host.replaceChildren();
     // A follow-up reads question, own answer, strong answer.
-    const asked = screen.parts.find((part) => part.matches(".follow-up"));
+    const asked = screen.elements.find((part) => part.matches(".follow-up"));
     if (asked) asked.after(this.#host);
     else byId("finish").before(this.#host);
   }

@@ -7,11 +7,18 @@ import { byId, make, setText } from "../../core/dom.js";
 import { load } from "../../lessons/progress.js";
 import { dateOf } from "../dates.js";
 import { StageBar } from "../stages.js";
-import { screensOf, stagesOf } from "./screens.js";
 import { Turns } from "./turns.js";
 
-/** @typedef {import("./screens.js").Screen<HTMLElement>} Screen */
-/** @typedef {import("./screens.js").Block<HTMLElement>} Block */
+/** A screen with the elements that it shows. @typedef {QuestionScreen & { elements: HTMLElement[] }} Screen */
+
+/** Whether a candidate has done each kind of thing that a screen can ask for. @type {Record<ScreenNeed["kind"], (id: string, lesson: LessonState) => unknown>} */
+const IS_MET = {
+  answer: (id, { questions }) => questions[id].answer !== null,
+  right: (id, { questions }) => questions[id].result?.right,
+  run: (id, { runs }) => runs[id] === "done",
+  sentence: (id, { items }) => items[id],
+  step: (id, { done }) => done.includes(id),
+};
 
 export class Walkthrough {
   /** @type {Screen | null} */
@@ -24,8 +31,13 @@ export class Walkthrough {
   /** @param {import("../../lessons/lesson.js").LessonPanel} panel */
   constructor(panel) {
     this.panel = panel;
-    const { root, steps } = panel;
-    this.screens = screensOf(steps.map((step) => ({ id: step.dataset.step ?? "", blocks: blocksOf(step) })));
+    const { root, steps, plan } = panel;
+    const parts = Object.fromEntries(steps.map((step) => [step.dataset.step, partsOf(step)]));
+    /** @type {Screen[]} */
+    this.screens = plan.screens.map((each) => ({
+      ...each,
+      elements: each.parts.flatMap((position) => parts[each.step][position]),
+    }));
     this.stages = stagesOf(this.screens);
     this.turns = new Turns(root, (screen) => {
       if (screen.kind === "ask") void this.move(1);
@@ -61,7 +73,7 @@ export class Walkthrough {
 
   /** Play the screen's sentence from its start, if it has one. */
   async playAgain() {
-    if (this.#screen?.kind === "sentence") await this.#play(this.#screen);
+    if (this.#screen?.request) await this.#play(this.#screen);
   }
 
   /** Return the steps that are done. The server can't know of answers that never leave the page. @param {LessonState} lesson */
@@ -85,7 +97,7 @@ export class Walkthrough {
       this.#wanted = undefined;
       const screen = wanted ?? this.#firstOf(lesson.step);
       this.#enter(screen, before !== null && wanted !== undefined);
-      if (wanted?.kind === "sentence" && lesson.place !== `item:${screen.id}`) void this.#play(screen);
+      if (wanted?.request && lesson.place !== `item:${screen.id}`) void this.#play(screen);
     }
     document.body.toggleAttribute("data-own-run", lesson.place !== null);
     this.#drawProgress(lesson);
@@ -93,7 +105,7 @@ export class Walkthrough {
 
   /** Return the screen that a step's own address leads to. @param {string} step */
   #firstOf(step) {
-    return this.screens.slice(2).find((screen) => screen.step === step) ?? this.screens[0];
+    return this.screens[this.panel.planOf(step)?.screen ?? 0];
   }
 
   /** @param {Screen} screen */
@@ -108,19 +120,19 @@ export class Walkthrough {
   }
 
   /** Put the run that a screen is about on the stage. @param {Screen} screen */
-  async #play({ kind, id }) {
-    if (kind === "sentence") await this.panel.act({ action: "sentence", item: id });
+  async #play({ request }) {
+    if (request) await this.panel.act(request);
     else if (this.#lesson?.place) await this.panel.act({ action: "restore" });
   }
 
   /** @param {Screen} screen @param {boolean} [takesFocus] */
   #enter(screen, takesFocus = true) {
-    const isSameText = this.#screen?.parts === screen.parts && screen.kind === "sentence";
+    const isSameText = screen.kind === "sentence" && this.#screen?.elements[0] === screen.elements[0];
     this.#screen = screen;
     document.body.dataset.screen = screen.kind;
     document.body.toggleAttribute("data-last-screen", screen === this.screens.at(-1));
     for (const each of this.screens) {
-      for (const part of each.parts) part.classList.toggle("elsewhere", !screen.parts.includes(part));
+      for (const part of each.elements) part.classList.toggle("elsewhere", !screen.elements.includes(part));
       const link = linkTo(each);
       if (link) link.ariaCurrent = each === screen ? "true" : null;
     }
@@ -137,27 +149,19 @@ export class Walkthrough {
   }
 
   /** @param {Screen} screen @returns {HTMLElement | null | undefined} */
-  #headingOf({ kind, step, parts }) {
+  #headingOf({ kind, step, elements }) {
     if (kind === "ask" || kind === "compare") return byId("lesson-title");
-    return parts.find((part) => part.matches(".follow-up"))?.querySelector("h3") ?? byId(`title-${step}`);
+    return elements.find((part) => part.matches(".follow-up"))?.querySelector("h3") ?? byId(`title-${step}`);
   }
 
   /** @param {Screen} screen @param {LessonState} lesson */
-  #isDone(screen, { items, questions, runs }) {
-    // The server's list: a task is solved even if a turn in its step was skipped.
-    const done = this.panel.page.store.lesson?.done ?? [];
-    const { kind, id, step, parts } = screen;
-    if (kind === "sentence") return Boolean(items[id]);
+  #isDone(screen, lesson) {
+    if (screen.kind === "sentence") return Boolean(lesson.items[screen.id]);
     if (isTurn(screen)) return this.turns.isTaken(screen);
-    if (kind === "compare") return this.turns.isScored;
-    const isFinished = (/** @type {HTMLElement} */ { dataset: { question, block, experiment, task } }) =>
-      (question === undefined ||
-        (block === "quiz" ? questions[question].result?.right : questions[question].answer !== null)) &&
-      (experiment === undefined || runs[experiment] === "done") &&
-      (task === undefined || done.includes(step));
-    const tries = parts.flatMap((part) => [...part.querySelectorAll(".tries [data-item]")]);
-    const isSolved = tries.some((each) => items[each.getAttribute("data-item") ?? ""]?.solves);
-    return parts.every(isFinished) && (tries.length === 0 || isSolved);
+    if (screen.kind === "compare") return this.turns.isScored;
+    // The server's list: a task is solved even if a turn in its step was skipped.
+    const state = { ...lesson, done: this.panel.page.store.lesson?.done ?? [] };
+    return screen.needs.every(({ kind, ids }) => ids.some((id) => IS_MET[kind](id, state)));
   }
 
   /** Draw the stage bar and the way on. @param {LessonState} lesson */
@@ -210,25 +214,24 @@ function onward(screen, next) {
 const linkTo = ({ kind, id }) =>
   kind === "sentence" ? document.querySelector(`.sentences [data-sentence="${CSS.escape(id)}"]`) : null;
 
-/** @param {HTMLElement} step @returns {Block[]} */
-function blocksOf(step) {
-  const parts = /** @type {HTMLElement[]} */ ([...step.children]);
-  return parts.filter((part) => !part.matches("h2, [data-focus]")).map(blockOf);
+/** Return the elements of each part of a step. Its HTML has a comment before each part. @param {HTMLElement} step */
+function partsOf(step) {
+  /** @type {HTMLElement[][]} */
+  const parts = [];
+  for (const node of step.childNodes)
+    if (node instanceof Comment) parts.push([]);
+    else if (node instanceof HTMLElement) parts.at(-1)?.push(node);
+  return parts;
 }
 
-/** @param {HTMLElement} part @returns {Block} */
-function blockOf(part) {
-  const { question, block, experiment, task, followUp } = part.dataset;
-  if (part.matches(".sentences")) {
-    const ids = [...part.querySelectorAll("[data-sentence]")].map(
-      (each) => each.getAttribute("data-sentence") ?? "",
-    );
-    return { kind: part.matches(".hides") ? "hides" : "short_answer", ids, part };
+/** Group neighbouring screens by their stage. @param {Screen[]} screens */
+function stagesOf(screens) {
+  /** @type {{ id: string, name: string, screens: Screen[] }[]} */
+  const stages = [];
+  for (const screen of screens) {
+    const last = stages.at(-1);
+    if (last?.name === screen.stage) last.screens.push(screen);
+    else stages.push({ id: String(stages.length), name: screen.stage, screens: [screen] });
   }
-  if (followUp !== undefined) return { kind: "follow-up", ids: [`follow-up-${followUp}`], part };
-  if (part.matches(".senior")) return { kind: "senior", ids: ["senior"], part };
-  if (task !== undefined || part.matches(".tries")) return { kind: "task", ids: [task ?? "try"], part };
-  const id = question ?? experiment;
-  if (id === undefined) return { kind: "text", ids: [], part };
-  return { kind: block === "quiz" ? "quiz" : "activity", ids: [id], part };
+  return stages;
 }

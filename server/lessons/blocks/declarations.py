@@ -1,0 +1,95 @@
+"""The types in which a block declares what it plays, its screens, its slides and its print."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Literal, NamedTuple, Protocol
+
+from server.lessons.fields import Commands
+from server.lessons.schema import ScreenNeed
+
+if TYPE_CHECKING:
+    from server.lessons.blocks.questions import Question
+    from server.lessons.blocks.sentences import Sentence
+    from server.lessons.blocks.texts import Explain
+    from server.lessons.records import Lesson, Step
+
+Paper = Literal["text", "question", "answer", "key", "nothing"]
+"""How slides are printed. `text` is always there. So is a `question`, but its results count as answers. An
+`answer` is left off the students' sheet once its step has asked something. `key` is only ever in the answer
+key, where it continues the slide before it."""
+
+
+@dataclass(frozen=True, slots=True)
+class Act:
+    """Commands that are played for the learner."""
+
+    kind: str
+    """run, show, refute or sentence; setup for what comes before a step."""
+    name: str
+    lines: Commands
+    line: int = 0
+    """Its line in the lesson's file."""
+    place: str | None = None
+    """The run that it needs, as `open_place` names it; `None` for the step's own."""
+    is_brief: bool = False
+    """True if the captions leave out the steps that every operation takes."""
+    done: int = 0
+    """How many of its lines have been played."""
+
+    @property
+    def stage(self) -> str:
+        """The name under which its results are measured: `run:<id>`, `item:<id>` or `do:<step>`."""
+        return {"run": "run", "sentence": "item"}.get(self.kind, "do") + f":{self.name}"
+
+    @property
+    def command(self) -> str:
+        """The lesson line that plays it."""
+        return self.kind if self.kind == "show" else f"{self.kind} {self.name}"
+
+
+class ScreenPart(NamedTuple):
+    """A block, or a piece of one, on the page of an interview question."""
+
+    kind: Literal["text", "activity", "quiz", "sentence", "follow-up", "senior"]
+    """Text joins the screen before it, and so does an activity or a quiz after an activity."""
+    stage: str = ""
+    """Its name in the stage bar."""
+    ids: Sequence[str] = ()
+    """One for each screen that it begins."""
+    need: ScreenNeed | None = None
+
+
+class Wall(Protocol):
+    """Takes the slides of a step's blocks. `press` names the press that leads to a slide."""
+
+    lesson: Lesson
+    step: Step
+
+    def words(
+        self, name: str = "", press: str = "", *, markdown: str = "", plain: str = "",
+        points: Iterable[str] = (), has_picture: bool = True, paper: Paper | None = None, **fields: str,
+    ) -> None:  # fmt: skip
+        """Add a text, on as many slides as it needs. Name, press and title default to the block's own."""
+
+    def poster(self, name: str, press: str, **fields: str) -> None:
+        """Add a slide with a `title` in large type, and optionally a `kicker` and `html`."""
+
+    def play(self, stage: str, press: str, kicker: str) -> None:
+        """Add an act's run and its result, then the answers that it gives."""
+
+    def sentence(self, item: Sentence, press: str, kicker: str, *, has_marks: bool) -> None:
+        """Add a sentence's run, and what that measured."""
+
+    def ask(self, question: Question) -> None:
+        """Add a question. Its answer follows once its runs have been played."""
+
+    def choices(self, ask: str, items: Sequence[Sentence], *, has_right_answer: bool) -> None:
+        """Add a vote on runs, and the run of each. Without a right answer, also compare their costs."""
+
+    def explain(self, explain: Explain) -> None:
+        """Add an explanation, as soon as it no longer gives anything away."""
+
+    def note(self, label: str, lines: list[str]) -> None:
+        """Give the presenter a note on all slides of the step."""

@@ -1,0 +1,68 @@
+"""Divides an interview question into screens, each with one thing to do.
+
+An author may put any blocks in any step, in any order, so the screens follow from the blocks and never from a
+step's id.
+"""
+
+from __future__ import annotations
+
+from server.lessons.blocks.declarations import ScreenPart
+from server.lessons.records import Lesson, Step
+from server.lessons.schema import QuestionScreen, ScreenKind
+
+WRAP_UP = "Wrap-up"
+
+
+def screens_of(lesson: Lesson) -> list[QuestionScreen]:
+    """Return all screens in order. The first two are the bare question and the comparison."""
+    first, parts = lesson.steps[0], _parts(lesson.steps[0])
+    # A first step with nothing to do only says what the answer should cover.
+    is_opening = all(part.kind == "text" for part in parts)
+    screens = [
+        _screen(first, "ask", "question", "Answer", list(range(len(parts))) if is_opening else []),
+        _screen(first, "compare", "compare", "Compare", []),
+    ]
+    for step in lesson.steps[is_opening:]:
+        screens += _senior_last(_screens_of_step(step, step is lesson.steps[-1]))
+    return screens
+
+
+def _parts(step: Step) -> list[ScreenPart]:
+    return [part for block in step.blocks if not block.is_for_presenter for part in block.screen()]
+
+
+def _screen(step: Step, kind: ScreenKind, name: str, stage: str, positions: list[int]) -> QuestionScreen:
+    parts = _parts(step)
+    return {
+        "kind": kind, "step": step.id, "id": name, "stage": stage, "parts": positions,
+        "needs": [need for position in positions if (need := parts[position].need) is not None],
+        "request": {"action": "sentence", "item": name} if kind == "sentence" else None,
+    }  # fmt: skip
+
+
+def _screens_of_step(step: Step, is_last: bool) -> list[QuestionScreen]:
+    parts = _parts(step)
+    groups: list[tuple[ScreenPart, list[int]]] = []
+    positions: list[int] = []
+    for position, part in enumerate(parts):
+        follows_activity = bool(groups) and groups[-1][0].kind == "activity"
+        if part.kind != "text" and not (follows_activity and part.kind in ("activity", "quiz")):
+            positions = [] if groups else positions  # Text above the first screen joins it.
+            groups.append((part, positions))
+        positions.append(position)
+    senior = [position for position, part in enumerate(parts) if part.kind == "senior"]
+    screens = []
+    for part, own in groups:
+        if part.kind == "quiz" and senior:
+            screens.append(_screen(step, "quiz", part.ids[0], WRAP_UP, own + senior))
+            continue
+        kind: ScreenKind = part.kind if part.kind in ("sentence", "follow-up", "senior") else "cluster"
+        stage = WRAP_UP if part.kind == "quiz" and is_last else part.stage
+        screens += [_screen(step, kind, name, stage, own) for name in part.ids]
+    return screens or [_screen(step, "cluster", "text", WRAP_UP if is_last else "Read", positions)]
+
+
+def _senior_last(screens: list[QuestionScreen]) -> list[QuestionScreen]:
+    """Move what a senior adds behind the follow-ups, because it would give their answers away."""
+    end = max((place for place, each in enumerate(screens, 1) if each["kind"] == "follow-up"), default=0)
+    return sorted(screens[:end], key=lambda each: each["kind"] == "senior") + screens[end:]

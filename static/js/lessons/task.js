@@ -1,0 +1,57 @@
+// @ts-check
+/** Shows how far the learner has come with a step's task: its goal, a nudge, and the hints. */
+import { make, setText } from "../core/dom.js";
+import { told } from "./questions.js";
+
+/** A clause's mark and words, by its class. */
+const CLAUSE_STATES = {
+  kept: ["", "so far"],
+  held: ["✓", "done"],
+  broken: ["✗", "no longer possible: restore the scene"],
+  "": ["", "not yet"],
+};
+
+/** @param {HTMLElement} step @param {LessonState} lesson */
+export function drawTask(step, lesson) {
+  const { goal, nudge, hints, hints_left: left } = lesson;
+  const part = (/** @type {string} */ name) =>
+    /** @type {HTMLElement} */ (step.querySelector(`.task .${name}`));
+  // A challenge starts over each time, so earlier successes don't count.
+  const isDone = (lesson.challenge === null && lesson.done.includes(lesson.step)) || goal?.reached === true;
+  if (goal === null) setText(part("tally"), isDone ? "done" : "");
+  else setText(part("tally"), `${isDone ? goal.of : goal.held} of ${goal.of} done`);
+  for (const row of step.querySelectorAll("[data-clause]")) {
+    const clause = goal?.clauses.find((each) => each.id === row.getAttribute("data-clause"));
+    const state = (row.className = isDone ? "held" : stateOf(clause));
+    setText(row.querySelector(".tick"), CLAUSE_STATES[state][0]);
+    setText(row.querySelector(".state"), CLAUSE_STATES[state][1]);
+  }
+  const note = noteOf(lesson, isDone);
+  part("task-note").hidden = note === "";
+  setText(part("task-note"), note);
+  const [box, says] = [part("nudge"), nudge?.says ?? ""];
+  box.hidden = nudge === null || isDone;
+  if (box.dataset.says !== says) told(box, (box.dataset.says = says));
+  const list = part("hints");
+  while (list.childElementCount < hints.length) list.append(told(make("li"), hints[list.childElementCount]));
+  while (list.childElementCount > hints.length) list.lastElementChild?.remove();
+  part("take-hint").hidden = left === 0 || isDone;
+  setText(part("take-hint"), `${hints.length === 0 ? "Hint" : "Another hint"} (${left} left)`);
+}
+
+/** Until the rest is done, an unbroken condition is only met "so far". @param {LessonClause | undefined} clause */
+function stateOf(clause) {
+  if (clause?.held) return clause.keeps ? "kept" : "held";
+  return clause?.broken ? "broken" : "";
+}
+
+/** @param {LessonState} lesson @param {boolean} isDone */
+function noteOf({ goal, challenge, place, playing }, isDone) {
+  if (isDone)
+    return (challenge ?? goal)?.shown ? "That was our solution. Restore the scene to try it yourself." : "";
+  if (goal?.late) return "Time’s up. Restore the scene to try again.";
+  if (goal?.clauses.some((each) => each.broken))
+    return "You can’t reach the goal from here any more. Restore the scene to try again.";
+  const isAway = place !== null && goal === null && playing === null;
+  return isAway ? "Go back to the lesson to have your solution checked." : "";
+}
