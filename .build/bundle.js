@@ -32,7 +32,6 @@ const ENTRIES = [
   "js/wall/pictures/embed.js",
   "js/site/course.js",
   "js/site/main.js",
-  "js/site/service-worker.js",
   "js/site/worker.js",
 ];
 /** Modules that are loaded on demand, but never by a recording. */

@@ -16,15 +16,15 @@ import zipimport
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from importlib.machinery import ModuleSpec
-    from types import ModuleType
+    from types import CodeType, ModuleType
     from typing import Any
 else:
     ModuleSpec = type(sys.__spec__)
 
 ROOT = "/app"
-generated: "dict[object, Any]" = {}
-"""Compiled regular expressions, parsed TOML, and the code that `dataclasses` and its like write, by their
-source. Making them would be half of the start, so the build starts an engine once and packs this table."""
+generated: "dict[str, CodeType]" = {}
+"""The methods that `dataclasses` writes, compiled, by their source. Compiling them would be a third of the
+start, so the build starts an engine once and packs this table."""
 
 
 class Archives:
@@ -68,54 +68,17 @@ class Archives:
 
     def exec_module(self, module: "ModuleType") -> None:
         """Run a module's code."""
-        names = vars(module)
-        names.update(_BUILTINS_FOR.get(module.__name__, ()))
-        exec(marshal.loads(self._modules[module.__name__][1]), names)
-        if module.__name__ in _CHANGES:
-            _CHANGES[module.__name__](names)
+        if module.__name__ == "dataclasses":
+            vars(module)["exec"] = _exec_generated
+        exec(marshal.loads(self._modules[module.__name__][1]), vars(module))
 
 
-def _compile(source: str, filename: str, mode: str) -> "Any":
-    if (key := (source, filename, mode)) not in generated:
-        generated[key] = compile(source, filename, mode, dont_inherit=True)
-    return generated[key]
+def _exec_generated(source: str, *namespaces: "dict[str, Any]") -> None:
+    """Do what `exec` does, but compile a source only if it isn't in `generated`."""
+    if source not in generated:
+        generated[source] = compile(source, "<string>", "exec", dont_inherit=True)
+    exec(generated[source], *namespaces)
 
-
-def _keep_patterns(compiler: "dict[str, Any]") -> None:
-    """Make `re` take a pattern's program from `generated`."""
-    matcher, translate = compiler["_sre"], compiler["compile"]
-
-    def arguments(pattern: str, flags: int, code: list[int], *groups: object) -> tuple[object, ...]:
-        return pattern, int(flags), list(map(int, code)), *groups
-
-    def compile_pattern(pattern: str, flags: int = 0) -> object:
-        if (key := (pattern, int(flags))) not in generated:
-            generated[key] = translate(pattern, flags)
-        return matcher.compile(*generated[key])
-
-    compiler["_sre"] = type(sys.implementation)(**vars(matcher) | {"compile": arguments})
-    compiler["compile"] = compile_pattern
-
-
-def _keep_tables(tomllib: "dict[str, Any]") -> None:
-    """Make `tomllib` take what a text holds from `generated`."""
-    parse = tomllib["loads"]
-
-    def loads(text: str) -> object:
-        if text not in generated:
-            generated[text] = marshal.dumps(parse(text))  # Its reader may change what it gets.
-        return marshal.loads(generated[text])
-
-    tomllib["loads"] = loads
-
-
-_BUILTINS_FOR: "dict[str, dict[str, Any]]" = {
-    "annotationlib": {"compile": _compile},
-    "collections": {"eval": lambda source, *names: eval(_compile(source, "<string>", "eval"), *names)},
-    "dataclasses": {"exec": lambda source, *names: exec(_compile(source, "<string>", "exec"), *names)},
-}
-"""The modules that write code get built-in functions that look in `generated`."""
-_CHANGES = {"re._compiler": _keep_patterns, "tomllib": _keep_tables}
 
 archives = Archives()
 

@@ -109,7 +109,7 @@ def pack_rest(names: Iterable[str]) -> None:
 
 
 def _play(handle: Any) -> None:
-    """Open a lesson, which compiles the patterns of Markdown and YAML."""
+    """Open a lesson, which shows that the archive works, and imports the modules that are loaded late."""
     lesson = next(iter(handle.__self__.service.library.lessons))
     handle(json.dumps({"type": "connect", "socket": 1, "auth": {"page": "lesson"}}))
     opening = {"name": "lesson", "payload": {"action": "open", "lesson": lesson}}

@@ -27,7 +27,7 @@ ADDRESS = "http://localhost/"
 """No server listens there: Playwright answers from files."""
 START = """async () => {
   const { loadPyodide } = await import("/pyodide.mjs");
-  window.python = await loadPyodide({ stdLibURL: "/stdlib.zip", env: { PYTHONHASHSEED: "0" } });
+  window.python = await loadPyodide({ stdLibURL: "/stdlib.zip" });
   for (const name of ["/program.zip", "/exports.zip"])
     python.FS.writeFile(name, new Uint8Array(await (await fetch(name)).arrayBuffer()));
 }"""

@@ -35,11 +35,11 @@ ROUND_TRIP_SECONDS = 0.02
 CHUNK_BYTES = 64_000
 COMPRESSED = (".html", ".css", ".js", ".mjs", ".json", ".wasm")
 READING_MS = 8_000
-"""How long a first visit goes on after its command. Meanwhile, the browser keeps what it has compiled."""
+"""How long a first visit goes on after its command, so that bare Pyodide gets its machine code cached."""
 
 PICTURE_SECONDS = 0.5
 FIRST_SECONDS = 4.0
-LATER_SECONDS = 2.0
+LATER_SECONDS = 3.0
 MEGABYTES_MAX = 10
 
 BARE = {
@@ -111,8 +111,7 @@ class Sender(BaseHTTPRequestHandler):
         """Send a file, unless the browser has it."""
         name = urlsplit(self.path).path[1:]
         status = 404 if name not in self.server.files else 304 if "If-None-Match" in self.headers else 200
-        is_sent = status == 200 and self.command == "GET"
-        body = self.server.zipped.get(name, self.server.files[name]) if is_sent else b""
+        body = self.server.zipped.get(name, self.server.files[name]) if status == 200 else b""
         self.server.sent.append(body)
         sleep(ROUND_TRIP_SECONDS)
         self.send_response(status)
@@ -126,10 +125,6 @@ class Sender(BaseHTTPRequestHandler):
         for at in range(0, len(body), CHUNK_BYTES):
             self.server.wait_to_send(len(chunk := body[at : at + CHUNK_BYTES]))
             self.wfile.write(chunk)
-
-    def do_HEAD(self) -> None:
-        """Send only the headers."""
-        self.do_GET()
 
     def log_message(self, format: str, *values: object) -> None:
         """Log nothing."""
@@ -185,7 +180,7 @@ def site() -> list[Row]:
                             with _visit(browser, profile, f"{line.url}{name}.html") as page:
                                 times[f"{side} {visit}"].append(page.evaluate("answered"))
                                 times[f"{side} {visit} picture"].append(page.evaluate("window.pictured"))
-                                page.wait_for_timeout(READING_MS if visit == "first" and line is usual else 0)
+                                page.wait_for_timeout(READING_MS if (side, visit) == ("bare", "first") else 0)
                 with TemporaryDirectory() as profile, _visit(browser, profile, f"{server}/{PAGE}") as page:
                     times["server picture"].append(page.evaluate("pictured"))
         return [*_time_rows(times), *_size_rows(sent)]

@@ -61,7 +61,7 @@ def test_a_learner_is_sent_the_same_frames(python: Python, table: str) -> None:
 
 def test_the_start_compiles_only_what_the_build_has_packed(python: Python) -> None:
     assert python("repr(made_at_start)") == "[]"
-    assert python("len(packed)") > 500
+    assert python("len(packed)") > 100
 
 
 def test_every_file_can_be_read_without_libyaml(python: Python) -> None:

@@ -24,7 +24,7 @@ from server.web.site.engine_files import NPM_FLAGS
 from server.web.site.folder import Files
 from tests.support.browser.learner import CURRENT, LONG_MS, Learner
 from tests.support.browser.pacing import new_context
-from tests.support.browser.site import KEPT_FILES, FileHost, hosted
+from tests.support.browser.site import FileHost, hosted
 from tests.support.browser.visitor import PATIENCE_MS, until
 from tests.support.serving import ROOT
 
@@ -254,12 +254,6 @@ def test_a_translated_lesson_opens_in_its_language(page: Page, root: Path, tmp_p
     page.goto("de/course/one-writer.html")
     learner = learner_in(page)
     expect(learner.page.locator("#lesson")).to_have_attribute("data-language", "de")
-
-
-def test_a_package_leaves_no_service_worker_or_files_on_the_platform(page: Page) -> None:
-    launch(page, "sample")
-    assert page.evaluate("async () => (await navigator.serviceWorker.getRegistrations()).length") == 0
-    assert page.evaluate(KEPT_FILES) == []
 
 
 def test_the_first_releases_record_opens(page: Page) -> None:

@@ -43,11 +43,8 @@ def make(folders: list[Path]) -> tuple[Files, Listing]:
         except RuntimeError as problem:
             raise BuildFailed(str(problem)) from None
         contents |= {path.name: path.read_bytes() for path in sorted(Path(packed).iterdir())}
-    plain = {
-        "plain.wasm": contents["pyodide.wasm"],
-        # Renamed, because some hosts send `.mjs` as plain text, which no browser runs.
-        "pyodide.js": (pyodide / "pyodide.mjs").read_bytes().partition(b"//# sourceMappingURL")[0],
-    }
+    # Renamed, because some hosts send `.mjs` as plain text, which no browser runs.
+    plain = {"pyodide.js": (pyodide / "pyodide.mjs").read_bytes().partition(b"//# sourceMappingURL")[0]}
     zipped = {name + ZIPPED: compressed(data) for name, data in contents.items()}
     files, listing = {}, {}
     for name, data in (plain | zipped).items():

@@ -24,8 +24,7 @@ It leaves out OpenSSL, the tests, tkinter and some other modules, and replaces s
 Follow the Leader doesn't change that interpreter. It
 - leaves out most of the standard library that it doesn't use,
 - ships the rest as bytecode without docstrings or assertions, in an archive of its own, and
-- adds a sitecustomize module, which imports from that archive, and caches regular expressions, parsed TOML
-  and generated code.
+- adds a sitecustomize module, which imports from that archive, and caches the code that dataclasses writes.
 """
 INSIDE_PYODIDE = {
     "MIT": {

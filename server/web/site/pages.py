@@ -214,6 +214,4 @@ class Pages:
         }
         vendor = [each for each in static.folder.glob("vendor/[!.]*") if "socket.io" not in each.name]
         files |= {f"vendor/{path.name}": path.read_bytes() for path in vendor}
-        # A service worker's folder is its scope. This one is above the version's, so it outlasts a build.
-        above = {"static/service-worker.js": files.pop("built/service-worker.js")}
-        return above | {f"static/{version}/{name}": content for name, content in files.items()}
+        return {f"static/{version}/{name}": content for name, content in files.items()}

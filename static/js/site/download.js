@@ -6,15 +6,9 @@
 export class DownloadError extends Error {}
 
 /** A file's name changes with its content, so the browser's copy is right, unless it's of an error. @param {string} url */
-export async function fetchKept(url, method = "GET") {
-  const kept = await fetch(url, { method, cache: "force-cache" });
-  return kept.ok ? kept : fetch(url, { method, cache: "reload" });
-}
-
-/** Return the browser's copy of a file, or null. The host is never asked. @param {string} url */
-export async function fetchCopy(url) {
-  const copy = await fetch(url, { cache: "only-if-cached", mode: "same-origin" }).catch(() => null);
-  return copy?.ok ? copy : null;
+async function fetchKept(url) {
+  const kept = await fetch(url, { cache: "force-cache" });
+  return kept.ok ? kept : fetch(url, { cache: "reload" });
 }
 
 /** Return a file's content as it arrives, unzipped. @param {Files[string]} file @param {(bytes: number) => void} [count] */

@@ -3,7 +3,7 @@
  * The page's end of the worker. All tabs and frames of a site share one where the browser allows it, as they
  * would share a server; it outlives a page, so the next one finds the engine running.
  */
-import { Kept, ROOT, course, freshName, here } from "./here.js";
+import { Kept, ROOT, freshName, here } from "./here.js";
 import { hideProgress, showFailure, showProgress } from "./status.js";
 
 /** @type {Record<string, string>} */
@@ -17,8 +17,6 @@ const FAILURES = {
 const SILENCE_MS_MAX = 20_000;
 
 const records = new Kept("record");
-/** Only Chromium gains from a service worker, and a course platform's origin isn't ours to leave one on. */
-const cache = "userAgentData" in navigator && !course ? new Kept("engine").prefix.trim() : null;
 const tab = freshName();
 let count = 0;
 /** @type {Worker | MessagePort | null} */
@@ -104,19 +102,23 @@ function askToStart() {
     { url: ROOT + path, bytes },
   ]);
   port?.postMessage({
-    start: { files: Object.fromEntries(files), records: records.all(), channel: records.prefix, cache },
+    start: { files: Object.fromEntries(files), records: records.all(), channel: records.prefix },
   });
 }
 
-/** See `machine-code.js`. If the browser refuses, later visits only start more slowly. */
-async function startServiceWorker() {
-  await navigator.serviceWorker.register(`${ROOT}static/service-worker.js`);
+/** Remove the service worker and the 10 MB copy of Pyodide that release 0.2.0 left in Chromium. */
+async function removeServiceWorker() {
+  const scope = `${ROOT}static/`;
+  await caches.delete(new Kept("engine").prefix.trim());
+  const found = await navigator.serviceWorker.getRegistration(scope);
+  if (found?.scope === scope) await found.unregister();
 }
 
 /** Start the engine unless it's running. Returns `engine.ready`. */
 export function start() {
   if (!engine.isWanted) {
     engine.isWanted = true;
+    removeServiceWorker().catch(() => {}); // A browser that refuses has neither.
     if (typeof WebAssembly !== "object") fail("support");
     else if (port === null) attach();
     else askToStart();
@@ -131,8 +133,8 @@ export function tellProgress() {
   showProgress(loaded, `Loading the simulator…${engine.isAwaited ? " Your click is next." : meanwhile}`);
 }
 
-/** @param {{ progress?: number, ready?: true, wantsServiceWorker?: true, failed?: string, save?: Record<string, string | null>, out?: EngineMessage[] }} data */
-function receive({ progress, ready, wantsServiceWorker, failed, save = {}, out = [] }) {
+/** @param {{ progress?: number, ready?: true, failed?: string, save?: Record<string, string | null>, out?: EngineMessage[] }} data */
+function receive({ progress, ready, failed, save = {}, out = [] }) {
   clearTimeout(silence);
   // Stored before anybody hears of it.
   for (const [name, text] of Object.entries(save)) records.set(name, text);
@@ -140,7 +142,6 @@ function receive({ progress, ready, wantsServiceWorker, failed, save = {}, out =
   if (failed && !engine.isWanted) port = null; // That worker has closed.
   if (!engine.isWanted) return;
   if (failed) fail(failed);
-  if (wantsServiceWorker) startServiceWorker().catch(() => {});
   loaded = progress ?? loaded;
   tellProgress();
   if (!ready || engine.isReady) return;

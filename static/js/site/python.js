@@ -1,7 +1,6 @@
 // @ts-check
 /** Starts Pyodide and our Python. It runs in the worker. */
 import { DownloadError, bytesOf, download, intercept } from "./download.js";
-import { compile } from "./machine-code.js";
 
 /** The share of the progress bar that the download takes. */
 const DOWNLOAD_PART = 0.8;
@@ -17,16 +16,17 @@ const importCode = (code) =>
 /**
  * Return Pyodide, and the engine's one function. Rejects if either can't be started.
  * @param {import("./download.js").Files} files @param {(part: number) => void} progress
- * @param {import("./machine-code.js").CodeCache | null} cache
  * @returns {Promise<{ pyodide: any, handle(text: string): string }>}
  */
-export async function startPython(files, progress, cache) {
+export async function startPython(files, progress) {
   const names = ["pyodide.asm.js", "stdlib.zip", "lock.json", "pyodide.wasm", "program.zip"];
   const total = names.reduce((sum, name) => sum + files[name].bytes, 0);
   let arrived = 0;
   const count = (/** @type {number} */ bytes) => progress((DOWNLOAD_PART * (arrived += bytes)) / total);
-  const [script, stdlib, lock] = names.slice(0, 3).map((name) => download(files[name], count));
-  const compiled = compile(files, count, cache);
+  const [script, stdlib, lock, wasm] = names.slice(0, 4).map((name) => download(files[name], count));
+  const compiled = wasm.then((stream) =>
+    WebAssembly.compileStreaming(new Response(stream, { headers: { "Content-Type": "application/wasm" } })),
+  );
   const library = stdlib.then(bytesOf);
   // Ours comes last, while Python starts.
   const program = compiled.then(() => download(files["program.zip"], count));
@@ -40,8 +40,7 @@ export async function startPython(files, progress, cache) {
       import(files["pyodide.js"].url).catch(() => Promise.reject(new DownloadError())),
       script.then(bytesOf).then(importCode),
     ]);
-    // With the build's seed, sets have the same order, so the patterns made from them are compiled already.
-    return loadPyodide({ indexURL: OWN, createPyodideModule, env: { PYTHONHASHSEED: "0" } });
+    return loadPyodide({ indexURL: OWN, createPyodideModule });
   };
   const [pyodide, packed] = await Promise.all([
     whileServing(responses, compiled, load),

@@ -66,15 +66,14 @@ function meetOthers(channel) {
   };
 }
 
-/** @param {{ files: import("./download.js").Files, records: object, channel: string, cache: string | null }} given */
+/** @param {{ files: import("./download.js").Files, records: object, channel: string }} given */
 async function start(given) {
   files = given.files;
   meetOthers(given.channel);
   let told = 0;
   const progress = (/** @type {number} */ part) =>
     part - told >= 0.02 && announce({ progress: (told = part) });
-  const startServiceWorker = () => announce({ wantsServiceWorker: true });
-  python = await startPython(files, progress, given.cache ? { name: given.cache, startServiceWorker } : null);
+  python = await startPython(files, progress);
   handle({ type: "stored", records: { ...given.records, ...saved } });
   if (python !== null) announce({ ready: true });
 }

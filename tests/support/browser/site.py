@@ -23,11 +23,6 @@ ANOTHER_BUILD = """window.SharedWorker = class extends SharedWorker {
   constructor(url, options) { super(url, { ...options, name: String(Math.random()) }); }
 }"""
 """JavaScript that gives each page a worker of another name, as a new build does."""
-KEPT_FILES = """async () => {
-  const kept = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
-  return kept.flat().map(({ url }) => url);
-}"""
-"""JavaScript that lists all of Cache Storage."""
 
 MIRROR_SOCKET = """{
   let [site, count] = [undefined, 0];
