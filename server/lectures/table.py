@@ -20,7 +20,7 @@ RECENT_MAX = 30
 """How many of a speaker's halls are looked at for their list."""
 
 
-class Given(NamedTuple):
+class HallSummary(NamedTuple):
     """A hall, as its speaker's list shows it."""
 
     code: str
@@ -78,14 +78,14 @@ class HallTable:
         """Return the code of that hall according to the store. Raises `CommandRefused`."""
         return self._leases.ask(lambda: self._store.find(speaker, source))
 
-    def given_by(self, speaker: str) -> list[Given]:
+    def given_by(self, speaker: str) -> list[HallSummary]:
         """Return the speaker's whole lectures, and any other hall with counts. Raises `CommandRefused`."""
         given = []
         for found, has_phones in self._leases.ask(lambda: self._store.recent(speaker, RECENT_MAX)):
             hall, days = restored(found, ()), int(max(0.0, self._clock() - found.used_at) // (24 * 3600))
             has_counts = has_phones or any(vote.has_answers for vote in hall.votes.values())
             if has_counts or len(hall.order.entries) > 1:
-                given.append(Given(hall.code, hall.order.title, found.is_ended, has_counts, days))
+                given.append(HallSummary(hall.code, hall.order.title, found.is_ended, has_counts, days))
         return given
 
     def create(self, hall: Hall) -> Hall:

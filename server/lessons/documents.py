@@ -35,9 +35,9 @@ def summary(lesson: Lesson) -> dict[str, Any]:
         "path": lesson.learning_path,
         "keep": lesson.keep,
         "question": lesson.question,
-        **_asked(lesson),
-        **_answered(lesson),
-        **_reported(lesson),
+        **_challenge_fields(lesson),
+        **_interview_fields(lesson),
+        **_outage_fields(lesson),
         "source": lesson.source,
         "needs": list(lesson.needs),
         "concepts": list(lesson.concepts),
@@ -184,13 +184,13 @@ def _misconception(library: Library, name: str) -> dict[str, Any]:
     }
 
 
-def _asked(lesson: Lesson) -> dict[str, Any]:
+def _challenge_fields(lesson: Lesson) -> dict[str, Any]:
     """Return the fields that only a challenge has."""
     task = lesson.challenge
     return {} if task is None else {"par": task.par, "impossible": task.is_impossible}
 
 
-def _answered(lesson: Lesson) -> dict[str, Any]:
+def _interview_fields(lesson: Lesson) -> dict[str, Any]:
     """Return the fields that only an interview question has."""
     if lesson.kind != "interview":
         return {}
@@ -206,7 +206,7 @@ def _answered(lesson: Lesson) -> dict[str, Any]:
     }
 
 
-def _reported(lesson: Lesson) -> dict[str, Any]:
+def _outage_fields(lesson: Lesson) -> dict[str, Any]:
     """Return the field that only an outage has."""
     report = lesson.report
     return {} if report is None else {"report": {"title": report.title, "url": report.url}}

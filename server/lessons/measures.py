@@ -26,7 +26,7 @@ class Gauge:
         self.measure = question.measure
         self.start_us = facts.now_us
         self._first_operation = len(facts.operations()) and int(facts.operations()[-1]["id"])
-        self._asked = None if self.measure.form in ("lasted", "first", "answers", "order") else (
+        self._expression = None if self.measure.form in ("lasted", "first", "answers", "order") else (
             compile_expression(self.measure.text)
         )  # fmt: skip
         is_condition = self.measure.form in ("lasted", "first")
@@ -40,15 +40,15 @@ class Gauge:
         self._begin: Any = None
         self._last_us = facts.now_us
         self._was = False
-        if self._asked is not None:
-            self._asked.observe(facts)
+        if self._expression is not None:
+            self._expression.observe(facts)
             self._begin = self._answer(facts)
         self.observe(facts)
 
     def observe(self, facts: Facts) -> None:
         """Take in the current facts. Call it after every event."""
-        if self._asked is not None:
-            self._asked.observe(facts)
+        if self._expression is not None:
+            self._expression.observe(facts)
         match self.measure.form:
             case "probe" if self._at is not None:
                 if self._at.observe(facts) and not self._taken:
@@ -74,8 +74,8 @@ class Gauge:
                 end = self._answer(facts)
                 return None if end is None or self._begin is None else _plain(end - self._begin)
             case "values":
-                kind = self.measure.kind if self._asked is None else self._asked.kind
-                return ", ".join(spoken(value, kind) for value in self._values)
+                kind = self.measure.kind if self._expression is None else self._expression.kind
+                return ", ".join(format_value(value, kind) for value in self._values)
             case "answers":
                 return ", ".join(self._answers(facts))
             case "order":
@@ -89,9 +89,9 @@ class Gauge:
         return None if self.measure.form == "order" and not self.is_clear() else value
 
     def _answer(self, facts: Facts) -> Any:
-        assert self._asked is not None
+        assert self._expression is not None
         try:
-            return self._asked.evaluate(facts)
+            return self._expression.evaluate(facts)
         except CommandRefused:
             return None
 
@@ -170,10 +170,10 @@ def measured(expression: Expression, facts: Facts) -> str:
         value = expression.evaluate(facts)
     except CommandRefused:
         value = None
-    return spoken(_plain(value), expression.kind)
+    return format_value(_plain(value), expression.kind)
 
 
-def spoken(value: Value, kind: Kind) -> str:
+def format_value(value: Value, kind: Kind) -> str:
     """Format a measured value for a person."""
     if value is None:
         return "none"

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from server.language.vocabulary import NUMBER
-from server.lessons.blocks.block import Said
+from server.lessons.blocks.block import TranslatedText
 from server.lessons.blocks.questions import UNITS, Measure, Option, Question
 from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.sentences import Sentence, Sentences
@@ -14,7 +14,7 @@ from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain
 from server.lessons.legacy import with_both_forms
 from server.lessons.measured import filled
-from server.lessons.measures import spoken
+from server.lessons.measures import format_value
 from server.lessons.records import Step
 from server.lessons.translation import plain_texts
 
@@ -59,7 +59,7 @@ def happened(question: Question, measured: Measured) -> str | None:
     Returns `None` if the run fits no option."""
     assert question.measure is not None
     if question.choice == "number":
-        text = spoken(truth(question, measured)[0], question.measure.kind)
+        text = format_value(truth(question, measured)[0], question.measure.kind)
         return f"{text} {question.unit}" if question.measure.kind is NUMBER and question.unit else text
     texts = {option.id: option.text for option in question.options}
     found = [texts[name] for name in matched(question, measured)]
@@ -75,7 +75,7 @@ def detail(question: Question, measured: Measured) -> str | None:
     if measure is None or measure.means is None:
         return None
     x, y = truth(question, measured)
-    values = {"x": spoken(x, measure.kind), "y": spoken(y, measure.kind)}
+    values = {"x": format_value(x, measure.kind), "y": format_value(y, measure.kind)}
     return _in_language_of(measure.means, filled(measure.sentence, values, mark=""))
 
 
@@ -85,8 +85,8 @@ def said(measure: Measure, question: Question, measured: Measured) -> str:
     if question.choice == "order":
         texts = {option.id: option.text for option in question.options}
         return ", then ".join(texts[name] for name in x) if isinstance(x, list) else "none"
-    mine = spoken(x, measure.kind)
-    return mine if measure.versus is None else f"{mine} against {spoken(y, measure.kind)}"
+    mine = format_value(x, measure.kind)
+    return mine if measure.versus is None else f"{mine} against {format_value(y, measure.kind)}"
 
 
 def result(question: Question, answers: Mapping[str, Any], measured: Measured) -> dict[str, Any] | None:
@@ -268,7 +268,7 @@ def sentence_result(item: Sentence, memory: LearnerRecord) -> dict[str, Any] | N
 
 
 def _in_language_of(written: str, text: str) -> str:
-    return Said(text, written.language) if isinstance(written, Said) else text
+    return TranslatedText(text, written.language) if isinstance(written, TranslatedText) else text
 
 
 def _offers(session: Session) -> dict[str, Any] | None:

@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from server.lessons.blocks.block import WRITTEN, Said, Say
+from server.lessons.blocks.block import WRITTEN, Translate, TranslatedText
 from server.lessons.fields import Place, load
 from server.lessons.loader import read_text, version_of
 from server.lessons.records import Lesson, Step
@@ -77,26 +77,26 @@ class Gaps:
 # --- the texts of a lesson -----------------------------------------------------------------------
 
 
-def spoken(lesson: Lesson, say: Say) -> Lesson:
-    """Return the lesson with every text replaced by `say`. This alone decides which texts there are."""
+def translated(lesson: Lesson, translate: Translate) -> Lesson:
+    """Return the lesson with every text replaced by `translate`. This alone decides which texts there are."""
     return replace(
         lesson,
-        title=say("title", lesson.title),
-        goal=say("goal", lesson.goal),
-        keep=None if lesson.keep is None else say("keep", lesson.keep),
-        question=None if lesson.question is None else say("question", lesson.question),
-        steps=tuple(_step(step, say) for step in lesson.steps),
+        title=translate("title", lesson.title),
+        goal=translate("goal", lesson.goal),
+        keep=None if lesson.keep is None else translate("keep", lesson.keep),
+        question=None if lesson.question is None else translate("question", lesson.question),
+        steps=tuple(_step(step, translate) for step in lesson.steps),
     )
 
 
-def _step(step: Step, say: Say) -> Step:
-    title = say(f"step.{step.id}.title", step.title)
+def _step(step: Step, translate: Translate) -> Step:
+    title = translate(f"step.{step.id}.title", step.title)
     counts: dict[str, int] = {}
     blocks = []
     for block in step.blocks:
         kind = type(block).__name__.lower()
         counts[kind] = counts.get(kind, 0) + 1
-        blocks.append(block.spoken(say, f"step.{step.id}.{kind}.{counts[kind]}"))
+        blocks.append(block.translated(translate, f"step.{step.id}.{kind}.{counts[kind]}"))
     return replace(step, title=title, blocks=tuple(blocks))
 
 
@@ -108,7 +108,7 @@ def texts_of(lesson: Lesson) -> dict[str, str]:
         found[key] = text
         return text
 
-    spoken(lesson, note)
+    translated(lesson, note)
     return found
 
 
@@ -147,14 +147,14 @@ def load_overlay(path: Path, language: str) -> Overlay:
 def lay(lesson: Lesson, overlay: Overlay) -> Lesson:
     """Return the translated lesson. Missing and stale texts stay English."""
 
-    def say(key: str, text: str) -> str:
+    def translate(key: str, text: str) -> str:
         row = overlay.texts.get(key)
         if row is None or not row.text or row.base != digest(text):
             return text
-        return Said(row.text, overlay.language)
+        return TranslatedText(row.text, overlay.language)
 
     revision = hashlib.sha256(f"{lesson.revision} {overlay.revision}".encode()).hexdigest()[:16]
-    return replace(spoken(lesson, say), language=overlay.language, revision=revision)
+    return replace(translated(lesson, translate), language=overlay.language, revision=revision)
 
 
 def gaps(lesson: Lesson, overlay: Overlay) -> Gaps:
@@ -183,7 +183,7 @@ def plain_texts(value: object) -> list[str]:
         elif isinstance(each, list | tuple):
             for item in each:
                 look(item, is_text)
-        elif is_text and isinstance(each, str) and not isinstance(each, Said):
+        elif is_text and isinstance(each, str) and not isinstance(each, TranslatedText):
             found[each] = None
 
     look(value, False)

@@ -13,7 +13,7 @@ from server.cluster.commands import CommandRefused
 from server.lectures.addresses import presented
 from server.lectures.documents import join_url
 from server.lectures.hall import ENDED, Hall
-from server.lectures.table import Given
+from server.lectures.table import HallSummary
 from server.rooms.leases import Interrupted
 from server.web import pages, reach
 from server.web.hall_sockets import HallSockets
@@ -87,7 +87,7 @@ class HallRoutes:
         response.cache_control.no_cache = True
         return response
 
-    def own_halls(self) -> list[Given]:
+    def own_halls(self) -> list[HallSummary]:
         """Return the halls that the current visitor can go back to."""
         speaker = self._visitors.key(self._visitors.present_token())
         with suppress(CommandRefused), self._service.rooms.locked():

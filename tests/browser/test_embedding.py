@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, FrameLocator, Locator, Page, expect
 
-from server.lessons.blocks.block import Said
+from server.lessons.blocks.block import TranslatedText
 from server.lessons.records import Lesson
 from server.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
@@ -243,13 +243,13 @@ def expect_said(part: Locator, text: str) -> None:
     """Expect this text, marked with its own language."""
     expect(part).to_have_text(text.replace("`", ""))
     language = part.evaluate("(part) => part.closest('[lang]').lang")
-    assert language == (text.language if isinstance(text, Said) else "en")
+    assert language == (text.language if isinstance(text, TranslatedText) else "en")
 
 
 @pytest.mark.night
 def test_a_lesson_is_read_in_another_language(page: Page, axe: str) -> None:
     """A translated lesson shows its text and feedback in that language and marks them with `lang`."""
-    assert isinstance(GERMAN.title, Said)
+    assert isinstance(GERMAN.title, TranslatedText)
     page.goto("/lessons")
     page.get_by_role("link", name="Deutsch").click()
     page.get_by_role("link", name=GERMAN.title).click()

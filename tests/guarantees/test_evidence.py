@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from server.language.vocabulary import TIME
-from server.lessons.measures import spoken
+from server.lessons.measures import format_value
 from server.run.run import Run
 from server.run.scenario import read_settings
 from tests.support.runs import play
@@ -84,5 +84,5 @@ def test_a_write_that_will_be_confirmed_leaves_it_available(replication: str, li
 
 def test_measured_times_all_have_a_space_before_their_unit() -> None:
     """Also below a millisecond."""
-    times = [spoken(time_us, TIME) for time_us in (0, 563, 1_200, 2_500_000)]
+    times = [format_value(time_us, TIME) for time_us in (0, 563, 1_200, 2_500_000)]
     assert times == ["0 ms", "0.56 ms", "1.2 ms", "2.5 s"]

@@ -16,12 +16,12 @@ from server import paths
 from server.api.messages import read_request
 from server.cluster.commands import CommandRefused
 from server.lessons import documents
-from server.lessons.blocks.block import Said
+from server.lessons.blocks.block import TranslatedText
 from server.lessons.check import command as checking
 from server.lessons.check.player import Player
 from server.lessons.library import OWN_FOLDERS, Library
 from server.lessons.loader import load_lesson
-from server.lessons.translation import digest, gaps, load_overlay, plain_texts, skeleton, spoken, texts_of
+from server.lessons.translation import digest, gaps, load_overlay, plain_texts, skeleton, texts_of, translated
 from server.rooms.catalogue import ours
 from server.web import app as web
 from server.web.app import open_rooms
@@ -93,7 +93,7 @@ def test_no_text_of_a_page_is_forgotten(path: Path) -> None:
     """A lesson with every text translated shows no English on its page."""
     kind = OWN_FOLDERS.get(path.parent.name, "lesson")
     base = load_lesson(path, kind)
-    told = spoken(base, lambda key, text: Said(f"<{key}>", "de"))
+    told = translated(base, lambda key, text: TranslatedText(f"<{key}>", "de"))
     assert set(texts_of(told).values()) == {f"<{key}>" for key in texts_of(base)}
     found = ours().library
     shown = documents.document(found, told, with_notes=True)
@@ -106,10 +106,10 @@ def test_an_overlay_is_laid_text_by_text(library: Library) -> None:
     """A partly translated lesson falls back to English, and each translated text records its language."""
     told = library.find("small", "de")
     assert told.title == "Eine kleine Lektion"
-    assert isinstance(told.title, Said)
+    assert isinstance(told.title, TranslatedText)
     assert told.title.language == "de"
     assert told.goal == "After this you can break it."
-    assert not isinstance(told.goal, Said)
+    assert not isinstance(told.goal, TranslatedText)
     assert told.steps[1].explains[0].html == "<p>Eine <strong>Kopie</strong> kommt später.</p>\n"
     assert library.find("small").title == "A small lesson"
     assert library.find("small", "fr") is library.find("small")
@@ -370,7 +370,7 @@ def browser() -> FlaskClient:
 def test_pages_are_in_the_language_that_is_asked_for(browser: FlaskClient) -> None:
     """Translated pages mark the language of each part and keep it in their links."""
     said = Library([OURS]).find("one-writer", "de").title
-    assert isinstance(said, Said), "its English title has changed: translate it anew"
+    assert isinstance(said, TranslatedText), "its English title has changed: translate it anew"
     title = re.escape(said)
     for path in ("/lessons", "/lessons/one-writer", "/lessons/one-writer/print", "/embed/one-writer"):
         page = browser.get(f"{path}?language=de").text

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, fields, is_dataclass
 from typing import Any
 
 from server.cluster.commands import CommandRefused
-from server.lectures.slides.recorder import ClipSegment
+from server.lectures.slides.recorder import ClipSpan
 from server.run.scenario import ScriptLine
 from server.work import BoundedCache, SharedWork, Work
 
@@ -26,15 +26,15 @@ UNFINISHED_MAX = 4
 class Clip:
     """A run that has been played: its recordings, and what it measured."""
 
-    segments: tuple[ClipSegment, ...] = ()
+    spans: tuple[ClipSpan, ...] = ()
     facts: Mapping[str, Any] = field(default_factory=dict)
     problem: str | None = None
-    """Why the run stopped early, or has no segments."""
+    """Why the run stopped early, or has no spans."""
 
     @property
     def files(self) -> dict[str, bytes]:
         """Its recordings, by key."""
-        return dict(part for each in self.segments for part in each.parts.values())
+        return dict(part for each in self.spans for part in each.parts.values())
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple, cast
 
 from server.cluster.commands import CommandRefused
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
-from server.lectures.slides.recorder import ClipSegment, Part
+from server.lectures.slides.recorder import ClipSpan, Part
 from server.lectures.slides.schema import Slide, SlideKind, SlideNote, SlidePress, SlideRun, SlideSpeaker
 from server.lessons.blocks.declarations import Paper
 from server.run.scenario import write_scenario
@@ -37,12 +37,12 @@ class Shot:
     part: Part
     look: Mapping[str, Any] = field(default_factory=dict)
     """Further fields of the slide's picture."""
-    segment: int = 0
+    span: int = 0
     at_us: int | None = None
-    """The moment of its runs at which it begins, if that's inside the segment, as in a story."""
+    """The moment of its runs at which it begins, if that's inside the span, as in a story."""
 
     def at(self, part: Part, **look: Any) -> Shot:
-        """Return another part of the same segment."""
+        """Return another part of the same span."""
         return replace(self, part=part, look={**self.look, **look})
 
 
@@ -148,17 +148,17 @@ class Deck:
             clip = yield from self._clips.clip(shot.recipe)
             if clip.problem is not None:
                 notes.insert(0, {"label": "Problem", "lines": [clip.problem]})
-            if (segment := _segment(clip, shot)) is not None:
+            if (span := _span(clip, shot)) is not None:
                 fields["picture"] = {
                     "kind": "cluster",
-                    "recording": segment.parts[shot.part].key,
+                    "recording": span.parts[shot.part].key,
                     **shot.look,
                 }
                 if draft.kind == "result" or (shot.part == "after" and draft.kind != "ask"):
-                    fields["link"] = address_of(segment.last[0].run)
+                    fields["link"] = address_of(span.last[0].run)
                 if draft.kind in ("run", "result") and shot.recipe in self._plays:
                     runs = _runs(self._plays[shot.recipe], clip)
-                sides = [side.title for side in segment.last if side.title]
+                sides = [side.title for side in span.last if side.title]
         if draft.measured is not None:
             fields |= yield from draft.measured(self._clips)
         right, later = fields.pop("right", []), self._next[draft.id]
@@ -191,10 +191,10 @@ class Deck:
         For a run that's playing, that's its beginning: its end would give the result away.
         `side` picks one of several runs. Returns `None` if the slide shows none. Raises `CommandRefused`."""
         shot = self._drafts[self.find(name)].shot
-        segment = None if shot is None else _segment((yield from self._clips.clip(shot.recipe)), shot)
-        if shot is None or segment is None:
+        span = None if shot is None else _span((yield from self._clips.clip(shot.recipe)), shot)
+        if shot is None or span is None:
             return None
-        _, run, names = (segment.last if shot.part == "after" else segment.first)[side]
+        _, run, names = (span.last if shot.part == "after" else span.first)[side]
         if (at_us := shot.at_us) is not None:
             given = tuple(each for each in run.commands if each.at_us <= at_us)
             run = replace(run, commands=given, end_us=at_us)
@@ -211,13 +211,13 @@ class Deck:
         """Return the recordings of the next slides, as far as they've been made."""
         keys = []
         for shot in (each.shot for each in self._coming(draft) if each.shot is not None):
-            if (segment := _segment(self._clips.ready(shot.recipe), shot)) is not None:
-                keys.append(segment.parts[shot.part].key)
+            if (span := _span(self._clips.ready(shot.recipe), shot)) is not None:
+                keys.append(span.parts[shot.part].key)
         return list(dict.fromkeys(keys))
 
 
-def _segment(clip: Clip | None, shot: Shot) -> ClipSegment | None:
-    return clip.segments[shot.segment] if clip is not None and clip.segments else None
+def _span(clip: Clip | None, shot: Shot) -> ClipSpan | None:
+    return clip.spans[shot.span] if clip is not None and clip.spans else None
 
 
 def _press(draft: Draft) -> SlidePress:
@@ -232,7 +232,7 @@ def _runs(play: Draft, clip: Clip) -> list[SlideRun]:
         title += f" {fields['question']['options'][fields['chosen'] - 1]}"
     return [
         {"id": f"{play.id}/{place}", "title": side.title or title, "link": address_of(side.run)}
-        for place, side in enumerate(clip.segments[-1].last)
+        for place, side in enumerate(clip.spans[-1].last)
     ]
 
 

@@ -70,11 +70,11 @@ class LessonRuns:
         yield from skip(play, opening)
         # A sentence of an answer has its own timing.
         speed = play.session.plan.speed if play.sentence is None else 1.0
-        segment = yield from Recorder(play, speed, lag).record(_playing(play, act))
+        span = yield from Recorder(play, speed, lag).record(_playing(play, act))
         memory = play.session.memory
         item = self._lesson.sentence(act.name) if act and act.kind == "sentence" else None
         facts = {"measured": memory.measured, "sentence": item and sentence_result(item, memory)}
-        return Clip((segment,), facts, play.session.stopped)
+        return Clip((span,), facts, play.session.stopped)
 
     def _replayed(self, stage: str, name: str) -> Work[Clip]:
         """Record the part of a run that an option names, which may begin in an earlier step.

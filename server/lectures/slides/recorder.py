@@ -1,4 +1,4 @@
-"""Records a segment of a run as the wall plays it: its steps and their pace, and a still of each end."""
+"""Records a span of a run as the wall plays it: its steps and their pace, and a still of each end."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ EVENTS_MAX = 80_000
 RUN_STEPS_MAX = 5 * EVENTS_MAX
 """The same in steps of the cluster, some of which cause no event."""
 EXACT_STEPS_MAX = 2_000
-"""A segment with more steps is busy: those of each frame are merged."""
+"""A span with more steps is busy: those of each frame are merged."""
 FRAME_MS = 100
 FRAMES_MAX = 600
-"""A busy segment that plays for longer gets longer frames."""
+"""A busy span that plays for longer gets longer frames."""
 REST_MS = 700
 """How long the last moment stays before the result takes its place."""
 TOO_LONG = f"This run has more than {EVENTS_MAX:,} events, too many for slides. Show it in the playground."
@@ -58,8 +58,8 @@ class Side(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class ClipSegment:
-    """A recorded segment of a run."""
+class ClipSpan:
+    """A recorded span of a run."""
 
     parts: Mapping[Part, Packed]
     first: tuple[Side, ...]
@@ -104,7 +104,7 @@ class Recorder:
     def __init__(self, run: AnyRun, speed: float = 1.0, lag: LagSampler | None = None) -> None:
         self.run = run
         self.position_ms = 0.0
-        """How long the segment takes to play so far."""
+        """How long the span takes to play so far."""
         self.steps: list[StepFrame] = []
         self._speed = speed
         self._lag = lag
@@ -113,7 +113,7 @@ class Recorder:
         self._beats: list[SlideBeat] = []
         self._cue = playback_cue(run.state, run.moment, run.now_us, speed)
 
-    def record(self, work: Iterable[None]) -> Work[ClipSegment]:
+    def record(self, work: Iterable[None]) -> Work[ClipSpan]:
         """Record what `work` does to the run. Raises `CommandRefused` if the run gets too long."""
         run = self.run
         run.take_steps()
@@ -129,7 +129,7 @@ class Recorder:
         steps = self.steps if len(self.steps) <= EXACT_STEPS_MAX else (yield from self._frames())
         playing = yield from self._packed(state, steps, self._beats)
         after = yield from self._packed(run.state, [], self._still())
-        return ClipSegment({"before": before, "playing": playing, "after": after}, first, _sides(run))
+        return ClipSpan({"before": before, "playing": playing, "after": after}, first, _sides(run))
 
     def _still(self) -> list[SlideBeat]:
         return [{"at_us": self.run.now_us, "position_ms": 0}]

@@ -12,7 +12,7 @@ from server.lectures.slides import prose
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.deck import SKIP, Draft, Shot
 from server.lectures.slides.questions import Asked
-from server.lectures.slides.recorder import ClipSegment, Recorder, skip, steps_until
+from server.lectures.slides.recorder import ClipSpan, Recorder, skip, steps_until
 from server.lessons.blocks.questions import Question
 from server.lessons.fields import load
 from server.lessons.measures import Gauge
@@ -23,7 +23,7 @@ from server.work import Work
 
 STEP = "run"
 MOMENT_MS_MIN = 4_000
-"""A shorter segment of playback goes on through the next command."""
+"""A shorter span of playback goes on through the next command."""
 MOMENTS_MAX = 12
 TITLE_CHARACTERS_MAX = 140
 """A longer summary goes below the title."""
@@ -51,7 +51,7 @@ def scenario_drafts(
     question = prediction_of(scenario)
     recipe = ClipRecipe(name, partial(_recorded, scenario, start, question))
     clip = yield from clips.clip(recipe)
-    if not clip.segments:
+    if not clip.spans:
         raise CommandRefused(clip.problem)
     asked = None if question is None else Asked(question, {STEP: recipe})
     look, title = {"kind": clip.facts["kind"]}, scenario.title
@@ -63,13 +63,13 @@ def scenario_drafts(
     ]
     for number, moment in enumerate(clip.facts["moments"], 1):
         shot = Shot(recipe, "playing", look, number - 1)
-        count = f"{number} of {len(clip.segments)}"
+        count = f"{number} of {len(clip.spans)}"
         press = f"Play {count}: {moment['command']}" if moment["command"] else "Run it"
         run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot)
         result = Draft(
             f"{STEP}/{number}", "result", SKIP, {"title": title, **moment["fields"]}, shot.at("after")
         )
-        if asked and number == len(clip.segments):
+        if asked and number == len(clip.spans):
             run.fields, run.measured = (
                 {"title": asked.question.ask, "question": asked.shown},
                 asked.for_speaker,
@@ -99,7 +99,7 @@ def scenario_drafts(
 
 
 def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Question | None) -> Work[Clip]:
-    """Record a run from its first `stop`, in segments that end at the other stops, then at key moments."""
+    """Record a run from its first `stop`, in spans that end at the other stops, then at key moments."""
     run = start()
     runs = [lane.run for lane in run.lanes] if isinstance(run, Lanes) else [run]
     first, stops = runs[0], sorted(set(scenario.stops))
@@ -124,10 +124,10 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Questio
         if is_over() and (not scenario.script or isinstance(scenario.script[-1].action, Command)):
             yield from steps_until(run, lambda: False, run.now_us + AFTERMATH_US)
 
-    segments, moments = list[ClipSegment](), list[dict[str, Any]]()
-    while not segments or not (is_over() or run.next_at_us() is None):
+    spans, moments = list[ClipSpan](), list[dict[str, Any]]()
+    while not spans or not (is_over() or run.next_at_us() is None):
         recorder, given = Recorder(run), len(first.commands)
-        segments.append(
+        spans.append(
             (
                 yield from recorder.record(
                     playing(recorder, question is None and len(moments) + 1 < MOMENTS_MAX)
@@ -143,7 +143,7 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Questio
         "moments": moments,
         "measured": measured,
     }
-    return Clip(tuple(segments), facts, _problem(run))
+    return Clip(tuple(spans), facts, _problem(run))
 
 
 def _is_command_next(run: Run) -> bool:

@@ -11,7 +11,7 @@ from server.cluster.commands import CommandRefused
 from server.lectures.slides import prose
 from server.lectures.slides.clips import Clip, ClipRecipe, Clips, fingerprint
 from server.lectures.slides.deck import SKIP, Draft, Shot
-from server.lectures.slides.recorder import ClipSegment, Side, packed
+from server.lectures.slides.recorder import ClipSpan, Side, packed
 from server.lessons.stories.cache import VOCABULARY
 from server.lessons.stories.film import Film
 from server.lessons.stories.filming import REST_MS, filming
@@ -38,7 +38,7 @@ def story_drafts(clips: Clips, name: str, story: SystemsStory) -> Work[list[Draf
     for step, part in parts.items():
         recipe = ClipRecipe(("story", name, step, fingerprint(story)), partial(_filmed, part, is_tour))
         clip = yield from clips.clip(recipe)
-        if not clip.segments:
+        if not clip.spans:
             raise CommandRefused(f"This story doesn't match its run. {clip.problem}")
         title = f"{story.title}: {part.panels[0].system.title}" if is_tour else story.title
         drafts += _laid_out(step, title, part, clip.facts["clock"], recipe, is_tour)
@@ -51,7 +51,7 @@ def _filmed(story: SystemsStory, is_tour: bool) -> Work[Clip]:
     sides = tuple(
         Side("" if is_tour else each["title"], read_link(each["link"]), {}) for each in film["panels"]
     )
-    return Clip((ClipSegment({"playing": file}, sides, sides),), {"clock": {**film, "panels": []}})
+    return Clip((ClipSpan({"playing": file}, sides, sides),), {"clock": {**film, "panels": []}})
 
 
 def _laid_out(
@@ -92,7 +92,7 @@ def _laid_out(
     is_near_end = bool(rests) and not is_tour and end_ms - rests[-1][2] < REST_MS + LAST_PRESS_MS_MIN
     last_name = rests.pop()[0] if is_near_end else ""
     for number, (name, note, rest_ms) in enumerate([*rests, (last_name, "", end_ms)], 1):
-        # The film rests at each moment. Here the clicker does, so the next segment begins after the rest.
+        # The film rests at each moment. Here the clicker does, so the next span begins after the rest.
         at_us = time_us(position_ms)
         from_ms = max(beat["position_ms"] for beat in beats if beat["at_us"] == at_us)
         press = f"Play until “{name}”" if name else "Play to the end"

@@ -19,20 +19,20 @@ WRITTEN = (
 )  # fmt: skip
 """Fields, in records and in the JSON for pages, that hold text written by an author or translator."""
 
-Say = Callable[[str, str], str]
+Translate = Callable[[str, str], str]
 """Given a text's id and its English, returns the text to use."""
 
 
-class Said(str):
+class TranslatedText(str):
     """A translated text that knows its language."""
 
     language: str
 
-    def __new__(cls, text: str, language: str = "") -> Said:
+    def __new__(cls, text: str, language: str = "") -> TranslatedText:
         """Create a text in this language."""
-        said = super().__new__(cls, text)
-        said.language = language
-        return said
+        made = super().__new__(cls, text)
+        made.language = language
+        return made
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -73,11 +73,11 @@ class Block:
         """Return the block with its references to other blocks resolved. Raises `LessonError`."""
         return self
 
-    def spoken(self, say: Say, key: str) -> Block:
-        """Return the block with every text replaced by `say`: by default, all fields named in `WRITTEN`.
+    def translated(self, translate: Translate, key: str) -> Block:
+        """Return the block with every text translated: by default, all fields named in `WRITTEN`.
 
         `key` identifies a block without an id: its step, kind and number."""
-        return replace(self, **spoken(self._own(), say, key))
+        return replace(self, **translated_fields(self._own(), translate, key))
 
     def page(self) -> dict[str, Any]:
         """Return the block as JSON for pages: by default, all its fields. Leave out the right answers."""
@@ -118,9 +118,9 @@ class Reading(Block):
         return [ScreenPart("text")]
 
 
-def spoken(record: Mapping[str, Any], say: Say, key: str) -> dict[str, Any]:
-    """Return a record's fields with the written texts replaced by `say`."""
+def translated_fields(record: Mapping[str, Any], translate: Translate, key: str) -> dict[str, Any]:
+    """Return a record's fields with the written texts replaced by `translate`."""
     return {
-        name: say(f"{key}.{name}", value) if name in WRITTEN and isinstance(value, str) else value
+        name: translate(f"{key}.{name}", value) if name in WRITTEN and isinstance(value, str) else value
         for name, value in record.items()
     }

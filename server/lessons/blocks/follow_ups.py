@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Self
 
-from server.lessons.blocks.block import Block, Say, spoken
+from server.lessons.blocks.block import Block, Translate, translated_fields
 from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.fields import Fields
 
@@ -44,7 +44,10 @@ class FollowUps(Block):
         numbers = range(1, len(self.questions) + 1)
         return [ScreenPart("follow-up", "Follow-ups", [f"follow-up-{number}"]) for number in numbers]
 
-    def spoken(self, say: Say, key: str) -> Block:
+    def translated(self, translate: Translate, key: str) -> Block:
         """Replace the questions and answers."""
-        pairs = (spoken(pair, say, f"{key}.{number}") for number, pair in enumerate(self.questions, 1))
+        pairs = (
+            translated_fields(pair, translate, f"{key}.{number}")
+            for number, pair in enumerate(self.questions, 1)
+        )
         return replace(self, questions=tuple(pairs))

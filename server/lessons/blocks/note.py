@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from server.lessons.blocks.block import Block, Reading, Say, spoken
+from server.lessons.blocks.block import Block, Reading, Translate, translated_fields
 from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 
@@ -35,9 +35,9 @@ class Note(Reading):
             if name in self.texts:
                 wall.note(label, [beat.strip() for beat in self.texts[name].split("[beat]") if beat.strip()])
 
-    def spoken(self, say: Say, key: str) -> Block:
+    def translated(self, translate: Translate, key: str) -> Block:
         """Replace the notes, but not the minutes."""
-        return replace(self, texts=spoken(self.texts, say, key))
+        return replace(self, texts=translated_fields(self.texts, translate, key))
 
     def page(self) -> dict[str, Any]:
         """Return each note under its own name."""

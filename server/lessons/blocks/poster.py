@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Self
 
-from server.lessons.blocks.block import Reading, Said
+from server.lessons.blocks.block import Reading, TranslatedText
 from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 from server.lessons.markdown import render
@@ -46,5 +46,9 @@ class Poster(Reading):
 
     def page(self) -> dict[str, Any]:
         """Return the texts, with `detail` rendered."""
-        html = Said(self.html, self.detail.language) if isinstance(self.detail, Said) else self.html
+        html = (
+            TranslatedText(self.html, self.detail.language)
+            if isinstance(self.detail, TranslatedText)
+            else self.html
+        )
         return {"kind": self.block, "text": self.text, "title": self.title, "html": html or None}

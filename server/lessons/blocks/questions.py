@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 from server.language import Match, compile_condition, compile_expression, compile_match
 from server.language.vocabulary import NUMBER, TEXT, TIME, Kind
-from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.blocks.scene import Setup, opening
 from server.lessons.fields import IDENTIFIER, Fields, Place, as_saved
@@ -209,24 +209,24 @@ class Question(Block):
         runs = after + before + later + earlier if self.is_prediction else before + after + earlier + later
         return f"run:{runs[0].id}" if runs else ""
 
-    def spoken(self, say: Say, key: str) -> Block:
+    def translated(self, translate: Translate, key: str) -> Block:
         """Replace the question's texts, and those of its options and slips."""
         own = f"question.{self.id}"
 
         def option(each: Option) -> Option:
-            text = say(f"{own}.{each.id}.text", each.text)
-            why = None if each.why is None else say(f"{own}.{each.id}.why", each.why)
+            text = translate(f"{own}.{each.id}.text", each.text)
+            why = None if each.why is None else translate(f"{own}.{each.id}.why", each.why)
             return replace(each, text=text, why=why)
 
         def slip(each: Slip) -> Slip:
-            return replace(each, why=say(f"{own}.slip.{each.id}.why", each.why))
+            return replace(each, why=translate(f"{own}.slip.{each.id}.why", each.why))
 
         measure = self.measure
         if measure is not None and measure.means is not None:
-            measure = replace(measure, means=say(f"{own}.means", measure.means))
+            measure = replace(measure, means=translate(f"{own}.means", measure.means))
         return replace(
             self,
-            ask=say(f"{own}.ask", self.ask),
+            ask=translate(f"{own}.ask", self.ask),
             measure=measure,
             options=tuple(map(option, self.options)),
             slips=tuple(map(slip, self.slips)),

@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Wall
 from server.lessons.blocks.texts import Written
 from server.lessons.fields import Fields
@@ -37,9 +37,9 @@ class Report(Written):
             "report", "Say what was simplified", markdown=text, has_picture=False, title="What we simplified"
         )
 
-    def spoken(self, say: Say, key: str) -> Block:
-        """Return the block with its text and the link's title replaced by `say`."""
-        return Written.spoken(replace(self, title=say(f"{key}.title", self.title)), say, key)
+    def translated(self, translate: Translate, key: str) -> Block:
+        """Return the block with its text and the link's title replaced by `translate`."""
+        return Written.translated(replace(self, title=translate(f"{key}.title", self.title)), translate, key)
 
     def page(self) -> dict[str, Any]:
         """Return the link and the rendered text."""

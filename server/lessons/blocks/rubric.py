@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Self
 
-from server.lessons.blocks.block import Block, Reading, Say
+from server.lessons.blocks.block import Block, Reading, Translate
 from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 
@@ -33,7 +33,7 @@ class Rubric(Reading):
         points = (point["text"] for point in self.points)
         wall.words("rubric", "Show the checklist", points=points, title="Score yourself")
 
-    def spoken(self, say: Say, key: str) -> Block:
+    def translated(self, translate: Translate, key: str) -> Block:
         """Replace the text of each point."""
-        points = ({**each, "text": say(f"{key}.{each['id']}", each["text"])} for each in self.points)
+        points = ({**each, "text": translate(f"{key}.{each['id']}", each["text"])} for each in self.points)
         return replace(self, points=tuple(points))

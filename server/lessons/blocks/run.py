@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Self
 
-from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup, opening
 from server.lessons.fields import Commands, Fields
@@ -44,9 +44,9 @@ class Experiment(Block):
         """Share a screen with its prediction, and wait until it has run."""
         return [ScreenPart("activity", "Predict", [self.id], {"kind": "run", "ids": [self.id]})]
 
-    def spoken(self, say: Say, key: str) -> Block:
+    def translated(self, translate: Translate, key: str) -> Block:
         """Replace the button's text."""
-        return Block.spoken(self, say, f"run.{self.id}")
+        return Block.translated(self, translate, f"run.{self.id}")
 
     def page(self) -> dict[str, Any]:
         """Return the experiment with its commands as text."""

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Self, TypedDict
 
 from server.language import compile_expression
-from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup, opening
 from server.lessons.fields import Commands, Fields, as_saved
@@ -91,17 +91,17 @@ class Sentences(Block):
         stage = "What it hides" if self.block == "hides" else "Play"
         return [ScreenPart("sentence", stage, [item.id for item in self.items])]
 
-    def spoken(self, say: Say, key: str) -> Self:
+    def translated(self, translate: Translate, key: str) -> Self:
         """Replace each sentence, and what its run measured."""
 
-        def spoken(item: Sentence) -> Sentence:
+        def translated(item: Sentence) -> Sentence:
             own = f"sentence.{item.id}"
-            why = None if item.why is None else say(f"{own}.why", item.why)
-            measured = item.measured and say(f"{own}.measured", item.measured)
-            number = item.number and say(f"{own}.number", item.number)
-            return replace(item, say=say(own, item.say), number=number, measured=measured, why=why)
+            why = None if item.why is None else translate(f"{own}.why", item.why)
+            measured = item.measured and translate(f"{own}.measured", item.measured)
+            number = item.number and translate(f"{own}.number", item.number)
+            return replace(item, say=translate(own, item.say), number=number, measured=measured, why=why)
 
-        return replace(self, items=tuple(map(spoken, self.items)))
+        return replace(self, items=tuple(map(translated, self.items)))
 
     def page(self) -> dict[str, Any]:
         """Return the sentences with their commands as text."""

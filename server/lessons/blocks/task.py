@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Self
 
 from server.language import Directive
-from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.fields import Commands, Fields
 
@@ -106,12 +106,12 @@ class Task(Block):
         """Wait until its step is done."""
         return [ScreenPart("activity", "Try it", [self.id], {"kind": "step", "ids": [self.id]})]
 
-    def spoken(self, say: Say, key: str) -> Block:
+    def translated(self, translate: Translate, key: str) -> Block:
         """Replace the texts of the goal, the nudges and the hints."""
         own = f"do.{self.id}"
-        goal = (replace(each, text=say(f"{own}.goal.{each.id}", each.text)) for each in self.goal)
-        nudges = (replace(each, say=say(f"{own}.nudge.{each.id}", each.say)) for each in self.nudges)
-        hints = (say(f"{own}.hint.{number}", hint) for number, hint in enumerate(self.hints, 1))
+        goal = (replace(each, text=translate(f"{own}.goal.{each.id}", each.text)) for each in self.goal)
+        nudges = (replace(each, say=translate(f"{own}.nudge.{each.id}", each.say)) for each in self.nudges)
+        hints = (translate(f"{own}.hint.{number}", hint) for number, hint in enumerate(self.hints, 1))
         return replace(self, goal=tuple(goal), nudges=tuple(nudges), hints=tuple(hints))
 
     def page(self) -> dict[str, Any]:

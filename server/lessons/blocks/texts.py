@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Self
 
-from server.lessons.blocks.block import Block, Reading, Said, Say
+from server.lessons.blocks.block import Block, Reading, Translate, TranslatedText
 from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.fields import Fields, Place
 from server.lessons.markdown import render
@@ -33,13 +33,13 @@ class Written(Reading):
         """Show the text under the step's heading."""
         wall.words(markdown=self.text)
 
-    def spoken(self, say: Say, key: str) -> Block:
+    def translated(self, translate: Translate, key: str) -> Block:
         """Replace the text, and render it again if it's translated."""
-        text = say(key, self.text)
-        if not isinstance(text, Said):
+        text = translate(key, self.text)
+        if not isinstance(text, TranslatedText):
             return replace(self, text=text)
         html, words = render(text)
-        return replace(self, text=text, html=Said(html, text.language), words=words)
+        return replace(self, text=text, html=TranslatedText(html, text.language), words=words)
 
     def page(self) -> dict[str, Any]:
         """Return the rendered text."""

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Self
 
 from server.language import Expect
-from server.lessons.blocks.block import Block, Say
+from server.lessons.blocks.block import Block, Translate
 from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences, read_measured
@@ -73,9 +73,9 @@ class Tries(Sentences):
         solving = [item.id for item in self.items if item.solves]
         return [ScreenPart("activity", "Try it", ["try"], {"kind": "sentence", "ids": solving})]
 
-    def spoken(self, say: Say, key: str) -> Self:
+    def translated(self, translate: Translate, key: str) -> Self:
         """Replace the question, too."""
-        return replace(Sentences.spoken(self, say, key), ask=say(f"{key}.ask", self.ask))
+        return replace(Sentences.translated(self, translate, key), ask=translate(f"{key}.ask", self.ask))
 
     def page(self) -> dict[str, Any]:
         """Return the question and the options, without what they lead to."""

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from server.lessons.blocks.block import Say
+from server.lessons.blocks.block import Translate
 from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.blocks.scene import Setup
 from server.lessons.blocks.sentences import Sentence, Sentences, read_sentence
@@ -38,9 +38,9 @@ class YourSystem(Sentences):
         """Join the screen before it."""
         return [ScreenPart("text")]
 
-    def spoken(self, say: Say, key: str) -> Self:
+    def translated(self, translate: Translate, key: str) -> Self:
         """Replace the question and the answers."""
-        return replace(Sentences.spoken(self, say, key), ask=say(f"{key}.ask", self.ask))
+        return replace(Sentences.translated(self, translate, key), ask=translate(f"{key}.ask", self.ask))
 
     def page(self) -> dict[str, Any]:
         """Return the question and the answers."""

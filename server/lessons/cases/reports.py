@@ -17,7 +17,7 @@ from server.lessons.cases.search import DesignSearch
 from server.lessons.cases.tally import CaseFacts
 from server.lessons.fields import Place
 from server.lessons.measured import filled
-from server.lessons.measures import spoken
+from server.lessons.measures import format_value
 
 PROBES_PER_SKILL = 2
 """How many probes of one skill are asked before any skill gets more."""
@@ -66,7 +66,7 @@ class Reporter:
             return ""
         self.filled_count += 1
         values = {
-            written: spoken(self.value(each, variant.place), each.kind)
+            written: format_value(self.value(each, variant.place), each.kind)
             for written, each in variant.values.items()
         }
         return filled(variant.template, values, mark="")
@@ -81,10 +81,10 @@ class Reporter:
         most = None if result.limit is None else self.value(result.limit, result.place)
         limit: schema.CaseLimit | None = None
         if most is not None:
-            limit = {"fact": result.fact, "value": most, "text": spoken(most, kind)}
+            limit = {"fact": result.fact, "value": most, "text": format_value(most, kind)}
         return {
             "label": result.label,
-            "text": spoken(value, kind),
+            "text": format_value(value, kind),
             "value": value or 0,
             "unit": "us" if kind is TIME else "count",
             "ok": None if most is None or value is None else value <= most,
@@ -104,7 +104,7 @@ class Reporter:
         if parts and rest_us > PRECISION * result["value"]:
             # The figures that are shown must add up, although each is rounded.
             shown_us = [read_time(each["text"].replace(" ", "")) or 0 for each in (result, *parts)]
-            rest = spoken(max(0, shown_us[0] - sum(shown_us[1:])), TIME)
+            rest = format_value(max(0, shown_us[0] - sum(shown_us[1:])), TIME)
             parts.append(
                 {**result, "label": estimate.rest, "text": rest, "value": rest_us, "ok": None, "limit": None}
             )
@@ -124,7 +124,7 @@ class Reporter:
             "say": self.text(step.say),
             "tone": "bad" if step.bad is not None and self.holds(step.bad) else "info",
             "since_us": since_us,
-            "since": f"+{spoken(since_us, TIME)}" if since_us else "",
+            "since": f"+{format_value(since_us, TIME)}" if since_us else "",
         }
 
     def outcome(

@@ -1,4 +1,4 @@
-"""Records the first seconds of a page's run, by doing to the engine what the page will do."""
+"""Records a prelude, the first seconds of a page's run, by doing to the engine what the page will do."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ SECONDS = 15
 SCENARIO_SECONDS = 90
 """An embedded scenario plays without an engine until its reader acts."""
 CHARACTERS_MAX = 150_000
-"""A busy run's recording ends sooner, because the first picture waits for all of it."""
+"""A busy run's prelude ends sooner, because the first picture waits for all of it."""
 
 Request = tuple[str, dict[str, Any]]
 
@@ -47,7 +47,7 @@ def playing(scenario: str) -> list[Request]:
 def record(
     catalogue: Catalogue, page: str, requests: Sequence[Request] = (), seconds: int = SECONDS
 ) -> bytes:
-    """Return a recording for `static/js/site/prelude.js`: the page's arrival, and a part for each request."""
+    """Return a prelude for `static/js/site/prelude.js`: the page's arrival, and a part for each request."""
     now_ms, size = 0, 0
     engine = Engine(catalogue, clock=lambda: now_ms / 1000)
     parts: list[dict[str, Any]] = []

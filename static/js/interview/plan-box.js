@@ -4,7 +4,7 @@ import { byId, make } from "../core/dom.js";
 import { counted, duration } from "../core/phrases.js";
 import { whenShown } from "../lessons/index.js";
 import { load, update } from "../lessons/progress.js";
-import { inTongue } from "../lessons/questions.js";
+import { withLanguage } from "../lessons/questions.js";
 import { dateInWords, dateOf, daysBetween, plusDays, startOf } from "./dates.js";
 import { minutesOf, nameOf, readDays, reviewOf, schedule, shareOfToday } from "./plan.js";
 
@@ -204,7 +204,10 @@ function leftOutOf(tasks) {
 function taskList(tasks, open = []) {
   const items = tasks.map((task) => {
     const source = linkOf(task);
-    const title = inTongue(make("span", {}, source.dataset.title ?? source.textContent ?? ""), source.lang);
+    const title = withLanguage(
+      make("span", {}, source.dataset.title ?? source.textContent ?? ""),
+      source.lang,
+    );
     const lead = { question: "", case: "Design case: ", review: "Answer again: " }[task.kind];
     const link = make("a", { href: addressOf(task, open) }, lead, title);
     const item = make(

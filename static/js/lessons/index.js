@@ -3,7 +3,7 @@
 import { make, saveFile } from "../core/dom.js";
 import "./theme.js";
 import { offerCode } from "./code.js";
-import { inTongue } from "./questions.js";
+import { withLanguage } from "./questions.js";
 import { decoded, exported, imported } from "./progress-file.js";
 import { NEWER_VERSION, bestOf, fromNewerVersion, load, summaryOf } from "./progress.js";
 import { offerReview } from "./review.js";
@@ -81,7 +81,7 @@ function invite(latest, next) {
       "span",
       {},
       latest ? "Continue with " : "Next: ",
-      inTongue(make("span", {}, to.textContent ?? ""), to.lang),
+      withLanguage(make("span", {}, to.textContent ?? ""), to.lang),
     ),
   );
 }

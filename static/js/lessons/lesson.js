@@ -13,7 +13,7 @@ import { drawItems } from "./items.js";
 import { followFilms, setPlain } from "./plain-mode.js";
 import { markAll, offerPointing } from "./marks.js";
 import { NEWER_VERSION, fromNewerVersion } from "./progress.js";
-import { Question, tongue } from "./questions.js";
+import { Question, locale } from "./questions.js";
 import { remember, rememberVisit } from "./remember.js";
 import { offerSkip } from "./skip.js";
 import { drawAbsence, drawBar, drawFoot, drawNotices } from "./surroundings.js";
@@ -243,7 +243,7 @@ export class LessonPanel {
     const before = this.#drawn;
     this.#drawn = state;
     const lesson = { ...state, done: this.doneSteps(state) };
-    Object.assign(tongue, { language: lesson.language ?? "", english: lesson.english });
+    Object.assign(locale, { language: lesson.language ?? "", english: lesson.english });
     this.#draw(lesson, before);
     remember(this.id, this.rev, lesson, before, this.questions);
     document.dispatchEvent(new CustomEvent("lesson:changed", { detail: lesson }));

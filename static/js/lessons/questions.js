@@ -225,7 +225,7 @@ export class Question {
           ? answer.filter((id) => !result.correct.includes(id)).slice(0, 1)
           : answer;
       const text = make("span", {}, ...this.#said(wrong));
-      const said = inTongue(make("p", { className: "belief" }, text), this.#tongue);
+      const said = withLanguage(make("p", { className: "belief" }, text), this.#language);
       this.#number(said, wrong);
       // An answer that only leaves something out needs no rebuttal.
       if (!Array.isArray(wrong) || wrong.length > 0)
@@ -305,7 +305,7 @@ export class Question {
   }
 
   /** The options' language, if it differs from the page's. */
-  get #tongue() {
+  get #language() {
     return (
       /** @type {HTMLElement | null | undefined} */ (this.options[0]?.querySelector(".text"))?.lang ?? ""
     );
@@ -338,17 +338,17 @@ function pendingWords(lesson, run) {
 }
 
 /** The language of the texts that come from the lesson's authors. */
-export const tongue = { language: "", english: /** @type {string[]} */ ([]) };
+export const locale = { language: "", english: /** @type {string[]} */ ([]) };
 
 /** Set an element's language, unless it's the page's own. @param {HTMLElement} element @param {string} language */
-export function inTongue(element, language) {
+export function withLanguage(element, language) {
   if (language !== "") element.lang = language;
   else element.removeAttribute("lang");
   return element;
 }
 
-/** Put an author's text into an element, marked with its language. @param {HTMLElement} element @param {string} text @param {typeof tongue} [of] */
-export function told(element, text, of = tongue) {
+/** Put an author's text into an element, marked with its language. @param {HTMLElement} element @param {string} text @param {typeof locale} [of] */
+export function told(element, text, of = locale) {
   element.replaceChildren(...words(text));
-  return inTongue(element, text === "" || of.english.includes(text) ? "" : of.language);
+  return withLanguage(element, text === "" || of.english.includes(text) ? "" : of.language);
 }

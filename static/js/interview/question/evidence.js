@@ -6,7 +6,7 @@
 import { byId, make } from "../../core/dom.js";
 import { wording } from "../../diagram/wording.js";
 import { point } from "../../lessons/focus.js";
-import { inTongue, told } from "../../lessons/questions.js";
+import { withLanguage, told } from "../../lessons/questions.js";
 import { logStyleOf, promiseLines, topicsOf } from "./sentence-marks.js";
 
 export class Evidence {
@@ -42,7 +42,7 @@ export class Evidence {
     this.#subject = sentence ?? step;
     const { dataset } = document.body;
     this.#caption.replaceChildren(...(sentence?.cloneNode(true).childNodes ?? []));
-    inTongue(this.#caption, sentence?.lang ?? "");
+    withLanguage(this.#caption, sentence?.lang ?? "");
     /** @type {HTMLElement | null} */
     const focus = step.querySelector("[data-focus]");
     if (sentence === null) {
