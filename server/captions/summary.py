@@ -40,10 +40,11 @@ _NEWS = frozenset({
     events.HandOverEnded, events.AgentDecided, events.ReplicaRebuilt, events.RollingRestartEnded,
 })  # fmt: skip
 """Events that come some time after the command behind them. The narration has their sentences."""
-_RELEVANT = frozenset({
+SUMMARIZED = frozenset({
     events.CommandAccepted, events.LinkCut, events.LinkHealed, events.SnapshotInstalled,
     events.SettingChanged, events.RegionSwitched, *_OF_OPERATION, *_CONDITIONS, *_OF_LEADERS, *_NEWS,
 })  # fmt: skip
+"""The events that can change a summary without a finding, unless it `awaits_news`."""
 
 
 class Summarizer:
@@ -58,7 +59,7 @@ class Summarizer:
         self._subject = "cluster"
         """It's about the `cluster`, the `operation`, or the `news`."""
         self._command: events.CommandAccepted | None = None
-        self._awaits_news = False
+        self.awaits_news = False
         """True if only the narration can say what the last command did, and it hasn't yet."""
         self._is_aside = False
         """True if the last command was neither an operation nor a fault."""
@@ -84,7 +85,7 @@ class Summarizer:
         """Take in an event, what the judges found and its narration. Return whether `summary` changed."""
         kind = type(event)
         has_losses = bool(findings) and self._note_losses(findings)
-        if kind not in _RELEVANT and not has_losses and not self._awaits_news:
+        if kind not in SUMMARIZED and not has_losses and not self.awaits_news:
             return False
         if kind in _OF_OPERATION:
             if not self._follows(event) and not has_losses:
@@ -101,7 +102,7 @@ class Summarizer:
         before, self._command, self._struck = self._command, event, []
         self._lost.clear()
         self._region_deed = ""
-        self._awaits_news = self._is_aside = not isinstance(event.command, _OPERATIONS)
+        self.awaits_news = self._is_aside = not isinstance(event.command, _OPERATIONS)
         if isinstance(event.command, commands.Partition):
             regions = [each["name"] for each in self._state.get("regions", ())]
             self._take_deed(f"{cut_off(event.command, regions) or 'The network is split'}.")
@@ -112,7 +113,7 @@ class Summarizer:
 
     def _take_deed(self, deed: str | commands.Cut | commands.Heal) -> None:
         self._subject, self._deed, self._leaders = "cluster", deed, list(self._state["leaders"])
-        self._awaits_news = self._is_aside = False
+        self.awaits_news = self._is_aside = False
 
     def _follows(self, event: Any) -> bool:
         """Return whether an event belongs to the last operation that a command started."""
@@ -128,7 +129,7 @@ class Summarizer:
 
     def _on_cluster(self, event: Any, telling: Telling | None) -> None:
         kind = type(event)
-        self._awaits_news &= self._command is not None and event.at_us == self._command.at_us
+        self.awaits_news &= self._command is not None and event.at_us == self._command.at_us
         if kind is events.RegionSwitched:
             self._region_deed = switch(event)
             self._take_deed(self._region_deed)
@@ -142,10 +143,10 @@ class Summarizer:
             if self.summary is None or getattr(event, "how", "") in ("initial", "resumed"):
                 self._leaders = list(self._state["leaders"])
             elif self._changes_leaders(event):
-                self._subject, self._awaits_news = "cluster", False
-        elif telling is not None and (self._awaits_news or (kind in _NEWS and _is_news(event))):
+                self._subject, self.awaits_news = "cluster", False
+        elif telling is not None and (self.awaits_news or (kind in _NEWS and _is_news(event))):
             self._subject, self._news = "news", Status(telling.plain, telling.tone)
-            self._awaits_news = False
+            self.awaits_news = False
 
     def _changes_leaders(self, event: Event) -> bool:
         """Return False for news of a candidate or the in-sync set, and for the gap in a switchover."""

@@ -98,6 +98,11 @@ class Life:
     """For a read: the newest entry of any key that this client had seen before the call."""
     replication: str | None = None
     """Its own acknowledge policy, if it has one."""
+    is_mutation: bool = field(init=False, repr=False)
+    """True if it needs an entry in the log."""
+
+    def __post_init__(self) -> None:
+        self.is_mutation = self.kind != "read"
 
     @classmethod
     def begun_by(cls, event: OperationStarted) -> Life:
@@ -106,11 +111,6 @@ class Life:
             event.operation, event.client, event.operation_kind, event.key, event.value,
             event.expected, event.at_us, event.sequence, shard=event.shard, replication=event.replication,
         )  # fmt: skip
-
-    @property
-    def is_mutation(self) -> bool:
-        """True if it needs an entry in the log."""
-        return self.kind != "read"
 
     def taken_answer(self) -> Shown | None:
         """Return the answer that the client accepted. A node that was asked twice may have given two."""

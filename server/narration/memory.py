@@ -12,6 +12,7 @@ from typing import Any
 from server.cluster import events
 from server.cluster.acknowledge import Condition, SenderRow
 from server.cluster.commands import Command
+from server.cluster.event_log import ROUTINE
 from server.cluster.events import Event, MessageDelivered, MessageSent
 from server.cluster.families import family_of
 from server.cluster.leadership import DECISIVE, Leadership
@@ -20,12 +21,8 @@ from server.cluster.settings import SECOND
 from server.guarantees import Judges
 from server.guarantees.observed import ObservedReplica
 
-_ROUTINE = frozenset({
-    events.ElectionTimerSet, events.EntryReceived, events.LogFlushed, events.CommitAdvanced,
-    events.EntryApplied, events.WriteAcknowledged, events.OperationStarted, events.OperationEnded,
-    events.MessageQueued, events.ReadAnswered, events.NodeMeasured,
-})  # fmt: skip
-"""Frequent events with nothing to remember, which `observe` skips to save time."""
+_NOTHING_TO_REMEMBER = (ROUTINE | {events.NodeMeasured}) - {events.EntryAppended, events.MessageDropped}
+"""Frequent events that `observe` skips to save time."""
 _FROM_LEADERS = frozenset({AppendEntries, InstallSnapshot})
 
 HEAVY_PAUSE_US = 2_500_000
@@ -70,6 +67,8 @@ class Memory:
         """The shard of the event being told."""
         self.placed: defaultdict[int, dict[NodeId, bool]] = defaultdict(dict)
         """By shard: its nodes in the order they joined, each with whether it can vote."""
+        self.is_sharded = False
+        """True if there are several shards, or machines that may hold none."""
         self.leaving: set[NodeId] = set()
         """The nodes that a leader has removed from its shard."""
         self.members: Members | None = None
@@ -108,11 +107,6 @@ class Memory:
     def replica(self, node: NodeId, shard: int = 0) -> ObservedReplica:
         """Return a node's replica of a shard."""
         return self.cluster.shard(shard).replica(node)
-
-    @property
-    def is_sharded(self) -> bool:
-        """True if there are several shards, or machines that may hold none."""
-        return len(self.placed) > 1 or bool(self.settings.get("replication-factor"))
 
     @property
     def voters(self) -> dict[NodeId, bool]:
@@ -171,24 +165,31 @@ class Memory:
 
     # --- the fold ---
 
-    def observe(self, event: Event) -> None:
+    def observe(self, event: Any) -> None:
         """Remember what the judges don't."""
-        if type(event) is MessageSent:
+        kind = type(event)
+        if kind is MessageSent:
             self.messages[event.message_id] = event
-        elif type(event) is MessageDelivered:
+        elif kind is MessageDelivered:
             sent = self.delivered = self.messages.pop(event.message_id, None)
             self.delivered_sequence = event.sequence
             if sent is not None and type(sent.message) in _FROM_LEADERS:
                 self.heard_us[event.target, sent.shard] = event.at_us
-        elif type(event) is events.EntryAppended:
+        elif kind in _NOTHING_TO_REMEMBER:
+            return
+        elif kind is events.EntryAppended:
             self.members = event.entry.members or self.members
-        elif type(event) not in _ROUTINE:
-            self._note_change(event)
+        elif kind is events.MessageDropped:
+            self.messages.pop(event.message_id, None)
+        else:
+            self._note_commands(event)
+            self._note_roles(event)
+            self._note_replication(event)
+            self._note_members(event)
+            self._note_settings(event)
 
-    def _note_change(self, event: Event) -> None:
+    def _note_commands(self, event: Event) -> None:
         match event:
-            case events.MessageDropped():
-                self.messages.pop(event.message_id, None)
             case events.CommandAccepted():
                 self.command, self.command_sequence = event.command, event.sequence
                 self.switched = None
@@ -198,14 +199,14 @@ class Memory:
                 self.regions.append(event.region)
             case events.RegionRemoved():
                 self.regions.remove(event.region)
-            case events.SettingChanged(node=None):
-                self.family = family_of({**self.settings, **event.values})
             case events.LoadChanged():
                 self.loads[event.client, event.operation_kind] = event.interval_us
                 intervals_us = (each for each in self.loads.values() if each is not None)
                 self.is_traffic_heavy = any(each < _HEAVY_BELOW_US for each in intervals_us)
+
+    def _note_roles(self, event: Event) -> None:
+        match event:
             case events.NodeRestarted():
-                self.senders.pop(event.node, None)
                 self.heard_us = {
                     each: at_us for each, at_us in self.heard_us.items() if each[0] != event.node
                 }
@@ -217,6 +218,20 @@ class Memory:
                 self.candidates[event.node, event.shard] = None
             case events.VoteGranted():
                 self.votes[event.node, event.shard] = event.term, event.candidate
+            case events.LeaderStarted():
+                # The run opens as if everyone had voted for the first leader.
+                for node in self.voters if event.how == "initial" else (event.node,):
+                    self.votes[node, event.shard] = event.term, event.node
+                self.candidates.pop((event.node, event.shard), None)
+            case events.LeaderStepped():
+                if event.was == "leader":
+                    self.heard_us[event.node, event.shard] = event.at_us
+                self.candidates.pop((event.node, event.shard), None)
+        if type(event) in DECISIVE:
+            self._leadership.observe(event)
+
+    def _note_replication(self, event: Event) -> None:
+        match event:
             case events.SemiSyncAdjusted():
                 self.semi_sync[event.node, event.shard] = event.condition
             case events.SnapshotInstalled():
@@ -231,19 +246,15 @@ class Memory:
             case events.LeaderStarted():
                 self.senders.pop(event.node, None)
                 self.semi_sync.pop((event.node, event.shard), None)
-                # The run opens as if everyone had voted for the first leader.
-                for node in self.voters if event.how == "initial" else (event.node,):
-                    self.votes[node, event.shard] = event.term, event.node
-                self.candidates.pop((event.node, event.shard), None)
-            case events.LeaderStepped():
+            case events.NodeRestarted() | events.LeaderStepped():
                 self.senders.pop(event.node, None)
-                if event.was == "leader":
-                    self.heard_us[event.node, event.shard] = event.at_us
-                self.candidates.pop((event.node, event.shard), None)
-            case _:
-                self._note_members(event)
-        if type(event) in DECISIVE:
-            self._leadership.observe(event)
+
+    def _note_settings(self, event: Event) -> None:
+        settings = self.settings
+        if isinstance(event, events.SettingChanged) and event.node is None:
+            settings = {**settings, **event.values}  # The judges see the event after the narrator.
+            self.family = family_of(settings)
+        self.is_sharded = len(self.placed) > 1 or bool(settings.get("replication-factor"))
 
     def _note_members(self, event: Event) -> None:
         match event:

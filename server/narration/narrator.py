@@ -58,25 +58,24 @@ class Narrator:
     def tell(self, event: Event) -> Telling | None:
         """Return the event's caption, or None if it isn't worth one."""
         memory = self.memory
-        telling = self._caption(event) if type(event) in _tellers(memory.family.narration) else None
+        teller = _tellers(memory.family.narration, memory.is_sharded).get(type(event))
+        telling = None if teller is None else self._caption(event, teller)
         memory.observe(event)
         if self._own_judges is not None:
             self._own_judges.observe(event)
         return telling
 
-    def _caption(self, event: Event) -> Telling | None:
+    def _caption(self, event: Event, teller: Teller) -> Telling | None:
         memory = self.memory
         if memory.switched is not None and memory.is_told_by_region(event):
             return None
         if type(event) in maintenance.COVERED and maintenance.is_covered(event):
             return maintenance.sentence(event)
-        is_sharded = memory.is_sharded
-        teller = _tellers(memory.family.narration, is_sharded).get(type(event))
-        if not is_sharded:
-            return teller(memory, event) if teller is not None else None
+        if not memory.is_sharded:
+            return teller(memory, event)
         shard = getattr(event, "shard", None)
         memory.shard, count = shard or 0, memory.cluster.shard_count
-        telling = teller(memory, event) if teller is not None and memory.shard < count else None
+        telling = teller(memory, event) if memory.shard < count else None
         if telling is None or shard is None or count == 1:
             return telling
         return Telling(f"Shard {shard}: {telling.plain}", f"Shard {shard}: {telling.precise}", telling.tone)

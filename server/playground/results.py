@@ -58,7 +58,7 @@ class Result:
 
     @property
     def rank(self) -> int:
-        """How much it matters, when two results come from the same deed."""
+        """How much it matters, when two results come from the same action."""
         if self.kind in _PLAIN:
             return 4 if self.kind in LOSSES else 3
         return 1 if self.kind in OUTAGES else 2 if self.is_broken else 0
@@ -301,8 +301,10 @@ class Results:
 
     def _fresh(self, event: events.OperationEnded) -> Result | None:
         judges, write = self.run.judges, self._written
+        if write is None or write.confirmed is None:
+            return None
         read, judgement = judges.life(event.operation), judges.read(event.operation)
-        if read is None or judgement is None or write is None or write.confirmed is None:
+        if read is None or judgement is None:
             return None
         settings = judges.cluster.settings
         is_ensured = (

@@ -7,8 +7,8 @@ them all, and what it adds to the state is about as large at 5,000 operations a 
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections import Counter, deque
-from collections.abc import Callable, Iterable
+from collections import Counter, defaultdict, deque
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import chain
 from typing import Any, Literal, TypeVar
@@ -35,17 +35,21 @@ OperationKind = Literal["write", "read"]
 Key = TypeVar("Key")
 
 
+def _tally() -> dict[Any, int]:
+    return defaultdict(int)  # It counts twice as fast as a `Counter`.
+
+
 @dataclass(slots=True)
 class Counts:
     """Everything that was counted between two samples."""
 
-    sent: Counter[tuple[str, str, int, OperationKind]] = field(default_factory=Counter)
+    sent: dict[tuple[str, str, int, OperationKind], int] = field(default_factory=_tally)
     """Requests and entries, by source, target, shard and kind."""
-    refusals: Counter[tuple[str, str]] = field(default_factory=Counter)
+    refusals: dict[tuple[str, str], int] = field(default_factory=_tally)
     """By node and reason."""
-    operations: Counter[tuple[str, str]] = field(default_factory=Counter)
+    operations: dict[tuple[str, str], int] = field(default_factory=_tally)
     """By kind and outcome, or `started`."""
-    keys: Counter[str] = field(default_factory=Counter)
+    keys: dict[str, int] = field(default_factory=_tally)
     """Operations that were started, by key."""
     waits_us: dict[str, list[int]] = field(default_factory=lambda: {"write": [], "read": []})
     staleness_us: list[int] = field(default_factory=list)
@@ -66,20 +70,20 @@ class Meter:
 
     def observe(self, event: events.Event) -> list[Patch]:
         """Count one event, and return what changed in the visible state."""
-        kind = type(event)
+        kind, due_us = type(event), self.due_us
         is_change = kind in NOTED and self._demand.observe(event)
-        if self.due_us is None:
-            if kind not in _SIGNS or not _is_heavy(event):
-                return []
-            self.due_us = event.at_us + SAMPLE_US
-            demand = self._demand.describe(None, Counter())
-            traffic: TrafficState = {"samples": {}, "flows": [], "refusals": {}, "demand": demand}
-            return [self._projection.amend(["traffic"], traffic)]
-        patches = self._take_samples(self.due_us, event.at_us) if event.at_us >= self.due_us else []
-        count = _COUNTERS.get(kind)
-        if count is not None:
-            count(self, event, self._recent[-1])
+        if due_us is None:
+            return self._begin(event.at_us) if kind in _SIGNS and _is_heavy(event) else []
+        patches = self._take_samples(due_us, event.at_us) if event.at_us >= due_us else []
+        if kind in _COUNTERS:
+            _COUNTERS[kind](self, event, self._recent[-1])
         return patches + self._show_demand(None) if is_change else patches
+
+    def _begin(self, at_us: int) -> list[Patch]:
+        self.due_us = at_us + SAMPLE_US
+        demand = self._demand.describe(None, Counter())
+        traffic: TrafficState = {"samples": {}, "flows": [], "refusals": {}, "demand": demand}
+        return [self._projection.amend(["traffic"], traffic)]
 
     def _show_demand(self, sample: TrafficSample | None) -> list[Patch]:
         keys = _total(each.keys for each in self._recent)
@@ -188,7 +192,7 @@ class Meter:
         }
 
 
-def _total(counters: Iterable[Counter[Key]]) -> Counter[Key]:
+def _total(counters: Iterable[Mapping[Key, int]]) -> Counter[Key]:
     total: Counter[Key] = Counter()
     for each in counters:
         total.update(each)
@@ -218,3 +222,5 @@ _COUNTERS: dict[type[events.Event], Callable[[Meter, Any, Counts], None]] = {
     events.OperationStarted: Meter._on_started,
     events.OperationEnded: Meter._on_ended,
 }
+METERED = NOTED | _SIGNS | frozenset(_COUNTERS)
+"""The events that a meter has to see even if no sample is due."""

@@ -13,7 +13,8 @@ from server.cluster.settings import SECOND
 from server.guarantees.judges import _HANDLERS
 from server.narration.narrator import _tellers
 from server.playground.play import PlaygroundRun
-from server.run.run import BATCH_STEPS, IN_TRANSIT, STRIDE_US, Run
+from server.run.pipeline import IN_TRANSIT
+from server.run.run import BATCH_STEPS, STRIDE_US, Run
 from server.run.scenario import read_scenario
 
 SCENARIO = read_scenario(

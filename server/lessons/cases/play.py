@@ -15,7 +15,6 @@ from server.cluster import Simulation
 from server.cluster.commands import CommandRefused, StartLoad
 from server.cluster.events import Event
 from server.cluster.settings import SECOND
-from server.guarantees import Finding
 from server.language import Directive, Expect, Wait, WaitUntil, parse
 from server.lessons.cases.records import CaseStep, Design, DesignCase, Probe
 from server.lessons.cases.reports import Fault, Reporter, scale
@@ -24,11 +23,9 @@ from server.lessons.cases.schema import CaseReport, CaseResult
 from server.lessons.cases.search import CaseTrial, DesignSearch, trials_of
 from server.lessons.cases.tally import CaseFacts, StepTally
 from server.lessons.fields import Place
-from server.narration import Telling
 from server.run.frames import ScriptFrame
 from server.run.run import BATCH_STEPS, END_US, Run
 from server.run.scenario import Scenario, ScriptLine, ScriptPlayer
-from server.view.document import Patch
 
 ONE_WRITE = ("write x 1", "wait until not last_write.pending")
 """The commands that are played while the candidate chooses, to show who has a write when it's confirmed."""
@@ -66,6 +63,8 @@ def search_of(case: DesignCase, design: Design) -> DesignSearch:
 
 class CaseRun(Run):
     """One design of one case."""
+
+    _has_captions = False  # A case has its own, and nothing else may slow it down.
 
     def __init__(
         self,
@@ -378,11 +377,6 @@ class CaseRun(Run):
         super()._watch_event(event)
         if self._tally is not None:
             self._tally.observe(event)
-
-    def _narrator_changes(
-        self, event: Event, findings: list[Finding], telling: Telling | None
-    ) -> list[Patch]:
-        return []  # A case has its own captions, and nothing else may slow it down.
 
     def _first_names(self) -> dict[str, str]:
         probe = self._probe()

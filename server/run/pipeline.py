@@ -1,0 +1,404 @@
+"""The pipeline of a run: it passes every event, in order, to the projection, the narrator, the judges and
+the captions, and collects the changes as steps."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any, Protocol
+
+from server.captions.cues import Cue
+from server.captions.moments import Moments
+from server.captions.pacing import Pacer, slowest
+from server.captions.status import hanging_write
+from server.captions.summary import SUMMARIZED, Summarizer
+from server.cluster import Simulation
+from server.cluster.commands import StartLoad
+from server.cluster.events import (
+    CommandAccepted,
+    EntryAppended,
+    Event,
+    LinkChanged,
+    LinkCut,
+    LinkHealed,
+    LogFlushed,
+    MessageDelivered,
+    MessageDropped,
+    MessageQueued,
+    MessageSent,
+    NetworkPartitioned,
+    NodeAdded,
+    NodeKilled,
+    NodePaused,
+    NodeRemoved,
+    ReadAnswered,
+    RegionAdded,
+    RegionDistanced,
+    RegionEntered,
+    RegionRemoved,
+    ReplicaAdded,
+    SendersChanged,
+    SettingChanged,
+)
+from server.cluster.families import load_part
+from server.guarantees import Finding, Judges, Verdict
+from server.language import (
+    print_command,
+)
+from server.language.facts import Facts
+from server.narration import Narrator, Telling
+from server.narration.client_names import YOU, involves_other_client
+from server.narration.words import joined
+from server.run.calm import begins_calmly
+from server.run.frames import StepFrame
+from server.run.recorded_source import RecordedSource
+from server.run.scenario import Scenario
+from server.run.wording import broken_promises, configuration_of, shown_verdict
+from server.systems import TEXTBOOK, System, system_of
+from server.view.demand import Demand
+from server.view.document import Patch
+from server.view.state import StateProjection
+from server.view.traffic import METERED, Meter
+
+_LASTING = frozenset({
+    CommandAccepted, SettingChanged, NodeAdded, NodeRemoved, NetworkPartitioned, LinkCut, LinkHealed,
+    LinkChanged, ReplicaAdded, RegionAdded, RegionRemoved, RegionEntered, RegionDistanced,
+})  # fmt: skip
+"""Events that are kept for good: they're few, and they explain what happens much later."""
+
+IN_TRANSIT = frozenset({MessageSent, MessageQueued, MessageDelivered})
+"""More than half of all events. No judge looks at them, and they get no caption."""
+
+_AMENDED = frozenset({CommandAccepted, SettingChanged, NodeAdded})
+"""Events about which the projection needs more than they say themselves."""
+
+_MAY_HANG = frozenset({
+    EntryAppended, LogFlushed, SettingChanged, SendersChanged, NodeKilled, NodePaused, NodeRemoved, LinkCut,
+    MessageDropped,
+})  # fmt: skip
+"""Events after which a write may be waiting for followers that can't answer."""
+
+JUDGED_EVENTS = 20_000
+"""How far back the judges of a long run remember everything, in events."""
+FORGOTTEN_SHARE = 100
+"""A run lets go of old events once they're this fraction of those it keeps: a hundredth."""
+EXAMINED_MAX = 1_000
+"""How many keys the judges then go through, or one for each of those events if that's more."""
+
+
+class Watcher(Protocol):
+    """An observer that sees the facts after every event."""
+
+    def observe(self, facts: Facts) -> None:
+        """Take note of the current facts."""
+
+
+class Pipeline:
+    """A cluster and everything that follows its events. It's the base of `Run`, which moves time."""
+
+    _added_to: frozenset[type[Event]] | None = frozenset()
+    """The kinds of event that `_additions` sees, besides any with a finding. None stands for all, and
+    then `_captions` sees them all, too."""
+    _has_captions = True
+    """False for a kind of run without key moments and a summary."""
+    _is_fast_forwarding = False
+
+    def __init__(
+        self, scenario: Scenario, scenario_id: str | None, operations_shown: int, is_drawn: bool
+    ) -> None:
+        self.is_drawn = is_drawn
+        """False if no page shows this run. That saves a lot of time: its steps are only those with a caption,
+        and have no patches. Its state lacks what only pages read: clients' messages, traffic, verdicts, key
+        moments and the summary. Facts, judges and narration are the same."""
+        self.scenario = scenario
+        self.scenario_id = scenario_id
+        """The scenario's name in the catalogue, if it has one."""
+        self.feed = None if scenario.tape is None else RecordedSource(scenario.tape)
+        """The events of real servers, if they take the simulation's place."""
+        self.simulation = self.feed or Simulation(scenario.first_settings, scenario.seed)
+        self.projection = StateProjection(scenario.seed, scenario.system, operations_shown, is_drawn=is_drawn)
+        self.state = self.projection.state
+        """The visible state."""
+        self._wording = self.system.wording
+        self.pacer = Pacer(self.state) if self.system is not TEXTBOOK else None
+        """Sets the speed of playback if the run is in real time, as every real system's is."""
+        self.moments: Moments = load_part(self.simulation.settings.family.captions)(
+            self.state, self.pacer is not None
+        )
+        self._moment: Cue | None = None
+        self.judges = Judges()
+        self.summarizer = Summarizer(self.state, self.judges, self._wording)
+        simulated = self.simulation if isinstance(self.simulation, Simulation) else None
+        self.meter = Meter(self.projection, self.judges, Demand(self.state, simulated, self.system))
+        self.narrator = Narrator(self.judges)
+        self.narrator.memory.is_real = self.feed is not None
+        self._watched: list[Watcher] = []
+        self._verdicts: dict[str, Verdict] = {}
+        self._steps: list[StepFrame] = []
+        self._tellings: dict[int, Telling] = {}
+        """The captions, by event."""
+        self.told_count = 0
+        """How many events have had a caption."""
+        self._lasting: dict[int, Event] = {}
+        """Events that are kept even when the trace lets go of them, by sequence number: see `_LASTING`."""
+        self._lost_at: dict[int, int] = {}
+        """The event at which each lost write was lost, by operation."""
+        self._seen = 0
+        """How many events of the trace have been shown to the projection, the narrator and the judges."""
+        self._judged_from = 0
+        """The first event since which the judges remember everything."""
+        self._watch_new_events()
+
+    @property
+    def system(self) -> System:
+        """The system that the cluster imitates."""
+        return system_of(self.scenario.settings)
+
+    @property
+    def now_us(self) -> int:
+        """Virtual time."""
+        return self.simulation.now_us
+
+    @property
+    def event_count(self) -> int:
+        """How many events the run has had."""
+        return self.simulation.event_count
+
+    @property
+    def moment(self) -> Cue | None:
+        """The newest key moment, with what follows it. It may already be over."""
+        return self._moment
+
+    def facts(self) -> Facts:
+        """Return the facts that expressions can use, as of now."""
+        return Facts(self.state, self.judges, self.now_us)
+
+    def attach(self, watcher: Watcher) -> None:
+        """Let a watcher see the current facts, and those after every event from now on."""
+        self._watched.append(watcher)
+        watcher.observe(self.facts())
+
+    def event(self, sequence: int) -> Event | None:
+        """Return an event that has happened, or None if the run has let go of it."""
+        position = sequence - self.simulation.first_sequence
+        return self.simulation.trace[position] if position >= 0 else self._lasting.get(sequence)
+
+    @contextmanager
+    def fast_forward(self) -> Iterator[None]:
+        """Play faster while no page follows: the only steps are those with a caption, without patches.
+
+        The state is the same as ever, so a page can go on from a keyframe."""
+        self._is_fast_forwarding = True
+        self.projection.make_patches(False)
+        try:
+            yield
+        finally:
+            self._is_fast_forwarding = False
+            self.projection.make_patches(self.is_drawn)
+
+    # --- watching -----------------------------------------------------------------------------------
+
+    def take_steps(self) -> list[StepFrame]:
+        """Return the steps since the last call."""
+        steps, self._steps = self._steps, []
+        return steps
+
+    def _watch_new_events(self) -> None:
+        fresh = self.simulation.trace[self._seen :]
+        self._seen += len(fresh)
+        for event in fresh:
+            self._watch_event(event)
+        if self._watched:
+            self._watch_time()
+
+    def keep_newest(self, count: int) -> None:
+        """Let go of the events before the newest `count`, a few percent at a time."""
+        simulation = self.simulation
+        excess = len(simulation.trace) - count
+        if excess * FORGOTTEN_SHARE < count:
+            return
+        self._forget_events(excess)
+        # The judges remember less, but the first time they don't forget everything at once.
+        wanted = self.event_count - min(count, JUDGED_EVENTS)
+        self._judged_from = min(wanted, max(self._judged_from, simulation.first_sequence) + 2 * excess)
+        self.narrator.forget(self.judges.forget_before(self._judged_from, max(EXAMINED_MAX, excess)))
+
+    def _forget_events(self, count: int) -> None:
+        first = self.simulation.first_sequence
+        for sequence in range(first, first + count) if self._tellings else ():
+            self._tellings.pop(sequence, None)
+        self.simulation.forget(count)
+        self._seen -= count
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Return what a copy of the run needs to go on. It has let go of all events so far."""
+        return {**self.__dict__, "_steps": [], "_tellings": {}, "_seen": 0}
+
+    def _watch_event(self, event: Event) -> None:
+        """Show an event to every part of the run. This is the hot path, where each call counts."""
+        kind, patches = type(event), self.projection.observe(event)
+        findings: list[Finding]
+        if kind in IN_TRANSIT and self.judges.availability.hanging is None and self.feed is None:
+            self.narrator.memory.observe(event)
+            findings, telling, told = [], None, None
+        else:
+            findings, telling, told = self._judge_and_tell(event, patches)
+        if self.is_drawn:
+            self._draw(event, findings, telling, patches)
+        if findings or self._added_to is None or kind in self._added_to:
+            patches += self._additions(event, findings)
+        if self._is_fast_forwarding or not self.is_drawn:
+            if told is None:
+                return
+            patches = []
+        step: StepFrame = {
+            "sequence": event.sequence, "at_us": event.at_us, "name": event.name, "cause": event.cause,
+            "patches": patches, "text": told.plain if told else None, "tone": told.tone if told else None,
+        }  # fmt: skip
+        if self.state["shards"] and hasattr(event, "shard"):
+            step["shard"] = event.shard
+        self._steps.append(step)
+
+    def _additions(self, event: Event, findings: list[Finding]) -> list[Patch]:
+        """Update what a kind of run adds to the visible state, and return the changes."""
+        return []
+
+    def _judge_and_tell(
+        self, event: Event, patches: list[Patch]
+    ) -> tuple[list[Finding], Telling | None, Telling | None]:
+        """Return an event's findings, its own sentence, and its whole caption. Add to its patches."""
+        kind, judges = type(event), self.judges
+        if kind in _LASTING:
+            self._lasting[event.sequence] = event
+        if event.sequence == 0 and (names := self._first_names()):
+            patches.append(self.projection.amend(["run", "names"], names))
+        telling = self.narrator.tell(event)  # Reads the judges' model as it was before the event.
+        if self.feed is not None:
+            patches += self.feed.amend(self.projection, event)
+            telling = self.feed.marked(event, telling)
+        findings = judges.observe(event)
+        if (hanging := judges.availability.hanging) is not None or kind in _MAY_HANG:
+            judges.note_hanging(hanging_write(self.state, hanging.operation if hanging else None))
+        told = self._narrate(event, findings, telling) if telling or findings else None
+        if kind is ReadAnswered:
+            patches += self._staleness(event)
+        if findings or kind in _AMENDED:
+            patches += self._amendments(event, findings)
+        if self.is_drawn and judges.verdicts() is not self._verdicts:
+            patches += self._changed_verdicts()
+        return findings, telling, told
+
+    def _narrate(self, event: Event, findings: list[Finding], telling: Telling | None) -> Telling | None:
+        """Return an event's caption with the promises that it broke, in the system's words, and keep it."""
+        news = self.narrator.worth_telling(event, findings)
+        said = broken_promises(news, self.judges.lost_count) if news else ""
+        if telling is None and not said:
+            return None
+        plain, precise, tone = telling or Telling("", "", "bad")
+        if said:
+            plain, tone = joined(plain, said), "bad"
+        say = self._wording.say
+        told = self._tellings[event.sequence] = Telling(say(plain), say(joined(precise, said)), tone)
+        self.told_count += 1
+        return told
+
+    def _draw(
+        self, event: Event, findings: list[Finding], telling: Telling | None, patches: list[Patch]
+    ) -> None:
+        """Update what only a page shows: the traffic, the caption and the summary. Add to the patches."""
+        kind, meter, summarizer = type(event), self.meter, self.summarizer
+        if kind in METERED or (meter.due_us is not None and event.at_us >= meter.due_us):
+            patches += meter.observe(event)
+        if not self._has_captions:
+            return
+        self.moments.observe(event, findings)
+        if self.moments.cue is not self._moment or self.pacer is not None or self._added_to is None:
+            patches += self._changed_caption(event)
+        is_relevant = findings or kind in SUMMARIZED or summarizer.awaits_news
+        if is_relevant and summarizer.observe(event, findings, telling):
+            patches.append(self.projection.amend(["summary"], summarizer.summary))
+
+    def _changed_caption(self, event: Event) -> list[Patch]:
+        """Update the caption and its pace, and return the changes."""
+        patches = []
+        before, self._moment = self._moment, self._captions(event)
+        if has_caption := self._moment is not before:
+            patches.append(self.projection.amend(["moment"], self._reworded(self._moment)))
+        if self.pacer is not None and (self.pacer.observe(event) or has_caption):
+            patches.append(
+                self.projection.amend(["pace"], slowest([self.pacer.pace, self.moment], event.at_us))
+            )
+        return patches
+
+    def _first_names(self) -> dict[str, str]:
+        """Return the names that clients have when the run begins."""
+        is_alone = self.simulation.settings.clients == 1 or begins_calmly(self.scenario, self.scenario_id)
+        return {"1": YOU} if is_alone else {}
+
+    def _captions(self, event: Event) -> Cue | None:
+        """Return the captions to show after an event."""
+        return self.moments.cue
+
+    def _reworded(self, cue: Cue | None) -> Cue | None:
+        """Return a key moment in the system's words."""
+        return cue and {
+            **cue,
+            **{field: self.system.wording.say(cue[field]) for field in ("text", "named") if field in cue},
+            "then": self._reworded(cue["then"]),
+        }
+
+    def _note_loss(self, finding: Finding, sequence: int) -> list[Patch]:
+        """Note that writes are lost or have turned up again, and return the changes."""
+        patches = []
+        for operation in finding.operations:
+            if finding.held:
+                self._lost_at.pop(operation, None)
+            else:
+                self._lost_at[operation] = sequence
+            if (name := str(operation)) in self.state["operations"]:
+                because = self.judges.lost.get(operation)
+                loss = {"lost": because is not None, "lost_because": because}
+                patches += self.projection.amend_operation(name, loss)
+        return patches
+
+    def _watch_time(self) -> None:
+        if self._watched:
+            facts = self.facts()
+            for watcher in self._watched:
+                watcher.observe(facts)
+
+    def _amendments(self, event: Event, findings: list[Finding]) -> list[Patch]:
+        """Add the text of a command and the judges' findings to the projection, and return the changes."""
+        patches = []
+        if type(event) is CommandAccepted:
+            patches.append(self.projection.amend(["command"], print_command(event.command)))
+            if self.state["run"].get("names") == {"1": YOU} and involves_other_client(event.command):
+                patches.append(self.projection.amend(["run", "names"], {}))
+            if isinstance(load := event.command, StartLoad) and load.burst_us is None:
+                path = ["clients", load.client, "load_commands", load.operation_kind]
+                patches.append(self.projection.amend(path, print_command(load)))
+        if type(event) in (SettingChanged, NodeAdded) and self.system.parameters and self.state["nodes"]:
+            configuration = configuration_of(self.state, self.system)
+            patches.append(self.projection.amend(["run", "configuration"], configuration))
+        for finding in findings:
+            if finding.promise == "durable":
+                patches += self._note_loss(finding, event.sequence)
+        return patches
+
+    def _staleness(self, event: Any) -> list[Patch]:
+        """Add the judgement of a read that a node has answered to the projection, and return the changes."""
+        name, judgement = str(event.operation), self.judges.read(event.operation)
+        if judgement is None or name not in self.state["operations"]:
+            return []
+        says = judgement.says if self.is_drawn else None
+        return self.projection.amend_operation(name, {"stale": judgement.stale, "staleness": says})
+
+    def _changed_verdicts(self) -> list[Patch]:
+        shown, self._verdicts = self._verdicts, self.judges.verdicts()
+        patches = []
+        for name, verdict in self._verdicts.items():
+            if verdict is not (before := shown.get(name)) and verdict != before:
+                patches.append(
+                    self.projection.amend(["verdicts", name], shown_verdict(self.judges, name, self._wording))
+                )
+        return patches

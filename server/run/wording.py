@@ -1,0 +1,58 @@
+"""The texts that a run adds to its narration and its visible state, in the words of its system."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from server.guarantees import Finding, Judges, labels
+from server.systems import System
+from server.systems.wording import Wording
+from server.view.schema import ConfigurationState
+
+
+def configuration_of(state: Mapping[str, Any], system: System) -> dict[str, ConfigurationState]:
+    """Return the system's parameters for `all` nodes, and for each node that has settings of its own."""
+    own = {name: node["settings"] for name, node in state["nodes"].items() if node["settings"]}
+    configuration: dict[str, ConfigurationState] = {}
+    replicas = state["settings"]["replication-factor"] or state["settings"]["nodes"]
+    for name, settings in {"all": {}, **own}.items():
+        values = system.values(state["settings"] | settings)
+        configuration[name] = {"values": values, "text": system.configuration(values, replicas)}
+    return configuration
+
+
+def shown_verdict(judges: Judges, promise: str, wording: Wording) -> dict[str, Any]:
+    """Return the verdict on a promise as the visible state has it."""
+    verdict = judges.verdicts()[promise]
+    fields = {
+        "title": verdict.title, "held": verdict.held, "says": verdict.says, "brief": verdict.brief,
+        "label": labels.label(promise), "headline": labels.headline(judges, promise),
+    }  # fmt: skip
+    if wording.is_textbook:
+        return fields
+    return {name: wording.say(each) if isinstance(each, str) else each for name, each in fields.items()}
+
+
+def broken_promises(findings: list[Finding], lost_count: int) -> str:
+    """Return a sentence for each promise that broke at one event.
+
+    Only the first of several breaches is described, with a count of the others.
+    """
+    broken = [finding for finding in findings if not finding.held]
+    lost = [finding for finding in broken if finding.promise == "durable"]
+    by_promise: dict[str, list[str]] = {}
+    for finding in broken:
+        if finding.promise != "durable":
+            by_promise.setdefault(finding.promise, []).append(finding.says)
+    others = [
+        says[0] if len(says) == 1 else f"{says[0]} (and {len(says) - 1} more)" for says in by_promise.values()
+    ]
+    if lost and lost_count > len(lost):
+        count = f"{lost_count} acknowledged writes are lost so far"
+        others.insert(0, f"{count}, including this one: {lost[0].says}")
+    elif len(lost) > 1:
+        others.insert(0, f"{len(lost)} acknowledged writes are lost, including this one: {lost[0].says}")
+    elif lost:
+        others.insert(0, f"1 acknowledged write is lost: {lost[0].says}")
+    return " ".join(others)
