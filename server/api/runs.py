@@ -36,13 +36,8 @@ def _replayed(
     """Return what a replay of the run shows.
 
     If the run is too long, the reply says so with status 200, so that browsers don't log an error."""
-
-    def encoded(key: str) -> Work[list[str] | bytes | None]:
-        pieces = yield from written(replay(key))
-        return None if pieces is None else (yield from service.host.compressed(pieces))
-
     try:
-        body = None if call.room is None else (yield from service.host.in_slices(encoded(call.room)))
+        body = None if call.room is None else (yield from service.host.in_slices(written(replay(call.room))))
     except CommandRefused as problem:
         seconds = 1 if isinstance(problem, StillLoading) else service.host.retry_seconds(problem)
         return refusal(str(problem), 200 if seconds is None else 202, seconds)  # After 202, pages ask again.

@@ -33,9 +33,6 @@ class Host(Protocol):
     def retry_seconds(self, problem: CommandRefused) -> int | None:
         """Return how soon to ask again if a refusal only means that the host is busy, or else None."""
 
-    def compressed(self, pieces: list[str]) -> Work[list[str] | bytes]:
-        """Return a replay's JSON as it is, or as gzip if that's at hand."""
-
     def renderer(self) -> Work[Callable[..., str]]:
         """Return a function that fills in a template. Raises `CommandRefused`."""
 

@@ -79,11 +79,6 @@ class PageHost:
     def retry_seconds(self, problem: CommandRefused) -> None:
         """Return None: no work is refused because of other work."""
 
-    def compressed(self, pieces: list[str]) -> Work[list[str] | bytes]:
-        """Return the pieces: they cross no network."""
-        yield from ()
-        return pieces
-
     def renderer(self) -> Work[Callable[..., str]]:
         """Return a function that fills in a template, once the page has fetched what that takes."""
         if self._unpack is not None and not self.is_fetching:

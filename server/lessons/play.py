@@ -7,7 +7,7 @@ replayed like commands, so a restored room is at the same point in the same less
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from itertools import islice
 from typing import Any
@@ -31,6 +31,7 @@ from server.lessons.timing import Rehearsal, Timing
 from server.narration import Telling
 from server.run.frames import ScriptFrame
 from server.run.run import END_US, Run
+from server.run.sampling import Sampler, Sampling, flows_of
 from server.run.scenario import Expectation, ScriptLine, ScriptPlayer
 from server.run.start import Start
 from server.view.document import Patch
@@ -50,6 +51,9 @@ class LessonPlay(Run):
 
     plays_batches = False
     _added_to = None
+    sampling: Sampling | None = None
+    """Set if the run's page shows only the diagram, so that heavy traffic can be sent as samples."""
+    _sampler: Sampler | None = None
 
     def __init__(
         self, start: Start, lesson: Lesson, step: Step, library: Library, *, is_ready: bool = True
@@ -112,6 +116,38 @@ class LessonPlay(Run):
         self.lesson_start, self._steps = shared.lesson_start, list(shared.take_steps())
         self.session.keep_learner_of(shared.session)
 
+    # --- sampling ---
+
+    @property
+    def is_sampled(self) -> bool:
+        """True if the run's steps are samples. Once there's been heavy traffic, they stay that way."""
+        return self._sampler is not None
+
+    def page_state(self) -> tuple[int, Mapping[str, Any]]:
+        """Return the sequence number of the last step, and the state that a page goes on from."""
+        if self._sampler is None:
+            return super().page_state()
+        return self._sampler.sequence, self._sampler.state
+
+    def stop_sampling(self) -> None:
+        """Make a step of every event from now on. A page then needs a new picture."""
+        self.sampling = self._sampler = None
+
+    def _watch_new_events(self) -> None:
+        events, sampler = self.simulation.trace[self._seen :], self._sampler
+        if sampler is None:
+            super()._watch_new_events()
+            if self.sampling and events and self.state["traffic"] and flows_of(self.state):
+                self._sampler = Sampler(self.state, events[-1], draws_logs=self.sampling == "with logs")
+            return
+        count = len(self._steps)
+        with self.fast_forward():
+            super()._watch_new_events()
+        sampler.observe(events)
+        is_due = self.is_ready and sampler.is_due(self.projection, self.simulation.next_at_us())
+        if is_due or len(self._steps) > count:  # Nobody watches the scene being set up.
+            self._steps[count:] = sampler.sample(self.state, self._steps[count:])
+
     # --- watching ---
 
     def _additions(self, event: Event, findings: list[Finding]) -> list[Patch]:
@@ -171,9 +207,11 @@ class LessonPlay(Run):
     def follow(self, timing: Timing) -> None:
         """Play the sentence with this timing. Call it before a page is sent the run's steps."""
         self._timing = timing
-        patch = self.projection.amend(["timing"], timing.pace)
+        self.state["timing"] = timing.pace
+        if self._sampler is not None:
+            self._sampler.state = {**self._sampler.state, "timing": timing.pace}
         if self._steps:
-            self._steps[-1]["patches"].append(patch)
+            self._steps[-1]["patches"].append(["=", ["timing"], timing.pace])
 
     # --- what the room asks ---
 
@@ -319,6 +357,8 @@ class LessonPlay(Run):
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:
         super()._play_script(until_us, steps_max)
+        if self._sampler is not None and self.script.is_done:  # The room stops here.
+            self._steps += self._sampler.sample(self.state, [])
         if not self.is_ready or self.session.act is None:
             return
         self.session.progress(self.script.next_line)
@@ -340,6 +380,7 @@ class LessonPlay(Run):
             case "explore":
                 self._check_idle()
                 self.session.explore()
+                self.stop_sampling()
             case "step":
                 self._check_idle()
                 self.enter(self._following(rest))

@@ -194,11 +194,14 @@ class Actions:
                 room.asked = room.asked if asked is None else asked
             if plan.speed is not None:
                 room.speed = plan.speed
-            results = room.run.results
+            results, was_sampled = room.run.results, room.run.is_sampled
             if plan.line is not None:
                 self._saver.space.check_command(room, plan.line)
                 room.undo.points.clear()  # Going back would take the learner's answer or experiment with it.
                 self._saver.save_command(room, room.command(plan.line, self._longer_slice()))
+            if was_sampled and not room.run.is_sampled:  # Pages fetch the past of each new run.
+                room.number = self._table.take_number()
+                room.resync_tabs()
             is_playing = room.run.lesson is not None and room.run.lesson["playing"] is not None
             if room.run.results != results or (request.still and not is_playing):
                 room.hold()

@@ -16,9 +16,8 @@ from server.lessons.cases.schema import CaseReport
 from server.rooms import slow_motion
 from server.rooms.limits import RoomLimits
 from server.rooms.rate_limit import Bucket, Pace
-from server.run.encoded import EncodedState, EncodedSteps
+from server.run.encoded import EncodedSteps
 from server.run.frames import Frame, Keyframe, Narrated, StepFrame, UndoFrame
-from server.view.abridged import abridged
 
 if TYPE_CHECKING:
     from server.rooms.room import Replay, Room
@@ -176,6 +175,7 @@ class Broadcaster:
         tab.number += 1
         tab.needs_keyframe = False
         tab.keyframe_at = wall
+        sequence, state = room.run.page_state()
         keyframe: Keyframe = {
             "number": tab.number,
             "now_us": room.run.now_us,
@@ -183,8 +183,8 @@ class Broadcaster:
             "speed": room.speed,
             "rate": slow_motion.rate(room, room.run.now_us),
             "follows": room.follows,
-            "sequence": room.run.event_count - 1,
-            "state": room.run.state if isinstance(room.run.state, EncodedState) else abridged(room.run.state),
+            "sequence": sequence,
+            "state": state,
             "recent": list(self.recent),
             "start": room.run.start,
             "script": room.run.script_frame,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
+from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
@@ -12,11 +13,12 @@ from server import language, paths
 from server.cluster.commands import CommandRefused
 from server.cluster.families import PROTOCOLS
 from server.cluster.settings import NODE_LETTERS, SETTINGS, Settings, has_effect
+from server.lessons.blocks.focus import Focus
 from server.lessons.cases.play import CaseRun
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
-from server.lessons.records import Lesson
+from server.lessons.records import Lesson, Step
 from server.lessons.rehearsals import Rehearsals
 from server.lessons.requests import LessonRequest, Plan, plan
 from server.playground import promises
@@ -25,6 +27,7 @@ from server.playground.recipes import VARIANTS
 from server.run.calm import calm_scenario
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
+from server.run.sampling import Sampling
 from server.run.scenario import Scenario, check_seed
 from server.run.start import CALM, OWN, Start
 from server.run.twin import TWIN, Twin
@@ -122,6 +125,7 @@ class Catalogue:
         if step is None:
             raise CommandRefused(f"The lesson {name} no longer has a step called {start.step}.")
         play = LessonPlay(start, lesson, step, self.library, is_ready=False)
+        play.sampling = _sampling(lesson, step) if play.pacer is None else None
         play.before = self._rehearsals.opening(play, play.before)
         for _ in play.before if is_ready else ():
             pass
@@ -168,6 +172,17 @@ class Catalogue:
             for name, scenario in self.scenarios.items()
             if scenario.tape is None
         ]
+
+
+def _sampling(lesson: Lesson, step: Step) -> Sampling | None:
+    """Return how to sample the run of a step, or None if its page has a timeline or charts single events."""
+    later = lesson.steps[lesson.steps.index(step) + 1 :]
+    steps = [step, *takewhile(lambda each: each.setup is None or not each.setup.is_fresh, later)]
+    focuses = [block for each in steps for block in each.blocks if isinstance(block, Focus)]
+    charts = [target for focus in focuses for target in focus.targets if target.startswith("chart:")]
+    if not lesson.is_plain or not all(chart.startswith("chart:load") for chart in charts):
+        return None
+    return "without logs" if sum(focus.logs == "none" for focus in focuses) == len(steps) else "with logs"
 
 
 @cache

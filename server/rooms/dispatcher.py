@@ -154,6 +154,7 @@ def _needs_cluster(request: Request, room: Room | None) -> bool:
             | requests.EvidenceRequest()
             | requests.WhyRequest()
             | requests.ShareRequest()
+            | LessonRequest(action="explore")
         ):
             return True
     return False

@@ -18,7 +18,6 @@ from server.run.frames import StepFrame
 from server.run.replay import play_again
 from server.run.run import BATCH_STEPS
 from server.run.track import TrackFrame, find_write, track
-from server.view.abridged import abridged
 from server.work import Work
 
 
@@ -78,7 +77,7 @@ class Past:
         if not is_whole:
             run.take_steps()
         # This is several times faster than `deepcopy`.
-        state = run.blank_state() if is_whole else pickle.loads(pickle.dumps(abridged(run.state)))
+        state = run.blank_state() if is_whole else pickle.loads(pickle.dumps(run.page_state()[1]))
         steps: list[StepFrame] = []
         for _ in course:
             steps += run.take_steps()

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from server.cluster.commands import CommandRefused
+from server.lessons.play import LessonPlay
 from server.rooms.catalogue import Catalogue
 from server.rooms.checkpoints import Checkpoint, still_to_give
 from server.rooms.limits import RoomLimits
@@ -13,6 +15,7 @@ from server.rooms.slices import Result, Slices
 from server.run.branches import TimedCommand
 from server.run.comparison import AnyRun
 from server.run.replay import fast_forward, play_again
+from server.run.start import Start
 from server.run.track import Begin, Begun
 from server.work import Work
 
@@ -27,10 +30,24 @@ class Replayer:
         self._slices = slices
 
     def resumed(self, room: Room, checkpoint: Checkpoint | None) -> Work[AnyRun]:
-        """Return a new run as it was at a checkpoint, or at its start if that's None."""
-        if checkpoint is not None and checkpoint.copy is not None:
-            return (yield from self._slices.cut(self._slices.paused(checkpoint.copy.restore)))
-        return (yield from self._slices.cut(self._catalogue.start_slowly(room.start)))
+        """Return a new run as it was at a checkpoint, or at its start if that's None.
+
+        It only samples heavy traffic if the room's run does."""
+        return self._slices.cut(self._resumed(room.start, checkpoint, may_sample=room.run.is_sampled))
+
+    def _resumed(self, start: Start, checkpoint: Checkpoint | None, *, may_sample: bool) -> Work[AnyRun]:
+        run, opening = yield from self._begun(start, checkpoint, may_sample=may_sample)
+        yield from opening
+        return run
+
+    def _begun(self, start: Start, checkpoint: Checkpoint | None, *, may_sample: bool) -> Work[Begun]:
+        if checkpoint is None or checkpoint.copy is None:
+            run, opening = self._catalogue.open_run(start)
+        else:
+            run, opening = (yield from self._slices.paused(checkpoint.copy.restore)), iter(())
+        if isinstance(run, LessonPlay) and not may_sample:
+            run.stop_sampling()
+        return run, opening
 
     def played(
         self,
@@ -49,15 +66,7 @@ class Replayer:
 
     def beginning(self, room: Room, checkpoint: Checkpoint | None) -> Begin:
         """Return a function that begins a run again at a checkpoint, or at its start if that's None."""
-        start = room.start
-        copied = None if checkpoint is None else checkpoint.copy
-
-        def begin() -> Work[Begun]:
-            if copied is None:
-                return self._catalogue.open_run(start)
-            return (yield from self._slices.paused(copied.restore)), iter(())
-
-        return begin
+        return partial(self._begun, room.start, checkpoint, may_sample=False)
 
     def sliced(self, room: Room, work: Work[Result]) -> Work[Result]:
         """Do work in slices. Raises `CommandRefused` once the room isn't open in any tab."""

@@ -12,6 +12,7 @@ from array import array
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator
 from functools import partial
+from operator import itemgetter
 from typing import Any, NamedTuple
 
 from server.captions.cues import Cue, cue_at
@@ -20,7 +21,7 @@ from server.lessons.play import LessonPlay
 from server.lessons.session import Session
 from server.rooms.copies import RunCopy
 from server.rooms.slices import Slices
-from server.run.encoded import BREAK, EncodedSteps, compact, step_text
+from server.run.encoded import EncodedSteps, compact
 from server.run.frames import StepFrame
 from server.view.document import apply_patches
 from server.work import Work
@@ -28,10 +29,10 @@ from server.work import Work
 log = logging.getLogger(__name__)
 
 NOTHING_DUE = -1
-STATE_EVENTS = 1_000
-"""Events from one stored state to the next. Those in between are worked out from the steps."""
+STATE_STEPS = 1_000
+"""Steps from one stored state to the next. Those in between are worked out from the steps."""
 EVENT_BYTES = 500
-"""The memory that an event takes besides its JSON: its record in the trace, and its positions."""
+"""The memory that an event takes besides any JSON: its record in the trace, and its positions."""
 
 
 class Mark(NamedTuple):
@@ -46,6 +47,7 @@ class Mark(NamedTuple):
     notice: str | None
     script_broken: list[int]
     entered_us: int
+    is_sampled: bool
 
 
 class Segment:
@@ -67,6 +69,8 @@ class Segment:
         """The run's attributes that never change."""
         self.now_us, self.due_us, self.events, self.told = array("q"), array("q"), array("q"), array("q")
         """By position: the time, when the next thing is due, and the counts of events and captions."""
+        self.step_counts, self.sequences = array("q"), array("q")
+        """By position: how many steps the run has made for its pages, and the last one's sequence number."""
         self.marks: list[Mark] = []
         self.marked: list[int] = []
         """The position from which each mark applies."""
@@ -80,11 +84,13 @@ class Segment:
         self._slices = slices
         self._events_max = events_max
         self._first = 0
-        """The sequence number of its first event."""
+        """How many steps came before it."""
+        self._sequence = -1
         self._texts: list[str] = []
-        self._told: list[StepFrame] = []
+        self._told: list[tuple[int, StepFrame]] = []
+        """The steps that have a caption, each with its number."""
         self._states: dict[int, str] = {}
-        """The state as JSON, by number of events."""
+        """The page's state as JSON, by number of steps."""
         self._seen: tuple[object, ...] = ()
         self._end: tuple[RunCopy, Any] | None = None
         self._work = self._record(self._begun() if isinstance(origin, Segment) else origin)
@@ -121,9 +127,10 @@ class Segment:
         if run.feed is not None or run.event_count >= self._events_max:
             return
         self.fixed = run.fixed_attributes()
-        self._first = 0 if self.parent is None else self.parent.events[-1]
         if self.parent is None:
             self._states[0] = compact(run.blank_state())
+        else:
+            self._first, self._sequence = self.parent.step_counts[-1], self.parent.sequences[-1]
         for step in run.take_steps():
             self._add(step)
             yield
@@ -133,7 +140,7 @@ class Segment:
             run.step()
             for step in run.take_steps():
                 self._add(step)
-            if run.event_count >= stored_at + STATE_EVENTS:
+            if self._step_count >= stored_at + STATE_STEPS:
                 stored_at = self._keep_state(run)
         self._keep_state(run)
         self.has_ended = True
@@ -148,7 +155,7 @@ class Segment:
         paces = {"pace": run.state.get("pace"), "timing": run.state.get("timing")}
         # A room tells cues apart by identity. The newest mark keeps them alive, so their ids are unique.
         cues = id(run.moment), id(paces["pace"]), id(paces["timing"]), cue_at(paces["timing"], now_us) is None
-        rest = run.awaits_delivery, run.notice, run.script_broken, run.entered_us
+        rest = run.awaits_delivery, run.notice, run.script_broken, run.entered_us, run.is_sampled
         if (seen := (session.version, cues, rest)) != self._seen:
             is_same = self._seen and self._seen[0] == session.version
             copied = self.marks[-1].session if is_same else session.snapshot()
@@ -157,7 +164,11 @@ class Segment:
             self._seen = seen
         self.now_us.append(now_us)
         self.due_us.append(NOTHING_DUE if due_us is None else due_us)
+        before = self.events or (self.parent.events if self.parent else [0])
+        self.size_bytes += (run.event_count - before[-1]) * EVENT_BYTES
         self.events.append(run.event_count)
+        self.step_counts.append(self._step_count)
+        self.sequences.append(self._sequence)
         self.told.append(run.told_count)
         # A goal is also checked at each tick, so it depends on the room.
         if self.parent is None or due_us is None or session.task is not None:
@@ -165,16 +176,21 @@ class Segment:
         is_playing = due_us <= now_us if self.line is None else session.act is not None
         return is_playing and run.event_count < self._events_max
 
+    @property
+    def _step_count(self) -> int:
+        return self._first + len(self._texts)
+
     def _add(self, step: StepFrame) -> None:
-        self._texts.append(text := step_text(step))
-        self.size_bytes += len(text) + EVENT_BYTES
         if step["text"] is not None:
-            self._told.append({**step, "patches": []})
+            self._told.append((self._step_count, {**step, "patches": []}))
+        self._texts.append(text := compact(step))
+        self._sequence = step["sequence"]
+        self.size_bytes += len(text)
 
     def _keep_state(self, run: LessonPlay) -> int:
-        self._states[run.event_count] = text = f"{BREAK}{compact(run.state)}{BREAK}"
+        self._states[self._step_count] = text = compact(run.page_state()[1])
         self.size_bytes += len(text)
-        return run.event_count
+        return self._step_count
 
     # --- runs ---
 
@@ -214,30 +230,34 @@ class Segment:
         return self.marks[bisect_right(self.marked, position) - 1]
 
     def steps(self, first: int, end: int) -> EncodedSteps:
-        """Return the steps from one sequence number up to another, also those of earlier segments."""
+        """Return the steps from one number up to another, also those of earlier segments."""
         texts: list[str] = []
         told: list[StepFrame] = []
         segment: Segment | None = self
         while segment is not None and first < end:
             texts[:0] = segment._texts[max(0, first - segment._first) : max(0, end - segment._first)]
-            low, high = (bisect_left(segment._told, each, key=_sequence) for each in (first, end))
-            told[:0] = segment._told[low:high]
+            low, high = (bisect_left(segment._told, each, key=itemgetter(0)) for each in (first, end))
+            told[:0] = (step for _, step in segment._told[low:high])
             end, segment = min(end, segment._first), segment.parent
         return EncodedSteps(texts, told)
 
-    def state_text(self, events: int) -> str:
-        """Return the state after this many events, as JSON."""
-        stored = max((each for each in self._states if each <= events), default=None)
+    def steps_before(self, events: int) -> int:
+        """Return the number of steps at the first position with this many events; 0 within the scene."""
+        if self.parent is None:
+            return self.step_counts[0] if events >= self.events[0] else 0
+        if events <= self.parent.events[-1]:
+            return self.parent.steps_before(events)
+        return self.step_counts[bisect_left(self.events, events)]
+
+    def state_text(self, steps: int) -> str:
+        """Return the page's state after this many steps, as JSON."""
+        stored = max((each for each in self._states if each <= steps), default=None)
         if stored is None:
             assert self.parent is not None
-            return self.parent.state_text(events)
-        if stored == events:
+            return self.parent.state_text(steps)
+        if stored == steps:
             return self._states[stored]
         state = json.loads(self._states[stored])
-        for step in json.loads(self.steps(stored, events).text):
+        for step in json.loads(self.steps(stored, steps).text):
             state = apply_patches(state, step["patches"])
         return compact(state)
-
-
-def _sequence(step: StepFrame) -> int:
-    return step["sequence"]

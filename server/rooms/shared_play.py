@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
 from typing import Any, cast
@@ -34,7 +34,6 @@ class SharedPlay(LessonPlay):
         self.is_ready, self._follow = True, follow
         self._taken = self._now_us = 0
         self._mark = scene.marks[0]
-        self._scene_events = scene.events[0]
         session = self._mark.session
         record = carried_over(self.library, session.lesson, start.memory, self._digests)
         self.session = session.for_learner(record)
@@ -46,7 +45,7 @@ class SharedPlay(LessonPlay):
         self.told_count = segment.told[position]
         before, mark = self._mark, segment.mark_at(position)
         self._mark, self.notice, self.entered_us = mark, mark.notice, mark.entered_us
-        state = EncodedState(partial(segment.state_text, segment.events[position]), mark.paces)
+        state = EncodedState(partial(segment.state_text, segment.step_counts[position]), mark.paces)
         self.state = cast(dict[str, Any], state)
         if mark.session is not before.session:
             self.session = mark.session.in_place_of(self.session)
@@ -129,6 +128,8 @@ class SharedPlay(LessonPlay):
             super().command(text)
             return
         self._check_idle()
+        if action == "explore":  # Its history has every event, which sampled steps lack.
+            raise NotShared
         if action == "run":
             self.session.check_may_run(name)
         self._go_on(text)
@@ -151,7 +152,7 @@ class SharedPlay(LessonPlay):
                 self.step()
         if self.event_count != own.event_count:
             return False
-        self._taken = self.event_count - len(own.take_steps())
+        self._taken = self._segment.step_counts[self._position] - len(own.take_steps())
         self.session.keep_learner_of(own.session)
         return True
 
@@ -182,13 +183,23 @@ class SharedPlay(LessonPlay):
         """The lines whose expectation failed."""
         return self._mark.script_broken
 
+    @property
+    def is_sampled(self) -> bool:
+        """True if the steps are samples of heavy traffic."""
+        return self._mark.is_sampled
+
+    def page_state(self) -> tuple[int, Mapping[str, Any]]:
+        """Return the sequence number of the last step, and the state that a page goes on from."""
+        return self._segment.sequences[self._position], self.state
+
     def take_steps(self) -> list[StepFrame]:
         """Return the steps since the last call, as `EncodedSteps`."""
-        first, self._taken = self._taken, self.event_count
+        first, self._taken = self._taken, self._segment.step_counts[self._position]
         return cast(list[StepFrame], self._segment.steps(first, self._taken))
 
-    def history(self, first: int) -> tuple[EncodedState, EncodedSteps]:
-        """Return the state before a step, and the steps from there to now. The scene is never cut."""
-        first = first if first >= self._scene_events else 0
-        state = EncodedState(partial(self._segment.state_text, first))
-        return state, self._segment.steps(first, self.event_count)
+    def history(self, events: int) -> tuple[EncodedState, EncodedSteps]:
+        """Return the state after this many events, and the steps since then. The scene is never cut."""
+        segment = self._segment
+        first = segment.steps_before(events)
+        state = EncodedState(partial(segment.state_text, first))
+        return state, segment.steps(first, segment.step_counts[self._position])

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from statistics import median
 from typing import Any
@@ -24,6 +24,7 @@ from server.run.frames import StartFrame, StepFrame
 from server.run.run import Run
 from server.run.start import Start
 from server.run.verdict import Figures, verdict
+from server.view.abridged import abridged
 
 LANES_MIN, LANES_MAX = 2, 3
 """The fewest and the most runs in a comparison."""
@@ -159,7 +160,7 @@ class Lanes:
         # A comparison has no script, and it's part of no lesson.
         self.script_frame, self.script_done, self.script_broken = None, 0, list[int]()
         self.lesson, self.results, self.memory = None, 0, dict[str, Any]()
-        self.real_now_us = None
+        self.real_now_us, self.is_sampled = None, False
         self.lanes: list[Lane] = []
         for number, own in enumerate(start.lanes, 1):
             settings = {**start.settings, **own}
@@ -205,6 +206,10 @@ class Lanes:
     def told_count(self) -> int:
         """How many of them have a caption."""
         return sum(lane.run.told_count for lane in self.lanes)
+
+    def page_state(self) -> tuple[int, Mapping[str, Any]]:
+        """Return the sequence number of the last step, and the document that a page goes on from."""
+        return self._event_count - 1, abridged(self.state)
 
     def blank_state(self) -> dict[str, Any]:
         """Return the document before the first event."""

@@ -1,8 +1,4 @@
-"""Steps and states that are already JSON, because many pages get the same ones.
-
-The text between two line breaks is the same in every message that has it, so it can also be compressed once.
-JSON has no other line breaks, and its readers skip these.
-"""
+"""Steps and states that are already JSON, because many pages get the same ones."""
 
 from __future__ import annotations
 
@@ -13,16 +9,7 @@ from typing import Any
 
 from server.run.frames import StepFrame
 
-BREAK = "\n"
-STEPS_PER_LINE = 32
-"""Longer lines compress better, but more of a frame is then left over at its two ends."""
-
 compact: Callable[[object], str] = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
-
-
-def step_text(step: StepFrame) -> str:
-    """Return a step as JSON, at the start of a line if one is due."""
-    return compact(step) if step["sequence"] % STEPS_PER_LINE else BREAK + compact(step)
 
 
 class EncodedSteps(Sequence[StepFrame]):

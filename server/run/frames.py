@@ -12,8 +12,8 @@ SPEED_MAX = 20.0
 
 Patches = Annotated[list[Any], "Patch[]"]
 """Changes of the visible state. (The text is what the page's types call it.)"""
-State = Annotated[dict[str, Any], "ClusterState"]
-"""The visible state, as `document.py` describes it."""
+State = Annotated[Mapping[str, Any], "ClusterState"]
+"""The visible state, as `view/schema.py` describes it."""
 Lesson = Annotated[dict[str, Any], "LessonState"]
 """A learner's progress, as `lessons/schema.py` describes it."""
 CaseReport = Annotated[Mapping[str, Any], "CaseReport"]
@@ -22,7 +22,7 @@ Tone = Annotated[str, "Tone"]
 
 
 class StepFrame(TypedDict):
-    """One event and its changes to the visible state."""
+    """One event and its changes to the visible state. In a sampled run, those since the step before."""
 
     sequence: int
     at_us: int

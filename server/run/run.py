@@ -27,6 +27,7 @@ from server.run.frames import ScriptFrame, StartFrame
 from server.run.pipeline import Pipeline
 from server.run.scenario import Scenario, ScriptPlayer
 from server.systems.versions import VERSION
+from server.view.abridged import abridged
 from server.view.state import blank_state
 
 LEDGER_LINES = 100
@@ -216,6 +217,15 @@ class Run(Pipeline):
         """The seed, settings and scenario the run began with."""
         scenario = self.scenario
         return {"seed": scenario.seed, "settings": scenario.settings, "scenario": self.scenario_id}
+
+    @property
+    def is_sampled(self) -> bool:
+        """True if the steps are samples of heavy traffic (`sampling.py`), as only a lesson's can be."""
+        return False
+
+    def page_state(self) -> tuple[int, Mapping[str, Any]]:
+        """Return the sequence number of the last step, and the state that a page goes on from."""
+        return self.event_count - 1, abridged(self.state)
 
     def blank_state(self) -> dict[str, Any]:
         """Return the visible state before the first event."""

@@ -19,9 +19,7 @@ from server.lectures.halls import Message
 from server.lectures.order import RunningOrder
 from server.rooms.broadcast import Delivery
 from server.rooms.catalogue import Catalogue
-from server.run.encoded import BREAK
 from server.web import pages, reach, routing, static_files
-from server.web.deflate import gzipped
 from server.web.hall_sockets import NAMESPACE
 from server.web.scheduler import RETRY_SECONDS, Busy
 from server.web.sockets import Sockets
@@ -90,12 +88,6 @@ class FlaskHost:
     def retry_seconds(self, problem: CommandRefused) -> int | None:
         """Return how soon to ask again if a refusal only means that the server is busy."""
         return RETRY_SECONDS if isinstance(problem, Busy) else None
-
-    def compressed(self, pieces: list[str]) -> Work[list[str] | bytes]:
-        """Return a shared run's JSON as gzip, because its steps are compressed already."""
-        if not flask.request.accept_encodings["gzip"] or not any(BREAK in piece for piece in pieces):
-            return pieces
-        return (yield from gzipped(self._sockets.lines, "".join(pieces)))
 
     def renderer(self) -> Work[Callable[..., str]]:
         """Return the function that fills in a template."""

@@ -28,7 +28,6 @@ from server.rooms.table import INTERRUPTED
 from server.rooms.ticker import TICK_SECONDS, rest_seconds
 from server.run.encoded import dumps, has_encoded
 from server.web import routing
-from server.web.deflate import CompressedLines, share_compression
 from server.web.metrics import Metrics
 from server.web.middleware import is_from_here
 from server.web.scheduler import share_sockets
@@ -123,8 +122,6 @@ class Sockets:
         self.metrics = Metrics()
         self._is_stopping = False
         rooms.ticker.backlog = self.backlog
-        self.lines = CompressedLines()
-        share_compression(socketio, self.lines)
         share_sockets(socketio, visitors.scheduler)
         socketio.on_event("connect", self.connect)
         socketio.on_event("disconnect", self.disconnect)

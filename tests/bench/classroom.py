@@ -5,7 +5,6 @@ from __future__ import annotations
 import random
 import re
 import selectors
-import socket
 from collections.abc import Callable, Iterator
 from http.cookies import SimpleCookie
 from statistics import median
@@ -16,7 +15,7 @@ from urllib.request import urlopen
 
 from server.lessons.records import Lesson
 from server.rooms.catalogue import ours
-from server.web.visitors import COOKIE, TOKEN_HEADER
+from server.web.visitors import COOKIE
 
 from .browser import served
 from .measure import percentile
@@ -30,6 +29,7 @@ PAUSE_SECONDS = 2.0
 """The longest pause before a learner's next action."""
 PATIENCE_SECONDS = 600.0
 ANSWER_MILLISECONDS, SPEED_MIN, MEGABYTES = 250.0, 0.9, 1_000
+ALONE_MILLISECONDS, JSON_MEGABYTES = 1_000.0, 3.0
 
 
 def whole_class() -> list[Row]:
@@ -55,7 +55,8 @@ def whole_class() -> list[Row]:
         (seconds / median(each.played_seconds[name] for each in learners), name)
         for name, seconds in alone.played_seconds.items()
     )
-    seconds = alone.played_seconds[name]
+    seconds, longest = alone.played_seconds[name], max(alone.answers_ms)
+    sent, class_sent = alone.json_bytes / 1e6, max(each.json_bytes for each in learners) / 1e6
     return [
         Row(
             f"class: {LEARNERS} learners, answers p99",
@@ -80,6 +81,22 @@ def whole_class() -> list[Row]:
             megabytes / own_megabytes,
             f"< {MEGABYTES:,} MB",
             megabytes < MEGABYTES,
+        ),
+        Row(
+            "class: one alone, longest wait",
+            f"{longest:.0f} ms",
+            f"{median(alone.answers_ms):.0f} ms, their median",
+            longest / median(alone.answers_ms),
+            f"< {ALONE_MILLISECONDS:g} ms",
+            longest < ALONE_MILLISECONDS,
+        ),
+        Row(
+            "class: … JSON for the whole lesson",
+            f"{sent:.2f} MB",
+            f"{class_sent:.2f} MB, most in the class",
+            sent / class_sent,
+            f"≤ {JSON_MEGABYTES:g} MB",
+            max(sent, class_sent) <= JSON_MEGABYTES,
         ),
     ]
 
@@ -112,23 +129,23 @@ def _megabytes(address: str) -> float:
 
 
 class Learner(Client):
-    """Sends what the lesson's page does: each press, and a request for the history after each keyframe."""
+    """Sends what the lesson's page does. A plain lesson has no timeline, so that page fetches no history."""
 
     namespace = ""
     asks_for = "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits\r\n"
 
     def __init__(self, address: str, lesson: Lesson, selector: selectors.BaseSelector, seed: int) -> None:
         with urlopen(f"{address}/lessons/{lesson.id}") as page:
-            self._token = SimpleCookie(page.headers["Set-Cookie"])[COOKIE].value
-        super().__init__(address.partition("://")[2], {"room": self._token, "page": "lesson"})
+            token = SimpleCookie(page.headers["Set-Cookie"])[COOKIE].value
+        super().__init__(address.partition("://")[2], {"room": token, "page": "lesson"})
         selector.register(self.socket, selectors.EVENT_READ, self.read)
         self.pause_seconds = PAUSE_SECONDS
+        self.json_bytes = 0
         self.answers_ms: list[float] = []
         self.played_seconds: dict[str, float] = {}
         """From the press to the result, by experiment."""
-        self._lesson, self._selector, self._random = lesson, selector, random.Random(seed)
+        self._lesson, self._random = lesson, random.Random(seed)
         self._asked_at = self._ended_at = 0.0
-        self._is_recalling = False
 
     def learn(self) -> Iterator[Callable[[], object]]:
         """Do the lesson, yielding each condition to wait for."""
@@ -168,26 +185,10 @@ class Learner(Client):
 
     def _take(self, packet: bytes) -> None:
         super()._take(packet)
+        self.json_bytes += len(packet)
         if packet.startswith(b"43"):
             if b'"ok":true' not in packet:
                 raise RuntimeError(f"The server refused a learner's request: {packet.decode()}")
             self.answers_ms.append((perf_counter() - self._asked_at) * 1000)
         elif b'"playing":false' in packet[:100] and b'"playing":null' in packet:
             self._ended_at = perf_counter()  # The room has stopped, and the lesson plays nothing.
-        if packet.startswith(b'42["keyframe"') and not self._is_recalling:
-            self._recall()
-
-    def _recall(self) -> None:
-        """Fetch the run's history, as the timeline does."""
-        fetching = socket.create_connection(self.socket.getpeername()[:2])
-        headers = f"Host: class\r\n{TOKEN_HEADER}: {self._token}\r\nAccept-Encoding: gzip, br, zstd"
-        fetching.sendall(f"GET /history.json?page=lesson HTTP/1.0\r\n{headers}\r\n\r\n".encode())
-
-        def read() -> None:
-            if not fetching.recv(1 << 20):
-                self._selector.unregister(fetching)
-                fetching.close()
-                self._is_recalling = False
-
-        self._selector.register(fetching, selectors.EVENT_READ, read)
-        self._is_recalling = True

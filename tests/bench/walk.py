@@ -39,6 +39,8 @@ class Walk:
     def __init__(self, catalogue: Catalogue, timer: Callable[[], float]) -> None:
         self._library, self._timer, self._now = catalogue.library, timer, 0.0
         self._engine = Engine(catalogue, lambda: self._now)
+        self.json_bytes = 0
+        """All that the engine has sent so far."""
         self._digest = hashlib.sha256()
         self._waits: list[tuple[float, str]] = []
         self._speeds: list[tuple[float, float, str]] = []
@@ -117,6 +119,7 @@ class Walk:
         began_at = self._timer()
         text = self._engine.handle(json.dumps(message))
         seconds = self._timer() - began_at
+        self.json_bytes += len(text.encode())
         # Since Python 3.12, `sum` rounds less, which shows in the last digit of a playback's rate.
         out = json.loads(text, parse_float=lambda each: f"{float(each):.6g}")["out"]
         self._digest.update(json.dumps(out, sort_keys=True).encode())

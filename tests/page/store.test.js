@@ -138,3 +138,18 @@ test("a jump that waits for the past keeps its place among the presses that foll
   assert.equal(await shownAfter((playback) => playback.stepBy(-1)), 1);
   assert.equal(await shownAfter((playback) => playback.seek(null)), null);
 });
+
+test("the past of a sampled run has gaps in its numbers, and still fits", () => {
+  const step = (sequence) => ({ sequence, at_us: sequence, name: "", patches: [["=", ["n"], sequence]] });
+  const store = storeAt({ n: 40 }, 40, 40);
+  store.takeFrame({ number: 1, now_us: 90, steps: [step(90)] });
+  assert.equal(store.takeHistory({ run: 1, state: {}, steps: [0, 7].map(step) }), false);
+  assert.ok(store.takeHistory({ run: 1, state: {}, steps: [0, 7, 40, 90, 130].map(step) }));
+  assert.deepEqual([store.stateAt(39), store.newest], [{ n: 7 }, { n: 90 }]);
+});
+
+test("a past that begins after the page's own isn't asked for again", () => {
+  const store = storeAt({}, 40, 40);
+  assert.ok(store.takeHistory({ run: 1, state: {}, steps: [{ sequence: 70, at_us: 70, patches: [] }] }));
+  assert.equal(store.lacksPast, false);
+});

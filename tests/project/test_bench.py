@@ -195,7 +195,7 @@ def test_a_real_class_gets_to_the_end(monkeypatch: pytest.MonkeyPatch) -> None:
     """The part `class` runs on real sockets, and every learner's every press is accepted."""
     for name, value in {"LESSON": "scaling-reads", "LEARNERS": 3, "PAUSE_SECONDS": 0.0}.items():
         monkeypatch.setattr(classroom, name, value)
-    assert len(classroom.whole_class()) == 3
+    assert len(classroom.whole_class()) == 5
 
 
 def test_without_simpy_the_core_is_measured_alone(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -38,7 +38,7 @@ class FakeRun:
         self.awaits_delivery = False
         self.real_now_us = None
         self.moment: dict[str, Any] | None = None
-        self.now_us = 0
+        self.now_us, self.is_sampled = 0, False
         self.steps: list[StepFrame] = []
         self.state: dict[str, Any] = {"beats": 0, "commands": []}
         self._taken = 0
@@ -56,6 +56,9 @@ class FakeRun:
 
     def why(self, sequence: int | None, operation: int | None = None) -> list[dict[str, Any]]:
         return []
+
+    def page_state(self) -> tuple[int, dict[str, Any]]:
+        return len(self.steps) - 1, dict(self.state)
 
     def blank_state(self) -> dict[str, Any]:
         return {"beats": 0, "commands": []}

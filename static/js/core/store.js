@@ -148,6 +148,8 @@ export class Store {
   #keyframes = [];
   /** @type {{ position: number, state: ClusterState } | null} the last document rebuilt */
   #rebuilt = null;
+  /** The sequence number of the last event before `steps`. In a sampled run, their numbers have gaps. */
+  #sequenceBefore = -1;
   #number = -1;
   #shard = 0;
   #isInside = false;
@@ -220,6 +222,7 @@ export class Store {
   /** Discard all steps. `state` is the document before the next one. @param {ClusterState} state @param {boolean} isComplete */
   #beginAt(state, isComplete) {
     this.steps = [];
+    this.#sequenceBefore = this.sequence;
     this.marks = [];
     this.isComplete = isComplete;
     this.lacksPast = !isComplete;
@@ -234,11 +237,14 @@ export class Store {
    */
   takeHistory({ run, state, steps }) {
     const known = this.steps;
-    const first = known.length > 0 ? known[0].sequence : this.sequence + 1;
-    const older = steps.filter((step) => step.sequence < first);
+    const older = steps.filter((step) => step.sequence <= this.#sequenceBefore);
     if (run !== this.run) return false;
+    if (steps.length > 0 && older.length === 0) {
+      this.lacksPast = false; // The page already knows more than the server sends.
+      return true;
+    }
     // A busy run can restart from a keyframe while its history is on the way. That history then ends too early.
-    if ((older[older.length - 1]?.sequence ?? -1) !== first - 1) return false;
+    if ((older.at(-1)?.sequence ?? -1) !== this.#sequenceBefore) return false;
     const isComplete = (steps[0]?.sequence ?? 0) === 0;
     this.#beginAt(state, isComplete);
     this.lacksPast = false; // The server has nothing older.

@@ -646,7 +646,7 @@ interface ClusterState {
   summary?: SummaryState;
 }
 
-/** One event and its changes to the visible state. */
+/** One event and its changes to the visible state. In a sampled run, those since the step before. */
 interface Step {
   sequence: number;
   at_us: number;

@@ -58,7 +58,7 @@ export class Proof {
   /** Replay a part of the run, then return to the present. @param {LessonReplay} replay @returns {Promise<void>} */
   async replay({ start_us, end_us }) {
     const { page } = this;
-    if (page.store.lacksPast) await page.recall();
+    if (start_us < page.store.earliestUs) await page.recall();
     this.#replay?.over();
     const ended = new Promise((resolve) => (this.#replay = { endUs: end_us, over: () => resolve(null) }));
     document.body.toggleAttribute("data-film", true);

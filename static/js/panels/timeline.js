@@ -100,7 +100,7 @@ export class Timeline {
     const { store } = this.page;
     const { viewUs, shownUs } = store;
     if (store.newest === null) return;
-    void this.page.recall();
+    if (!document.body.hasAttribute("data-plain")) void this.page.recall(); // Plain pages hide the timeline.
     const [isLive, atMs] = [store.isPlaying && viewUs === null, performance.now()];
     if (isLive && this.#live?.run === store.run && atMs - this.#live.atMs < LIVE_EVERY_MS) return;
     this.#live = isLive ? { run: store.run, atMs } : null;
