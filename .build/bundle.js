@@ -34,7 +34,7 @@ const ENTRIES = [
   "js/site/main.js",
   "js/site/worker.js",
 ];
-/** Modules that are loaded on demand, but never by a recording. */
+/** Modules that are loaded on demand, but never by replay.html. */
 const NOT_RECORDED =
   /^js\/(lessons\/|interview\/|pages\/(real\/|(preload|home|embed|opening)\.js)|panels\/(controls|sharding|share|track)\.js|systems\/configuration\.js)/;
 const OWN_ADDRESS = /new URL\("([^"]+)", import\.meta\.url\)/g;
@@ -135,7 +135,7 @@ async function pages() {
   };
 }
 
-async function recording() {
+async function replayPage() {
   const sheets = new Set();
   const inlined = addresses((name) => {
     sheets.add(name);
@@ -145,7 +145,7 @@ async function recording() {
     name: "offline",
     resolveId(to, from, { kind }) {
       const name = nameOf(path.resolve(from ?? STATIC, "..", to));
-      if (name === "js/core/connection.js") return fileOf("js/core/recording.js");
+      if (name === "js/core/connection.js") return fileOf("js/core/replay-connection.js");
       return kind === "dynamic-import" && NOT_RECORDED.test(name) ? { id: name, external: true } : null;
     },
   };
@@ -156,10 +156,10 @@ async function recording() {
     stdin: { contents, loader: "css", resolveDir: STATIC },
     loader: { ".woff2": "dataurl" },
   });
-  return { recording_script: output[0].code, recording_styles: sheet.text };
+  return { replay_script: output[0].code, replay_styles: sheet.text };
 }
 
-const parts = await Promise.all([pages(), recording()]).catch((problem) => {
+const parts = await Promise.all([pages(), replayPage()]).catch((problem) => {
   console.error(problem.message);
   process.exit(1);
 });

@@ -79,12 +79,14 @@ def _alias(path: str) -> property:
 
 
 def _run_and_add_aliases(run: Callable[[ModuleType], None], module: ModuleType) -> None:
-    """Run a module's code, then give its classes their old attributes."""
+    """Run a module's code, then give its classes their old attributes, and `import *` the old names."""
     run(module)
     for was, (_, now) in moved().get(module.__name__, {}).items():
         kind, _, attribute = was.partition(".")
         if attribute:
             setattr(getattr(module, kind), attribute, _alias(now))
+        elif "__all__" in vars(module):
+            module.__all__.append(was)
 
 
 class _OldPaths:

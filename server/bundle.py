@@ -35,8 +35,8 @@ class Bundle:
     """Style sheets under their own names, scripts in `built/`, and the source maps of both."""
     modules: dict[str, list[str]] = field(default_factory=dict)
     """For each module that a page starts with or loads on demand: its file, then the files that it needs."""
-    recording_script: str = ""
-    recording_styles: str = ""
+    replay_script: str = ""
+    replay_styles: str = ""
     sources: str = ""
     """A digest of the `stamps` that it was built from."""
 

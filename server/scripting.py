@@ -40,14 +40,14 @@ FRAME_HEIGHT_PX = 620
 _DOTTED = {name.replace(".", "_"): name for name in PARAMETERS if "." in name}
 """Parameters such as `min.insync.replicas`, by their spelling as a keyword."""
 
-Given = ParamSpec("Given")
+Arguments = ParamSpec("Arguments")
 
 
-def _with_plain_errors(function: Callable[Given, Result]) -> Callable[Given, Result]:
+def _with_plain_errors(function: Callable[Arguments, Result]) -> Callable[Arguments, Result]:
     """Raise each refusal as a new one, so that its traceback doesn't lead through the simulator."""
 
     @wraps(function)
-    def call(*arguments: Given.args, **keywords: Given.kwargs) -> Result:
+    def call(*arguments: Arguments.args, **keywords: Arguments.kwargs) -> Result:
         try:
             return function(*arguments, **keywords)
         except CommandRefused as problem:

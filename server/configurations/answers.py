@@ -21,7 +21,7 @@ from server.configurations.setup import FileSetup, LineRemark, read_setup
 from server.explore import losses
 from server.explore.ordinary_faults import FAULTS, LATER_US, TRIED
 from server.files.text import UnreadableFile
-from server.language import print_command, spoken_time
+from server.language import print_command, print_time
 from server.run.branches import TimedCommand
 from server.run.run import Run
 from server.sharing import links
@@ -74,7 +74,7 @@ def read(content: bytes, kind: str = "") -> Answer:
         "ignored_count": len(setup.ignored),
         "cautions": shown(setup.cautions),
         "assumed": [say(each) for each in setup.assumed],
-        "tried": [say(each.format(wait=spoken_time(patience_us))) for each in losses.TRIED],
+        "tried": [say(each.format(wait=print_time(patience_us))) for each in losses.TRIED],
         "problems": [each._asdict() for each in sorted(setup.problems)[:LISTED_MAX]],
         **(yield from _opening(setup, settings)),
     }

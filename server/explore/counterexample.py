@@ -14,7 +14,7 @@ from itertools import groupby
 from server.cluster.settings import MILLISECOND, SECOND
 from server.explore.case import Case
 from server.explore.families import SENTENCES
-from server.language import print_command, print_value, spoken_time
+from server.language import print_command, print_time, print_value
 from server.language.vocabulary import FACTS
 from server.run.run import Run
 from server.run.scenario import read_scenario
@@ -86,7 +86,7 @@ def _text(case: Case, expectation: str, at_us: int) -> str:
 def _line(at_us: int, texts: list[str]) -> str:
     quoted = [_quoted(text) for text in texts]
     do = quoted[0] if len(quoted) == 1 else f"[{', '.join(quoted)}]"
-    return f"  - {{ at: {spoken_time(at_us)}, do: {do} }}"
+    return f"  - {{ at: {print_time(at_us)}, do: {do} }}"
 
 
 def _quoted(text: str) -> str:

@@ -22,7 +22,7 @@ from server.language.help import help_text, main
 from server.language.lines import Completion, complete, parse, parse_saved, print_command, script_text
 from server.language.matches import Match, compile_match
 from server.language.settings import print_value, read_setting
-from server.language.words import LanguageError, evened, read_time, spoken_time
+from server.language.words import LanguageError, evened, print_time, read_time
 
 __all__ = [
     "Completion",
@@ -46,9 +46,9 @@ __all__ = [
     "parse",
     "parse_saved",
     "print_command",
+    "print_time",
     "print_value",
     "read_setting",
     "read_time",
     "script_text",
-    "spoken_time",
 ]

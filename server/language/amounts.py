@@ -12,9 +12,9 @@ from server.language.words import (
     TIME_UNITS_US,
     LanguageError,
     check_number,
+    print_time,
     read_time,
     shown,
-    spoken_time,
 )
 
 _UNIT = "|".join(TIME_UNITS_US)
@@ -51,7 +51,7 @@ def time_reader(maximum_us: int) -> Callable[[Cursor], int]:
         if time_us is None:
             raise wrong_time(word)
         if time_us > maximum_us:
-            longest = "24 hours" if maximum_us == LIMITS.time_us_max else spoken_time(maximum_us)
+            longest = "24 hours" if maximum_us == LIMITS.time_us_max else print_time(maximum_us)
             raise LanguageError(f"{shown(word.text)} is too long. The limit is {longest}.", *word, _TIMES)
         return time_us
 
@@ -98,7 +98,7 @@ def read_percent(cursor: Cursor) -> int:
     return int(match[1])
 
 
-def spoken_rate(interval_us: int) -> str:
+def print_rate(interval_us: int) -> str:
     """Return the shortest rate that parses to exactly this interval."""
     rate = Fraction(SECOND, interval_us)
     for unit in (100, 10):  # 3000/s and 3003/s have the same interval.

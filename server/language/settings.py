@@ -14,9 +14,9 @@ from server.language.words import (
     LanguageError,
     TwoReadings,
     check_number,
+    print_time,
     read_time,
     shown,
-    spoken_time,
     suggestion,
 )
 from server.systems import PARAMETERS, SYSTEMS, TEXTBOOK, System, system_named
@@ -114,7 +114,7 @@ def print_value(name: str, value: str | int | bool) -> str:
         return row.zero
     if row.kind == "rate":
         return f"{value}/s"
-    return spoken_time(int(value)) if row.kind == "time" else str(value)
+    return print_time(int(value)) if row.kind == "time" else str(value)
 
 
 def _known_setting(word: Word, system: System) -> Setting:

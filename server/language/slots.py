@@ -16,7 +16,7 @@ from server.cluster.messages import MESSAGE_KINDS
 from server.cluster.phrases import plural
 from server.cluster.quoting import quoted
 from server.cluster.settings import LIMITS, SETTINGS
-from server.language.amounts import read_percent, read_rate, spoken_rate, time_reader
+from server.language.amounts import print_rate, read_percent, read_rate, time_reader
 from server.language.cursor import Cursor, Values, wrong
 from server.language.ends import (
     ONE,
@@ -55,7 +55,7 @@ from server.language.texts import (
     read_value,
 )
 from server.language.typography import is_quoted, text_of
-from server.language.words import LanguageError, evened, spoken_time
+from server.language.words import LanguageError, evened, print_time
 
 __all__ = [
     "RESERVED",
@@ -63,11 +63,11 @@ __all__ = [
     "Slot",
     "Values",
     "one",
+    "print_rate",
     "print_value",
     "read_end",
     "read_setting",
     "show_end",
-    "spoken_rate",
 ]
 
 
@@ -174,7 +174,7 @@ def _show_refusal(values: Values) -> str:
 
 _NO_COMMAND = "Only a command can be refused, such as promote B. A wait or an expectation can't."
 _WORD = one(str)
-_TIME = one(spoken_time)
+_TIME = one(print_time)
 
 SLOTS: dict[str, Slot] = {
     "key": Slot("<key>", only(read_key), one(quoted)),
@@ -203,7 +203,7 @@ SLOTS: dict[str, Slot] = {
     "percent": Slot("<percent>", only(read_percent), one(lambda percent: f"{percent}%")),
     "time": Slot("<time>", only(time_reader(LIMITS.time_us_max)), _TIME),
     "latency": Slot("<time>", only(time_reader(SETTINGS["latency"].maximum)), _TIME),
-    "rate": Slot("<rate>", only(read_rate), one(spoken_rate)),
+    "rate": Slot("<rate>", only(read_rate), one(print_rate)),
     "share": Slot("<key> <percent>", lambda cursor: (read_key(cursor), read_percent(cursor)),
                   lambda values: f"{quoted(values[0])} {values[1]}%", ("hot_key", "hot_percent")),
     "route": Slot("<route>", lambda cursor: (read_value_of(SETTINGS["reads"], cursor),), _WORD),

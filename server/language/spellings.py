@@ -10,7 +10,7 @@ import re
 from server.cluster.messages import ACTORS
 from server.cluster.settings import MILLISECOND, NODE_LETTERS
 from server.language.cursor import Cursor, Word
-from server.language.words import LanguageError, spoken_time
+from server.language.words import LanguageError, print_time
 from server.systems import SYSTEMS
 
 PHRASES: dict[str, str] = {
@@ -88,7 +88,7 @@ def respelled(cursor: Cursor) -> list[Word] | None:
     for pattern, meaning in PHRASES.items():
         if match := _match(pattern, line):
             slow_us = max(_SLOW_FACTOR * cursor.system.defaults.latency_us, _SLOW_MIN_US)
-            words = meaning.format(*match.groups(), slow=spoken_time(slow_us)).split()
+            words = meaning.format(*match.groups(), slow=print_time(slow_us)).split()
             return [Word(text, cursor.words[0].at) for text in words] + cursor.words[len(match[0].split()) :]
     return None
 

@@ -79,7 +79,7 @@ def close_word(word: str, known: Iterable[str]) -> str | None:
     return next((item for item in known if close and item.lower() == close[0]), None)
 
 
-def spoken_time(time_us: int) -> str:
+def print_time(time_us: int) -> str:
     """Return a time as the language writes it, exact to the microsecond: `300ms`, `2s`, `1.5s`."""
     in_seconds = time_us >= SECOND and time_us % MILLISECOND == 0
     unit_us, unit = (SECOND, "s") if in_seconds else (MILLISECOND, "ms")

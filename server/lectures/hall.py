@@ -35,7 +35,7 @@ def read_code(text: str) -> str:
 
 
 @dataclass(slots=True)
-class Clock:
+class LectureTimer:
     """How long the lecture has taken. It keeps running while the server is down, as the lecture does."""
 
     seconds: float = 0.0
@@ -116,7 +116,7 @@ class Hall:
     order: RunningOrder
     used_at: float
     position: Position = field(default_factory=Position)
-    clock: Clock = field(default_factory=Clock)
+    clock: LectureTimer = field(default_factory=LectureTimer)
     votes: dict[str, Vote] = field(default_factory=dict)
 
     slide: Slide | None = None
@@ -237,5 +237,5 @@ class Hall:
     def start_over(self) -> None:
         """Forget the votes, the runs, the position and the time. The code stays, and so do the phones."""
         self.position = Position(self.position.number, address=self.position.address)
-        self.clock, self.votes = Clock(), {}
+        self.clock, self.votes = LectureTimer(), {}
         self.is_stored = False  # Its stored answers have to go too.

@@ -8,7 +8,7 @@ from operator import attrgetter
 from typing import Literal, NamedTuple, Protocol, TypeVar
 
 from server.cluster.commands import CommandRefused
-from server.lectures.hall import ENDED, Clock, Hall
+from server.lectures.hall import ENDED, Hall, LectureTimer
 from server.lectures.requests import ActRequest
 from server.lectures.slides import Deck, Decks, Slide, address_of, following
 from server.lectures.votes import Vote
@@ -393,7 +393,7 @@ def _switch(hall: Hall, request: ActRequest, wall: float) -> None:
             position.number += 1
             hall.clock.stop(wall)
         case "clock" if _given(request.state, "state") == "reset":
-            hall.clock = Clock()
+            hall.clock = LectureTimer()
         case "clock":
             hall.clock.stop(wall)
             hall.clock.is_paused = request.state == "pause"

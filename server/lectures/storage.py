@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass, replace
 from typing import NamedTuple, Protocol
 
-from server.lectures.hall import Clock, Hall, Position
+from server.lectures.hall import Hall, LectureTimer, Position
 from server.lectures.order import Entry, RunningOrder
 from server.lectures.slides import Item
 from server.lectures.votes import Round, Vote
@@ -108,7 +108,7 @@ def restored(hall: StoredHall, answers: Iterable[StoredAnswer]) -> Hall:
     }
     for answer in answers:
         rounds[answer.vote, answer.round].phones[answer.phone] = answer.option
-    position, clock = Position(**state["position"]), Clock(**state["clock"])
+    position, clock = Position(**state["position"]), LectureTimer(**state["clock"])
     fields = json.loads(hall.order)
     entries = tuple(Entry(**each | {"item": Item(**each["item"])}) for each in fields["entries"])
     order = RunningOrder(**fields | {"entries": entries})

@@ -5,7 +5,7 @@ Every `observe` here is called with the run's facts after each event of the clus
 
 from __future__ import annotations
 
-from server.language import Expression, compile_condition, spoken_time
+from server.language import Expression, compile_condition, print_time
 from server.language.facts import Facts
 from server.lessons.blocks.task import Clause, Nudge, Task
 
@@ -52,7 +52,7 @@ class ClauseWatch:
 
 def _text(clause: Clause, condition: str) -> str:
     if clause.kind == "held":
-        return f"held({condition}, {spoken_time(clause.for_us)})"
+        return f"held({condition}, {print_time(clause.for_us)})"
     return f"{clause.kind}({condition})" if clause.kind in ("ever", "always") else condition
 
 

@@ -41,11 +41,11 @@ from server.language import (
     WaitUntil,
     parse,
     parse_saved,
+    print_time,
     print_value,
     read_setting,
     read_time,
     script_text,
-    spoken_time,
 )
 from server.language.settings import StaticSetting
 from server.language.words import TwoReadings
@@ -306,7 +306,7 @@ def scenario_pieces(scenario: Scenario, comment: str = "") -> Iterator[str]:
         document["settings"] = scenario.printed_settings
     entries: list[Any] = []
     for line in scenario.script:
-        timed = {} if line.at_us is None else {"at": spoken_time(line.at_us)}
+        timed = {} if line.at_us is None else {"at": print_time(line.at_us)}
         placed = {} if line.after is None else {"after": line.after}
         entries.append({**timed, **placed, "do": line.text} if timed else line.text)
     # A list without any mapping is written on one line, so each piece needs one.

@@ -18,7 +18,7 @@ from server.cluster.load import FIRST_KEYS
 from server.cluster.phrases import mention
 from server.cluster.quoting import in_quotes
 from server.guarantees import Finding
-from server.language import parse, print_command, spoken_time
+from server.language import parse, print_command, print_time
 from server.run.recording import Recording
 from server.run.run import Run
 from server.run.scenario import Scenario, ScriptLine
@@ -238,4 +238,4 @@ def _literal(text: str | None) -> str:
 
 
 def _wait(time_us: int) -> str:
-    return f"wait {spoken_time(max(1_000, round(time_us, -3)))}"
+    return f"wait {print_time(max(1_000, round(time_us, -3)))}"

@@ -83,7 +83,7 @@ def export(run: AnyRun, name: str) -> tuple[str, Iterator[str]]:
 
 
 def about(any_run: AnyRun) -> dict[str, Any]:
-    """Return the data that a recording needs in addition to the run's steps."""
+    """Return the data that replay.html needs in addition to the run's steps."""
     run = _single(any_run)
     try:
         link = links.write_link(links.shared_run(run))

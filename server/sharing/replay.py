@@ -1,7 +1,7 @@
-"""Builds a single HTML file that plays a recorded run without a server: the page's own script, styles and
+"""Builds replay.html, one file that plays a run without a server: the page's own script, styles and
 typefaces, plus the run's data.
 
-In its script, `connection.js` is replaced by `recording.js`, which answers requests from the recording. The
+In its script, `connection.js` is replaced by `replay-connection.js`, which answers from that data. The
 file's content security policy allows only this script and these styles, and no network requests.
 """
 
@@ -53,7 +53,7 @@ def assemble(page: str, static: Path, recording: Iterable[str]) -> Iterator[str]
     `page` is the page's HTML, with `PLACE` instead of scripts and styles; `recording` is the run as JSON."""
     before, after = page.split(PLACE)
     built = bundle.load(static)
-    script, styles = built.recording_script, built.recording_styles
+    script, styles = built.replay_script, built.replay_styles
     if not script:
         raise CommandRefused("Couldn't build the recording's player. The server's log says why.")
     assert "</script" not in script
@@ -65,7 +65,7 @@ def assemble(page: str, static: Path, recording: Iterable[str]) -> Iterator[str]
     yield (
         f'{before}<meta http-equiv="Content-Security-Policy" content="{policy}">\n'
         f"<style>{styles}</style>\n"
-        '<script type="application/json" id="recording">'
+        '<script type="application/json" id="replay">'
     )
     yield from map(_safe, recording)
     yield f'</script>\n<script type="module">{script}</script>{after}'

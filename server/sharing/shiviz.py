@@ -26,19 +26,19 @@ EVENTS_PER_PIECE = 500
 _LEFT_OUT = (events.ElectionTimerSet, events.SettingChanged)
 """Events that name an actor but aren't something that it does."""
 
-Clock = dict[str, int]
+VectorClock = dict[str, int]
 
 
 class VectorClocks:
     """The vector clocks of all actors and of all messages in flight."""
 
     def __init__(self) -> None:
-        self.of_actor: dict[Address, Clock] = {}
-        self.of_message: dict[int, Clock] = {}
+        self.of_actor: dict[Address, VectorClock] = {}
+        self.of_message: dict[int, VectorClock] = {}
         self._copying: int | None = None
         """The message that the current command duplicates."""
 
-    def observe(self, event: Event) -> tuple[Address, Clock] | None:
+    def observe(self, event: Event) -> tuple[Address, VectorClock] | None:
         """Return an event's actor and that actor's new clock, or None if the event belongs to no actor."""
         if isinstance(event, events.CommandAccepted):
             is_copy = isinstance(event.command, DuplicateMessage)
@@ -63,7 +63,7 @@ class VectorClocks:
             return None
         return actor, self._tick(actor)
 
-    def _tick(self, actor: Address, heard: Clock | None = None) -> Clock:
+    def _tick(self, actor: Address, heard: VectorClock | None = None) -> VectorClock:
         clock = dict(self.of_actor.get(actor, {}))
         for other, count in (heard or {}).items():
             clock[other] = max(count, clock.get(other, 0))

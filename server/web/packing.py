@@ -66,7 +66,7 @@ def pack(pyodide: Path, folders: list[Path], target: Path) -> None:
     `pyodide` is the unpacked npm package, and `folders` has the lessons besides ours. The latest version of
     each archive is kept beside `pyodide`, because compiling takes a while."""
     code = dict(_own_files()) | _libraries(is_for_exports=False)
-    exports = _libraries(is_for_exports=True) | _recording_files()
+    exports = _libraries(is_for_exports=True) | _replay_files()
     standard = " ".join(_standard_modules(code | exports)).encode()
     wanted = {
         "stdlib.zip": {"wanted.txt": standard, compiling.HOOK: code.pop(compiling.HOOK)},
@@ -142,9 +142,9 @@ def _libraries(*, is_for_exports: bool) -> Files:
     return files
 
 
-def _recording_files() -> Files:
+def _replay_files() -> Files:
     built, templates = bundle.load(paths.folder("static")), paths.folder("templates")
-    player = {"recording_script": built.recording_script, "recording_styles": built.recording_styles}
+    player = {"replay_script": built.replay_script, "replay_styles": built.replay_styles}
     return {
         f"server/static/{bundle.STORED}": json.dumps(player).encode(),
         **{

@@ -75,7 +75,7 @@ def test_every_handler_finds_its_modules_and_files(python: Python) -> None:
     python("from server.api.routes import HANDLERS\nfor each in HANDLERS.values(): each.load()")
     tell(python, type="connect", socket=1, auth={})
     assert {"type": "need", "file": "exports.zip"} in tell(python, type="request", path="export/replay.html")
-    assert 'id="recording"' in response(python, type="loaded")["body"]
+    assert 'id="replay"' in response(python, type="loaded")["body"]
     experiment = python("next(iter(handle.__self__.service.experiments.files()))")
     files = ("scenario.yaml", "trace.json", "shiviz.log", "sequence.mmd")
     for path in (

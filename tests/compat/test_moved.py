@@ -82,6 +82,8 @@ import sys
 import server.run, server.web, server.exports.mermaid
 assert not {"flask", "server.run.run", "server.sharing.mermaid"} & set(sys.modules)
 from server.scenario import *
+from server.language import *
+assert spoken_time(1_500) == "1.5ms"
 from server.run import Run
 from server.exports import Kind, mermaid
 run = Run(scenario=read_scenario("script: [write x 1, wait 3s]", "mine"))

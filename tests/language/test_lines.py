@@ -22,13 +22,13 @@ from server.language import (
     complete,
     parse,
     print_command,
+    print_time,
     print_value,
     read_setting,
     read_time,
-    spoken_time,
 )
 from server.language.grammar import ROWS
-from server.language.slots import spoken_rate
+from server.language.slots import print_rate
 from server.language.words import TEXT_CHARACTERS_MAX
 from tests.support import tiers
 
@@ -461,7 +461,7 @@ def test_no_text_breaks_the_parser_or_completion(text: str) -> None:
 @given(st.integers(0, LIMITS.time_us_max))
 def test_times_are_printed_exactly(time_us: int) -> None:
     """A printed time reads back as the same number of microseconds."""
-    assert read_time(spoken_time(time_us)) == time_us
+    assert read_time(print_time(time_us)) == time_us
 
 
 @example(1_000)
@@ -470,7 +470,7 @@ def test_times_are_printed_exactly(time_us: int) -> None:
 @given(INTERVALS)
 def test_rates_are_printed_exactly(interval_us: int) -> None:
     """A printed rate reads back as the same interval."""
-    line = f"load writes {spoken_rate(interval_us)}"
+    line = f"load writes {print_rate(interval_us)}"
     assert parse(line) == commands.StartLoad("write", interval_us)
 
 
@@ -488,7 +488,7 @@ def test_rates_are_printed_exactly(interval_us: int) -> None:
 )
 def test_times_are_spoken_simply(time_us: int, text: str) -> None:
     """Times from one second up are printed in seconds if they're whole milliseconds."""
-    assert spoken_time(time_us) == text
+    assert print_time(time_us) == text
 
 
 # --- settings ------------------------------------------------------------------------------------

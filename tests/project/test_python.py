@@ -137,7 +137,7 @@ def test_a_sweep_has_a_row_for_each_run() -> None:
 
 
 def data_of(page: str) -> dict[str, Any]:
-    (text,) = re.findall(r'<script type="application/json" id="recording">(.*?)</script>', page)
+    (text,) = re.findall(r'<script type="application/json" id="replay">(.*?)</script>', page)
     return dict(json.loads(text))
 
 

@@ -1,12 +1,12 @@
 // @ts-check
 /**
- * Replaces `connection.js` in a recording that plays without a server. It answers from the recorded data
+ * Replaces `connection.js` in replay.html, which plays without a server. It answers from the page's data
  * where it can and refuses everything that would need a live run.
  */
 import { operationWords } from "./vocabulary.js";
 
 /**
- * @typedef {object} Recording
+ * @typedef {object} Replay
  * @property {string} title
  * @property {string | null} link
  * @property {ClusterState} state the document before the first step
@@ -91,10 +91,8 @@ const isLossOf = ({ patches }, operation) =>
 
 /** @param {ConnectionListener} listener @returns {Connection} */
 export function connect(listener) {
-  const recording = /** @type {Recording} */ (
-    JSON.parse(document.getElementById("recording")?.textContent ?? "{}")
-  );
-  const { state, steps, now_us, start } = recording;
+  const replay = /** @type {Replay} */ (JSON.parse(document.getElementById("replay")?.textContent ?? "{}"));
+  const { state, steps, now_us, start } = replay;
   const run = 1;
   let number = 0;
   let speed = 1;
@@ -140,7 +138,7 @@ export function connect(listener) {
     /** @type {Reason[]} */
     const reasons = [];
     const first = steps[0]?.sequence ?? 0;
-    const line = recording.ledger.find((each) => each.operation === operation);
+    const line = replay.ledger.find((each) => each.operation === operation);
     if (line !== undefined)
       return stepsAbout(steps, line).map((step) => reason(step, isLossOf(step, line.operation)));
     for (let step = steps[(sequence ?? -1) - first]; step; step = steps[(step.cause ?? -1) - first]) {
@@ -170,8 +168,8 @@ export function connect(listener) {
       frame([]);
       return Promise.resolve(action === "step" ? THE_END : { ok: true });
     },
-    ledger: () => Promise.resolve({ ok: true, lines: recording.ledger }),
-    evidence: (promise) => Promise.resolve({ ok: true, findings: recording.evidence[promise] ?? [] }),
+    ledger: () => Promise.resolve({ ok: true, lines: replay.ledger }),
+    evidence: (promise) => Promise.resolve({ ok: true, findings: replay.evidence[promise] ?? [] }),
     why: (sequence, operation) => Promise.resolve({ ok: true, chain: chain(sequence, operation) }),
     history: () => Promise.resolve(null),
   };

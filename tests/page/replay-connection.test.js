@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 
-import { stepsAbout } from "../../static/js/core/recording.js";
+import { stepsAbout } from "../../static/js/core/replay-connection.js";
 
 /** A run in which x=1 is written twice, and the second write is lost. */
 const { steps, ledger } = JSON.parse(readFileSync(process.env.RECORDING, "utf8"));
