@@ -108,7 +108,6 @@ def _section(deck: Deck, title: str, slides: list[Slide], answers: dict[str, Sli
         result = answers.get(question["id"]) if question else None
         is_key = deck.paper(slide["id"]) == "key"
         is_continued = is_key or (slide["kind"] == "words" and slide["id"].rpartition(".")[2].isdigit())
-        section.parts.append(
-            Printed(slide, slide["title"] != title and not is_continued, picture, not is_key, result)
-        )
+        has_title = slide["title"] != title and not is_continued
+        section.parts.append(Printed(slide, has_title, picture, not is_key, result))
     return section

@@ -8,7 +8,7 @@ from typing import Any
 from server.lessons.library import Library
 from server.lessons.plan import StepPlan
 from server.lessons.records import Lesson, Step
-from server.lessons.schema import PagePlan, PlannedRequest, PlannedStep, QuestionScreen
+from server.lessons.schema import PagePlan, PlannedStep, QuestionScreen
 from server.lessons.screens import screens_of
 from server.lessons.translation import BASE, name_of, plain_texts
 
@@ -94,14 +94,10 @@ def page_plan(lesson: Lesson) -> PagePlan:
 
 def _planned_step(plan: StepPlan, screens: list[QuestionScreen]) -> PlannedStep:
     lesson, step, task = plan.lesson, plan.step, plan.step.task
-    request: PlannedRequest = {"action": "open", "lesson": lesson.id, "step": step.id}
-    if lesson.language:
-        request["language"] = lesson.language
-    if plan.is_paused:
-        request["still"] = True
+    fields = {"lesson": lesson.id, "step": step.id, "language": lesson.language, "still": plan.is_paused}
     return {
         "id": step.id,
-        "open": request,
+        "open": {"action": "open"} | {name: value for name, value in fields.items() if value},
         "has_task": task is not None,
         "afterwards": [run.id for run in step.experiments if task is not None and run.line > task.line],
         "screen": next((place for place, each in enumerate(screens[2:], 2) if each["step"] == step.id), 0),

@@ -11,7 +11,6 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from markdown_it import MarkdownIt
-from markdown_it.renderer import RendererHTML
 from markdown_it.token import Token
 from markdown_it.tree import SyntaxTreeNode
 
@@ -25,6 +24,7 @@ PLAIN_FENCES = ("", "text", "console")
 """Fences that are shown as code instead of being read as blocks."""
 HEADING = re.compile(r"(?P<id>[a-z0-9]+(-[a-z0-9]+)*)\s*:\s*(?P<title>\S.*)")
 _ODD_SPACE_AFTER_MARK = re.compile(rf"^(#+)[{ODD_SPACES}]", re.MULTILINE)
+_READER = MarkdownIt("commonmark", {"html": False}).enable("table")
 
 
 class Rendered(NamedTuple):
@@ -46,28 +46,24 @@ class RawStep:
     parts: list[Rendered | Fields] = field(default_factory=list)
 
 
-def _reader() -> MarkdownIt:
-    return MarkdownIt("commonmark", {"html": False}).enable("table")
-
-
-_OPTIONS = _reader().options
-
-
 def render(text: str) -> tuple[str, int]:
     """Render Markdown; return the HTML and the number of words."""
-    reader = _reader()
-    tokens = reader.parse(text)
-    return str(reader.renderer.render(tokens, reader.options, {})), _words(tokens)
+    tokens = _READER.parse(text)
+    return _html(tokens), _words(tokens)
 
 
 def parsed(text: str) -> SyntaxTreeNode:
     """Return Markdown as a tree."""
-    return SyntaxTreeNode(_reader().parse(text))
+    return SyntaxTreeNode(_READER.parse(text))
 
 
 def rendered(node: SyntaxTreeNode) -> str:
     """Return a part of such a tree as HTML."""
-    return str(RendererHTML().render(node.to_tokens(), _OPTIONS, {}))
+    return _html(node.to_tokens())
+
+
+def _html(tokens: Sequence[Token]) -> str:
+    return str(_READER.renderer.render(tokens, _READER.options, {}))
 
 
 def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[RawStep]]:
@@ -77,23 +73,20 @@ def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[R
     lines = _ODD_SPACE_AFTER_MARK.sub(r"\1 ", text).split("\n")
     # Replace the front matter with empty lines, so that line numbers match the file.
     body = "\n" * (body_line - 1) + "\n".join(lines[body_line - 1 :])
-    reader = _reader()
     steps: list[RawStep] = []
     pending: list[Token] = []
 
     def flush() -> None:
         if pending:
-            html = str(reader.renderer.render(list(pending), reader.options, {}))
             line = (pending[0].map or [0])[0] + 1
-            steps[-1].parts.append(Rendered(_source(pending, lines), html, _words(pending), line))
+            steps[-1].parts.append(Rendered(_source(pending, lines), _html(pending), _words(pending), line))
             pending.clear()
 
-    for group in _top_level(reader.parse(body)):
+    for group in _top_level(_READER.parse(body)):
         opener = group[0]
         place = Place(file, (opener.map or [0])[0] + 1)
         if opener.type == "heading_open" and opener.tag == "h2":
-            if steps:
-                flush()
+            flush()
             steps.append(_step(group[1].content, place, steps))
             continue
         if opener.type == "fence":

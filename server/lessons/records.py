@@ -206,14 +206,6 @@ class Lesson:
         """The report block of an outage."""
         return next((each for each in self.blocks() if isinstance(each, Report)), None)
 
-    def base(self, step: Step) -> Step:
-        """Return the step in which this step's run began."""
-        place = self.steps.index(step)
-        for each in reversed(self.steps[: place + 1]):
-            if each.setup is not None and each.setup.is_fresh:
-                return each
-        return self.steps[0]
-
 
 @dataclass(frozen=True, slots=True)
 class Misconception:

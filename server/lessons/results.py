@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import takewhile
 from typing import TYPE_CHECKING, Any
 
 from server.language.vocabulary import NUMBER
-from server.lessons.blocks.block import TranslatedText
+from server.lessons.blocks.block import in_language_of
+from server.lessons.blocks.declarations import Act
 from server.lessons.blocks.questions import UNITS, Measure, Option, Question
-from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.sentences import Sentence, Sentences
-from server.lessons.blocks.task import Task
 from server.lessons.blocks.texts import Explain
 from server.lessons.legacy import with_both_forms
 from server.lessons.measured import filled
@@ -66,7 +66,7 @@ def happened(question: Question, measured: Measured) -> str | None:
     if not found:
         return "None of them" if question.choice == "many" else None
     text = (", then " if question.choice == "order" else "; ").join(found)
-    return _in_language_of(found[0], text)
+    return in_language_of(found[0], text)
 
 
 def detail(question: Question, measured: Measured) -> str | None:
@@ -76,7 +76,7 @@ def detail(question: Question, measured: Measured) -> str | None:
         return None
     x, y = truth(question, measured)
     values = {"x": format_value(x, measure.kind), "y": format_value(y, measure.kind)}
-    return _in_language_of(measure.means, filled(measure.sentence, values, mark=""))
+    return in_language_of(measure.means, filled(measure.sentence, values, mark=""))
 
 
 def said(measure: Measure, question: Question, measured: Measured) -> str:
@@ -260,28 +260,22 @@ def sentence_result(item: Sentence, memory: LearnerRecord) -> dict[str, Any] | N
         text = "The run confirmed it."
     return {
         "held": memory.items[item.id],
-        "says": _in_language_of(item.measured, text),
-        "number": _in_language_of(item.number, number) or None,
+        "says": in_language_of(item.measured, text),
+        "number": in_language_of(item.number, number) or None,
         "why": item.why,
         "solves": item.solves,
     }
-
-
-def _in_language_of(written: str, text: str) -> str:
-    return TranslatedText(text, written.language) if isinstance(written, TranslatedText) else text
 
 
 def _offers(session: Session) -> dict[str, Any] | None:
     """Return which controls the step shows, or `None` for all of them.
 
     A lesson's step without a task shows no controls unless its scene block says otherwise."""
-    setup = session.step.setup
-    if not session.is_home:
-        return None
-    if setup is None or (not setup.lock and setup.only is None):
-        needs_none = session.lesson.kind in ("lesson", "outage") and session.step.task is None
-        return {"lock": [], "only": []} if needs_none else None
-    return {"lock": list(setup.lock), "only": None if setup.only is None else list(setup.only)}
+    scene = session.plan.scene
+    if session.is_home and (scene.lock or scene.only is not None):
+        return _limits(scene.lock, scene.only)
+    needs_none = session.is_home and session.lesson.kind in ("lesson", "outage") and session.step.task is None
+    return _limits((), ()) if needs_none else None
 
 
 def _rules(session: Session) -> dict[str, Any] | None:
@@ -289,7 +283,11 @@ def _rules(session: Session) -> dict[str, Any] | None:
     task = session.step.task
     if task is None or not session.is_home or (not task.forbid and task.allow is None):
         return None
-    return {"lock": list(task.forbid), "only": None if task.allow is None else list(task.allow)}
+    return _limits(task.forbid, task.allow)
+
+
+def _limits(lock: tuple[str, ...], only: tuple[str, ...] | None) -> dict[str, Any]:
+    return {"lock": list(lock), "only": None if only is None else list(only)}
 
 
 def _goal(session: Session) -> dict[str, Any] | None:
@@ -362,7 +360,9 @@ def _may_show(session: Session, explain: Explain) -> bool:
         question = session.lesson.question_named(name)
         if question is None or result(question, memory.answers, memory.measured) is None:
             return False
-    if not (explain.has_own_after or is_challenge) and not _has_happened(session, explain):
+    above = takewhile(lambda block: block is not explain, session.step.blocks)
+    acts = [] if explain.has_own_after or is_challenge else [act for block in above for act in block.acts]
+    if any(_is_due(act, memory) for act in acts):
         return False
     return not explain.reveal_if or any(
         option == chosen or (isinstance(chosen, list) and option in chosen)
@@ -371,16 +371,9 @@ def _may_show(session: Session, explain: Explain) -> bool:
     )
 
 
-def _has_happened(session: Session, explain: Explain) -> bool:
-    """Return whether the learner has done everything above an explanation in its step."""
-    for block in session.step.blocks:
-        if block is explain:
-            return True
-        if isinstance(block, Experiment) and block.id not in session.memory.runs:
-            return False
-        if isinstance(block, Task) and session.step.id not in session.memory.reached:
-            return False
-    return True
+def _is_due(act: Act, memory: LearnerRecord) -> bool:
+    """Return whether an act is an experiment that hasn't run, or solves a task that isn't solved."""
+    return act.kind != "sentence" and act.name not in (memory.runs if act.kind == "run" else memory.reached)
 
 
 def _is_done(session: Session, step: Step) -> bool:
@@ -388,22 +381,24 @@ def _is_done(session: Session, step: Step) -> bool:
     memory = session.memory
     challenge = session.lesson.challenge
     if challenge is not None:
-        quizzes = [each for each in step.questions if each.measure is None]
-        knows_why = all(memory.answers.get(each.id) == each.answer for each in quizzes)
+        knows_why = all(_is_settled(each, memory, []) for each in step.questions if each.measure is None)
         return knows_why if challenge.is_impossible else step.id in memory.reached
-    if step.task is not None and step.id not in memory.reached:
-        return False
-    if any(run.id not in memory.runs for run in step.experiments):
+    acts = session.lesson.plan[step.id].acts
+    if any(_is_due(act, memory) for act in acts):
         return False
     if not all(block.is_done(memory.items) for block in step.blocks if isinstance(block, Sentences)):
         return False
-    own = [act.stage for act in session.lesson.plan[step.id].acts]
-    for question in step.questions:
-        if memory.answers.get(question.id) is None:
-            return False
-        if question.measure is not None and question.measure.stage in own:
-            if result(question, memory.answers, memory.measured) is None:
-                return False
-        elif question.measure is None and memory.answers[question.id] != question.answer:
-            return False
-    return not (session.lesson.steps.index(step) > session.lesson.steps.index(session.step))
+    own = [act.stage for act in acts]
+    if not all(_is_settled(question, memory, own) for question in step.questions):
+        return False
+    return session.lesson.steps.index(step) <= session.lesson.steps.index(session.step)
+
+
+def _is_settled(question: Question, memory: LearnerRecord, stages: list[str]) -> bool:
+    """Return whether a quiz is answered right, or another question is answered and, in `stages`, measured."""
+    answer = memory.answers.get(question.id)
+    if question.measure is None:
+        return bool(answer == question.answer)
+    return answer is not None and (
+        question.measure.stage not in stages or is_measured(question, memory.measured)
+    )

@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Literal, NotRequired, TypedDict
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 LessonAnswer = Annotated[str | list[str] | int | float, "LessonAnswer"]
 """The id of an option, several of them, or a number."""
+PlannedRequest = Annotated[dict[str, Any], "LessonRequest"]
+"""A `lesson` message that a page sends as it is."""
 ScreenKind = Literal["ask", "compare", "sentence", "follow-up", "senior", "quiz", "cluster"]
 
 
@@ -169,17 +171,6 @@ class LessonState(TypedDict):
     """The language it's translated into."""
     english: list[str]
     """The texts of a translated lesson that are still English."""
-
-
-class PlannedRequest(TypedDict):
-    """A `lesson` message that a page sends as it is."""
-
-    action: Literal["open", "sentence"]
-    lesson: NotRequired[str]
-    step: NotRequired[str]
-    language: NotRequired[str]
-    still: NotRequired[bool]
-    item: NotRequired[str]
 
 
 class ScreenNeed(TypedDict):

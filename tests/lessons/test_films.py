@@ -64,7 +64,7 @@ def sentence(stretch: tuple[str, float]) -> str:
 def test_every_caption_can_be_read(lesson: Lesson) -> None:
     player = Player(ours().library, lesson)
     for step in lesson.steps:
-        speed = next((each.speed for each in (step.setup, lesson.base(step).setup) if each and each.speed), 1)
+        speed = lesson.plan[step.id].speed
         if speed > 1:
             continue  # A time-lapse doesn't slow down for captions.
         for act, place in films(step):

@@ -31,8 +31,8 @@ def test_a_good_file_becomes_records() -> None:
     assert bet.questions[0].measure is not None
     assert bet.questions[0].measure.stage == "run:bet"
     assert bet.explains[0].after == ("bet",)
-    assert small.base(bet) is look
-    assert small.base(again) is again
+    assert [each.step for each in small.plan[bet.id].earlier] == [look]
+    assert small.plan[again.id].earlier == ()
     assert bet.words == 6
 
 

@@ -50,18 +50,15 @@ class LessonLayout:
         self._notes: list[SlideNote] = []
         self._later_notes: list[SlideNote] = []
         """The notes of blocks that are mainly for learners."""
-        self._look: dict[str, Any] = {
-            "is_plain": lesson.is_plain,
-            "topics": [*lesson.needs, *lesson.concepts],
-        }
+        topics = [*lesson.needs, *lesson.concepts]
+        self._look: dict[str, Any] = {"is_plain": lesson.is_plain, "topics": topics}
         for block in step.blocks:
             self._look |= block.look
         wishes = {block.is_about_cluster for block in step.blocks}
-        has_picture = True in wishes or (
-            lesson.kind == "lesson" and not (lesson.is_plain and False in wishes)
-        )
+        does_without = lesson.kind != "lesson" or (lesson.is_plain and False in wishes)
         look = {**self._look, "is_asked": any(each.is_prediction for each in step.questions)}
-        self._shot = Shot(self._runs.opening(step), "after", look) if has_picture else None
+        shot = Shot(self._runs.opening(step), "after", look)
+        self._shot = None if does_without and True not in wishes else shot
 
     def _lay_out(self, later: Sequence[Step]) -> None:
         lesson, step, first = self.lesson, self.step, len(self.drafts)
@@ -113,11 +110,7 @@ class LessonLayout:
         """Add a text, on as many slides as it needs."""
         shot = self._shot if has_picture else None
         space, name = prose.space_beside(shot), name or self._name(self._block)
-        pages = [
-            *prose.pages(markdown, space),
-            *prose.paragraphs(plain, space),
-            *prose.listing(points, space),
-        ]
+        pages = prose.pages(markdown, space) + prose.paragraphs(plain, space) + prose.listing(points, space)
         for number, html in enumerate(pages, 1):
             own, says = (name, press) if number == 1 else (f"{name}.{number}", "Show more")
             words = {"title": self._heading, "html": html, **fields}

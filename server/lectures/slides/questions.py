@@ -122,19 +122,12 @@ class Asked:
             found = pages((yield from self._answered(clips))["right"])
             return {"html": "".join(found[place : place + 1 if place + 1 < count else None])}
 
-        count, fields = len(pages(likely)), {"title": question.ask}
-        return [
-            Draft(
-                f"{name}/why/{place + 1}",
-                "words",
-                "Explain it",
-                dict(fields),
-                shot,
-                partial(page, place),
-                "answer",
-            )
-            for place in range(count)
-        ]
+        def draft(place: int) -> Draft:
+            own, fields = f"{name}/why/{place + 1}", {"title": question.ask}
+            return Draft(own, "words", "Explain it", fields, shot, partial(page, place), paper="answer")
+
+        count = len(pages(likely))
+        return [draft(place) for place in range(count)]
 
     def _refutation(self, step: str, option: Option, shot: Shot | None) -> list[Draft]:
         """Return the slides that show why an option is wrong: a still, after a run if `shot` plays."""

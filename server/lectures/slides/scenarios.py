@@ -56,43 +56,25 @@ def scenario_drafts(
     asked = None if question is None else Asked(question, {STEP: recipe})
     look, title = {"kind": clip.facts["kind"]}, scenario.title
     shot = Shot(recipe, "before", look)
-    drafts = [
-        asked.asking(STEP, shot)
-        if asked
-        else Draft(f"{STEP}/start", "words", f"Show “{title}”", {"title": title}, shot)
-    ]
+    start_slide = Draft(f"{STEP}/start", "words", f"Show “{title}”", {"title": title}, shot)
+    drafts = [asked.asking(STEP, shot) if asked else start_slide]
     for number, moment in enumerate(clip.facts["moments"], 1):
         shot = Shot(recipe, "playing", look, number - 1)
         count = f"{number} of {len(clip.spans)}"
         press = f"Play {count}: {moment['command']}" if moment["command"] else "Run it"
         run = Draft(f"{STEP}/{number}/run", "run", press, {"title": title}, shot)
-        result = Draft(
-            f"{STEP}/{number}", "result", SKIP, {"title": title, **moment["fields"]}, shot.at("after")
-        )
+        after, fields = shot.at("after"), {"title": title, **moment["fields"]}
         if asked and number == len(clip.spans):
-            run.fields, run.measured = (
-                {"title": asked.question.ask, "question": asked.shown},
-                asked.for_speaker,
-            )
-            drafts += [
-                run,
-                *asked.results(
-                    STEP, result.shot, SKIP, lambda option: None, is_explained=bool(scenario.about)
-                ),
-            ]
+            run.fields = {"title": asked.question.ask, "question": asked.shown}
+            run.measured = asked.for_speaker
+            results = asked.results(STEP, after, SKIP, lambda option: None, is_explained=bool(scenario.about))
         else:
-            drafts += [run, result]
+            results = [Draft(f"{STEP}/{number}", "result", SKIP, fields, after)]
+        drafts += [run, *results]
     # `about` tells how it ends, so the hall reads it last.
     for number, html in enumerate(prose.paragraphs(scenario.about, prose.WITH_PICTURE), 1):
-        drafts.append(
-            Draft(
-                f"{STEP}/about/{number}",
-                "words",
-                "Explain it",
-                {"title": title, "html": html},
-                shot.at("after"),
-            )
-        )
+        fields = {"title": title, "html": html}
+        drafts.append(Draft(f"{STEP}/about/{number}", "words", "Explain it", fields, shot.at("after")))
     for draft in drafts:
         draft.notes = [{"label": "About", "lines": [scenario.about]}] if scenario.about else []
     return drafts
@@ -127,23 +109,14 @@ def _recorded(scenario: Scenario, start: Callable[[], AnyRun], question: Questio
     spans, moments = list[ClipSpan](), list[dict[str, Any]]()
     while not spans or not (is_over() or run.next_at_us() is None):
         recorder, given = Recorder(run), len(first.commands)
-        spans.append(
-            (
-                yield from recorder.record(
-                    playing(recorder, question is None and len(moments) + 1 < MOMENTS_MAX)
-                )
-            )
-        )
+        may_rest = question is None and len(moments) + 1 < MOMENTS_MAX
+        spans.append((yield from recorder.record(playing(recorder, may_rest))))
         command = next((each.text for each in first.commands[given:]), "")
         moments.append({"command": command, "fields": _outcome(run)})
         stops = [line for line in stops if line > script.next_line][: max(0, MOMENTS_MAX - len(moments) - 1)]
     measured = {} if gauge is None else {gauge.question.id: {STEP: gauge.result(first.facts())}}
-    facts = {
-        "kind": "comparison" if isinstance(run, Lanes) else "cluster",
-        "moments": moments,
-        "measured": measured,
-    }
-    return Clip(tuple(spans), facts, _problem(run))
+    kind = "comparison" if isinstance(run, Lanes) else "cluster"
+    return Clip(tuple(spans), {"kind": kind, "moments": moments, "measured": measured}, _problem(run))
 
 
 def _is_command_next(run: Run) -> bool:

@@ -35,6 +35,11 @@ class TranslatedText(str):
         return made
 
 
+def in_language_of(written: str | None, text: str) -> str:
+    """Return a text that was made from an author's, marked with the same language."""
+    return TranslatedText(text, written.language) if isinstance(written, TranslatedText) else text
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Block:
     """One block of a step. A subclass adds fields, and declares `read`, `slides`, `screen` and `paper`."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Self
 
-from server.lessons.blocks.block import Reading, TranslatedText
+from server.lessons.blocks.block import Reading, in_language_of
 from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Fields
 from server.lessons.markdown import render
@@ -34,7 +34,7 @@ class Poster(Reading):
     @property
     def html(self) -> str:
         """The rendered `detail`."""
-        return render(self.detail)[0] if self.detail else ""
+        return in_language_of(self.detail, render(self.detail)[0]) if self.detail else ""
 
     def slides(self, wall: Wall) -> None:
         """Show the sentence, unless it's the takeaway that's about to close the lesson."""
@@ -46,9 +46,4 @@ class Poster(Reading):
 
     def page(self) -> dict[str, Any]:
         """Return the texts, with `detail` rendered."""
-        html = (
-            TranslatedText(self.html, self.detail.language)
-            if isinstance(self.detail, TranslatedText)
-            else self.html
-        )
-        return {"kind": self.block, "text": self.text, "title": self.title, "html": html or None}
+        return {"kind": self.block, "text": self.text, "title": self.title, "html": self.html or None}

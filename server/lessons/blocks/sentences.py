@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Any, Self, TypedDict
+from typing import Any, Self
 
 from server.language import compile_expression
 from server.lessons.blocks.block import Block, Translate
@@ -17,13 +17,6 @@ MARKS = ("logs", "terms", "lag", "votes", "promises")
 """The marks that the diagram can show for a sentence."""
 PICTURES = ("outage", "load", "lease", "ring", "status")
 """The pictures that can go under the diagram."""
-
-
-class Measured(TypedDict):
-    """The last two fields that any `Sentence` needs."""
-
-    measured: str
-    values: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +127,21 @@ class Sentences(Block):
         return [item.setup for item in self.items]
 
 
+@dataclass(frozen=True, slots=True)
+class Answers(Sentences):
+    """Sentences that answer one question."""
+
+    ask: str
+
+    def translated(self, translate: Translate, key: str) -> Self:
+        """Replace the question, too."""
+        return replace(Sentences.translated(self, translate, key), ask=translate(f"{key}.ask", self.ask))
+
+    def page(self) -> dict[str, Any]:
+        """Return the question and the sentences, without what they lead to."""
+        return {**Sentences.page(self), "ask": self.ask}
+
+
 def read_sentence(fields: Fields) -> Sentence:
     """Read one sentence."""
     setup = Setup(*opening(fields))
@@ -152,8 +160,8 @@ def read_sentence(fields: Fields) -> Sentence:
     )  # fmt: skip
 
 
-def read_measured(fields: Fields) -> Measured:
-    """Read what the run measured, with the expressions in the text."""
+def read_measured(fields: Fields) -> dict[str, Any]:
+    """Return a `Sentence`'s fields for what the run measured."""
     measured, values = _read_values(fields, "measured")
     return {"measured": measured, "values": values}
 

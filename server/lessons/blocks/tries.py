@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Self
 
 from server.language import Expect
-from server.lessons.blocks.block import Block, Translate
+from server.lessons.blocks.block import Block
 from server.lessons.blocks.declarations import Act, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.sentences import Sentence, Sentences, read_measured
+from server.lessons.blocks.sentences import Answers, Sentence, read_measured
 from server.lessons.fields import Commands, Fields, Place
 from server.run.scenario import ScriptLine
 
@@ -19,10 +19,9 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Tries(Sentences):
+class Tries(Answers):
     """Settings to choose from. Each is tried in the same experiments, and its results stay on the page."""
 
-    ask: str
     repeats: tuple[str, ...]
     """The experiments that each try plays first, one after another in a new run of the step's scene."""
     script: Commands
@@ -54,7 +53,7 @@ class Tries(Sentences):
                 raise Place(lesson.file, self.line).error(says, "try.repeat")
             script += [line for line in experiment.script if not isinstance(line.action, Expect)]
         script += self.script
-        scene = lesson.base(step).setup or Setup()
+        scene = lesson.plan[step.id].start
 
         def begun(item: Sentence) -> Sentence:
             settings = {**scene.settings, **item.setup.settings}
@@ -72,14 +71,6 @@ class Tries(Sentences):
         """Wait until a setting that does what's asked has been tried."""
         solving = [item.id for item in self.items if item.solves]
         return [ScreenPart("activity", "Try it", ["try"], {"kind": "sentence", "ids": solving})]
-
-    def translated(self, translate: Translate, key: str) -> Self:
-        """Replace the question, too."""
-        return replace(Sentences.translated(self, translate, key), ask=translate(f"{key}.ask", self.ask))
-
-    def page(self) -> dict[str, Any]:
-        """Return the question and the options, without what they lead to."""
-        return {**Sentences.page(self), "ask": self.ask}
 
     def is_done(self, played: Mapping[str, bool]) -> bool:
         """Return whether the learner has found a setting that does what's asked."""

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Any, Self
+from typing import Self
 
-from server.lessons.blocks.block import Translate
 from server.lessons.blocks.declarations import ScreenPart, Wall
 from server.lessons.blocks.scene import Setup
-from server.lessons.blocks.sentences import Sentence, Sentences, read_sentence
+from server.lessons.blocks.sentences import Answers, Sentence, read_sentence
 from server.lessons.fields import Fields
 from server.systems import SYSTEMS
 
@@ -18,10 +17,8 @@ SCENE = "three-nodes"
 
 
 @dataclass(frozen=True, slots=True)
-class YourSystem(Sentences):
+class YourSystem(Answers):
     """One question, and each system's answer with the run that proves it."""
-
-    ask: str
 
     once_per = "file"
 
@@ -37,14 +34,6 @@ class YourSystem(Sentences):
     def screen(self) -> list[ScreenPart]:
         """Join the screen before it."""
         return [ScreenPart("text")]
-
-    def translated(self, translate: Translate, key: str) -> Self:
-        """Replace the question and the answers."""
-        return replace(Sentences.translated(self, translate, key), ask=translate(f"{key}.ask", self.ask))
-
-    def page(self) -> dict[str, Any]:
-        """Return the question and the answers."""
-        return {**Sentences.page(self), "ask": self.ask}
 
     def is_done(self, played: Mapping[str, bool]) -> bool:
         """Return True: nobody has to play a system that they don't use."""

@@ -18,7 +18,7 @@ from server.cluster.phrases import capital
 from server.lessons.cases.loader import load_case
 from server.lessons.check.advice import check_advice
 from server.lessons.check.cases import check_case
-from server.lessons.check.player import Player, all_findings, play_lesson
+from server.lessons.check.player import Player, play_lesson
 from server.lessons.check.rules import BrokenRule, check_course, check_text, rules_of
 from server.lessons.check.templates import LESSON, STARTERS
 from server.lessons.check.translating import (
@@ -79,46 +79,42 @@ def check(
 ) -> int:
     """Check the given files, or everything."""
     library = Library(_folders_for(files, folder))
-    total, failures = 0, 0
-    if files:
-        # Report broken scenes and tables next to the files, which may depend on them.
-        beside = {place for path in files for place in (folder_of(path), folder_of(path) / "scenes")}
-        for broken in library.broken:
-            if broken.path.suffix == ".yaml" and broken.path.resolve().parent in beside:
-                failures += 1
-                print(f"✗ {broken.says}", file=out)
-        for path in files:
-            if check_lecture is not None and is_lecture(path):
-                count, failed = check_lecture(library, path, out, _is_ours(path))
-            else:
-                count, failed = _check_file(library, path, out)
-            total, failures = total + count, failures + failed
-    else:
-        for broken in library.broken:
-            failures += 1
+    # Broken scenes and tables are reported with the files next to them, which may depend on them.
+    beside = {place for path in files for place in (folder_of(path), folder_of(path) / "scenes")}
+    tallies = []
+    for broken in library.broken:
+        if not files or (broken.path.suffix == ".yaml" and broken.path.resolve().parent in beside):
+            tallies.append((0, 1))
             print(f"✗ {broken.says}", file=out)
+    if not files:
         for lesson in library.everything():
             count, failed = _check_lesson(library, lesson, out)
-            total, failures = total + count, failures + (failed if lesson.status == "ready" else 0)
+            tallies.append((count, failed if lesson.status == "ready" else 0))
         for case in library.design_cases.values():
-            count, failed = check_case(library, case, out, is_strict=_is_ours(case.path))
-            total, failures = total + count, failures + failed
-        if check_lecture is not None:
-            for path in library.lecture_files.values():
-                count, failed = check_lecture(library, path, out, _is_ours(path))
-                total, failures = total + count, failures + failed
-        course, warnings = _sorted_out(list(check_course(library)), is_strict=folder is None)
-        failures += len(course)
-        for finding in course:
-            print(f"✗ {finding}", file=out)
-        _explain(course, out)
-        for finding in warnings:
-            print(f"{finding.file}, line {finding.line}, warning: {finding.says}", file=out)
+            tallies.append(check_case(library, case, out, is_strict=_is_ours(case.path)))
+    for path in files or (library.lecture_files.values() if check_lecture else ()):
+        if check_lecture is not None and (not files or is_lecture(path)):
+            tallies.append(check_lecture(library, path, out, _is_ours(path)))
+        else:
+            tallies.append(_check_file(library, path, out))
+    total, failures = sum(count for count, _ in tallies), sum(failed for _, failed in tallies)
+    failures += 0 if files else _check_course(library, out, is_strict=folder is None)
     if total == 0 and failures == 0:
         failures += 1
         print("✗ nothing was checked.", file=out)
     print(f"In all: {counted(total, failures)}.", file=out)
     return GREEN if failures == 0 else RED
+
+
+def _check_course(library: Library, out: TextIO, *, is_strict: bool) -> int:
+    """Check all files together; return the number of failures."""
+    found, warnings = _sorted_out(list(check_course(library)), is_strict=is_strict)
+    for finding in found:
+        print(f"✗ {finding}", file=out)
+    _explain(found, out)
+    for finding in warnings:
+        print(f"{finding.file}, line {finding.line}, warning: {finding.says}", file=out)
+    return len(found)
 
 
 def _check_file(library: Library, path: Path, out: TextIO) -> tuple[int, int]:
@@ -173,7 +169,7 @@ def _is_ours(path: Path) -> bool:
 
 def _sorted_out(findings: list[BrokenRule], *, is_strict: bool) -> tuple[list[BrokenRule], list[BrokenRule]]:
     """Return the failures and the warnings. With `is_strict`, everything is a failure."""
-    found = all_findings(iter(findings))
+    found = sorted(dict.fromkeys(findings), key=lambda each: (each.file, each.line, each.rule))
     warnings = [each for each in found if each.is_warning and not is_strict]
     return [each for each in found if each not in warnings], warnings
 

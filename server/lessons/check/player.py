@@ -6,7 +6,6 @@ Each test of a run counts as one assertion. A lesson without any assertions fail
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
@@ -91,7 +90,6 @@ class Player:
             self.hold(problem.line, 0, False, str(problem))
 
     def _play(self) -> None:
-        truths = self.truths
         for seed in self.lesson.seeds:
             self.effort = Effort()
             for step in self.lesson.steps:
@@ -99,17 +97,20 @@ class Player:
                     self._task(step, step.task, seed)
                 for item in step.sentences:
                     self._sentence(step, item, seed)
-                for question in step.questions:
-                    self._shows(step, question, seed)
-            truths.append((Where(seed), self._walk(seed, 0)))
+                for question, option in (
+                    (each, option) for each in step.questions for option in each.options
+                ):
+                    if option.show is not None and (seed == self.lesson.seeds[0] or not option.show.is_scene):
+                        self._show(step, question, option, seed)
+            self.truths.append((Where(seed), self._walk(seed, 0)))
             # If time stands still until the learner acts, one who waits gets the very same run.
             if any(plan.lingers for plan in self.lesson.plan.values()):
                 self._is_late = True
-                truths.append((Where(seed, True), self._walk(seed, LINGER_US)))
+                self.truths.append((Where(seed, True), self._walk(seed, LINGER_US)))
                 self._is_late = False
         for question in self.lesson.questions():
             if question.measure is not None:
-                self._question(question, truths)
+                self._question(question)
 
     # --- assertions ---
 
@@ -277,20 +278,11 @@ class Player:
             for is_kept, says in played_claims(play):
                 self.hold(item.line, ADVICE, is_kept, f"{item.id}: {says}")
 
-    def _shows(self, step: Step, question: Question, seed: int) -> None:
-        for option in question.options:
-            if option.show is None or (option.show.is_scene and seed != self.lesson.seeds[0]):
-                continue
-            self._show(step, question, option, seed)
-
     def _show(self, step: Step, question: Question, option: Option, seed: int) -> None:
         name = f"{question.id}.{option.id}"
         assert option.show is not None
-        place = f"show:{name}"
-        # A scene plays its own script on its own seed.
-        start = Start(
-            None if option.show.is_scene else seed, lesson=self.lesson.id, step=step.id, place=place
-        )
+        own_seed = None if option.show.is_scene else seed  # A scene plays its own script on its own seed.
+        start = Start(own_seed, lesson=self.lesson.id, step=step.id, place=f"show:{name}")
         try:
             play = BoundedPlay(start, self.lesson, step, self.library, self.effort)
             play.expectations.clear()
@@ -351,29 +343,26 @@ class Player:
                     says = f"{name}: {WHERE}, its replay doesn't happen in this order: {order}"
                     self.hold(option.line, 4, len(play.session.replays[name].found_us) == 2, says, seed)
 
-    def _question(self, question: Question, truths: list[tuple[Where, Truths]]) -> None:
+    def _question(self, question: Question) -> None:
         """Check rule 4: in every run, the measured answer is the one that the file marks as right."""
         measure = question.measure
         assert measure is not None
         outcomes: list[Outcome] = []
-        for where, measured in truths:
+        because = tuple(name for stage in question.stages for name in (*self._leading_to(stage), stage))
+        for where, measured in self.truths:
             self._is_late = where.is_late
             says = f"{question.id}: {WHERE}, nothing is measured."
             is_measured = results.is_measured(question, measured)
-            if self.hold(question.line, 4, is_measured, says, where.seed, self._stages(question)):
+            if self.hold(question.line, 4, is_measured, says, where.seed, because):
                 found = () if question.choice == "number" else tuple(results.matched(question, measured))
                 x = results.truth(question, measured)[0]
                 outcomes.append(Outcome(where, results.said(measure, question, measured), x, found))
         self._is_late = False
         for line, says in verdicts(question, outcomes, self.lesson):
-            self.hold(line, 4, False, says, because=self._stages(question))
+            self.hold(line, 4, False, says, because=because)
         # Every `match` is compared with every measurement. An order or a number is compared as a whole.
         matches = sum(option.match is not None for option in question.options)
         self.assertions += len(outcomes) * max(1, matches)
-
-    def _stages(self, question: Question) -> tuple[str, ...]:
-        """Return the stages in which a question is measured, and those that lead to them."""
-        return tuple(name for stage in question.stages for name in (*self._leading_to(stage), stage))
 
 
 class _Shown:
@@ -410,8 +399,3 @@ def play_lesson(library: Library, lesson: Lesson) -> tuple[int, list[BrokenRule]
     player = Player(library, lesson)
     player.play()
     return player.assertions, player.findings
-
-
-def all_findings(findings: Iterator[BrokenRule]) -> list[BrokenRule]:
-    """Return the findings without duplicates, in the order of the file."""
-    return sorted(dict.fromkeys(findings), key=lambda each: (each.file, each.line, each.rule))

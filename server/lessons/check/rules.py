@@ -197,18 +197,13 @@ def _moves(library: Library) -> Iterator[BrokenRule]:
 
 
 def _needs(library: Library) -> Iterator[BrokenRule]:
-    taught: dict[str, None] = {}
-    for lesson in library.lessons.values():
-        for name in lesson.needs:
-            if name not in taught:
-                says = f"needs: no earlier lesson teaches {name!r}."
-                yield BrokenRule(lesson.file, 1, _rule_for_unknown(name), says)
-        taught |= dict.fromkeys([lesson.id, *lesson.concepts])
-    for lesson in [*library.interview.values(), *library.challenges.values(), *library.outages.values()]:
-        for name in lesson.needs:
-            if name not in taught:
-                says = f"needs: no lesson teaches {name!r}."
-                yield BrokenRule(lesson.file, 1, _rule_for_unknown(name), says)
+    taught = set[str]()
+    for lesson in library.everything():  # The lessons come first.
+        is_lesson = lesson.kind == "lesson"
+        for name in (each for each in lesson.needs if each not in taught):
+            says = f"needs: no {'earlier ' * is_lesson}lesson teaches {name!r}."
+            yield BrokenRule(lesson.file, 1, _rule_for_unknown(name), says)
+        taught |= {lesson.id, *lesson.concepts} if is_lesson else set()
 
 
 def _confronted(library: Library) -> Iterator[BrokenRule]:

@@ -31,7 +31,7 @@ def openings(library: Library, lesson: Lesson, language: str | None) -> dict[str
     for step in plan["steps"][1:]:
         played = plan["screens"][step["screen"]]["request"] if plan["screens"] else None
         found[step["id"]] = [step["open"], played] if played else [step["open"]]
-    return {step: [("lesson", dict(each)) for each in requests] for step, requests in found.items()}
+    return {step: [("lesson", each) for each in requests] for step, requests in found.items()}
 
 
 def designing(case: str) -> list[Request]:

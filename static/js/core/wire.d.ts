@@ -982,16 +982,6 @@ interface LessonState {
   english: string[];
 }
 
-/** A `lesson` message that a page sends as it is. */
-interface PlannedRequest {
-  action: "open" | "sentence";
-  lesson?: string;
-  step?: string;
-  language?: string;
-  still?: boolean;
-  item?: string;
-}
-
 /** Something to do on a screen: give any answer or the right one, play something, or finish a step. */
 interface ScreenNeed {
   kind: "answer" | "right" | "run" | "sentence" | "step";
@@ -1011,13 +1001,13 @@ interface QuestionScreen {
   parts: number[];
   needs: ScreenNeed[];
   /** Plays the run that it's about. */
-  request: PlannedRequest | null;
+  request: LessonRequest | null;
 }
 
 /** A step, as far as a page must know it before it's opened. */
 interface PlannedStep {
   id: string;
-  open: PlannedRequest;
+  open: LessonRequest;
   has_task: boolean;
   /** The experiments below its task. */
   afterwards: string[];
@@ -1028,7 +1018,7 @@ interface PlannedStep {
 /** The plan of a lesson, for its page. */
 interface PagePlan {
   /** The first request if the address names no step. */
-  open: PlannedRequest;
+  open: LessonRequest;
   steps: PlannedStep[];
   /** Empty unless it's an interview question. */
   screens: QuestionScreen[];
