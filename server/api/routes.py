@@ -28,7 +28,7 @@ class Route(NamedTuple):
     rule: str
     """The path, with `<name>` for each of the handler's further arguments."""
     handler: str
-    """Its module in this package and its name. It's text, so that the engine imports only what's used."""
+    """Its module in this package and its name. It's text, so that it's imported only when it's used."""
     bytes_max: int = MESSAGE_BYTES_MAX
     """The largest body. For a file it's one byte more: the handler gets that much, and says why not."""
     is_part: bool = False

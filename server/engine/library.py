@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from server.lessons.cases.loader import load_case
-from server.lessons.library import KINDS, Library
+from server.lessons.library import KIND_TABLES, Library
 from server.lessons.loader import load_glossary, load_lesson, load_misconceptions
 from server.lessons.moved import Successor
 from server.lessons.stories.story import load_story
@@ -21,10 +21,9 @@ from server.run.scenario import load_scene
 Index = dict[str, Any]
 """The file of each id in each of a library's tables, as JSON."""
 
-_LESSONS = dict(zip(("lessons", "interview", "challenges", "outages"), KINDS, strict=True))
 _ONE_IN_EACH: dict[str, Callable[[Path], object]] = {
     **dict.fromkeys(("scenarios", "cases", "playable"), load_scene),
-    **{table: partial(load_lesson, kind=kind) for table, kind in _LESSONS.items()},
+    **{table: partial(load_lesson, kind=kind) for kind, table in KIND_TABLES.items()},
     "design_cases": load_case,
     "stories": load_story,
 }
@@ -58,6 +57,7 @@ def write_index(library: Library, name_of: Callable[[Path], str]) -> Index:
     """Return a library's index. `name_of` gives a file's path as `indexed_library` is to locate it."""
     from server.lessons.experiments import Experiments  # The engine's start doesn't need it.
 
+    library.read_all()
     files = {id(record): path for path, record in library.records.items()}
     for path, record in library.records.items():
         if isinstance(record, dict):
@@ -73,7 +73,7 @@ def write_index(library: Library, name_of: Callable[[Path], str]) -> Index:
         "experiments": [name_of(path) for path in Experiments(library.folders).files().values()],
         "folders": [name_of(folder) for folder in library.folders],
         "moved": library.moved,
-        "successors": library.successors,
+        "successors": {former: library.successor(former) for former in library.moved},
     }
 
 
@@ -100,5 +100,5 @@ def indexed_library(index: Index, locate: Callable[[str], Path]) -> Library:
     library.overlays = overlays
     library.lecture_files = {name: locate(file) for name, file in index["lecture_files"].items()}
     library.moved = {former: Successor(*now) for former, now in index["moved"].items()}
-    library.successors = {former: Successor(*now) for former, now in index["successors"].items()}
+    library.successors = {former: now and Successor(*now) for former, now in index["successors"].items()}
     return library

@@ -107,8 +107,8 @@ def _planned_step(plan: StepPlan, screens: list[QuestionScreen]) -> PlannedStep:
 def index_page(library: Library, kind: str, language: str | None) -> dict[str, Any]:
     """Return the values for the page that lists one kind."""
     return {
-        **indexes(library, language),
-        "cases": case_index(library),
+        NAMES[kind]: index(library, kind, language),
+        "cases": case_index(library) if kind == "interview" else [],
         "languages": languages(library, library.of_kind(kind).values()),
         "language": language,
         "broken": broken(library),
@@ -148,7 +148,7 @@ def languages(library: Library, lessons: Iterable[Lesson]) -> list[dict[str, str
 
 def broken(library: Library) -> list[dict[str, str]]:
     """Return the files that couldn't be loaded, and why."""
-    return [{"file": each.file, "says": each.says} for each in library.broken]
+    return [{"file": each.file, "says": each.says} for each in library.known_broken]
 
 
 def glossary(library: Library) -> list[dict[str, Any]]:

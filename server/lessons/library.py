@@ -8,12 +8,14 @@ from __future__ import annotations
 
 import logging
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import cached_property, lru_cache, partial
 from glob import glob
+from operator import attrgetter
 from pathlib import Path
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from server.cluster.commands import CommandRefused
 from server.lessons.cases.loader import load_case
@@ -26,6 +28,7 @@ from server.lessons.stories.corrections import Correction, load_corrections
 from server.lessons.stories.story import SystemsStory, load_story
 from server.lessons.translation import BASE, LOCALE, Overlay, lay, load_overlay
 from server.run.scenario import Scenario, load_scene
+from server.work import Work
 
 log = logging.getLogger(__name__)
 
@@ -58,6 +61,7 @@ class Broken:
         return self.path.parent.name == "scenes" and scene_id(self.path) == name
 
 
+SCENES = "scenes/*.yaml"
 CASES = "systems/*/*.yaml"
 DESIGN_CASES = "cases/*.yaml"
 LECTURES = "lectures/*.yaml"
@@ -65,6 +69,27 @@ RECORDINGS = "recordings/*.jsonl"
 STORIES = "stories/*.yaml"
 CORRECTIONS = "corrections.yaml"
 DISPROOFS = "corrections/*.yaml"
+MISCONCEPTIONS = "misconceptions.yaml"
+GLOSSARY = "glossary.yaml"
+_READERS: dict[str, Callable[[Path], Any]] = {
+    **dict.fromkeys((SCENES, RECORDINGS, CASES, DISPROOFS), load_scene),
+    **{pattern: partial(load_lesson, kind=kind) for kind, pattern in KINDS.items()},
+    DESIGN_CASES: load_case,
+    LECTURES: lambda path: path,
+    STORIES: load_story,
+    CORRECTIONS: load_corrections,
+    MISCONCEPTIONS: load_misconceptions,
+    GLOSSARY: load_glossary,
+    MOVED: load_moved,
+}
+"""How to read a file, by its pattern within a lessons folder."""
+KIND_TABLES = dict(zip(KINDS, ("lessons", "interview", "challenges", "outages"), strict=True))
+TABLES = (
+    "scenarios", "cases", "design_cases", "lecture_files", "playable", "stories", "corrections",
+    *KIND_TABLES.values(), "overlays", "misconceptions", "glossary", "moved",
+)  # fmt: skip
+"""A library's tables, in the order in which their broken files are listed."""
+_IN_ORDER = attrgetter("number", "id")
 T = TypeVar("T")
 Stamp = tuple[int, int]
 
@@ -72,44 +97,128 @@ Stamp = tuple[int, int]
 class Library:
     """The lessons, interview questions, challenges, outages, scenes and tables of one or more folders.
 
-    If two folders have the same id, the later folder wins."""
+    If two folders have the same id, the later folder wins. Reading all files takes seconds, so a library
+    that `is_lazy` reads a table when it's first used, and all of them only once a file has changed."""
 
-    def __init__(self, folders: list[Path]) -> None:
+    def __init__(self, folders: list[Path], *, is_lazy: bool = False) -> None:
         self.folders = folders
-        self.lessons: dict[str, Lesson] = {}
-        self.interview: dict[str, Lesson] = {}
-        self.challenges: dict[str, Lesson] = {}
-        self.outages: dict[str, Lesson] = {}
-        self.scenarios: dict[str, Scenario] = {}
-        self.cases: dict[str, Scenario] = {}
-        """The scenarios that show how a real system behaves, as `postgresql-async-loss`."""
-        self.design_cases: dict[str, DesignCase] = {}
-        """The interviews in which a candidate's own design is run."""
-        self.lecture_files: dict[str, Path] = {}
-        """The running orders by id. `server.lectures` reads them, because they depend on everything else."""
-        self.playable: dict[str, Scenario] = {}
-        """Scenes, cases, and the scenarios that only corrections use."""
-        self.stories: dict[str, SystemsStory] = {}
-        self.corrections: dict[str, tuple[Correction, ...]] = {}
-        self.misconceptions: dict[str, Misconception] = {}
-        self.glossary: dict[str, Term] = {}
-        self.moved: dict[str, Successor] = {}
-        """The rows of `moved.yaml`; `successor` follows them."""
-        self.successors: dict[str, Successor] = {}
-        """The step that each of them leads to in the end."""
-        self.broken: list[Broken] = []
-        self.overlays: dict[str, dict[str, Overlay]] = {}
-        """Overlays by lesson, then by language."""
+        self.is_fixed = False
+        """True if its files can't change, so that `refresh` needn't look."""
         self._translations: dict[tuple[str, str], tuple[Lesson, Overlay, Lesson]] = {}
-        self._stamps: dict[Path, Stamp] | None = None
         self._read: dict[Path, tuple[Stamp, object]] = {}
         self._reported: dict[Path, tuple[Stamp | None, str]] = {}
         """Broken files that `newly_broken` has already reported, with their state and message."""
+        self._begin(self._present_stamps())
+        if not is_lazy:
+            self.read_all()
+
+    def _begin(self, stamps: dict[Path, Stamp]) -> None:
+        """Forget the tables, and all that was worked out from them."""
+        self._stamps = stamps
+        self.known_broken: list[Broken] = []
+        """The broken files of the tables that have been read."""
         self.records: dict[Path, object] = {}
-        """The content of each readable file."""
-        self.is_fixed = False
-        """True if its files can't change, so that `refresh` needn't look."""
-        self.refresh()
+        """The content of each readable file of those tables."""
+        self.successors: dict[str, Successor | None] = {}
+        """The answers that `successor` has given."""
+        for table in TABLES:
+            vars(self).pop(table, None)
+
+    # --- tables ---
+
+    @cached_property
+    def scenarios(self) -> dict[str, Scenario]:
+        """The scenes and the recordings of real servers."""
+        return self._all(SCENES) | self._all(RECORDINGS)
+
+    @cached_property
+    def cases(self) -> dict[str, Scenario]:
+        """The scenarios that show how a real system behaves, as `postgresql-async-loss`."""
+        return self._all(CASES)
+
+    @cached_property
+    def design_cases(self) -> dict[str, DesignCase]:
+        """The interviews in which a candidate's own design is run."""
+        return {each.id: each for each in sorted(self._all(DESIGN_CASES).values(), key=_IN_ORDER)}
+
+    @cached_property
+    def lecture_files(self) -> dict[str, Path]:
+        """The running orders by id. `server.lectures` reads them, because they depend on everything else."""
+        return self._all(LECTURES)
+
+    @cached_property
+    def playable(self) -> dict[str, Scenario]:
+        """Scenes, cases, and the scenarios that only corrections use."""
+        return self._all(DISPROOFS) | self.cases | self.scenarios
+
+    @cached_property
+    def stories(self) -> dict[str, SystemsStory]:
+        """The stories on the page about real systems."""
+        return self._all(STORIES)
+
+    @cached_property
+    def corrections(self) -> dict[str, tuple[Correction, ...]]:
+        """The corrections on that page, by heading."""
+        return self._rows(CORRECTIONS)
+
+    @cached_property
+    def lessons(self) -> dict[str, Lesson]:
+        """The lessons by id, in order."""
+        return self._playable_of("lesson")
+
+    @cached_property
+    def interview(self) -> dict[str, Lesson]:
+        """The interview questions by id, in order."""
+        return self._playable_of("interview")
+
+    @cached_property
+    def challenges(self) -> dict[str, Lesson]:
+        """The challenges by id, easiest first."""
+        return {name: each for name, each in self._playable_of("challenge").items() if self._is_alone(each)}
+
+    @cached_property
+    def outages(self) -> dict[str, Lesson]:
+        """The outages by id, in order."""
+        return {name: each for name, each in self._playable_of("outage").items() if self._is_alone(each)}
+
+    @cached_property
+    def overlays(self) -> dict[str, dict[str, Overlay]]:
+        """Overlays by lesson, then by language. A lesson stays English if its overlay is broken."""
+        overlays: dict[str, dict[str, Overlay]] = {}
+        for folder in self.folders:
+            for language, path in overlay_files(folder):
+                try:
+                    overlay = self._once(path, partial(load_overlay, language=language))
+                    if self._any(overlay.lesson) is None:
+                        raise CommandRefused(f"{overlay.file}: there is no lesson called {overlay.lesson}.")
+                except CommandRefused as problem:
+                    self.known_broken.append(Broken(f"{language}/{path.name}", str(problem), path))
+                    continue
+                overlays.setdefault(overlay.lesson, {})[language] = self.records[path] = overlay
+        return overlays
+
+    @cached_property
+    def misconceptions(self) -> dict[str, Misconception]:
+        """The misconceptions by id."""
+        return self._rows(MISCONCEPTIONS)
+
+    @cached_property
+    def glossary(self) -> dict[str, Term]:
+        """The technical terms."""
+        return self._rows(GLOSSARY)
+
+    @cached_property
+    def moved(self) -> dict[str, Successor]:
+        """The rows of `moved.yaml`; `successor` follows them."""
+        return self._rows(MOVED)
+
+    @property
+    def broken(self) -> list[Broken]:
+        """All files that can't be loaded."""
+        self.read_all()
+        return self.known_broken
+
+    # --- questions ---
 
     @property
     def scenes(self) -> Scenes:
@@ -161,17 +270,19 @@ class Library:
         """Return the step that `lesson/step` or `lesson#quiz` leads to, even if it has moved several times.
 
         Returns `None` if it hasn't moved, or leads nowhere."""
-        # A teacher's own copy of a lesson may still have it.
-        if former not in self.moved or self.has(former):
-            return None
+        if former in self.moved and former not in self.successors:
+            # A teacher's own copy of a lesson may still have it.
+            places = () if self.has(former) else self._moves(former)
+            self.successors[former] = next((each for each in places if self.has(str(each))), None)
+        return self.successors.get(former)
+
+    def _moves(self, former: str) -> Iterator[Successor]:
+        """Yield each place that a step has moved to, whether or not it's still there."""
         seen = set()
         while former in self.moved and former not in seen:
             seen.add(former)
-            found = self.moved[former]
-            former = str(found)
-            if self.has(former):
-                return found
-        return None
+            yield self.moved[former]
+            former = str(self.moved[former])
 
     def has(self, address: str) -> bool:
         """Return whether `lesson/step` or `lesson#quiz` exists under this very name."""
@@ -183,7 +294,9 @@ class Library:
 
     def former_steps(self, lesson: Lesson) -> dict[str, str]:
         """Return the former steps and quizzes that lead into this lesson, each with the id of its step."""
-        return {former: now.step for former, now in self.successors.items() if now.lesson == lesson.id}
+        # Following the others would read the lessons that they lead to.
+        near = (each for each in self.moved if any(to.lesson == lesson.id for to in self._moves(each)))
+        return {each: now.step for each in near if (now := self.successor(each)) and now.lesson == lesson.id}
 
     def fault(self, kind: str, name: str) -> Broken | None:
         """Return the broken file that should have provided `name`, or `None`."""
@@ -191,8 +304,8 @@ class Library:
 
     def newly_broken(self) -> list[Broken]:
         """Return files that have broken since the last call; each is reported once until it changes."""
-        now = {each.path: ((self._stamps or {}).get(each.path), each.says) for each in self.broken}
-        new = [each for each in self.broken if self._reported.get(each.path) != now[each.path]]
+        now = {each.path: (self._stamps.get(each.path), each.says) for each in self.known_broken}
+        new = [each for each in self.known_broken if self._reported.get(each.path) != now[each.path]]
         self._reported = now
         return new
 
@@ -218,106 +331,68 @@ class Library:
 
     def of_kind(self, kind: str) -> dict[str, Lesson]:
         """Return everything of one kind by id, in order."""
-        others = {"interview": self.interview, "challenge": self.challenges, "outage": self.outages}
-        return others.get(kind, self.lessons)
+        table: dict[str, Lesson] = getattr(self, KIND_TABLES.get(kind, "lessons"))
+        return table
 
     # --- reading ---
 
     def refresh(self) -> bool:
         """Read files that have changed; return whether there were any."""
-        if self.is_fixed:
+        if self.is_fixed or (stamps := self._present_stamps()) == self._stamps:
             return False
-        files = [
-            path
-            for pattern in self._patterns()
-            for folder in self.folders
-            for path in _files(folder, pattern)
-        ]
-        files += [path for folder in self.folders for _, path in overlay_files(folder)]
-        stamps = {path: stamp for path in files if (stamp := _stamp(path)) is not None}
-        if stamps == self._stamps:
-            return False
-        self._stamps = stamps
-        self.broken, self.records = [], {}
-        self.scenarios = self._all("scenes/*.yaml", _scene) | self._all(RECORDINGS, _scene)
-        self.cases = self._all(CASES, _case)
-        designs = self._all(DESIGN_CASES, lambda path: (scene_id(path), load_case(path))).values()
-        self.design_cases = {
-            each.id: each for each in sorted(designs, key=lambda each: (each.number, each.id))
-        }
-        self.lecture_files = self._all(LECTURES, lambda path: (scene_id(path), path))
-        self._read_stories()
-        for kind, pattern in KINDS.items():
-            found = self._all(pattern, lambda path, kind=kind: _named(load_lesson(path, kind)))  # type: ignore[misc]
-            in_order = sorted(found.values(), key=lambda lesson: (lesson.number, lesson.id))
-            if kind == "challenge":
-                in_order.sort(key=lambda lesson: lesson.level)
-            kept = {lesson.id: lesson for lesson in in_order if self._has_its_scene(lesson)}
-            if kind == "lesson":
-                self.lessons = kept
-            elif kind == "interview":
-                self.interview = kept
-            elif kind == "challenge":
-                self.challenges = {name: each for name, each in kept.items() if self._is_alone(each)}
-            else:
-                self.outages = {name: each for name, each in kept.items() if self._is_alone(each)}
-        self._read_overlays()
-        tables = self._all("misconceptions.yaml", lambda path: (str(path), load_misconceptions(path)))
-        self.misconceptions = {name: row for table in tables.values() for name, row in table.items()}
-        words = self._all("glossary.yaml", lambda path: (str(path), load_glossary(path)))
-        self.glossary = {name: row for table in words.values() for name, row in table.items()}
-        moves = self._all(MOVED, lambda path: (str(path), load_moved(path)))
-        self.moved = {former: row for table in moves.values() for former, row in table.items()}
-        self.successors = {former: now for former in self.moved if (now := self.successor(former))}
+        self._begin(stamps)
+        self.read_all()
         return True
 
-    def _read_stories(self) -> None:
-        """Read what the page about real systems shows."""
-        self.playable = self._all(DISPROOFS, _scene) | self.cases | self.scenarios
-        self.stories = self._all(STORIES, lambda path: (scene_id(path), load_story(path)))
-        tables = self._all(CORRECTIONS, lambda path: (str(path), load_corrections(path)))
-        self.corrections = {heading: rows for table in tables.values() for heading, rows in table.items()}
+    def read_all(self) -> None:
+        """Read the tables that haven't been used yet."""
+        for table in TABLES:
+            getattr(self, table)
 
-    def _read_overlays(self) -> None:
-        """Read the overlays of all lessons. A lesson stays English if its overlay is broken."""
-        self.overlays = {}
-        known = {lesson.id for lesson in self.everything()}
-        for folder in self.folders:
-            for language, path in overlay_files(folder):
-                try:
-                    _, overlay = self._once(
-                        path,
-                        lambda path, language=language: ("", load_overlay(path, language)),  # type: ignore[misc]
-                    )
-                    if overlay.lesson not in known:
-                        raise CommandRefused(f"{overlay.file}: there is no lesson called {overlay.lesson}.")
-                except CommandRefused as problem:
-                    self.broken.append(Broken(f"{language}/{path.name}", str(problem), path))
-                    continue
-                self.overlays.setdefault(overlay.lesson, {})[language] = self.records[path] = overlay
+    def reading(self) -> Work[None]:
+        """Do what `read_all` does, but pause after each file."""
+        for pattern, read in _READERS.items():
+            for path in self._found(pattern):
+                with suppress(CommandRefused):  # Its table lists it as broken.
+                    self._once(path, read)
+                yield
+        self.read_all()
 
-    def _patterns(self) -> list[str]:
-        about_systems = [RECORDINGS, CASES, STORIES, CORRECTIONS, DISPROOFS]
-        tables = ["misconceptions.yaml", "glossary.yaml", MOVED]
-        return ["scenes/*.yaml", *about_systems, *KINDS.values(), DESIGN_CASES, LECTURES, *tables]
+    def _found(self, pattern: str) -> list[Path]:
+        return [path for folder in self.folders for path in _files(folder, pattern)]
 
-    def _all(self, pattern: str, read: Callable[[Path], tuple[str, T]]) -> dict[str, T]:
-        found: dict[str, T] = {}
-        for folder in self.folders:
-            for path in _files(folder, pattern):
-                try:
-                    name, record = self._once(path, read)
-                except CommandRefused as problem:
-                    self.broken.append(Broken(path.name, str(problem), path))
-                    # Don't fall back to the version in an earlier folder, which would look like this one.
-                    found.pop(scene_id(path), None)
-                    continue
-                found[name] = self.records[path] = record
+    def _present_stamps(self) -> dict[Path, Stamp]:
+        files = [path for pattern in _READERS for path in self._found(pattern)]
+        files += [path for folder in self.folders for _, path in overlay_files(folder)]
+        return {path: stamp for path in files if (stamp := _stamp(path)) is not None}
+
+    def _all(self, pattern: str) -> dict[str, Any]:
+        """Return the content of each readable file of one kind, by id."""
+        found = {}
+        for path in self._found(pattern):
+            name = f"{path.parent.name}-{scene_id(path)}" if pattern == CASES else scene_id(path)
+            if (record := self._record(path, pattern)) is not None:
+                found[name] = record
+            else:  # Don't fall back to the version in an earlier folder, which would look like this one.
+                found.pop(name, None)
         return found
 
-    def _once(self, path: Path, read: Callable[[Path], tuple[str, T]]) -> tuple[str, T]:
+    def _rows(self, pattern: str) -> dict[str, Any]:
+        """Return the rows of a table that each folder may add to."""
+        tables = (self._record(path, pattern) or {} for path in self._found(pattern))
+        return {name: row for table in tables for name, row in table.items()}
+
+    def _record(self, path: Path, pattern: str) -> Any:
+        """Return a file's content, or None if it's broken."""
+        try:
+            self.records[path] = self._once(path, _READERS[pattern])
+        except CommandRefused as problem:
+            self.known_broken.append(Broken(path.name, str(problem), path))
+        return self.records.get(path)
+
+    def _once(self, path: Path, read: Callable[[Path], T]) -> T:
         """Return a file's content, reading it only if it has changed."""
-        stamp = (self._stamps or {}).get(path, (0, 0))
+        stamp = self._stamps.get(path, (0, 0))
         kept = self._read.get(path)
         if kept is None or kept[0] != stamp:
             try:
@@ -329,10 +404,17 @@ class Library:
             raise kept[1]
         return kept[1]  # type: ignore[return-value]
 
+    def _playable_of(self, kind: str) -> dict[str, Lesson]:
+        """Return the files of one kind that have their scenes, in order."""
+        in_order = sorted(self._all(KINDS[kind]).values(), key=_IN_ORDER)
+        if kind == "challenge":
+            in_order.sort(key=attrgetter("level"))
+        return {lesson.id: lesson for lesson in in_order if self._has_its_scene(lesson)}
+
     def _has_its_scene(self, lesson: Lesson) -> bool:
         missing = [name for name in scenes_of(lesson) if name not in self.scenarios]
         if missing:
-            fault = next((each for each in self.broken if each.is_scene(missing[0])), None)
+            fault = next((each for each in self.known_broken if each.is_scene(missing[0])), None)
             says = f"{lesson.file}: there is no scene called {missing[0]!r}."
             if fault is not None:
                 says = f"{lesson.file}: its scene {missing[0]!r} can't be read. {fault.says}"
@@ -349,7 +431,7 @@ class Library:
         return other is None
 
     def _leave_out(self, lesson: Lesson, says: str) -> None:
-        self.broken.append(Broken(lesson.file, says, lesson.path or Path(lesson.file)))
+        self.known_broken.append(Broken(lesson.file, says, lesson.path or Path(lesson.file)))
 
 
 def watch(library: Library) -> None:
@@ -403,19 +485,6 @@ def is_lecture(path: Path) -> bool:
 def scene_id(path: Path) -> str:
     """Return a scene's id: its file's name without the leading number."""
     return re.sub(r"^\d+-", "", path.stem)
-
-
-def _case(path: Path) -> tuple[str, Scenario]:
-    name, scenario = _scene(path)
-    return f"{path.parent.name}-{name}", scenario
-
-
-def _scene(path: Path) -> tuple[str, Scenario]:
-    return scene_id(path), load_scene(path)
-
-
-def _named(lesson: Lesson) -> tuple[str, Lesson]:
-    return lesson.id, lesson
 
 
 def _files(folder: Path, pattern: str) -> list[Path]:

@@ -187,8 +187,10 @@ def _sampling(lesson: Lesson, step: Step) -> Sampling | None:
 
 @cache
 def ours(*folders: Path) -> Catalogue:
-    """Return the catalogue of the built-in lessons, followed by those in `folders`."""
-    return Catalogue(Library([paths.folder("lessons"), *folders]))
+    """Return the catalogue of the built-in lessons, followed by those in `folders`.
+
+    An author's files are read at once, so that the first page lists those that are broken."""
+    return Catalogue(Library([paths.folder("lessons"), *folders], is_lazy=not folders))
 
 
 def describe_language() -> dict[str, Any]:

@@ -12,7 +12,7 @@ from werkzeug.exceptions import Forbidden
 
 from server.api.calls import Call, Reply
 from server.api.halls import NotTheSpeaker
-from server.api.routes import HANDLERS
+from server.api.routes import HANDLERS, Route
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.lectures.halls import Message
@@ -38,17 +38,17 @@ class FlaskHost:
         """Add every shared route to the application."""
         for endpoint, route in HANDLERS.items():
             if not route.is_part:
-                view = partial(self._serve, route.load(), route.bytes_max)
+                view = partial(self._serve, route)
                 app.add_url_rule(route.rule, endpoint, view, methods=[route.method])
         app.register_error_handler(NotTheSpeaker, self._forbidden)
 
-    def _serve(self, handler: Callable[..., Work[Reply]], bytes_max: int, **parts: str) -> flask.Response:
+    def _serve(self, route: Route, **parts: str) -> flask.Response:
         request, visitors = flask.request, self._visitors
-        request.max_content_length = bytes_max
+        request.max_content_length = route.bytes_max
         body = request.get_data(cache=False) if request.method == "POST" else b""
         visitor = visitors.key(visitors.present_token())
         call = Call(visitor, request.args, body, reach.root_url(), f"{request.script_root}/")
-        return self._response(finish(handler(self.service, call, **parts)))
+        return self._response(finish(route.load()(self.service, call, **parts)))
 
     def _response(self, reply: Reply) -> flask.Response:
         body, headers = reply.body, dict(reply.headers)

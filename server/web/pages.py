@@ -10,6 +10,8 @@ import flask
 from werkzeug.exceptions import BadHost, HTTPException, NotFound, ServiceUnavailable, TooManyRequests
 
 from server import paths
+from server.api.routes import HANDLERS
+from server.lessons.library import Library
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.rooms.leases import Interrupted
 from server.sharing.pieces import gathered
@@ -23,6 +25,7 @@ DRILL = "interview"
 """Only the pages under this path can ask for the microphone and play back the recording."""
 PREPARE_AFTER_SECONDS = 2.0
 PREPARE_REST_SECONDS = 0.02
+READ_REST_SECONDS = 0.002
 
 
 class LeftOut(HTTPException):
@@ -63,13 +66,18 @@ def page(visitors: Visitors, template: str, *, is_long: bool = False, **values: 
     return response
 
 
-def prepare(app: flask.Flask, sleep: Callable[[float], object]) -> None:
+def prepare(app: flask.Flask, library: Library, sleep: Callable[[float], object]) -> None:
     """Soon after the start, do what the first visit of each page would do while others wait."""
     sleep(PREPARE_AFTER_SECONDS)
     app.extensions["static_files"].version()
     for name in app.jinja_env.list_templates(["html"]):
         sleep(PREPARE_REST_SECONDS)
         app.jinja_env.get_template(name)
+    for route in HANDLERS.values():
+        sleep(READ_REST_SECONDS)
+        route.load()
+    for _ in library.reading():
+        sleep(READ_REST_SECONDS)
 
 
 def data(value: object) -> flask.Response:

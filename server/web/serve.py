@@ -44,6 +44,9 @@ def serve(
         )
         return console.BAD_USE
     silence_eventlet()
+    if database is None and paths.DATABASE not in os.environ:
+        # Only a database's name is ever looked up while visitors wait, and eventlet's resolver loads slowly.
+        os.environ.setdefault("EVENTLET_NO_GREENDNS", "yes")
     import eventlet
 
     eventlet.monkey_patch()
@@ -65,6 +68,8 @@ def serve(
             from server.web.app import create_app, open_rooms
 
             catalogue = ours(*([lessons] if lessons is not None else []))
+            if database is not None:  # Other workers can answer meanwhile, so nobody has to wait for it.
+                catalogue.library.read_all()
             app = create_app(open_rooms(storage, catalogue), catalogue, async_mode="eventlet")
             listening.open_port(listener)  # Until now, a proxy has turned to another worker.
     except (OSError, StoreUnusable) as problem:

@@ -6,8 +6,6 @@ from typing import Any
 
 import flask
 
-from server.configurations.examples import EXAMPLES
-from server.configurations.formats import FORMATS
 from server.files.text import FILE_BYTES_MAX
 from server.lessons.library import Library
 from server.lessons.lookup import find_story
@@ -46,6 +44,9 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
         return page("mistakes", corrections=library.corrections, scenarios=library.playable)
 
     def configuration_page() -> flask.Response:
+        from server.configurations.examples import EXAMPLES  # The server's start doesn't need these.
+        from server.configurations.formats import FORMATS
+
         presets = {each.system.name: each.system for each in FORMATS.values()}.values()
         return page(
             "configuration", formats=FORMATS, examples=EXAMPLES, presets=presets, bytes_max=FILE_BYTES_MAX

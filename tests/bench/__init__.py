@@ -8,6 +8,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `core.py`: the cost of an event, compared with `peer.py`, the same protocol on SimPy.
 - `pipeline.py`: what the picture, the judges and the narrator add to that.
 - `replaying.py`: how fast a stored room comes back, compared with the command `run`.
+- `starting.py`: how soon a new server sends its first page, compared with bare Flask-SocketIO.
 - `checking.py`: how long the linearizability checker takes.
 - `browser.py`: time from click to paint and frames per second, compared with the bare pages of `echo.py`.
 - `sweeping.py`: how long a sweep takes on two cores.
@@ -44,6 +45,7 @@ from . import (
     pipeline,
     real,
     replaying,
+    starting,
     static_site,
     sweeping,
     workers,
@@ -56,6 +58,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "memory": core.memory,
     "pipeline": pipeline.pipeline,
     "replay": replaying.replay,
+    "start": starting.start,
     "check": checking.check,
     "page": browser.page,
     "rooms": crowd.rooms,

@@ -173,8 +173,17 @@ def chromium_path(own: str) -> str | None:
 
 @contextmanager
 def served(*module: str) -> Iterator[str]:
-    """Run `python -m module` in its own process and yield its address."""
-    command, environment = paths.child(*module)
+    """Run `python -m module` in its own process, and yield its address once it has read all its lessons."""
+    with started(*paths.child(*module)) as address:
+        wait_for(f"{address}/healthz")
+        if module[0] == "server":
+            wait_for(f"{address}/quizzes.json")
+        yield address
+
+
+@contextmanager
+def started(command: list[str], environment: dict[str, str]) -> Iterator[str]:
+    """Run a server in its own process, and yield the address that it prints."""
     process = subprocess.Popen(
         command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True
     )
@@ -183,8 +192,7 @@ def served(*module: str) -> Iterator[str]:
         said = process.stdout.readline()
         address = re.search(r"http://[^ /]+", said)
         if address is None:
-            raise RuntimeError(f"{module[0]} did not start: {said}")
-        wait_for(f"{address[0]}/healthz")
+            raise RuntimeError(f"The server didn't start: {said}")
         yield address[0]
     finally:
         process.terminate()

@@ -1,0 +1,49 @@
+"""Part `start`: how long a server takes to send its first page, compared with bare Flask-SocketIO."""
+
+from __future__ import annotations
+
+import sys
+from time import perf_counter
+from urllib.request import urlopen
+
+from server import paths
+
+from .browser import SERVE, started
+from .measure import take_turns
+from .report import Row
+
+RATIO = 2.0
+BARE = """
+import eventlet
+
+eventlet.monkey_patch()
+import eventlet.wsgi
+import flask
+from flask_socketio import SocketIO
+
+app = flask.Flask("bare")
+app.add_url_rule("/lessons", "lessons", lambda: flask.render_template_string("<h1>{{ 1 + 1 }}</h1>"))
+SocketIO(app, async_mode="eventlet")
+listener = eventlet.listen(("127.0.0.1", 0))
+print(f"http://127.0.0.1:{listener.getsockname()[1]}/", flush=True)
+eventlet.wsgi.server(listener, app, log_output=False)
+"""
+"""The peer. It's a text, because a module of this package would import the whole benchmark."""
+
+
+def start() -> list[Row]:
+    """Measure the time from a new process to the end of its answer to `/lessons`."""
+    ours, environment = paths.child(*SERVE)
+    seconds, bare_seconds = take_turns(
+        lambda: _first_page_seconds(ours, environment),
+        lambda: _first_page_seconds([sys.executable, "-c", BARE], environment),
+    )
+    ratio, peer = seconds / bare_seconds, f"{bare_seconds:.2f} s, bare Flask-SocketIO"
+    return [Row("start: to the first /lessons", f"{seconds:.2f} s", peer, ratio, f"≤ {RATIO:g}×", ratio <= RATIO)]
+
+
+def _first_page_seconds(command: list[str], environment: dict[str, str]) -> float:
+    began = perf_counter()
+    with started(command, environment) as address, urlopen(f"{address}/lessons") as page:
+        page.read()
+        return perf_counter() - began

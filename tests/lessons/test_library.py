@@ -1,0 +1,47 @@
+"""A lazy library reads only the tables that are used, and ends up like one that reads everything at once."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from server.lessons.library import Library, watch
+from server.work import finish
+from tests.support.small_lesson import SMALL, folder
+from tests.support.web_client import browser_of
+
+
+@pytest.fixture
+def lazy(tmp_path: Path) -> Library:
+    """Return a lazy library with a good lesson, a broken one, and a broken interview question."""
+    folder(tmp_path, **{"02_other": SMALL})
+    (tmp_path / "interview").mkdir()
+    (tmp_path / "interview/01-why.md").write_text("Why?")
+    (tmp_path / "moved.yaml").write_text("small/old: why/ask")
+    return Library([tmp_path], is_lazy=True)
+
+
+def test_the_list_of_lessons_reads_no_question(lazy: Library) -> None:
+    """It still names a broken lesson, and the list of questions names a broken question."""
+    browser = browser_of(lazy)
+    page = browser.get("/lessons").text
+    assert "02-other.md" in page
+    assert "01-why.md" not in page
+    assert "01-why.md" in browser.get("/interview").text
+
+
+def test_the_rest_is_read_later_and_logged(lazy: Library, caplog: pytest.LogCaptureFixture) -> None:
+    """Nobody has to ask for a broken file before the server reports it."""
+    watch(lazy)
+    assert not caplog.text
+    finish(lazy.reading())
+    watch(lazy)
+    assert "01-why.md" in caplog.text
+    assert lazy.known_broken == Library(lazy.folders).known_broken
+
+
+def test_a_change_is_read_at_once(lazy: Library, tmp_path: Path) -> None:
+    """An author who saves a file sees its error on any list."""
+    (tmp_path / "interview/01-why.md").write_text("Why not?")
+    assert "01-why.md" in browser_of(lazy).get("/lessons").text
