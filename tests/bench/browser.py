@@ -177,7 +177,7 @@ def served(*module: str) -> Iterator[str]:
     with started(*paths.child(*module)) as address:
         wait_for(f"{address}/healthz")
         if module[0] == "server":
-            wait_for(f"{address}/quizzes.json")
+            urlopen(f"{address}/quizzes.json").close()
         yield address
 
 

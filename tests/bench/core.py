@@ -23,7 +23,7 @@ WRITE_INTERVAL_US = SECOND // 20
 SIMPY_MISSING = f"SimPy is not installed. To get it, run: {paths.install_line('bench')}"
 
 CORE = "core: 3 nodes, quorum, writes, trace on"
-EVENTS_PER_SECOND = 200_000
+CORE_RATIO = 1.5
 FLAT_RATIO = 1.3
 FLAT_EVENTS = 60_000
 MINUTE_US = 60 * SECOND
@@ -74,16 +74,14 @@ def core() -> list[Row]:
             f"{speed:,.0f} events/s",
             f"{peer_speed:,.0f} events/s, SimPy",
             ratio,
-            f"≥ {EVENTS_PER_SECOND:,}/s and ≥ 1×",
-            speed >= EVENTS_PER_SECOND and ratio >= 1,
+            f"≥ {CORE_RATIO}×",
+            ratio >= CORE_RATIO,
         ),
         Row(
             "core: time per committed write",
             f"{seconds / writes * 1e6:,.0f} µs",
             f"{peer_seconds / writes * 1e6:,.0f} µs, SimPy",
             ratio,
-            "≥ 1×",
-            ratio >= 1,
         ),
         Row("core: queue events (timers, arrivals)", f"{queue_events / seconds:,.0f}/s"),
     ]

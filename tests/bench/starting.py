@@ -39,7 +39,9 @@ def start() -> list[Row]:
         lambda: _first_page_seconds([sys.executable, "-c", BARE], environment),
     )
     ratio, peer = seconds / bare_seconds, f"{bare_seconds:.2f} s, bare Flask-SocketIO"
-    return [Row("start: to the first /lessons", f"{seconds:.2f} s", peer, ratio, f"≤ {RATIO:g}×", ratio <= RATIO)]
+    return [
+        Row("start: to the first /lessons", f"{seconds:.2f} s", peer, ratio, f"≤ {RATIO:g}×", ratio <= RATIO)
+    ]
 
 
 def _first_page_seconds(command: list[str], environment: dict[str, str]) -> float:

@@ -157,8 +157,8 @@ def test_an_unknown_part_is_refused_in_a_sentence(capsys: pytest.CaptureFixture[
     printed = capsys.readouterr()
     assert printed.out == ""
     assert printed.err == (
-        "There is no part cofee of the benchmark. Parts: core, flat, memory, pipeline, replay, check, page, "
-        "rooms, neighbours, class, sweep, search, shards, case, engine, site, lecture, workers, real.\n"
+        "There is no part cofee of the benchmark. Parts: core, flat, memory, pipeline, replay, start, check, "
+        "page, rooms, neighbours, class, sweep, search, shards, case, engine, site, lecture, workers, real.\n"
     )
 
 
