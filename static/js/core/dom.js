@@ -20,14 +20,20 @@ export function make(name, properties = {}, ...children) {
   return element;
 }
 
-/** Create a button. @param {string} words @param {(event: MouseEvent) => unknown} press @param {Record<string, unknown>} [properties] */
+/**
+ * Create a button.
+ * @param {string} words @param {(event: MouseEvent) => unknown} press @param {Record<string, unknown>} [properties]
+ */
 export function makeButton(words, press, properties = {}) {
   const button = make("button", { type: "button", className: "button", ...properties }, words);
   button.addEventListener("click", press);
   return button;
 }
 
-/** Replace an element's children. If one of them has the focus, it goes to the one that takes its place. @param {HTMLElement} host @param {HTMLElement[]} children */
+/**
+ * Replace an element's children. If one of them has the focus, it goes to the one that takes its place.
+ * @param {HTMLElement} host @param {HTMLElement[]} children
+ */
 export function replaceKeepingFocus(host, children) {
   const position = [...host.children].findIndex((child) => child === document.activeElement);
   host.replaceChildren(...children);
@@ -132,7 +138,10 @@ export function setText(element, text) {
 /** How long a button waits for confirmation. */
 const SURE_MS = 4000;
 
-/** Return whether a button was pressed a second time. The first press shows the question. @param {HTMLElement} press @param {string} question */
+/**
+ * Return whether a button was pressed a second time. The first press shows the question.
+ * @param {HTMLElement} press @param {string} question
+ */
 export function isConfirmed(press, question) {
   if (press.dataset.asked !== undefined) return true;
   press.dataset.asked = press.textContent ?? "";
@@ -189,7 +198,10 @@ function showReason(control) {
   placeBeside(tip, control);
 }
 
-/** Put a popover above an element, or below it if there's no room, and keep it in the window. @param {HTMLElement} popover @param {Element} anchor */
+/**
+ * Put a popover above an element, or below it if there's no room, and keep it in the window.
+ * @param {HTMLElement} popover @param {Element} anchor
+ */
 export function placeBeside(popover, anchor) {
   const { left, width, top, bottom } = anchor.getBoundingClientRect();
   const { offsetWidth, offsetHeight } = popover;

@@ -4,6 +4,7 @@
  * and in the playground that nodes and wires can be clicked.
  */
 import { loadStyles, make } from "../core/dom.js";
+import { kept } from "../core/kept.js";
 import { hubAt, hubWidth, laneY } from "./layout.js";
 import { speakersOf } from "./lanes.js";
 import { isDrawn, MARKS, meaningsOf } from "./marks.js";
@@ -30,7 +31,7 @@ export function explainMarks(tip, page) {
 
 class Legend {
   /** The marks that this browser has had explained. @type {Set<string>} */
-  known = new Set();
+  known = new Set(kept.get(STORED_AS)?.split(","));
   /** The mark that the tip stands by, and the selector that it must keep matching. @type {{ element: Element, selector: string } | null} */
   #subject = null;
   /** The layout for which the tip's side was chosen. @type {import("./layout.js").Layout | null} */
@@ -42,11 +43,6 @@ class Legend {
   constructor(tip, page) {
     this.tip = tip;
     this.page = page;
-    try {
-      this.known = new Set(localStorage.getItem(STORED_AS)?.split(","));
-    } catch {
-      // Without storage, each visit explains the marks again.
-    }
     const { host } = page.diagram;
     host.addEventListener("pointerover", ({ target }) => this.#point(target, false));
     host.addEventListener("focusin", ({ target }) => this.#point(target, true));
@@ -60,11 +56,7 @@ class Legend {
   /** @param {string} mark */
   learn(mark) {
     this.known.add(mark);
-    try {
-      localStorage.setItem(STORED_AS, [...this.known].join());
-    } catch {
-      // It's still remembered until the page closes.
-    }
+    kept.set(STORED_AS, [...this.known].join());
   }
 
   /** Hide the tip, and look for a new mark later. @param {number} ms */

@@ -4,9 +4,9 @@
  * open at a time. Only that one is drawn, at most once a frame.
  */
 import { byId, isShortcut, loadStyles, make, upTo } from "../core/dom.js";
+import { kept } from "../core/kept.js";
 import { skinOf } from "../core/vocabulary.js";
 import { wording } from "../diagram/wording.js";
-import { storage } from "../panels/inspect.js";
 import { explanation } from "../panels/why.js";
 import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";
@@ -268,7 +268,7 @@ export class Dock {
     for (const kind of ["pointerup", "pointercancel"])
       handle.addEventListener(kind, () => handle.removeEventListener("pointermove", drag));
     handle.addEventListener("dblclick", () => {
-      storage()?.removeItem(KEY);
+      kept.set(KEY, null);
       this.#setHeight(this.#wishedHeight());
     });
     handle.addEventListener("keydown", (event) => {
@@ -289,7 +289,7 @@ export class Dock {
 
   #wishedHeight() {
     return (
-      Number(storage()?.getItem(KEY)) ||
+      Number(kept.get(KEY)) ||
       Math.max(180, Math.min(340, innerHeight * (upTo("narrow").matches ? 0.22 : 0.26)))
     );
   }
@@ -304,7 +304,7 @@ export class Dock {
     this.host.style.height = `${fitting}px`;
     this.handle.setAttribute("aria-valuenow", String(fitting));
     this.handle.setAttribute("aria-valuemax", String(this.#mostHeight));
-    if (isKept) storage()?.setItem(KEY, String(fitting));
+    if (isKept) kept.set(KEY, String(fitting));
     this.change();
   }
 }

@@ -5,6 +5,7 @@
  */
 import { request } from "../core/connection.js";
 import { byId, saveFile, setText } from "../core/dom.js";
+import { kept } from "../core/kept.js";
 import { listen } from "../wall/clicker.js";
 import { Wall } from "../wall/wall.js";
 import { HandsField } from "./hands.js";
@@ -43,13 +44,13 @@ new IntersectionObserver(
 /** Put this frame's question before the hall that all frames of the deck share. */
 async function enter() {
   if (wall !== null) return location.reload();
-  let token = storage()?.getItem(KEY) ?? body.dataset.room ?? "";
+  let token = kept.get(KEY) ?? body.dataset.room ?? "";
   let response = await start(token);
   // The server no longer knows the stored secret, for example after its data folder was replaced.
   if (response?.status === 409) response = await start((token = body.dataset.room ?? ""));
   const answer = await response?.json().catch(() => null);
   if (!answer?.ok) return cover(answer?.error?.says ?? NO_SERVER, "Try again");
-  storage()?.setItem(KEY, (body.dataset.room = token));
+  kept.set(KEY, (body.dataset.room = token));
   wall ??= new Wall(byId("wall"), { code: answer.code, token, onDocument: follow });
 }
 
@@ -105,13 +106,4 @@ function cover(says, button = "") {
   byId("wall").classList.toggle("entered", says === "");
   setText(byId("cover-says"), says);
   setText(byId("enter"), button);
-}
-
-/** Return the frame's storage, unless the browser denies it to frames. A reload then starts a new hall. */
-function storage() {
-  try {
-    return localStorage;
-  } catch {
-    return null;
-  }
 }

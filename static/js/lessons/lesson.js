@@ -5,6 +5,7 @@
  */
 import { address } from "../core/connection.js";
 import { byId, isConfirmed } from "../core/dom.js";
+import { keptInTab } from "../core/kept.js";
 import { Controls } from "../panels/controls.js";
 import { Limits } from "./controls.js";
 import { drawExperiments, drawPlayed } from "./experiments.js";
@@ -352,12 +353,8 @@ function addressOf(step) {
 function isOutdated({ revision, language }, root) {
   // Another tab may show the same lesson in another language.
   if (revision === root.dataset.revision || (language ?? "") !== root.dataset.language) return false;
-  try {
-    if (sessionStorage.getItem("reloaded-for") === revision) return false;
-    sessionStorage.setItem("reloaded-for", revision);
-  } catch {
-    return false; // In another site's frame, storage may be blocked.
-  }
+  const tab = keptInTab();
+  if (tab.get("reloaded-for") === revision || !tab.set("reloaded-for", revision)) return false;
   location.reload();
   return true;
 }

@@ -3,6 +3,7 @@
  * The learner's progress in this browser: completed steps, quiz questions to review, challenges, and
  * interview practice. It stays on this device, unless a file or a code takes it to another.
  */
+import { Kept } from "../core/kept.js";
 import { RETURNS_AFTER_DAYS, TABLES, isNewer, isProgress, nothing, validRows } from "./progress-format.js";
 
 /** @typedef {import("./progress-format.js").Progress} Progress */
@@ -19,31 +20,22 @@ export const NEWER_VERSION =
 
 /** @type {Map<string, string>} */
 const texts = new Map();
-const inMemory = {
+const inMemory = /** @type {any} */ ({
   getItem: (/** @type {string} */ key) => texts.get(key) ?? null,
   setItem: texts.set.bind(texts),
-};
+});
 /** A course platform's learners may share a browser, and its other courses share our storage. */
-const storage = () => (globalThis.site?.isCourse ? inMemory : localStorage);
-
-/** @returns {any} what's saved, unchecked; null if there's nothing that can be read */
-function saved() {
-  try {
-    return JSON.parse(storage().getItem(PLACE) ?? "null");
-  } catch {
-    return null;
-  }
-}
+const kept = new Kept("", () => (globalThis.site?.isCourse ? inMemory : localStorage));
 
 /** @returns {object | null} the saved progress if a newer version wrote it */
 export function fromNewerVersion() {
-  const found = saved();
+  const found = kept.parsed(PLACE);
   return isNewer(found) ? found : null;
 }
 
 /** @returns {Progress} the saved progress, as far as this version can read it */
 export function load() {
-  const found = saved();
+  const found = kept.parsed(PLACE);
   return found?.version === 1 ? validRows(found) : nothing();
 }
 
@@ -53,7 +45,7 @@ export function load() {
  * @returns {boolean} whether it was saved
  */
 export function update(change) {
-  const found = saved();
+  const found = kept.parsed(PLACE);
   if (isNewer(found)) return false;
   const [before, after] = [load(), load()];
   change(after);
@@ -64,14 +56,8 @@ export function update(change) {
     for (const [key, row] of Object.entries(after[name]))
       if (JSON.stringify(row) !== JSON.stringify(before[name][key])) rows[key] = { ...rows[key], ...row };
   }
-  try {
-    const damaged = whole === found ? null : storage().getItem(PLACE);
-    if (damaged !== null) storage().setItem(DAMAGED_PLACE, damaged);
-    storage().setItem(PLACE, JSON.stringify(whole));
-    return true;
-  } catch {
-    return false; // Without storage, everything works, but progress is lost with the page.
-  }
+  const damaged = whole === found ? null : kept.get(PLACE);
+  return (damaged === null || kept.set(DAMAGED_PLACE, damaged)) && kept.set(PLACE, JSON.stringify(whole));
 }
 
 /** Return whether there is no progress yet. @param {Progress} progress */

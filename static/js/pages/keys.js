@@ -1,6 +1,7 @@
 // @ts-check
 /** Keyboard shortcuts. */
 import { isShortcut } from "../core/dom.js";
+import { kept } from "../core/kept.js";
 import { quoted } from "../core/phrases.js";
 
 const click = (/** @type {string} */ id) => () => document.getElementById(id)?.click();
@@ -87,14 +88,8 @@ function readKey() {
 
 /** True if single-key shortcuts are on. Remembered, because they get in the way of some assistive technology. */
 export const keysAreOn = {
-  get() {
-    try {
-      return localStorage.getItem("keys") !== "off";
-    } catch {
-      return true; // In another site's frame, storage may be blocked.
-    }
-  },
-  set: (/** @type {boolean} */ isOn) => localStorage.setItem("keys", isOn ? "on" : "off"),
+  get: () => kept.get("keys") !== "off",
+  set: (/** @type {boolean} */ isOn) => kept.set("keys", isOn ? "on" : "off"),
 };
 
 /** Return whether a key means *Undo*. A text field has its own. @param {KeyboardEvent} event @param {Element} target */

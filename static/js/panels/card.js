@@ -1,6 +1,7 @@
 // @ts-check
 /** The card beside the diagram: what to try, the step that's next, and then what happened. */
 import { byId, setText } from "../core/dom.js";
+import { kept } from "../core/kept.js";
 
 const CLOSED = "card-closed";
 
@@ -36,13 +37,13 @@ export class Card {
     press("more-tries", () => this.#showMenu(this.#items.slice(2), byId("more-tries")));
     press("close-card", () => this.#setOpen(false, byId("open-card")));
     press("open-card", () => this.#setOpen(true, byId("close-card")));
-    this.#setOpen(remembered() !== "yes");
+    this.#setOpen(kept.get(CLOSED) !== "yes");
   }
 
   /** @param {boolean} isOpen @param {HTMLElement} [focused] */
   #setOpen(isOpen, focused) {
     [byId("card").hidden, byId("open-card").hidden] = [!isOpen, isOpen];
-    remembered(isOpen ? "" : "yes");
+    kept.set(CLOSED, isOpen ? "" : "yes");
     focused?.focus();
   }
 
@@ -166,16 +167,6 @@ const systemsOf = (item) => item?.dataset.systems?.split(" ") ?? [];
 /** Hide or show an element, but only if that's a change: this runs for every frame. @param {HTMLElement} element @param {boolean} isHidden */
 function setHidden(element, isHidden) {
   if (element.hidden !== isHidden) element.hidden = isHidden;
-}
-
-/** Return whether the card was closed, after storing a new answer if there is one. @param {string} [answer] */
-function remembered(answer) {
-  try {
-    if (answer !== undefined) localStorage.setItem(CLOSED, answer);
-    return localStorage.getItem(CLOSED);
-  } catch {
-    return null; // The browser doesn't let this page store anything.
-  }
 }
 
 /** Return a line of the card as the server has worded it for a system. @param {HTMLElement} line @param {string} system */

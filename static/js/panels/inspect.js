@@ -1,6 +1,7 @@
 // @ts-check
 /** The *Inspect* button. What it opens, the dock, loads on first use. */
 import { byId } from "../core/dom.js";
+import { kept } from "../core/kept.js";
 
 /** @typedef {import("../dock/dock.js").Dock} Dock */
 
@@ -28,7 +29,7 @@ export class Inspect {
       const name = target instanceof HTMLElement && target.dataset.tab;
       if (name) this.use((dock) => dock.open(name));
     });
-    const tab = isRemembered && storage()?.getItem(KEY);
+    const tab = isRemembered && kept.get(KEY);
     if (tab) this.use((dock) => dock.open(tab));
   }
 
@@ -51,15 +52,5 @@ export class Inspect {
 
 /** @param {string | null} tab the open tab, or null if Inspect is closed */
 function remember(tab) {
-  if (tab === null || !isRemembered) storage()?.removeItem(KEY);
-  else storage()?.setItem(KEY, tab);
-}
-
-/** Return the browser's storage, or null where it's blocked, as in another site's frame. */
-export function storage() {
-  try {
-    return localStorage;
-  } catch {
-    return null;
-  }
+  kept.set(KEY, isRemembered ? tab : null);
 }

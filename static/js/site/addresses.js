@@ -1,7 +1,10 @@
 // @ts-check
 /** Turns a path on a server into a file of the built site. `server/web/site/addresses.py` names them alike. */
 
-/** The addresses that name something which has no file of its own, and the query that names it instead. @type {[RegExp, string][]} */
+/**
+ * The addresses that name something which has no file of its own, and the query that names it instead.
+ * @type {[RegExp, string][]}
+ */
 const SHARED_FILES = [
   [/^(embed\/[^/]+)\/([^/]+)$/, "$1?step=$2"],
   [/^hall\/([^/]+)$/, "wall?code=$1"],

@@ -1,7 +1,8 @@
 // @ts-check
 /** Does for a page what a server's route does before it sends one: reads the query and the cookie. */
+import { Kept } from "../core/kept.js";
 import { variantFor } from "./addresses.js";
-import { Kept, ROOT, address, course, freshName, here, isEmbed } from "./here.js";
+import { ROOT, address, course, freshName, here, isEmbed, prefixOf } from "./here.js";
 
 const query = new URLSearchParams(location.search);
 const { body } = document;
@@ -10,7 +11,7 @@ const PRESENTED = /^(play|compare|systems(\/[^/]+)?|(lessons|interview|challenge
 const FRAME_FIELD = /^(theme|start|size)=/;
 
 /** The pages whose run has left its recording behind. */
-export const visited = new Kept("visited");
+export const visited = new Kept(prefixOf("visited"));
 
 /** True if no saved progress affects this page's run. An embed always starts fresh, unless a course platform restores it. */
 export const isNewcomer = isEmbed ? !course?.saved : visited.get(here.path) === null;

@@ -15,7 +15,7 @@ export const SETTLE_MS = 1_000;
 export class Delivery {
   /** @type {"saved" | "saving" | "failed"} */
   state = "saved";
-  /** Whether the browser has a copy of what's unsaved. */
+  /** True if the browser has a copy of the unsaved values. */
   isKept = false;
   /** The text that an earlier launch couldn't save, or "". */
   leftOver = "";
@@ -26,7 +26,7 @@ export class Delivery {
   #storage;
   /** @type {Values} */
   #wanted = {};
-  /** What's known to be on the platform's server. */
+  /** The values that are known to be on the platform's server. */
   #arrived;
   /** The same one commit earlier, in case that one fails late. */
   #arrivedBefore;

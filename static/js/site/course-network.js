@@ -35,7 +35,10 @@ export class PlatformNetwork {
     });
   }
 
-  /** Run a commit, and watch the requests that it starts. @param {() => boolean} commit @param {boolean} isWhole whether it makes up for all earlier ones */
+  /**
+   * Run a commit, and watch the requests that it starts.
+   * @param {() => boolean} commit @param {boolean} isWhole whether it makes up for all earlier ones
+   */
   watch(commit, isWhole) {
     const starts = this.#watched.map(({ clock }) => clock.now());
     const isTaken = commit();

@@ -42,7 +42,10 @@ export function recordText(record) {
   return VERSION + entries.join(";");
 }
 
-/** Add an entry. The one with more changes keeps its answers, but neither completion nor the score goes back. @param {CourseRecord} record @param {string} lesson @param {Entry} entry */
+/**
+ * Add an entry. The one with more changes keeps its answers, but neither completion nor the score goes back.
+ * @param {CourseRecord} record @param {string} lesson @param {Entry} entry
+ */
 export function merge(record, lesson, entry) {
   const known = record.get(lesson) ?? entry;
   const scores = [known.score, entry.score].filter((each) => each !== null);
@@ -62,7 +65,11 @@ export function note(record, lesson, report) {
   });
 }
 
-/** Return whether all lessons are complete, and the mean of those that have a score. One that hasn't been tried counts as 0. @param {CourseRecord} record @param {PackedLesson[]} lessons */
+/**
+ * Return whether all lessons are complete, and the mean of those that have a score. One that hasn't been tried counts as
+ * 0.
+ * @param {CourseRecord} record @param {PackedLesson[]} lessons
+ */
 export function result(record, lessons) {
   const scores = lessons.filter((each) => each.is_scored).map(({ id }) => record.get(id)?.score ?? null);
   const sum = scores.reduce((/** @type {number} */ total, each) => total + (each ?? 0), 0);
@@ -72,7 +79,10 @@ export function result(record, lessons) {
   };
 }
 
-/** Return how long a lesson's `saved` may be, so that these lessons fit into one text. @param {CourseRecord} record @param {PackedLesson} lesson @param {PackedLesson[]} lessons */
+/**
+ * Return how long a lesson's `saved` may be, so that these lessons fit into one text.
+ * @param {CourseRecord} record @param {PackedLesson} lesson @param {PackedLesson[]} lessons
+ */
 export function roomFor(record, lesson, lessons) {
   const others = new Map(
     [...record].filter(([id]) => id !== lesson.id && lessons.some((each) => each.id === id)),

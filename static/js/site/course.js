@@ -3,6 +3,7 @@
  * The page that a course platform launches. It shows a lesson in a frame, and passes on the engine's reports.
  * Several learners may share one browser, so with a platform the browser keeps only what isn't saved yet.
  */
+import { kept } from "../core/kept.js";
 import { Delivery } from "./course-delivery.js";
 import { PlatformNetwork } from "./course-network.js";
 import { UNOPENED, merge, note, readRecord, recordText, result, roomFor } from "./course-record.js";
@@ -44,33 +45,19 @@ function say(says) {
   if (banner.textContent !== says) Object.assign(banner, { textContent: says, hidden: says === "" });
 }
 
-/** Return the JSON that the browser keeps under a key, or null. @param {string} key */
-function stored(key) {
-  try {
-    return JSON.parse(localStorage.getItem(key) ?? "null");
-  } catch {
-    return null;
-  }
-}
-
-/** Keep a value, or remove it if it's null. Returns whether that worked. @param {string} key @param {unknown} value */
-function store(key, value) {
-  try {
-    if (value === null) localStorage.removeItem(key);
-    else localStorage.setItem(key, JSON.stringify(value));
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** Return the place for a learner's unsaved work. There's none if the platform doesn't say who they are. @param {string} learner @param {string} lesson @returns {import("./course-delivery.js").CopyStorage} */
+/**
+ * Return the place for a learner's unsaved work. There's none if the platform doesn't say who they are.
+ * @param {string} learner @param {string} lesson @returns {import("./course-delivery.js").CopyStorage}
+ */
 function copyStorage(learner, lesson) {
   // Platforms put a package's version into the last folder of its address, and Moodle's changes with its settings.
   const key = `follow-the-leader ${new URL("../..", location.href).pathname} unsaved v1/${lesson}/${learner}`;
-  const copy = learner === "" ? null : stored(key);
+  const copy = learner === "" ? null : kept.parsed(key);
   const isWhole = typeof copy?.text === "string" && typeof copy.arrived?.[TEXT] === "string";
-  return { read: () => (isWhole ? copy : null), write: (next) => learner !== "" && store(key, next) };
+  return {
+    read: () => (isWhole ? copy : null),
+    write: (next) => learner !== "" && kept.set(key, next && JSON.stringify(next)),
+  };
 }
 
 /** @param {ScormSession} session @param {Window[]} windows @returns {Keeper} */
@@ -109,10 +96,11 @@ function onPlatform(session, windows) {
 function inBrowser() {
   const key = (/** @type {string} */ lesson) =>
     `follow-the-leader ${new URL("..", location.href).pathname} course ${lesson}`;
-  const record = new Map(own.map(({ id }) => [id, { ...UNOPENED, ...stored(key(id)) }]));
+  const record = new Map(own.map(({ id }) => [id, { ...UNOPENED, ...kept.parsed(key(id)) }]));
   say(NO_PLATFORM);
   banner.classList.add("notice");
-  const save = (/** @type {string} */ lesson) => store(key(lesson), record.get(lesson)) || say(NO_STORAGE);
+  const save = (/** @type {string} */ lesson) =>
+    kept.set(key(lesson), JSON.stringify(record.get(lesson))) || say(NO_STORAGE);
   return { lessons: own, record, room: () => undefined, save, state: () => "failed" };
 }
 

@@ -3,7 +3,8 @@
  * The page's end of the worker. All tabs and frames of a site share one where the browser allows it, as they
  * would share a server; it outlives a page, so the next one finds the engine running.
  */
-import { Kept, ROOT, freshName, here } from "./here.js";
+import { Kept } from "../core/kept.js";
+import { ROOT, freshName, here, prefixOf } from "./here.js";
 import { hideProgress, showFailure, showProgress } from "./status.js";
 
 /** @type {Record<string, string>} */
@@ -16,7 +17,7 @@ const FAILURES = {
 /** WebKit's shared worker can stop for good, if a visitor goes from page to page while it's busy. */
 const SILENCE_MS_MAX = 20_000;
 
-const records = new Kept("record");
+const records = new Kept(prefixOf("record"));
 const tab = freshName();
 let count = 0;
 /** @type {Worker | MessagePort | null} */
@@ -101,15 +102,16 @@ function askToStart() {
     name,
     { url: ROOT + path, bytes },
   ]);
+  const stored = Object.fromEntries(records.names().map((name) => [name, records.get(name)]));
   port?.postMessage({
-    start: { files: Object.fromEntries(files), records: records.all(), channel: records.prefix },
+    start: { files: Object.fromEntries(files), records: stored, channel: records.prefix },
   });
 }
 
 /** Remove the service worker and the 10 MB copy of Pyodide that release 0.2.0 left in Chromium. */
 async function removeServiceWorker() {
   const scope = `${ROOT}static/`;
-  await caches.delete(new Kept("engine").prefix.trim());
+  await caches.delete(prefixOf("engine").trim());
   const found = await navigator.serviceWorker.getRegistration(scope);
   if (found?.scope === scope) await found.unregister();
 }
@@ -133,7 +135,10 @@ export function tellProgress() {
   showProgress(loaded, `Loading the simulator…${engine.isAwaited ? " Your click is next." : meanwhile}`);
 }
 
-/** @param {{ progress?: number, ready?: true, failed?: string, save?: Record<string, string | null>, out?: EngineMessage[] }} data */
+/**
+ * @param {{ progress?: number, ready?: true, failed?: string, save?: Record<string, string | null>,
+ *   out?: EngineMessage[] }} data
+ */
 function receive({ progress, ready, failed, save = {}, out = [] }) {
   clearTimeout(silence);
   // Stored before anybody hears of it.
@@ -172,7 +177,10 @@ export const send = (message) => port?.postMessage({ message });
 /** Hear a socket's events, and of a failure. @param {string} socket @param {(message: EngineMessage) => void} listener */
 export const listen = (socket, listener) => void listeners.set(socket, listener);
 
-/** Send a message to the ready engine. `hear` gets its answer, or `failed`. @param {EngineMessage} message @param {(answer: EngineMessage) => void} hear */
+/**
+ * Send a message to the ready engine. `hear` gets its answer, or `failed`.
+ * @param {EngineMessage} message @param {(answer: EngineMessage) => void} hear
+ */
 export function ask({ id = nextId(), ...message }, hear) {
   if (engine.failure) return hear({ type: "failed" });
   listeners.set(id, (answer) => {

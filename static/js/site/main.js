@@ -26,7 +26,10 @@ async function begin() {
   return here.program !== null && import(ROOT + here.program);
 }
 
-/** Make two kinds of link work: an author's, which starts at the root, and one to a file that the engine makes. @param {Event} event */
+/**
+ * Make two kinds of link work: an author's, which starts at the root, and one to a file that the engine makes.
+ * @param {Event} event
+ */
 async function followLink(event) {
   const link = event.target instanceof Element ? event.target.closest("a") : null;
   const written = link?.getAttribute("href") ?? "";

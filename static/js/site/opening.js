@@ -18,7 +18,10 @@ const { dataset } = document.body;
 /** @param {string} namespace @param {any} auth */
 export const openSocket = (namespace, auth) => (namespace === "/" ? openRoom(auth) : openHall(auth));
 
-/** Return the page's recording, unless its address asks for another run, or the visitor's own has gone on. @returns {Promise<PreludePart[] | null>} */
+/**
+ * Return the page's recording, unless its address asks for another run, or the visitor's own has gone on.
+ * @returns {Promise<PreludePart[] | null>}
+ */
 async function download() {
   const query = new URLSearchParams(location.search);
   const isSentence =
@@ -55,7 +58,10 @@ async function openRoom(auth) {
   return open(auth, { parts: isStill ? kept : parts, isStill, hear });
 }
 
-/** Open a room's socket. If it has nothing to show yet, its diagram says why. @param {{ page?: string }} auth @param {ConstructorParameters<typeof EngineSocket>[2]} [first] */
+/**
+ * Open a room's socket. If it has nothing to show yet, its diagram says why.
+ * @param {{ page?: string }} auth @param {ConstructorParameters<typeof EngineSocket>[2]} [first]
+ */
 function open(auth, first) {
   const socket = new EngineSocket("/", auth, first);
   const host = document.querySelector(auth.page === "twin" ? "#twin" : ".stage #diagram, .large-frame");

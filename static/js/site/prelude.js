@@ -4,7 +4,10 @@
  * so the engine can then make the same requests and go on where the recording stands.
  */
 
-/** Return a request as text that doesn't depend on the order of its fields, or on the click that sent it. @param {string} name @param {object} payload */
+/**
+ * Return a request as text that doesn't depend on the order of its fields, or on the click that sent it.
+ * @param {string} name @param {object} payload
+ */
 const spelled = (name, payload) =>
   JSON.stringify([
     name,

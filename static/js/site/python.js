@@ -7,7 +7,10 @@ const DOWNLOAD_PART = 0.8;
 /** Pyodide asks for its files at this address. It gets them from memory. */
 const OWN = "pyodide:/";
 
-/** Run a module. In a frame on another site, WebKit's shared worker can't read its own blobs. @param {Uint8Array<ArrayBuffer>} code */
+/**
+ * Run a module. In a frame on another site, WebKit's shared worker can't read its own blobs.
+ * @param {Uint8Array<ArrayBuffer>} code
+ */
 const importCode = (code) =>
   import(URL.createObjectURL(new Blob([code], { type: "text/javascript" }))).catch(
     () => import(`data:text/javascript;charset=utf-8,${encodeURIComponent(new TextDecoder().decode(code))}`),

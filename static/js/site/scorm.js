@@ -2,7 +2,8 @@
 /** A session with a course platform, through the API of SCORM 1.2. */
 
 /**
- * @typedef {Record<"LMSInitialize" | "LMSGetValue" | "LMSSetValue" | "LMSCommit" | "LMSFinish", (...texts: string[]) => unknown>} Api
+ * @typedef {"LMSInitialize" | "LMSGetValue" | "LMSSetValue" | "LMSCommit" | "LMSFinish"} Call
+ * @typedef {Record<Call, (...texts: string[]) => unknown>} Api
  * @typedef {Record<string, string>} Values by their names without `cmi.`
  */
 
@@ -44,7 +45,7 @@ export class ScormSession {
     // A platform refuses this if its session is open already, so only a read shows whether it works.
     this.isOpen = this.#call("LMSInitialize", "") === "true" || this.#get(STATUS) !== "";
     this.learner = this.#get("core.student_id");
-    /** What the platform had at the launch. @type {Values} */
+    /** The platform's values at the launch. @type {Values} */
     this.found = Object.fromEntries([TEXT, STEP, SCORE, STATUS].map((name) => [name, this.#get(name)]));
     // An empty status says nothing, but a learner without a record can't have finished.
     const isNew = this.found[STATUS] === "" && this.found[TEXT] === "" && this.isOpen;
@@ -53,7 +54,10 @@ export class ScormSession {
     this.hidesResult = (isNew ? this.#get(STATUS) : this.found[STATUS]) === "";
   }
 
-  /** Return the values that say how far a learner is. Neither completion nor the score ever goes back. @param {{ isComplete: boolean, score: number | null }} result @returns {Values} */
+  /**
+   * Return the values that say how far a learner is. Neither completion nor the score ever goes back.
+   * @param {{ isComplete: boolean, score: number | null }} result @returns {Values}
+   */
   valuesOf({ isComplete, score }) {
     /** @type {Values} */
     const values = {};
@@ -83,7 +87,7 @@ export class ScormSession {
    * @param {Values} values @param {Values} arrived
    */
   rewind(values, arrived) {
-    if (this.hidesResult) return; // What has arrived isn't known there, and every value is sent anyway.
+    if (this.hidesResult) return; // Such a platform doesn't say what has arrived, and gets every value anyway.
     /** @type {Values} A platform starts without a score or a status, but neither can be set to that. */
     const earlier = { ...arrived, [SCORE]: arrived[SCORE] || (values[SCORE] === "0" ? "0.01" : "0") };
     if (["", "not attempted"].includes(arrived[STATUS])) earlier[STATUS] = "browsed";

@@ -1,13 +1,14 @@
 // @ts-check
 /** A socket to the engine, with the part of Socket.IO's interface that pages use. It takes requests from the start. */
+import { keptInTab } from "../core/kept.js";
 import { ask, engine, listen, nextId, refusal, send, start, tellProgress } from "./engine.js";
-import { Kept, here, isEmbed } from "./here.js";
+import { here, isEmbed, prefixOf } from "./here.js";
 import { Prelude } from "./prelude.js";
 
 /** Requests that change a run. If a reload comes before their answer, they're sent again. */
 const CHANGES = ["command", "branch", "restart", "undo", "retry", "enter"];
 
-const unanswered = new Kept("unanswered", () => sessionStorage);
+const unanswered = keptInTab(prefixOf("unanswered"));
 
 /** @typedef {{ id: string, name: string, payload: any }} Sent */
 
@@ -21,9 +22,9 @@ export class EngineSocket {
   #prelude = null;
   /** The requests that wait for the engine. It's null once the socket is open. @type {(() => void)[] | null} */
   #waiting = [];
-  /** What the engine sends on its way to where the recording stood. @type {EngineMessage[] | null} */
+  /** The engine's messages while it catches up with the recording. @type {EngineMessage[] | null} */
   #held = null;
-  /** Where changes are kept until they're answered, unless the room itself isn't kept. */
+  /** The key under which changes are kept until they're answered, unless the room itself isn't kept. */
   #place;
   /** @type {Sent[]} */
   #changes = [];

@@ -49,7 +49,10 @@ export function standIn(host, isLink, isReady) {
   return () => note.remove();
 }
 
-/** Cover a frame that has nothing to show yet. Resolves once its button is pressed. @param {string | null} title @returns {Promise<void>} */
+/**
+ * Cover a frame that has nothing to show yet. Resolves once its button is pressed.
+ * @param {string | null} title @returns {Promise<void>}
+ */
 export function offerStart(title) {
   return new Promise((resolve) => {
     if (typeof WebAssembly !== "object") return resolve(); // The button could only fail.

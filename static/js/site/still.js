@@ -1,14 +1,15 @@
 // @ts-check
 /** The last picture of a room, which the next visit shows until its engine has loaded the room itself. */
+import { Kept } from "../core/kept.js";
 import { applyPatch } from "../core/store.js";
-import { Kept } from "./here.js";
+import { prefixOf } from "./here.js";
 
 /** Storage is small, and the runs come first. */
 const STILL_CHARACTERS_MAX = 150_000;
 /** How many steps wait before they're applied. */
 const STEPS_MAX = 2000;
 
-const stills = new Kept("still");
+const stills = new Kept(prefixOf("still"));
 
 export class Still {
   #page;

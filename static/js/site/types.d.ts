@@ -1,4 +1,4 @@
-/** What `server/web/site/pages.py` tells a page of the built site. */
+/** The facts that `server/web/site/pages.py` gives a page of the built site. */
 interface SitePage {
   /** The site's root, relative to the page. */
   root: string;
@@ -16,13 +16,13 @@ interface SitePage {
   variants: [query: Record<string, string>, path: string][];
   /** Which of them this is. */
   file: string;
-  /** Where the lesson's former steps are now. */
+  /** The step that replaces each of the lesson's former steps. */
   moved: Record<string, string>;
   /** The recording of the page's first seconds, by the later step that its address names; `""` if it names none. */
   preludes: Record<string, string | undefined>;
 }
 
-/** What a page asked for, if anything, and the events that followed, each with its delay. */
+/** A page's request, if there was one, and the events that followed, each with its delay. */
 interface PreludePart {
   request: [name: string, payload: object] | null;
   events: [ms: number, name: "keyframe" | "frame", payload: any][];
@@ -36,7 +36,7 @@ interface EngineMessage {
   [field: string]: any;
 }
 
-/** What stands in for the server on a built site. */
+/** The stand-in for the server on a built site. */
 declare var site:
   | {
       address(path: string): string;
@@ -47,7 +47,7 @@ declare var site:
     }
   | undefined;
 
-/** What `server/engine/attempts.py` says of a learner, for their course platform. */
+/** The report of `server/engine/attempts.py` on a learner, for their course platform. */
 interface CourseReport {
   step: string;
   is_complete: boolean;
@@ -57,7 +57,7 @@ interface CourseReport {
   saved: string;
 }
 
-/** What `server/web/site/scorm.py` tells `course.js` about each lesson of a package. */
+/** A lesson of a package, as `server/web/site/scorm.py` describes it to `course.js`. */
 interface PackedLesson {
   id: string;
   title: string;
@@ -68,7 +68,7 @@ interface PackedLesson {
   step_characters_max: number;
 }
 
-/** What `course.js` offers the lesson in its frame. */
+/** The object that `course.js` offers the lesson in its frame. */
 interface Course {
   lesson: string;
   saved: string;

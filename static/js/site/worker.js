@@ -16,9 +16,15 @@ const sockets = new Map();
 const askers = new Map();
 /** @type {Set<string>} */
 const remembered = new Set();
-/** All that the site's engines have saved since this one started. A page may be gone before it has stored its part. @type {Record<string, string | null>} */
+/**
+ * All that the site's engines have saved since this one started. A page may be gone before it has stored its part.
+ * @type {Record<string, string | null>}
+ */
 const saved = {};
-/** Leads to the site's other engines: of tabs that can't share one, or that were open before a new build. @type {BroadcastChannel | null} */
+/**
+ * Leads to the site's other engines: of tabs that can't share one, or that were open before a new build.
+ * @type {BroadcastChannel | null}
+ */
 let others = null;
 /** @type {import("./download.js").Files | null} */
 let files = null;

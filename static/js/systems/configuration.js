@@ -15,7 +15,8 @@ import { clearTable, fillRow } from "./configuration/table.js";
 /** @typedef {import("./configuration/change.js").Change} Change */
 /** @typedef {{ mood: string, says: string, note: string }} Headline */
 /** @typedef {{ ok: false, error: { says: string, line?: number | null } }} Refused */
-/** @typedef {{ ok: true, number: number, cells: import("./configuration/table.js").Cell[], headline: Headline | null, next: string | null }} Row */
+/** @typedef {import("./configuration/table.js").Cell} Cell */
+/** @typedef {{ ok: true, number: number, cells: Cell[], headline: Headline | null, next: string | null }} Row */
 /** @typedef {{ ok: true, change: Change | null, says?: string }} Advice */
 
 /** @type {Refused} */

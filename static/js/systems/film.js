@@ -17,7 +17,10 @@ export function showLabel(element, label) {
   if (element.dataset.mood !== mood) element.dataset.mood = mood;
 }
 
-/** Convert a time to a position, or back. @param {FilmBeat[]} beats @param {number} value @param {keyof FilmBeat} from @param {keyof FilmBeat} to */
+/**
+ * Convert a time to a position, or back.
+ * @param {FilmBeat[]} beats @param {number} value @param {keyof FilmBeat} from @param {keyof FilmBeat} to
+ */
 export function convert(beats, value, from, to) {
   const number = beats.findIndex((beat) => beat[from] > value);
   if (number < 0) return beats[beats.length - 1][to];

@@ -105,7 +105,10 @@ export class Sketch {
     }
   }
 
-  /** Return the four points of the Bézier curve between two addresses. @param {string} source @param {string} target @returns {Point[]} */
+  /**
+   * Return the four points of the Bézier curve between two addresses.
+   * @param {string} source @param {string} target @returns {Point[]}
+   */
   #route(source, target) {
     const [from, to] = [this.#places[source], this.#places[target]];
     if (from.y > to.y) return this.#route(target, source).reverse();
@@ -220,7 +223,10 @@ function text(parent, words, look, x, y, size) {
 /** Return a route as a path. @param {Point[]} route */
 const curve = ([start, ...rest]) => `M${start.x},${start.y}C${rest.map(({ x, y }) => `${x},${y}`).join(" ")}`;
 
-/** Return a point on a route, by de Casteljau's algorithm. @param {Point[]} route @param {number} part from 0 to 1 @returns {Point} */
+/**
+ * Return a point on a route, by de Casteljau's algorithm.
+ * @param {Point[]} route @param {number} part from 0 to 1 @returns {Point}
+ */
 function along(route, part) {
   if (route.length === 1) return route[0];
   const between = route.slice(1).map(({ x, y }, number) => ({

@@ -1,6 +1,7 @@
 // @ts-check
 /** The running order that is being edited: where it's kept, and its link. */
 import { address, request } from "../core/connection.js";
+import { kept } from "../core/kept.js";
 
 /**
  * An item, as the fields of a file.
@@ -21,7 +22,7 @@ export const emptyDraft = () => ({ head: { minutes: 50 }, entries: [] });
 export function storedDrafts() {
   try {
     /** @type {Draft[]} */
-    const drafts = JSON.parse(localStorage.getItem(STORED) ?? "[]");
+    const drafts = kept.parsed(STORED) ?? [];
     const isWhole = drafts.every(
       ({ head, entries }) => head && entries.every((each) => each.fields && each.own),
     );
@@ -32,14 +33,7 @@ export function storedDrafts() {
 }
 
 /** Store the drafts, and return whether the browser let us. @param {Draft[]} drafts */
-export function storeDrafts(drafts) {
-  try {
-    localStorage.setItem(STORED, JSON.stringify(drafts.slice(-DRAFTS_MAX)));
-    return true;
-  } catch {
-    return false;
-  }
-}
+export const storeDrafts = (drafts) => kept.set(STORED, JSON.stringify(drafts.slice(-DRAFTS_MAX)));
 
 /** Return a draft as JSON, which the server reads like a file. @param {{head: Fields, entries: {fields: Fields}[]}} draft */
 export const textOf = ({ head, entries }) =>

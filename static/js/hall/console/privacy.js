@@ -1,6 +1,7 @@
 // @ts-check
 /** Decides whether the console may show what the hall mustn't see yet. On a mirrored screen, the hall sees the console. */
 import { byId } from "../../core/dom.js";
+import { keptInTab } from "../../core/kept.js";
 
 const KEY = "follow-the-leader.private-screen";
 
@@ -12,13 +13,9 @@ export class Privacy {
   /** @param {() => void} changed */
   constructor(changed) {
     this.#changed = changed;
-    try {
-      // For this window only: the next room may have another projector.
-      this.#box.checked = sessionStorage.getItem(KEY) === "true";
-      this.#box.addEventListener("change", () => sessionStorage.setItem(KEY, String(this.#box.checked)));
-    } catch {
-      // Without storage, the speaker ticks the box again after a reload.
-    }
+    const tab = keptInTab(); // The next room may have another projector.
+    this.#box.checked = tab.get(KEY) === "true";
+    this.#box.addEventListener("change", () => tab.set(KEY, String(this.#box.checked)));
     this.#box.addEventListener("change", () => changed());
     this.#box.addEventListener("pointerup", () => setTimeout(() => this.#box.blur()));
     const peek = byId("peek");

@@ -1,5 +1,6 @@
 // @ts-check
 /** A phone's id and answers. An answer is stored first and then sent, so a reload or a lost signal can't lose it. */
+import { kept } from "../../core/kept.js";
 
 const KEY = "follow-the-leader.phone";
 const RETRY_MS = 3000;
@@ -23,7 +24,7 @@ export class Answers {
 
   /** @param {string} code the lecture's @param {Send} send @param {() => void} changed */
   constructor(code, send, changed) {
-    const stored = read();
+    const stored = kept.parsed(KEY) ?? {};
     this.code = code;
     this.send = send;
     this.changed = changed;
@@ -83,19 +84,7 @@ export class Answers {
   }
 
   #store() {
-    try {
-      localStorage.setItem(KEY, JSON.stringify({ id: this.id, code: this.code, replies: this.replies }));
-    } catch {
-      // Without storage the phone can still vote, but a reload makes it a new phone.
-    }
-  }
-}
-
-function read() {
-  try {
-    return JSON.parse(localStorage.getItem(KEY) ?? "{}") ?? {};
-  } catch {
-    return {};
+    kept.set(KEY, JSON.stringify({ id: this.id, code: this.code, replies: this.replies }));
   }
 }
 

@@ -35,7 +35,10 @@ export class Player {
     return this.#run !== null;
   }
 
-  /** Play the try that somebody has chosen, and go to the stage unless it's beside the table. @param {HTMLElement} cell @param {string} title @param {Try} run */
+  /**
+   * Play the try that somebody has chosen, and go to the stage unless it's beside the table.
+   * @param {HTMLElement} cell @param {string} title @param {Try} run
+   */
   choose(cell, title, run) {
     this.open(cell, title, run);
     if (byId("back").offsetParent === null) return;

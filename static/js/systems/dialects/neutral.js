@@ -1,5 +1,5 @@
 // @ts-check
-/** What's true of any family. The other dialects start from it, and a family without one uses it as it is. */
+/** The dialect that fits any family. The others start from it, and a family without one uses it as it is. */
 import { capital } from "../../core/phrases.js";
 import { replicaOf } from "../../core/state.js";
 import { termWords, wordsOf } from "../../core/vocabulary.js";
@@ -17,7 +17,10 @@ export function upstreamOf(state, node) {
   return leader !== null && running(state).includes(leader) && leads(state, leader) ? leader : null;
 }
 
-/** Return what a run's preset calls something, or else its neutral name. @param {ClusterState} state @param {string} key @param {string} neutral */
+/**
+ * Return what a run's preset calls something, or else its neutral name.
+ * @param {ClusterState} state @param {string} key @param {string} neutral
+ */
 export const label = (state, key, neutral) => state.run.labels?.[key] ?? neutral;
 
 /** @type {Dialect} */

@@ -5,7 +5,10 @@ import { termWords, wordsOf } from "../../core/vocabulary.js";
 import { label, leads } from "./neutral.js";
 import { primary } from "./primary.js";
 
-/** Return the node that a follower is told to copy, which may be a follower too. @param {ClusterState} state @param {string} node */
+/**
+ * Return the node that a follower is told to copy, which may be a follower too.
+ * @param {ClusterState} state @param {string} node
+ */
 function sourceOf(state, node) {
   const { leader } = replicaOf(state, node);
   return leader !== null && leader in state.nodes && !leads(state, node) ? leader : null;
@@ -24,7 +27,10 @@ function cascade(state, node) {
   return { upstream, isConnected: senderOf(state, node) !== undefined };
 }
 
-/** Return the disk of a node that has slots, or that leads and can run out of room. @param {ClusterState} state @param {string} node @returns {DiskUse | null} */
+/**
+ * Return the disk of a node that has slots, or that leads and can run out of room.
+ * @param {ClusterState} state @param {string} node @returns {DiskUse | null}
+ */
 function disk(state, node) {
   const replica = replicaOf(state, node);
   const { recycled_index = 0, slots = {} } = replica.retention ?? {};

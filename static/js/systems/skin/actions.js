@@ -3,7 +3,10 @@
 import { apart, replicaOf } from "../../core/state.js";
 import { operationWords, skinOf } from "../../core/vocabulary.js";
 
-/** Return what an action does, in the preset's words or else in its dialect's. @param {ClusterState} state @param {string} kind */
+/**
+ * Return what an action does, in the preset's words or else in its dialect's.
+ * @param {ClusterState} state @param {string} kind
+ */
 const aboutOf = (state, kind) => state.run.labels?.[kind] ?? skinOf(state)?.actions(state)[kind];
 
 /** @param {ClusterState} state @param {string} node @param {Action[]} usual @returns {Action[]} */
@@ -27,14 +30,20 @@ export function nodeActions(state, node, usual) {
     .map((action) => described(state, action));
 }
 
-/** Return an action, and those in its menu, with the system's words for them. @param {ClusterState} state @param {Action} action @returns {Action} */
+/**
+ * Return an action, and those in its menu, with the system's words for them.
+ * @param {ClusterState} state @param {Action} action @returns {Action}
+ */
 const described = (state, action) => ({
   ...action,
   about: aboutOf(state, action.kind ?? "") ?? action.about,
   ...(action.more && { more: action.more.map((each) => described(state, each)) }),
 });
 
-/** Return the action that drops a node's slot, wherever that is. @param {ClusterState} state @param {string} node @returns {Action[]} */
+/**
+ * Return the action that drops a node's slot, wherever that is.
+ * @param {ClusterState} state @param {string} node @returns {Action[]}
+ */
 function slotActions(state, node) {
   const hasSlot = Object.keys(state.nodes).some(
     (each) => node in (replicaOf(state, each).retention?.slots ?? {}),
@@ -42,7 +51,10 @@ function slotActions(state, node) {
   return hasSlot ? [{ kind: "drop-slot", label: "Drop its slot", commands: [`drop slot ${node}`] }] : [];
 }
 
-/** Return what a person must do before a node can follow the new leader. @param {ClusterState} state @param {string} node @returns {Action[]} */
+/**
+ * Return what a person must do before a node can follow the new leader.
+ * @param {ClusterState} state @param {string} node @returns {Action[]}
+ */
 function repairs(state, node) {
   const [leader] = state.leaders;
   const skin = skinOf(state);
@@ -70,7 +82,10 @@ function repairs(state, node) {
   ].flat();
 }
 
-/** Return the actions for a controller, a store, or the person who promotes. @param {ClusterState} state @param {string} actor @returns {Action[]} */
+/**
+ * Return the actions for a controller, a store, or the person who promotes.
+ * @param {ClusterState} state @param {string} actor @returns {Action[]}
+ */
 export function actorActions(state, actor) {
   return Object.keys(state.nodes).flatMap((node) => {
     if (!state.others.includes(actor)) {
@@ -83,7 +98,10 @@ export function actorActions(state, actor) {
   });
 }
 
-/** Return the action that cancels the oldest waiting write, of one client or of any. @param {ClusterState} state @param {string} [only] @returns {Action[]} */
+/**
+ * Return the action that cancels the oldest waiting write, of one client or of any.
+ * @param {ClusterState} state @param {string} [only] @returns {Action[]}
+ */
 export function cancelActions(state, only) {
   const about = aboutOf(state, "cancel");
   const waiting = Object.values(state.operations).find(

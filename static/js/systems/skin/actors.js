@@ -44,7 +44,10 @@ export class Actors {
   }
 }
 
-/** Return the path from an actor to a node: down, across below the clients' links, and past the hub on its right. @param {Layout} layout @param {string} actor @param {string} node @returns {Point[]} */
+/**
+ * Return the path from an actor to a node: down, across below the clients' links, and past the hub on its right.
+ * @param {Layout} layout @param {string} actor @param {string} node @returns {Point[]}
+ */
 export function actorPath(layout, actor, node) {
   const from = layout.others[actor];
   const { x: centre, y } = layout.nodes[node];
@@ -61,7 +64,10 @@ export function actorPath(layout, actor, node) {
   ];
 }
 
-/** @param {import("../../diagram/lanes.js").LinkFigure} figure @param {string} node @param {string} actor @param {ClusterState} state @param {Layout} layout */
+/**
+ * @param {import("../../diagram/lanes.js").LinkFigure} figure @param {string} node @param {string} actor
+ * @param {ClusterState} state @param {Layout} layout
+ */
 function drawLink(figure, node, actor, state, layout) {
   const path = actorPath(layout, actor, node);
   const { isCut, tag } = troubleBetween(state, node, actor, 0);

@@ -21,7 +21,10 @@ export async function loadPresets(page) {
   return presets;
 }
 
-/** Return words with a tick if the system was compared with a real server, and with a page if it wasn't. @param {Preset} preset @param {string} words */
+/**
+ * Return words with a tick if the system was compared with a real server, and with a page if it wasn't.
+ * @param {Preset} preset @param {string} words
+ */
 export const makeEvidence = ({ compared }, words) =>
   make("span", { className: compared ? "vouched compared" : "vouched" }, words);
 

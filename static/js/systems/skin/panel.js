@@ -11,7 +11,7 @@ import "./skin.js";
 /** Return the panel once the systems have loaded. @param {Page} page */
 export const loadPanel = async (page) => new SystemPanel(page, await loadPresets(page));
 
-export class SystemPanel {
+class SystemPanel {
   /** @type {Preset | undefined} */
   #preset;
   /** @type {Parameters | null} */

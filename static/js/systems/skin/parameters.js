@@ -124,7 +124,10 @@ export class Parameters {
   }
 }
 
-/** Put fields into their place, unless they're there: moving one would take its focus. @param {Element} host @param {{ element: Element }[]} fields */
+/**
+ * Put fields into their place, unless they're there: moving one would take its focus.
+ * @param {Element} host @param {{ element: Element }[]} fields
+ */
 function arrange(host, fields) {
   const elements = fields.map(({ element }) => element);
   if (elements.length !== host.childElementCount || elements.some((each) => each.parentElement !== host))

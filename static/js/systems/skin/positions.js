@@ -101,7 +101,10 @@ function makeBar(layer) {
   };
 }
 
-/** Draw a bar that ends below the last entry of its position. @param {ReturnType<typeof makeBar>} bar @param {LogPosition} position @param {number} row @param {Slot[]} slots */
+/**
+ * Draw a bar that ends below the last entry of its position.
+ * @param {ReturnType<typeof makeBar>} bar @param {LogPosition} position @param {number} row @param {Slot[]} slots
+ */
 function drawBar(bar, { name, short = name, index, value = String(index), isReadable }, row, slots) {
   const [{ x, y }] = slots;
   const reach = (/** @type {Slot | undefined} */ slot) => (slot ? slot.x + slot.width - x : 0);
@@ -120,7 +123,10 @@ function drawBar(bar, { name, short = name, index, value = String(index), isRead
   set(bar.value, { x: width });
 }
 
-/** Draw a line behind the last entry that readers can see. @param {SVGElement} line @param {Slot[]} slots @param {number} index */
+/**
+ * Draw a line behind the last entry that readers can see.
+ * @param {SVGElement} line @param {Slot[]} slots @param {number} index
+ */
 function drawWatermark(line, slots, index) {
   const slot = slots.find((each) => each.index === index || each.index === index + 1);
   show(line, slot !== undefined);
@@ -130,7 +136,10 @@ function drawWatermark(line, slots, index) {
     });
 }
 
-/** Pin a node's errant transactions to its circle: they're in no log that the others have. @param {ReturnType<typeof makeMarks>} figure @param {string} labels @param {string} node @param {Layout} layout */
+/**
+ * Pin a node's errant transactions to its circle: they're in no log that the others have.
+ * @param {ReturnType<typeof makeMarks>} figure @param {string} labels @param {string} node @param {Layout} layout
+ */
 function drawErrant({ errant, errantBox, errantWords }, labels, node, layout) {
   const font = `600 11px ${MONO}`;
   const words = fit(`errant ${labels}`, clamp(30, layout.column - 24, 160), font);

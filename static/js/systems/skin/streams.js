@@ -18,7 +18,11 @@ export function makeCascade(layer) {
   };
 }
 
-/** Draw an arrow from one follower to another. It passes below any nodes between them. @param {ReturnType<typeof makeCascade>} figure @param {Cascade | null} cascade @param {string} node @param {Layout} layout */
+/**
+ * Draw an arrow from one follower to another. It passes below any nodes between them.
+ * @param {ReturnType<typeof makeCascade>} figure @param {Cascade | null} cascade @param {string} node
+ * @param {Layout} layout
+ */
 export function drawCascade({ root, line, head }, cascade, node, { nodes, radius, column, hasLabelsInside }) {
   show(root, cascade !== null);
   if (cascade === null) return;

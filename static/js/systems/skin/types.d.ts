@@ -34,7 +34,7 @@ interface StatusView {
   note?: string;
 }
 
-/** What the diagram needs to know about a family, even in the textbook. */
+/** The facts that the diagram needs about a family, even in the textbook. */
 interface Capabilities {
   /** True if a side of a split network needs a majority to go on. */
   needsMajority?: boolean;
@@ -54,9 +54,9 @@ interface Dialect extends Capabilities {
   isRepairedByHand?: boolean;
   /** True if a dead leader can be rewound before it restarts. */
   rewindsOffline?: boolean;
-  /** Where a flushed entry is, if it isn't on disk. */
+  /** The place of a flushed entry, if it isn't on disk. */
   flushed?: string;
-  /** What the page hides: compare-and-set, or a count of confirmations that polling real servers can't see. */
+  /** The features that the page hides: compare-and-set, or a count of confirmations that polling real servers can't see. */
   lacks?: ("cas" | "polled-confirmations")[];
   /** Return what actions do here, by their kind. A write can only be cancelled if there's a `cancel`. */
   actions(state: ClusterState): Record<string, string | undefined>;
