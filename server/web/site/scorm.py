@@ -21,7 +21,7 @@ from server.web.pages import content_policy
 from server.web.site.addresses import Address, relative
 from server.web.site.engine_files import Listing
 from server.web.site.folder import BuildFailed, Files, check_writable
-from server.web.site.pages import Pages
+from server.web.site.pages import SERVERS_OWN, Pages
 
 MANIFEST = "imsmanifest.xml"
 MARK = b"Made by follow-the-leader build --scorm"
@@ -74,7 +74,7 @@ def package(
     for lesson, title in _items(lessons, has_one_grade):
         only, launcher = "" if has_one_grade else lesson.id, _launcher(lesson)
         html = pages.render("course.html", title=title, only=only, lessons=about, policy=policy)
-        launchers[launcher.file] = relative(html, launcher.root).encode()
+        launchers[launcher.file] = relative(SERVERS_OWN.sub("", html), launcher.root).encode()
     return {MANIFEST: manifest(lessons, sorted(files), has_one_grade=has_one_grade)} | launchers | files
 
 
