@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -12,7 +13,7 @@ from server.configurations.pasted import UNFILLED, Pasted
 from server.configurations.servers import mysql
 from server.configurations.syntax import SettingLine, fault
 from server.configurations.wrappers import containers, manifests, outputs
-from server.configurations.wrappers.source import Source
+from server.configurations.wrappers.source import OPTIONS, Source
 from server.files.text import UnreadableFile
 from server.work import Work
 
@@ -20,7 +21,6 @@ SERVERS_MAX = 500
 """The most servers or topics in one text."""
 
 _YAML_ROW = re.compile(r"""---|- |[{}]|["']?[\w./-]++["']? ?:(?:\s|$)""")
-_OPTIONS = ("options", "mysql", "mariadb")
 _UNKNOWN = (
     "this doesn't look like the settings of PostgreSQL, Patroni, MySQL, MariaDB or Kafka: none of the usual "
     "ones are here or below. If it's part of such a file, choose its kind from the list."
@@ -34,6 +34,9 @@ _UNREPLICATED = (
     "No verdict: nothing here sets up replication. If the image does, paste the server's own file."
 )
 _LEFT_OUT = "The verdict leaves this out, because it's for another server than the one that we read."
+_CHARTS_OUTSIDE = r"existing\w{0,20}Configmap:|extraEnvVars(?:CM|Secret):|scripts(?:ConfigMap|Secret):"
+"""A chart's keys that bring in settings from elsewhere."""
+_UNSET = re.compile(r""": (?:""|''|\{\}|\[\]|null|~)\s*+$""")
 _SECRET_NAME = re.compile(r"pass|pwd|secret|token|key|auth|credential", re.IGNORECASE)
 
 
@@ -58,6 +61,7 @@ def find(pasted: Pasted, kind: str) -> Work[Found]:
             f"this describes more than {SERVERS_MAX} servers or topics. Paste only one of them.", None
         )
     found = []
+    _count_servers(sources)
     for source in _joined(sources):
         found.append((yield from _interpreted(source, pasted, kind)))
     by_kind = [[each for each in found if each.source.kind == name] for name in FORMATS]
@@ -85,7 +89,7 @@ def _sources(text: str, kind: str) -> Work[list[Source]]:
         for container in (yield from containers.containers_in(text)):
             if source := (yield from containers.source_of(container)):
                 sources.append(source)
-    wanted = _OPTIONS if kind in _OPTIONS else (kind,)
+    wanted = OPTIONS if kind in OPTIONS else (kind,)
     if sources := [each for each in sources if each.kind in wanted] or [
         each for each in sources if each.where or not kind
     ]:
@@ -93,14 +97,24 @@ def _sources(text: str, kind: str) -> Work[list[Source]]:
     if not own:
         raise fault(_UNKNOWN, rows[0][0] if rows else 1)
     lines = yield from FORMATS[own].read(text)
-    return [Source("options" if own in _OPTIONS else own, lines)]
+    return [Source("options" if own in OPTIONS else own, lines)]
+
+
+def _count_servers(sources: list[Source]) -> None:
+    """Give each source the size of its cluster. A lone server may be an excerpt, so that gives no size."""
+    totals = Counter[str]()
+    for source in sources:
+        totals[source.family] += source.copies
+    for source in sources:
+        if totals[source.family] > 1:
+            source.nodes = source.nodes or totals[source.family]
 
 
 def _joined(sources: list[Source]) -> list[Source]:
     """Join the parts that configure the same server."""
     joined, wholes = [], dict[tuple[str, bool], Source]()
     for source in sources:
-        key = (_family(source), source.is_replica)
+        key = (source.family, source.is_replica)
         if not source.is_part or (whole := wholes.setdefault(key, source)) is source:
             joined.append(source)
             continue
@@ -111,22 +125,23 @@ def _joined(sources: list[Source]) -> list[Source]:
             whole.inserted_in = range(
                 (whole.inserted_in or source.inserted_in).start, source.inserted_in.stop
             )
-    for source in joined:  # The ConfigMap that a workload mounts may be here too.
-        if source.where == "a Kubernetes manifest" and any(family == _family(source) for family, _ in wholes):
-            source.unseen = 0
+    with_files = {
+        each.family
+        for each in joined
+        if each.lines and each.style in ("", ": ", "dynamic") and not each.unseen
+    }
+    for source in joined:  # The files that a workload or a chart mounts may be here too.
+        if source.where != "a compose file" and source.family in with_files:
+            source.unseen = ""
     return joined
-
-
-def _family(source: Source) -> str:
-    return "options" if source.kind in _OPTIONS else source.kind
 
 
 def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
     is_guessed = False
-    if source.kind in _OPTIONS:
+    if source.kind in OPTIONS:
         known = (
             kind
-            if kind in _OPTIONS
+            if kind in OPTIONS
             else source.kind
             if source.kind != "options"
             else (yield from mysql.server_of(source.lines))
@@ -146,20 +161,16 @@ def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
         meaning.assumed.append("The server is MySQL. If it's MariaDB, choose that kind of file.")
     for line, says in source.skipped:
         meaning.skip(line, says)
-    for number in source.scripts:
-        meaning.warn(
-            SettingLine(number, "", None), "We can't see this script, and assume that it changes no setting."
-        )
-    if source.unseen:
-        meaning.withhold(
-            f"No verdict: line {source.unseen} brings in a file that we can't see. Paste that file."
-        )
+    meaning.withhold(source.unseen)
     meaning.withhold(source.no_verdict)
+    if source.where == "a YAML file":
+        meaning.assumed.append("The chart or tool that reads this file adds no settings of its own.")
     if source.replicates:
         meaning.unreplicated = ""
     elif meaning.unreplicated and source.style and source.kind != "kafka":
         meaning.unreplicated = _UNREPLICATED
-    if source.nodes == 1:
+    is_alone = source.where == "a compose file" and not (source.nodes or source.replicates or meaning.values)
+    if source.nodes == 1 or (is_alone and not meaning.unreplicated):
         meaning.unreplicated = "No verdict: this runs only one server, so nothing is replicated."
     _check_blanks(source, meaning, pasted)
     _hide_wrapped_secrets(source.lines, meaning)
@@ -208,16 +219,28 @@ def _rank_among_servers(found: Found) -> tuple[bool, bool, bool, int]:
     )
 
 
-def _rank_among_kinds(found: Found) -> tuple[bool, bool, int, bool]:
-    meaning = found.meaning
+def _rank_among_kinds(found: Found) -> tuple[bool, bool, bool, int, bool]:
+    source, meaning = found
+    has_verdict = not (meaning.no_verdict or meaning.unreplicated)
     is_telling = bool(meaning.no_verdict or not meaning.unreplicated)
-    return is_telling, not meaning.no_verdict, len(meaning.values), found.source.kind == "kafka"
+    return has_verdict, source.nodes > 1, is_telling, len(meaning.values), source.kind == "kafka"
 
 
 def _account_for_others(best: Found, found: list[Found]) -> None:
     meaning, seen = best.meaning, set()
-    for source, other in found:
-        if source.kind != best.source.kind or other is meaning:
+    same = [each for each in found if each.source.kind == best.source.kind]
+    if all(each.source.is_replica for each in same) and not meaning.unreplicated:
+        meaning.withhold(
+            "No verdict: we only found a replica's settings. Paste those of the server that takes the writes."
+        )
+    on = {name for each in same for name, given in each.meaning.values.items() if given.value == "ON"}
+    waits = [bool(re.search("source|master", name)) for name in on if name.endswith("_enabled")]
+    if waits == [True] and any(each.source.is_replica and each.source.lines for each in same):
+        meaning.withhold(
+            "No verdict: the leader has semi-sync on, but no replica here does. Turn it on there."
+        )
+    for source, other in same:
+        if other is meaning:
             continue
         if not source.is_replica and source.lines and other.no_verdict:
             meaning.withhold(other.no_verdict)
@@ -240,10 +263,14 @@ def _check_unread(best: Found, sources: list[Source], pasted: Pasted) -> Work[No
     for source in sources:
         understood |= {line.number for line in source.lines} | {line.number for line, _ in source.skipped}
         understood |= source.understood
-    decisive = re.compile(FORMATS[best.source.kind].decisive, re.IGNORECASE)
+    decisive = re.compile(f"{FORMATS[best.source.kind].decisive}|{_CHARTS_OUTSIDE}", re.IGNORECASE)
     for number, row in enumerate(pasted.text.split("\n"), 1):
         yield
-        if number not in understood and decisive.search(row.partition("#")[0]):
+        if (
+            number not in understood
+            and decisive.search(row := row.partition("#")[0])
+            and not _UNSET.search(row)
+        ):
             says = "This seems to set up replication, but not in a way that we can read."
             best.meaning.warn(SettingLine(number, "", None), says)
             best.meaning.withhold(

@@ -29,13 +29,18 @@ class FileFormat:
     signs: str
     """A pattern for the start of lines that are typical of it."""
     decisive: str
-    """A pattern for the settings that decide a verdict, in any tool's spelling."""
+    """A pattern for the settings and tools that decide a verdict, in any tool's spelling."""
     settings: Values = field(default_factory=dict)
     """The first values of a run, before any line changes them."""
 
 
-_SYNCHRONOUS = r"synchronous.?(?:standby|commit|mode|replica|node)|num.?sync"
-_SEMI_SYNC = r"semi.?sync|wsrep|group.?replication"
+_SYNCHRONOUS = (
+    r"synchronous|num.?sync|(?<!a)sync.?(?:standby|commit|mode|repl)|fsync|full.?page.?writes|apply.?delay"
+)
+_SEMI_SYNC = (
+    r"semi.?sync|wsrep|group.?replication|sync.?binlog|flush.?log.?at|(?:master|source)_delay"
+    r"|orchestrator|maxscale|\bmha\b|mysql.?(?:router|failover)|createCluster"
+)
 _OPTION_SIGNS = (
     r"\[(?:mysql|mariadb|client|server\]|galera)|!include|(?:loose[-_])?(?:(?:skip|enable|disable)[-_])?"
     r"(?:rpl[-_]semi|innodb[-_]|server[-_]id|log[-_]bin|binlog[-_]|sync[-_]binlog|gtid[-_]|relay[-_]log|wsrep[-_]"
@@ -52,7 +57,7 @@ FORMATS = {
         r"(?:listen_addresses|data_directory|shared_buffers|wal_\w+|m(?:ax|in)_wal_\w+|work_mem|fsync"
         r"|archive_mode|full_page_writes|shared_preload_libraries|max_replication_slots"
         r"|synchronous_(?:commit|standby_names?)|hot_standby|primary_conninfo|recovery_\w+)[ \t=]",
-        _SYNCHRONOUS,
+        f"{_SYNCHRONOUS}|wal.?level|failover|pgpool|repmgr|patroni",
     ),
     "patroni": FileFormat(
         "patroni.yml",
@@ -62,7 +67,7 @@ FORMATS = {
         patroni.read,
         r"(?:bootstrap|scope|restapi|dcs|ttl|loop_wait|retry_timeout|synchronous_(?:mode|commit|standby)\w*"
         r"|failsafe_mode|maximum_lag_on_failover|use_pg_rewind|use_slots|data_dir|pg_hba)[ ]*:(?:\s|$)",
-        _SYNCHRONOUS,
+        f"{_SYNCHRONOUS}|loop.?wait|retry.?timeout|maximum.?lag|failsafe|standby.?(?:cluster|host)",
         {"patroni": "on"},
     ),
     "mysql": FileFormat(
@@ -92,7 +97,8 @@ FORMATS = {
         r"(?:broker\.|node\.id|process\.roles|(?:advertised\.)?listeners[ =]|log\.(?:dirs?|retention|flush)"
         r"|zookeeper\.connect|num\.partitions|min\.in\.?sync|default\.replication|unclean\.leader"
         r"|replica\.|offsets\.topic|acks[ =:])",
-        r"min.?in.?sync|unclean.?leader|(?:--|default.?)replication.?factor",
+        r"min.?in.?sync|unclean.?leader|(?:--|default.?)replication.?factor|create_topics"
+        r"|flush.?(?:interval.?)?messages|(?<![a-z])acks\b",
         {"replication-factor": 1, "flush": 30_000_000},
     ),
 }

@@ -96,6 +96,11 @@ def read_setup(content: bytes, kind: str = "") -> Work[FileSetup]:
         _SPECIAL.get(name, _use)(setup, name, given)
     _check_together(setup)
     nodes = setup.settings.get("nodes", NODES)
+    if 1 < source.nodes < int(nodes) and not setup.no_verdict:
+        setup.no_verdict = (
+            f"No verdict: these settings are for {nodes} servers, but we only found {source.nodes}. Paste "
+            "the others too, or only the settings."
+        )
     setup.assumed = [f"The cluster has {nodes} nodes, and they all have these settings.", *meaning.assumed]
     return setup
 

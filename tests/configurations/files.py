@@ -100,7 +100,7 @@ services:
         f"""services:
   replica:
     image: mariadb:11
-    command: --server-id=2 --read-only=1
+    command: --server-id=2 --read-only=1 --rpl-semi-sync-slave-enabled
   main:
     image: mariadb:11
     environment:

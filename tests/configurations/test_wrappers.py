@@ -12,6 +12,10 @@ THREE = "KAFKA_DEFAULT_REPLICATION_FACTOR: 3"
 POSTGRES = "services:\n  db:\n    image: postgres:17\n    "
 POD = "apiVersion: v1\nkind: Pod\ncontainers:\n- image: mysql\n  args: [--server-id=1]\n"
 POD += "  volumeMounts: [{mountPath: /etc/mysql/conf.d}]"
+WAITS = "command: -c synchronous_standby_names=*\n    "
+PAIR = "services:\n  a:\n    image: mysql\n    command: {}\n  replica:\n    image: mysql\n    command: {}"
+SET = "apiVersion: apps/v1\nkind: StatefulSet\nspec:\n  replicas: 5\n  containers:\n"
+SET += "  - {image: mysql, args: [--server-id=1]}\n  - {image: mysql, name: sidecar}\n"
 MAP = "apiVersion: v1\nkind: ConfigMap\ndata:\n  my.cnf: |\n    [mysqld]\n"
 
 
@@ -45,6 +49,33 @@ def test_wrapped_settings_are_found_on_their_own_lines(name: str) -> None:
             {"no_verdict": "what line 8 does"},
         ),
         (f"{POSTGRES}volumes: [./postgresql.conf:/etc/pg.conf]", {"no_verdict": "line 4 brings in"}),
+        (f"{POSTGRES}{WAITS}volumes: [./data:/var/lib/postgresql, ./pg_hba.conf:/a]", {"chosen": "FIRST 1"}),
+        (
+            f"{POSTGRES}{WAITS}volumes: [./a:/docker-entrypoint-initdb.d]",
+            {"no_verdict": "5 brings in a script"},
+        ),
+        (f"{POSTGRES}{WAITS}entrypoint: /start.sh", {"no_verdict": "5 brings in a script"}),
+        (f"{POSTGRES}{WAITS}entrypoint: docker-entrypoint.sh", {"chosen": "FIRST 1"}),
+        (f"{POSTGRES}{WAITS}build: .", {"no_verdict": "5 brings in an image"}),
+        (f"{POSTGRES}{WAITS}environment: [PG_SYNC_MODE=off]", {"no_verdict": "what line 5 does"}),
+        (f"{POSTGRES}environment: [POSTGRES_REPLICATION_MODE=master]", {"no_verdict": "nothing here"}),
+        (f"{POSTGRES}command: -c wal_level=logical", {"no_verdict": "only one server"}),
+        (KAFKA.format("shop/kafka", THREE), {"no_verdict": "3 brings in an image"}),
+        (KAFKA.format("wurstmeister/kafka", "KAFKA_CREATE_TOPICS: a:1:3"), {"no_verdict": "line 6 does"}),
+        (KAFKA.format("apache/kafka", THREE) + "\n    deploy: {replicas: 2}", {"no_verdict": "only found 2"}),
+        ("docker run --env-file a postgres -c wal_level=replica", {"no_verdict": "brings in a file"}),
+        (PAIR.format("--rpl-semi-sync-source-enabled", "--server-id=2"), {"no_verdict": "no replica here"}),
+        (PAIR.format("--log-bin", "--log-bin") + "\n  b: {image: maxscale}", {"no_verdict": "line 8 does"}),
+        (PAIR.format("--log-bin", "--log-bin") + "\n  setup: {image: mysql}", {"chosen": "nodes=2"}),
+        ("MYSQL_REPLICATION_MODE=slave\nMYSQL_MASTER_HOST=a", {"no_verdict": "only found a replica's"}),
+        (SET, {"chosen": "nodes=5"}),
+        ("kafka: {replicas: 4, config: {default.replication.factor: 3}}", {"chosen": "nodes=4"}),
+        ("architecture: replication\nsecondary: {existingConfigmap: a}", {"no_verdict": "line 2 does"}),
+        ("scope: a\npostgresql: {use_pg_rewind: true}", {"no_verdict": "no bootstrap section"}),
+        (
+            "apiVersion: a.b/v1\nkind: PostgresCluster\nspec: {instances: [{replicas: 2}]}",
+            {"chosen": "rewind=true"},
+        ),
         (f"{POSTGRES}restart: always", {"no_verdict": "nothing here sets up replication"}),
         ("services:\n  db:\n    image: bitnami/postgresql-repmgr:16", {"no_verdict": "repmgr"}),
         ("services:\n  db:\n    image: bitnami/mariadb-galera", {"no_verdict": "Galera"}),

@@ -74,6 +74,15 @@ def read(lines: list[SettingLine]) -> Work[Meaning]:
     _read_timers(meaning, found)
     _read_modes(meaning, found)
     _read_tags(meaning, found)
+    if (
+        is_local
+        and not meaning.problems
+        and not any("bootstrap" in (line.section[:9], line.name) for line in lines)
+    ):
+        meaning.unreplicated = (
+            "No verdict: this member's file has no bootstrap section, so it gets the cluster's settings from "
+            "another. Paste the output of patronictl show-config."
+        )
     citus = next((line for line in lines if line.section == "citus"), None)
     if citus and "synchronous_mode" not in decisive:
         meaning.object_to(
@@ -101,6 +110,8 @@ def _placed(meaning: Meaning, line: SettingLine, is_local: bool) -> str:
         if meaning.is_unfilled(line, "standby_cluster"):
             return ""
         meaning.withhold(STANDBY_CLUSTER)
+    if name == "custom_conf" and line.value:
+        meaning.include(line)
     if line.section in PLACES.get(name, ()):
         return name
     if _UNRELATED.match(line.section) or (name == "watchdog" and not line.section.endswith(name)):

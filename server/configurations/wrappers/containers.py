@@ -9,13 +9,11 @@ from typing import NamedTuple
 from server.configurations import syntax
 from server.configurations.servers import kafka
 from server.configurations.syntax import SettingLine
-from server.configurations.wrappers.source import Source, names_a_replica, unmodelled
+from server.configurations.wrappers.source import OTHER_FILE, Source, names_a_replica, unmodelled
 from server.work import Work
 
 VARIABLE = re.compile(r"(?:KAFKA|PATRONI|SPILO|POSTGRES(?:QL)?|MYSQL|MARIADB|REPMGR)_[A-Z0-9_]+")
 """The variables that the images read."""
-ANY_FILE = "*"
-"""Stands among a container's mounts for a file of variables, which could set anything."""
 
 _WORD = re.compile(r"""(?:[^\s'"\\]|\\[^\n]|'[^']*+'|"(?:[^"\\]|\\.)*+")++""", re.DOTALL)
 _QUOTED = re.compile(r"""'([^']*+)'|"((?:[^"\\]|\\.)*+)"|\\(.)""", re.DOTALL)
@@ -48,11 +46,19 @@ _BROKER = re.compile(
 )
 _BITNAMI_ALIASES = (kafka.REPLICAS, kafka.FLUSH)
 """Bitnami's image also takes these without `CFG_`."""
-_OWN_FILES = {
-    "postgresql": re.compile(r"postgres[\w.-]{0,40}\.conf|conf\.d|/conf\b|/etc/postgresql"),
-    "patroni": re.compile(r"\.ya?ml"),
-    "kafka": re.compile(r"server[\w.-]{0,40}\.properties"),
-} | dict.fromkeys(("mysql", "mariadb", "options"), re.compile(r"\.cnf|conf\.d|/etc/mysql"))
+_KNOWN_IMAGE = re.compile(
+    r"(?:^|/)(?:library|bitnami\w*|confluentinc|apache|wurstmeister|mysql|percona|postgis|timescale|pgvector)/"
+    r"|^(?:docker\.io/)?(?:postgres|mysql|mariadb|percona)(?:[:@]|$)|spilo"
+)
+"""Images that leave replication at the server's defaults, or whose differences we know."""
+_SETTINGS_FILE = re.compile(
+    r"conf(?!luent)|cnf|\.properties|\.ya?ml|/etc/(?:mysql|postgres|patroni|kafka(?!/))(?!\S*(?:ssl|cert))"
+)
+_SCRIPT = re.compile(r"initdb|entrypoint|scripts?\b|\.(?:sql|sh|bash|py)\b")
+_OWN_SCRIPT = re.compile(
+    r"docker-entrypoint\.sh|/opt/bitnami/scripts/\S*|kafka-[\w-]+\.sh|start-kafka\.sh|/launch\.sh"
+)
+_HELPER = re.compile(r"init|setup|configur|client|backup|migrat|\bjob")
 _SPILO_DEFAULTS = (
     ("maximum_lag_on_failover", "33554432", "bootstrap.dcs"),
     ("use_pg_rewind", "true", "bootstrap.dcs.postgresql"),
@@ -78,10 +84,17 @@ class Container:
     """A value begins on its `number`. `is_text` is false if the file doesn't keep the value's own lines."""
     words: list[CommandWord] = field(default_factory=list)
     mounts: list[CommandWord] = field(default_factory=list)
+    outside: dict[str, int] = field(default_factory=dict)
+    """The line of each thing that brings in settings from elsewhere, such as `a file`."""
     is_mapping: bool = False
     """True if its variables are written `NAME: value`."""
     understood: set[int] = field(default_factory=set)
     """The lines that only name a variable whose value is on another."""
+
+    @property
+    def may_be_bitnamis(self) -> bool:
+        """True unless it names another publisher's image."""
+        return "bitnami" in self.image or not self.image
 
     @property
     def program(self) -> str:
@@ -118,12 +131,14 @@ def containers_in(text: str) -> Work[list[Container]]:
                 container.variables[name] = SettingLine(word.number, name, value)
             elif before in ("-v", "--volume", "--mount") or name in ("--volume", "--mount"):
                 container.mounts.append(word)
+            elif "--env-file" in (before, name):
+                container.outside["a file"] = word.number
             elif before == "--name" or name == "--name":
                 container.name = word.text
             elif not re.fullmatch(r"-.*|run", word.text) and re.fullmatch(
                 r"-[dit]+|--(?:rm|detach|privileged|.*=.*)|[^-].*", before
             ):
-                container.image = word.text
+                container.image, container.number = word.text, word.number
             before = word.text
         containers.append(container)
     if containers:
@@ -162,16 +177,28 @@ def source_of(container: Container) -> Work[Source | None]:
         | source.understood
     )
     source.understood |= {number for number in container.understood if {number - 1, number + 1} & used}
-    source.scripts = [
-        each.number for each in container.mounts if re.search(r"initdb|\.(?:sql|sh)\b", each.text)
-    ]
-    unseen = (
-        each for each in container.mounts if each.text == ANY_FILE or _OWN_FILES[kind].search(each.text)
-    )
-    source.unseen = next((each.number for each in unseen), source.unseen)
+    _note_unseen(container, source)
+    is_controller = kind == "kafka" and source.is_replica
+    is_run = container.image or "an image" in container.outside
+    source.copies = int(bool(is_run and not is_controller and not _HELPER.search(container.name)))
     numbers = [line.number for line in container.variables.values()]
     source.inserted_in = range(min(numbers) - 2, max(numbers) + 3) if numbers else range(0)
     return source
+
+
+def _note_unseen(container: Container, source: Source) -> None:
+    """Note everything that can set what the container's own lines don't."""
+    for each in container.mounts:
+        if _SETTINGS_FILE.search(each.text) and not OTHER_FILE.search(each.text):
+            source.cannot_see(each.number, "a file")
+    for what, number in container.outside.items():
+        source.cannot_see(number, what)
+    commands = [word._replace(text=_OWN_SCRIPT.sub("", word.text)) for word in container.words]
+    for each in container.mounts + commands:
+        if _SCRIPT.search(each.text):
+            source.cannot_see(each.number, "a script")
+    if container.image and not _KNOWN_IMAGE.search(container.image):
+        source.cannot_see(container.number, "an image")
 
 
 def _kind_of(container: Container) -> str:
@@ -225,6 +252,8 @@ def _read_kafka(container: Container, source: Source) -> None:
             continue
         name = variable.removeprefix("KAFKA_").removeprefix("CFG_").lower().replace("_", ".")
         line = line._replace(name=name)
+        if name == "create.topics":  # The image's own script reads this one, and it can name any settings.
+            continue
         if name == "process.roles":
             source.is_replica = "broker" not in (line.value or "")
         is_alias = is_bitnami and name in _BITNAMI_ALIASES
@@ -251,11 +280,11 @@ def _read_patroni(container: Container, source: Source) -> Work[None]:
         source.lines = yield from syntax.embedded(syntax.read_yaml, given.value, given.number, given.is_text)
         source.understood.add(given.number - given.is_text)
     elif not is_spilo:
-        source.no_verdict = (
+        source.unseen = (
             "No verdict: Patroni's variables don't hold its replication settings. Paste patroni.yml, or the "
             "output of patronictl show-config."
         )
-    source.lines.append(SettingLine(container.number, "scope", ""))  # It's a node's whole file.
+    source.lines.append(SettingLine(container.number, "bootstrap", ""))  # It's a node's whole file.
     if is_spilo:
         add_spilo_defaults(source.lines, container.number, "")
 
@@ -271,7 +300,11 @@ def add_spilo_defaults(lines: list[SettingLine], number: int, without: str) -> N
 
 def _flags(container: Container, variable: SettingLine | None) -> Work[list[CommandWord]]:
     """Return a container's arguments, with the words of a script or a variable that holds more."""
-    words = (yield from words_of(variable.value or "", variable.number)) if variable else []
+    words = (
+        (yield from words_of(variable.value or "", variable.number))
+        if variable and container.may_be_bitnamis
+        else []
+    )
     for before, word in zip([CommandWord(0, ""), *container.words], container.words, strict=False):
         is_script = re.fullmatch(r"-\w*c", before.text) and not re.match(r"\s*[\w.-]+=", word.text)
         is_several = re.match(r"-c |.*\s--\w", word.text[:1000], re.DOTALL)
@@ -283,7 +316,7 @@ def _read_postgresql(container: Container, source: Source) -> Work[None]:
     """Read `-c name=value`, and the variables of Bitnami's image."""
     own = {re.sub("^POSTGRES(?:QL)?_", "", name): line for name, line in container.variables.items()}
     source.style = "-c "
-    if "bitnami" in container.image or not container.image or "REPLICATION_MODE" in own:
+    if container.may_be_bitnamis:
         source.replicates = "REPLICATION_MODE" in own
         source.is_replica |= source.replicates and own["REPLICATION_MODE"].value in ("slave", "replica")
         source.lines += [
@@ -301,7 +334,7 @@ def _read_postgresql(container: Container, source: Source) -> Work[None]:
         if flag and (flag[1] or before.text == "-c"):
             source.lines.append(SettingLine(word.number, flag[2].replace("-", "_"), flag[3]))
             if source.lines[-1].name == "config_file":
-                source.unseen = word.number
+                source.cannot_see(word.number, "a file")
 
 
 def add_bitnami_standbys(
@@ -322,11 +355,13 @@ def add_bitnami_standbys(
 def _read_options(container: Container, source: Source) -> Work[None]:
     own = {re.sub("^(?:MYSQL|MARIADB)_", "", name): line for name, line in container.variables.items()}
     source.style = "--"
-    source.replicates = "REPLICATION_MODE" in own or "REPLICATION_USER" in own
+    if container.may_be_bitnamis or source.kind == "mariadb":
+        source.replicates = "REPLICATION_MODE" in own or "REPLICATION_USER" in own
     source.is_replica |= source.replicates and "MASTER_HOST" in own
     source.lines = options_in((yield from _flags(container, own.get("EXTRA_FLAGS"))))
-    if named := next((line for line in source.lines if line.name.startswith("defaults-")), None):
-        source.unseen = named.number
+    for line in source.lines:
+        if re.match("defaults-|init.file", line.name):
+            source.cannot_see(line.number, "a file")
 
 
 def options_in(words: list[CommandWord]) -> list[SettingLine]:

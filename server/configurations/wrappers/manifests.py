@@ -12,7 +12,7 @@ from server.configurations.servers import kafka, patroni
 from server.configurations.syntax import SettingLine, flattened, line_of, merged
 from server.configurations.wrappers import containers
 from server.configurations.wrappers.containers import CommandWord, Container
-from server.configurations.wrappers.source import Source, names_a_replica, unmodelled
+from server.configurations.wrappers.source import OTHER_FILE, Source, names_a_replica, unmodelled
 from server.files.yaml_reader import Entries, Lines, as_written
 from server.work import Work
 
@@ -44,12 +44,10 @@ _DATABASE = re.compile(
 _FILE_KEY = re.compile(
     r".*(?:\.(?:conf|cnf|properties|ya?ml)|conf(?:ig(?:uration)?)?|cnf|content|overrides?)", re.I
 )
-_OTHER_FILE = re.compile(
-    r"hba|ident|log4j|jaas|jmx|pgbouncer|pgpool|proxy|connect|client|consumer|zookeeper", re.I
-)
 _CHART_KAFKA = {"defaultReplicationFactor": kafka.REPLICAS, "logFlushIntervalMessages": kafka.FLUSH}
-_OUTSIDE = ("env_file", "envFrom", "extends")
+_OUTSIDE = {"build": "an image"} | dict.fromkeys(("env_file", "envFrom", "extends", "configs"), "a file")
 """A container's keys that bring in settings from elsewhere."""
+_COUNTS = (("replicas",), ("replicaCount",), ("deploy", "replicas"))
 _VALUES = "a YAML file"
 _BLOCK = re.compile(r"\|[-+\d]*+\s*+(?:#.*)?$")
 
@@ -104,12 +102,12 @@ class _Finder:
         found = self.sources[first:]
         for each in found if self.where == "a ConfigMap" else ():  # A template can add whole files to it.
             each.inserted_in = range(document.lines.get("data", document.line), each.inserted_in.stop + 2)
-        for kind in {each.kind for each in found} if self.where == "a compose file" else ():
-            servers = [
-                each for each in found if each.kind == kind and not (kind == "kafka" and each.is_replica)
-            ]
-            for each in servers if len(servers) > 1 else ():
-                each.nodes = len(servers)
+        if _at(document, "kind") in ("Deployment", "StatefulSet", "Pod", "Job", "CronJob"):
+            # Its other containers may use the server's image too.
+            count = 0 if "Job" in document["kind"] else _count(_at(document, "spec", "replicas")) or 1
+            server = next((each for each in found if each.copies), None)
+            for each in found:
+                each.copies = count * (each is server)
 
     def _walk(self, value: Any, key: str, is_replica: bool) -> Finding:
         yield
@@ -123,9 +121,16 @@ class _Finder:
             for each in value:
                 yield from self._walk(each, key, is_replica)
         elif isinstance(value, Entries) and not (key.startswith("x-") and self.where == "a compose file"):
-            entries = merged(value)
+            entries, first = merged(value), len(self.sources)
             if not (yield from self._read_whole(entries, key, is_replica)):
                 yield from self._read_parts(entries, key, is_replica)
+            count = next(filter(None, (_count(_at(entries, *keys)) for keys in _COUNTS)), 0)
+            for each in self.sources[first : first + 1] if count else ():
+                # In a chart for a database, such a number may leave out the leader.
+                if each.copies == 1 or (
+                    each.kind in ("kafka", "patroni") and not (each.copies or each.is_replica)
+                ):
+                    each.copies = count
 
     def _read_whole(self, entries: Entries, key: str, is_replica: bool) -> Work[bool]:
         """Read a mapping that describes one server or cluster. Return whether it does."""
@@ -189,12 +194,19 @@ class _Finder:
                     line for line in lines if (line.name, line.section) != (own, "")
                 ]  # The operator sets it.
                 lines += [line._replace(name=own) for line in [_line_at(spec, "patroni", name)] if line]
+            says = "The operator turns this on."
+            lines.append(
+                SettingLine(entries.lines["spec"], "use_pg_rewind", "true", "postgresql", False, says)
+            )
             nodes = sum(_count(_at(each, "replicas")) or 1 for each in _at(spec, "instances"))
             source = Source("patroni", lines, self.where, "dynamic", nodes)
         elif kind == "KafkaTopic":
             lines = yield from _flattened_at(spec, "", "configs" if _at(spec, "configs") else "config")
             lines += [line._replace(name=kafka.REPLICAS) for line in [_line_at(spec, "replicas")] if line]
             source = Source("kafka", kafka.of_topic(lines), self.where, ": ")
+        elif kind == "KafkaNodePool":
+            count = _count(_at(spec, "replicas")) * ("broker" in str(_at(spec, "roles")))
+            source = Source("kafka", [], self.where, ": ", copies=count)
         elif _DATABASE.search(f"{group} {kind}"):
             name = next(
                 (name for ending, name in _OPERATORS.items() if group.endswith(ending)), "another operator"
@@ -211,7 +223,9 @@ class _Finder:
 
     def _read_container(self, entries: Entries, key: str, is_replica: bool) -> Work[bool]:
         image = entries.get("image")
-        container = Container(entries.line, self.where, f"{key} {entries.get('name', '')}")
+        container = Container(
+            entries.lines.get("image", entries.line), self.where, f"{key} {entries.get('name', '')}"
+        )
         container.image = image if isinstance(image, str) else ""
         for name in ("entrypoint", "command", "args"):
             if isinstance(command := entries.get(name), Lines):
@@ -227,9 +241,9 @@ class _Finder:
                 CommandWord(number, str(each)[:1000])
                 for number, each in zip(volumes.lines, volumes, strict=True)
             ]
-        container.mounts += [
-            CommandWord(entries.lines[name], containers.ANY_FILE) for name in _OUTSIDE if entries.get(name)
-        ]
+        container.outside = {
+            what: entries.lines[name] for name, what in _OUTSIDE.items() if entries.get(name)
+        }
         variables = entries.get("environment") or entries.get("env")
         is_server = yield from self._add_container(container, variables, is_replica)
         # A chart's values may name an image too, and keep their settings beside it.
@@ -276,7 +290,7 @@ class _Finder:
         """Read the files and settings directly in a mapping, and walk the rest."""
         if any(
             name in kafka.NAMES or name == "offsets.topic.replication.factor" for name in entries
-        ) and not _OTHER_FILE.search(key):
+        ) and not OTHER_FILE.search(key):
             self.sources.append(
                 Source("kafka", [line_of(entries, name) for name in entries], self.where, ": ")
             )
@@ -294,7 +308,7 @@ class _Finder:
                     self.sources.append(
                         Source("options", lines, self.where, "--", 0, is_replicas, is_part=True)
                     )
-            elif isinstance(value, str) and _FILE_KEY.fullmatch(name[-80:]) and not _OTHER_FILE.search(name):
+            elif isinstance(value, str) and _FILE_KEY.fullmatch(name[-80:]) and not OTHER_FILE.search(name):
                 yield from self._read_file(name, value, entries.lines[name], is_replicas)
             else:
                 yield from self._walk(value, name, is_replicas)

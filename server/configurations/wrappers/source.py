@@ -7,6 +7,13 @@ from dataclasses import dataclass, field
 
 from server.configurations.syntax import SettingLine
 
+OPTIONS = ("options", "mysql", "mariadb")
+"""The kinds that share one grammar."""
+OTHER_FILE = re.compile(
+    r"hba|ident|log4j|jaas|jmx|pgbouncer|pgpool|proxy|connect|client|consumer|zookeeper", re.IGNORECASE
+)
+"""Files that come with a server's own, but hold none of its settings."""
+
 _REPLICA = re.compile(r"slave|replica(?!tion)|secondary|standby|follower", re.IGNORECASE)
 
 
@@ -23,6 +30,8 @@ class Source:
     """How a setting is written there: see `spelling.py`."""
     nodes: int = 0
     """The number of servers, or 0 if that isn't said."""
+    copies: int = 0
+    """The number of servers that this source adds to the cluster."""
     is_replica: bool = False
     is_part: bool = False
     """True if it adds to other such parts, as the files of a ConfigMap and the keys of a chart do."""
@@ -32,14 +41,24 @@ class Source:
     no_verdict: str = ""
     skipped: list[tuple[SettingLine, str]] = field(default_factory=list)
     """Lines that never reach the server, each with the reason."""
-    unseen: int = 0
-    """The line that brings in a file of settings, or 0."""
-    scripts: list[int] = field(default_factory=list)
-    """The lines that mount scripts, which may change any setting once the server runs."""
+    unseen: str = ""
+    """The reason for no verdict, if settings can come from a file, a script or an image that isn't here."""
     understood: set[int] = field(default_factory=set)
     """Further lines that went into `lines`."""
     inserted_in: range = range(0)
     """The block of a file or of variables that holds it. A template could insert settings there."""
+
+    @property
+    def family(self) -> str:
+        """Its kind, with MySQL and MariaDB as one."""
+        return "options" if self.kind in OPTIONS else self.kind
+
+    def cannot_see(self, number: int, what: str) -> None:
+        """Note a line that brings in a file, a script or an image. The first one becomes the headline."""
+        self.unseen = self.unseen or (
+            f"No verdict: line {number} brings in {what} that we can't see into. It can change any setting. "
+            "Paste the server's own settings, or take out that line if it changes none."
+        )
 
 
 def names_a_replica(name: str) -> bool:
