@@ -33,6 +33,10 @@ _UNKNOWN_TEMPLATE = (
 _UNREPLICATED = (
     "No verdict: nothing here sets up replication. If the image does, paste the server's own file."
 )
+_TOPIC_ALONE = (
+    "No verdict: this topic gets min.insync.replicas from its brokers. Paste their settings too, or add it "
+    "here."
+)
 _LEFT_OUT = "The verdict leaves this out, because it's for another server than the one that we read."
 _CHARTS_OUTSIDE = r"existing\w{0,20}Configmap:|extraEnvVars(?:CM|Secret):|scripts(?:ConfigMap|Secret):"
 """A chart's keys that bring in settings from elsewhere."""
@@ -102,12 +106,12 @@ def _sources(text: str, kind: str) -> Work[list[Source]]:
 
 def _count_servers(sources: list[Source]) -> None:
     """Give each source the size of its cluster. A lone server may be an excerpt, so that gives no size."""
-    totals = Counter[str]()
+    totals, given = Counter[str](), {each.family: each.nodes for each in sources if each.nodes}
     for source in sources:
         totals[source.family] += source.copies
     for source in sources:
-        if totals[source.family] > 1:
-            source.nodes = source.nodes or totals[source.family]
+        total = totals[source.family]
+        source.nodes = source.nodes or given.get(source.family) or total * (total > 1)
 
 
 def _joined(sources: list[Source]) -> list[Source]:
@@ -133,6 +137,11 @@ def _joined(sources: list[Source]) -> list[Source]:
     for source in joined:  # The files that a workload or a chart mounts may be here too.
         if source.where != "a compose file" and source.family in with_files:
             source.unseen = ""
+    brokers = [each for each in joined if each.kind == "kafka" and each.lines and not each.is_topic]
+    for topic in (each for each in joined if each.is_topic):
+        topic.lines = [line for each in brokers[:1] for line in each.lines] + topic.lines
+        if not brokers and all(line.name != "min.insync.replicas" for line in topic.lines):
+            topic.unseen = _TOPIC_ALONE
     return joined
 
 

@@ -16,6 +16,7 @@ WAITS = "command: -c synchronous_standby_names=*\n    "
 PAIR = "services:\n  a:\n    image: mysql\n    command: {}\n  replica:\n    image: mysql\n    command: {}"
 SET = "apiVersion: apps/v1\nkind: StatefulSet\nspec:\n  replicas: 5\n  containers:\n"
 SET += "  - {image: mysql, args: [--server-id=1]}\n  - {image: mysql, name: sidecar}\n"
+TOPIC = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nspec: {replicas: 3}"
 MAP = "apiVersion: v1\nkind: ConfigMap\ndata:\n  my.cnf: |\n    [mysqld]\n"
 
 
@@ -68,6 +69,13 @@ def test_wrapped_settings_are_found_on_their_own_lines(name: str) -> None:
         (PAIR.format("--log-bin", "--log-bin") + "\n  b: {image: maxscale}", {"no_verdict": "line 8 does"}),
         (PAIR.format("--log-bin", "--log-bin") + "\n  setup: {image: mysql}", {"chosen": "nodes=2"}),
         ("MYSQL_REPLICATION_MODE=slave\nMYSQL_MASTER_HOST=a", {"no_verdict": "only found a replica's"}),
+        (TOPIC, {"no_verdict": "from its brokers"}),
+        (f"{TOPIC}\n---\nconfig: {{min.insync.replicas: 2}}", {"chosen": "replicas=2; replication-factor=3"}),
+        ("kraft: {}\nlisteners: {}", {"no_verdict": "only one replica"}),
+        (
+            "controller: {replicaCount: 3}\nbroker: {replicaCount: 2}\ndefaultReplicationFactor: 3",
+            {"chosen": "nodes=5"},
+        ),
         (SET, {"chosen": "nodes=5"}),
         ("kafka: {replicas: 4, config: {default.replication.factor: 3}}", {"chosen": "nodes=4"}),
         ("architecture: replication\nsecondary: {existingConfigmap: a}", {"no_verdict": "line 2 does"}),

@@ -45,6 +45,7 @@ _FILE_KEY = re.compile(
     r".*(?:\.(?:conf|cnf|properties|ya?ml)|conf(?:ig(?:uration)?)?|cnf|content|overrides?)", re.I
 )
 _CHART_KAFKA = {"defaultReplicationFactor": kafka.REPLICAS, "logFlushIntervalMessages": kafka.FLUSH}
+_CHART_KAFKA_KEYS = {"kraft", "zookeeper", "broker", "controller", "listeners", "externalAccess"}
 _OUTSIDE = {"build": "an image"} | dict.fromkeys(("env_file", "envFrom", "extends", "configs"), "a file")
 """A container's keys that bring in settings from elsewhere."""
 _COUNTS = (("replicas",), ("replicaCount",), ("deploy", "replicas"))
@@ -203,7 +204,7 @@ class _Finder:
         elif kind == "KafkaTopic":
             lines = yield from _flattened_at(spec, "", "configs" if _at(spec, "configs") else "config")
             lines += [line._replace(name=kafka.REPLICAS) for line in [_line_at(spec, "replicas")] if line]
-            source = Source("kafka", kafka.of_topic(lines), self.where, ": ")
+            source = Source("kafka", kafka.of_topic(lines), self.where, ": ", is_topic=True)
         elif kind == "KafkaNodePool":
             count = _count(_at(spec, "replicas")) * ("broker" in str(_at(spec, "roles")))
             source = Source("kafka", [], self.where, ": ", copies=count)
@@ -295,10 +296,7 @@ class _Finder:
                 Source("kafka", [line_of(entries, name) for name in entries], self.where, ": ")
             )
             return
-        if lines := [
-            line_of(entries, name)._replace(name=own) for name, own in _CHART_KAFKA.items() if name in entries
-        ]:
-            self.sources.append(Source("kafka", lines, self.where, is_part=True))
+        self._read_kafka_chart(entries)
         self._read_chart(entries, key)
         for name, value in entries.items():
             is_replicas = is_replica or names_a_replica(name)
@@ -312,6 +310,19 @@ class _Finder:
                 yield from self._read_file(name, value, entries.lines[name], is_replicas)
             else:
                 yield from self._walk(value, name, is_replicas)
+
+    def _read_kafka_chart(self, entries: Entries) -> None:
+        """Read the keys of Bitnami's chart for Kafka. Its controllers are brokers too, by default."""
+        lines = [
+            line_of(entries, name)._replace(name=own) for name, own in _CHART_KAFKA.items() if name in entries
+        ]
+        if not lines and len(_CHART_KAFKA_KEYS & entries.keys()) < 2:
+            return
+        nodes = _count(entries.get("replicaCount"))
+        if type(count := _at(entries, "controller", "replicaCount")) is int:
+            nodes = count * (_at(entries, "controller", "controllerOnly") is not True)
+            nodes += _count(_at(entries, "broker", "replicaCount"))
+        self.sources.append(Source("kafka", lines, self.where, nodes=nodes, is_part=True))
 
     def _read_chart(self, entries: Entries, key: str) -> None:
         """Read the keys of Bitnami's charts for PostgreSQL, MySQL and MariaDB."""
