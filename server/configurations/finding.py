@@ -25,6 +25,11 @@ _UNKNOWN = (
     "this doesn't look like the settings of PostgreSQL, Patroni, MySQL, MariaDB or Kafka: none of the usual "
     "ones are here or below. If it's part of such a file, choose its kind from the list."
 )
+_SERVER_NAME = re.compile("postgres|patroni|mysql|mariadb", re.IGNORECASE)
+_UNKNOWN_IMAGES = (
+    "this compose file runs no database image that we know, so we can't tell what it sets up. Paste the "
+    "server's own file."
+)
 _TEMPLATE = "this is a template, and we can't read it until it's filled in. Paste the finished file."
 _UNKNOWN_TEMPLATE = (
     "this has a template's tags, but no setting of PostgreSQL, Patroni, MySQL, MariaDB or Kafka that we "
@@ -99,7 +104,8 @@ def _sources(text: str, kind: str) -> Work[list[Source]]:
     ]:
         return sources
     if not own:
-        raise fault(_UNKNOWN, rows[0][0] if rows else 1)
+        is_compose = any(row.startswith("services:") for row in outer) and _SERVER_NAME.search(text)
+        raise fault(_UNKNOWN_IMAGES if is_compose else _UNKNOWN, rows[0][0] if rows else 1)
     lines = yield from FORMATS[own].read(text)
     return [Source("options" if own in OPTIONS else own, lines)]
 

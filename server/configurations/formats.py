@@ -97,7 +97,7 @@ FORMATS = {
         r"(?:broker\.|node\.id|process\.roles|(?:advertised\.)?listeners[ =]|log\.(?:dirs?|retention|flush)"
         r"|zookeeper\.connect|num\.partitions|min\.in\.?sync|default\.replication|unclean\.leader"
         r"|replica\.|offsets\.topic|acks[ =:])",
-        r"min.?in.?sync|unclean.?leader|(?:--|default.?)replication.?factor|create_topics"
+        r"min.?in.?sync|unclean.?leader|(?:--|default.?)replication.?factor|kafka_create_topics"
         r"|flush.?(?:interval.?)?messages|(?<![a-z])acks\b",
         {"replication-factor": 1, "flush": 30_000_000},
     ),

@@ -21,6 +21,7 @@ NAMES = (*PARAMETERS, REPLICAS, FLUSH)
 _MAXIMA = {FLUSH: 2**63 - 1, "replica.lag.time.max.ms": 2**63 - 1}
 _MISSPELLINGS = Misspellings(NAMES)
 _TOPIC_NAMES = {"replication.factor": REPLICAS, "flush.messages": FLUSH}
+_BROKERS = {"broker.id", "node.id", "listeners", "advertised.listeners", "log.dirs"}
 _PRODUCER = (
     "This is a producer's setting, so we assume that your producers have it. On a broker, it doesn't "
     "affect them."
@@ -44,6 +45,8 @@ def read(lines: list[SettingLine]) -> Work[Meaning]:
         yield
         if line.name == "num.partitions":
             meaning.ignore(line, "The search uses one partition, because each fails in the same way.")
+        elif line.name == "request.timeout.ms" and last.keys() & _BROKERS and "acks" not in last:
+            meaning.ignore(line, "A broker has a setting of this name too. It doesn't affect producers.")
         elif line.name in NAMES and line is not last[line.name]:
             meaning.use(line, line.name, "")  # Kafka never sees this value, and the next one replaces it.
         elif line.name in NAMES:
