@@ -178,8 +178,8 @@ def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
         meaning.skip(line, says)
     meaning.withhold(source.unseen)
     meaning.withhold(source.no_verdict)
-    if source.where == "a YAML file":
-        meaning.assumed.append("The chart or tool that reads this file adds no settings of its own.")
+    if source.where:
+        meaning.assumed.append("No chart, image or script adds settings that we can't see.")
     if source.replicates:
         meaning.unreplicated = ""
     elif meaning.unreplicated and source.style and source.kind != "kafka":

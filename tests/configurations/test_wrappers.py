@@ -78,6 +78,7 @@ def test_wrapped_settings_are_found_on_their_own_lines(name: str) -> None:
         ),
         ("services:\n  mysql: {build: .}", {"refused": "no database image that we know"}),
         ("node.id=1\ndefault.replication.factor=3\nrequest.timeout.ms=x", {"chosen": "replication-factor=3"}),
+        ("architecture: Replication\nsecondary: {}", {"no_verdict": "must be standalone or replication"}),
         (SET, {"chosen": "nodes=5"}),
         ("kafka: {replicas: 4, config: {default.replication.factor: 3}}", {"chosen": "nodes=4"}),
         ("architecture: replication\nsecondary: {existingConfigmap: a}", {"no_verdict": "line 2 does"}),

@@ -345,6 +345,11 @@ class _Finder:
         source.replicates = (
             entries.get("architecture") == "replication" or _at(entries, "replication", "enabled") is True
         )
+        if entries.get("architecture") not in (None, "standalone", "replication"):
+            number = entries.lines["architecture"]
+            source.no_verdict = (
+                f"No verdict: on line {number}, architecture must be standalone or replication."
+            )
         counts = [_at(entries, name, "replicaCount") for name in ("readReplicas", "secondary")]
         counts += [_at(entries, "replication", name) for name in ("readReplicas", "slaveReplicas")]
         counts.append(_at(entries, "slave", "replicas"))
