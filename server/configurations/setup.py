@@ -102,6 +102,10 @@ def read_setup(content: bytes, kind: str = "") -> Work[FileSetup]:
             "the others too, or only the settings."
         )
     setup.assumed = [f"The cluster has {nodes} nodes, and they all have these settings.", *meaning.assumed]
+    if meaning.ignored:
+        setup.assumed.append(
+            "Your version of the server accepts the ignored lines. We check only a few of them."
+        )
     return setup
 
 

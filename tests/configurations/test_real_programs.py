@@ -81,6 +81,7 @@ POSTGRESQL = [
     *(("fsync", f"fsync = {each}") for each in SWITCHES),
     *((COMMIT, f"{COMMIT} = {each}") for each in [*SWITCHES, "LOCAL", "remote", "Remote_Apply"]),
     *((name, f"{name} = {each}") for name in ("wal_sender_timeout", "wal_writer_delay") for each in NUMBERS),
+    *((COMMIT, f"{each}\n{COMMIT} = off") for each in ("max_wal_senders = N", "hot_standby = o")),
     *((postgresql.STANDBYS, f"{postgresql.STANDBYS} = {each}") for each in STANDBYS),
     *(
         (COMMIT, each.replace("N", COMMIT))
@@ -131,6 +132,11 @@ def options(side: str) -> list[str]:
         *(
             f"{point} = {each}"
             for each in ("after_commit", "AFTER_SYNC", "after_c", "after", "0", "1", "2", "", "x")
+        ),
+        *(
+            f"{name} = {each}"
+            for name in ("server_id", "sync_binlog", "binlog_format", "gtid_mode")
+            for each in ("", "#ID", "x", "1", "row", "r", "off")
         ),
         *(f"{prefix}{enabled}{end}" for prefix in prefixes for end in ("", "=0", "=1", "=OFF")),
         *(f"{prefix}{name} = 1" for prefix in ("", "loose-") for name in others),

@@ -148,7 +148,7 @@ def test_the_chosen_kind_picks_among_several_servers() -> None:
     """One compose file can have a database and a broker."""
     text = KAFKA.format("apache/kafka", THREE) + "\n  db:\n    image: mysql\n    command: --server-id=1"
     assert (setup_of(text).kind, setup_of(text, "mariadb").kind) == ("kafka", "mariadb")
-    assert "MySQL" in setup_of(text).assumed[-1]
+    assert "MySQL" in " ".join(setup_of(text).assumed)
 
 
 @pytest.mark.parametrize(

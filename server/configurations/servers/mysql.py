@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from server.configurations.meaning import Meaning, Misspellings
@@ -37,6 +38,11 @@ _REPLICATION = re.compile(
 )
 _FILTER = re.compile(r"binlog_(?:do|ignore)_db|replicate_(?:wild_)?(?:do|ignore)_(?:db|table)")
 _FLUSHES = ("sync_binlog", "innodb_flush_log_at_trx_commit")
+_NUMBERS = ("server_id", *_FLUSHES)
+_CHOICES = {
+    "binlog_format": ("MIXED", "STATEMENT", "ROW"),
+    "gtid_mode": ("OFF", "OFF_PERMISSIVE", "ON_PERMISSIVE", "ON"),
+}
 _UNMODELLED = {
     "Galera": re.compile(r"wsrep_(?:provider|cluster_address|new_cluster)$|pxc_"),
     "Group Replication": re.compile(
@@ -186,7 +192,10 @@ class _OptionReader:
             self._unknown(option, "only MySQL has this option. MariaDB always waits for one replica.")
         elif not name and (meant := _MISSPELLINGS.meant(option.name)) and self._own_name(meant):
             self._unknown(option, f"it has no option of this name. Did you mean {meant}?")
+        elif not self.is_mysql and option.name in ("gtid_mode", "enforce_gtid_consistency"):
+            self._unknown(option, "only MySQL has this option. MariaDB always uses GTIDs.")
         elif not name:
+            self._check_value(option)
             self.others[option.name] = option
             meaning.ignore(option.line)
         elif self.is_mysql and written != written.lower():
@@ -228,14 +237,27 @@ class _OptionReader:
                 if not re.fullmatch(r"\s*\+?\d+[kmgtpe]?", option.value or "", re.IGNORECASE):
                     meaning.object_to(line, f"{self.system.title} reads this value as {meaning.value(name)}.")
         else:
-            choices = parameter.examples
-            fitting = [each for each in choices if text and each.startswith(text.upper())]
-            if re.fullmatch("[0-9]{1,9}" if self.is_mysql else "[0-9]{0,9}", text):
-                fitting = list(choices[int(text or 0) :][:1])
-            if len(fitting) == 1:
-                meaning.use(line, name, fitting[0])
+            if choice := self._choice(text, parameter.examples):
+                meaning.use(line, name, choice)
             else:
-                self._invalid(option, name, f"{name} must be {listed(choices, 'or')}.")
+                self._invalid(option, name, f"{name} must be {listed(parameter.examples, 'or')}.")
+
+    def _choice(self, text: str, choices: Sequence[str]) -> str:
+        """Return the choice that a name, its beginning or a position means, or an empty string."""
+        fitting = [each for each in choices if text and each.startswith(text.upper())]
+        if re.fullmatch("[0-9]{1,9}" if self.is_mysql else "[0-9]{0,9}", text):
+            fitting = list(choices[int(text or 0) :][:1])
+        return text.upper() if text.upper() in choices else fitting[0] if len(fitting) == 1 else ""
+
+    def _check_value(self, option: _Option) -> None:
+        """Check a replication option that we don't use, but whose value can keep the server from starting."""
+        name, text = option.name, option.value
+        if text is None or UNFILLED in text or option.is_loose:
+            return
+        if name in _NUMBERS and self._number(text) is None:
+            raise self.meaning.refusal(option.line, f"{name} must be a whole number.")
+        if name in _CHOICES and not self._choice(text, _CHOICES[name]):
+            raise self.meaning.refusal(option.line, f"{name} must be {listed(_CHOICES[name], 'or')}.")
 
     def _number(self, text: str) -> int | None:
         """Return a number. Only the first letter of a suffix counts, so 5min is 5 times 1024 squared."""

@@ -6,6 +6,7 @@ import re
 from typing import NamedTuple
 
 from server.configurations.meaning import Meaning, Misspellings
+from server.configurations.pasted import UNFILLED
 from server.configurations.syntax import INCLUDE, SettingLine
 from server.narration.words import listed
 from server.systems import SYSTEMS
@@ -32,6 +33,8 @@ _WAL_LEVELS = ("minimal", "replica", "logical", "archive", "hot_standby")
 _REPLICATION = re.compile(
     r"wal_(?:level|keep)|max_(?:wal_senders|replication_slots)|hot_standby|primary_|standby_mode"
 )
+_COUNTS = ("max_wal_senders", "max_replication_slots")
+_OTHER_SWITCHES = ("hot_standby", "hot_standby_feedback", "wal_log_hints")
 _OTHER_TOOLS = {"repmgr": "repmgr", "pgautofailover": "pg_auto_failover", "bdr": "BDR", "spock": "Spock"}
 _MISSPELLINGS = Misspellings(PARAMETERS)
 _NAME = r'"(?:[^"]|"")*+"|\*|[0-9]++|(?!(?:any|first)(?![\w$]))[^\W\d][\w$]*+'
@@ -155,6 +158,12 @@ def _check_others(meaning: Meaning, others: dict[str, SettingLine]) -> None:
     for name in FLUSHES:
         if name in others:
             check_flush(meaning, others[name], name)
+    for name, line in others.items():
+        text = line.value or ""
+        if name in _COUNTS and UNFILLED not in text and read_integer(text) is None:
+            raise meaning.refusal(line, f"{name} must be a whole number.")
+        if name in _OTHER_SWITCHES and UNFILLED not in text and read_switch(text) is None:
+            raise meaning.refusal(line, f"{name} must be on or off.")
     for name in ("wal_level", "max_wal_senders"):
         if (line := others.get(name)) is None or meaning.is_unfilled(line, name, is_decisive=False):
             continue
