@@ -115,13 +115,13 @@ unclean.leader.election.enable=true
         "Kafka in a compose file",
         """\
 # compose.yaml
+x-settings: &settings
+  KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+  KAFKA_MIN_INSYNC_REPLICAS: 2
 services:
-  broker:
-    image: apache/kafka:4.1.1
-    environment:
-      KAFKA_NODE_ID: 1
-      KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-      KAFKA_MIN_INSYNC_REPLICAS: 2
+  kafka1: {image: apache/kafka, environment: {<<: *settings, KAFKA_NODE_ID: 1}}
+  kafka2: {image: apache/kafka, environment: {<<: *settings, KAFKA_NODE_ID: 2}}
+  kafka3: {image: apache/kafka, environment: {<<: *settings, KAFKA_NODE_ID: 3}}
 """,
     ),
 )

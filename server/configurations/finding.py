@@ -111,13 +111,14 @@ def _sources(text: str, kind: str) -> Work[list[Source]]:
 
 
 def _count_servers(sources: list[Source]) -> None:
-    """Give each source the size of its cluster. A lone server may be an excerpt, so that gives no size."""
+    """Give each source the size of its cluster. A lone command, like a server's own file, gives no size."""
     totals, given = Counter[str](), {each.family: each.nodes for each in sources if each.nodes}
     for source in sources:
         totals[source.family] += source.copies
     for source in sources:
         total = totals[source.family]
-        source.nodes = source.nodes or given.get(source.family) or total * (total > 1)
+        is_lone = total == 1 and source.where == "a docker run command"
+        source.nodes = source.nodes or given.get(source.family) or total * (not is_lone)
 
 
 def _joined(sources: list[Source]) -> list[Source]:
@@ -184,9 +185,11 @@ def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
         meaning.unreplicated = ""
     elif meaning.unreplicated and source.style and source.kind != "kafka":
         meaning.unreplicated = _UNREPLICATED
-    is_alone = source.where == "a compose file" and not (source.nodes or source.replicates or meaning.values)
-    if source.nodes == 1 or (is_alone and not meaning.unreplicated):
-        meaning.unreplicated = "No verdict: this runs only one server, so nothing is replicated."
+    if source.nodes == 1:
+        meaning.unreplicated = (
+            "No verdict: this runs only one server, so nothing is replicated. If others run elsewhere, paste "
+            "the settings as the server's own file."
+        )
     _check_blanks(source, meaning, pasted)
     _hide_wrapped_secrets(source.lines, meaning)
     return Found(source, meaning)

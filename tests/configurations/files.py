@@ -136,6 +136,7 @@ stringData: {{password: {SECRET}}}
 apiVersion: apps/v1
 kind: StatefulSet
 spec:
+  replicas: 3
   containers:
     - image: spilo-17
       env:
@@ -146,7 +147,7 @@ spec:
                 synchronous_mode: true
 """,
         "maximum_lag_on_failover=33554432; synchronous_mode=true; use_pg_rewind=true",
-        [9, 15],
+        [10, 16],
     ),
     "Zalando's operator": (
         f"""apiVersion: acid.zalan.do/v1

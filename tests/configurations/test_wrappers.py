@@ -7,10 +7,10 @@ import pytest
 from tests.configurations.files import WRAPPED
 from tests.configurations.reading import check, chosen, setup_of
 
-KAFKA = "services:\n  broker:\n    image: {}\n    environment:\n      KAFKA_NODE_ID: 1\n      {}"
+KAFKA = "services:\n  broker:\n    image: {}\n    scale: 3\n    environment:\n      {}"
 THREE = "KAFKA_DEFAULT_REPLICATION_FACTOR: 3"
-POSTGRES = "services:\n  db:\n    image: postgres:17\n    "
-POD = "apiVersion: v1\nkind: Pod\ncontainers:\n- image: mysql\n  args: [--server-id=1]\n"
+POSTGRES = "services:\n  db:\n    <<: {image: postgres, scale: 3}\n    "
+POD = "apiVersion: v1\nreplicas: 3\ncontainers:\n- image: mysql\n  args: [--server-id=1]\n"
 POD += "  volumeMounts: [{mountPath: /etc/mysql/conf.d}]"
 WAITS = "command: -c synchronous_standby_names=*\n    "
 PAIR = "services:\n  a:\n    image: mysql\n    command: {}\n  replica:\n    image: mysql\n    command: {}"
@@ -60,10 +60,10 @@ def test_wrapped_settings_are_found_on_their_own_lines(name: str) -> None:
         (f"{POSTGRES}{WAITS}build: .", {"no_verdict": "5 brings in an image"}),
         (f"{POSTGRES}{WAITS}environment: [PG_SYNC_MODE=off]", {"no_verdict": "what line 5 does"}),
         (f"{POSTGRES}environment: [POSTGRES_REPLICATION_MODE=master]", {"no_verdict": "nothing here"}),
-        (f"{POSTGRES}command: -c wal_level=logical", {"no_verdict": "only one server"}),
+        (KAFKA.format("apache/kafka", THREE).replace("scale", "a"), {"no_verdict": "only one server"}),
         (KAFKA.format("shop/kafka", THREE), {"no_verdict": "3 brings in an image"}),
         (KAFKA.format("wurstmeister/kafka", "KAFKA_CREATE_TOPICS: a:1:3"), {"no_verdict": "line 6 does"}),
-        (KAFKA.format("apache/kafka", THREE) + "\n    deploy: {replicas: 2}", {"no_verdict": "only found 2"}),
+        (KAFKA.format("apache/kafka", THREE).replace("scale: 3", "scale: 2"), {"no_verdict": "only found 2"}),
         ("docker run --env-file a postgres -c wal_level=replica", {"no_verdict": "brings in a file"}),
         (PAIR.format("--rpl-semi-sync-source-enabled", "--server-id=2"), {"no_verdict": "no replica here"}),
         (PAIR.format("--log-bin", "--log-bin") + "\n  b: {image: maxscale}", {"no_verdict": "line 8 does"}),
@@ -79,6 +79,7 @@ def test_wrapped_settings_are_found_on_their_own_lines(name: str) -> None:
         ("services:\n  mysql: {build: .}", {"refused": "no database image that we know"}),
         ("node.id=1\ndefault.replication.factor=3\nrequest.timeout.ms=x", {"chosen": "replication-factor=3"}),
         ("architecture: Replication\nsecondary: {}", {"no_verdict": "must be standalone or replication"}),
+        ("defaultReplicationFactor: 3\nlogFlushIntervalMessages: _10000", {"chosen": "replication-factor=3"}),
         (SET, {"chosen": "nodes=5"}),
         ("kafka: {replicas: 4, config: {default.replication.factor: 3}}", {"chosen": "nodes=4"}),
         ("architecture: replication\nsecondary: {existingConfigmap: a}", {"no_verdict": "line 2 does"}),

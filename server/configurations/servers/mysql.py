@@ -363,6 +363,10 @@ class _OptionReader:
             meaning.object_to(
                 line, "This turns the binary log on, with that file name. Write skip-log-bin instead."
             )
+        elif name == "auto_increment_increment" and text != "1":
+            meaning.warn(
+                line, "This suggests that several servers take writes. The simulator has one leader."
+            )
         elif _FILTER.fullmatch(name):
             says = (
                 "Writes that this filters out reach no replica, and a failover loses them. The simulator "

@@ -48,7 +48,7 @@ _CHART_KAFKA = {"defaultReplicationFactor": kafka.REPLICAS, "logFlushIntervalMes
 _CHART_KAFKA_KEYS = {"kraft", "zookeeper", "broker", "controller", "listeners", "externalAccess"}
 _OUTSIDE = {"build": "an image"} | dict.fromkeys(("env_file", "envFrom", "extends", "configs"), "a file")
 """A container's keys that bring in settings from elsewhere."""
-_COUNTS = (("replicas",), ("replicaCount",), ("deploy", "replicas"))
+_COUNTS = (("replicas",), ("replicaCount",), ("scale",), ("deploy", "replicas"))
 _VALUES = "a YAML file"
 _BLOCK = re.compile(r"\|[-+\d]*+\s*+(?:#.*)?$")
 
@@ -208,6 +208,9 @@ class _Finder:
         elif kind == "KafkaNodePool":
             count = _count(_at(spec, "replicas")) * ("broker" in str(_at(spec, "roles")))
             source = Source("kafka", [], self.where, ": ", copies=count)
+            source.unseen = (
+                "No verdict: a node pool has no settings of its own. Paste the Kafka resource too."
+            )
         elif _DATABASE.search(f"{group} {kind}"):
             name = next(
                 (name for ending, name in _OPERATORS.items() if group.endswith(ending)), "another operator"
@@ -284,6 +287,7 @@ class _Finder:
             container.variables[line.name] = line._replace(number=line.number + is_block, is_text=is_block)
         if source := (yield from containers.source_of(container)):
             source.is_replica |= is_replica
+            source.copies *= self.where != _VALUES  # A chart names an image once for all its servers.
             self.sources.append(source)
         return source is not None
 
@@ -313,8 +317,11 @@ class _Finder:
 
     def _read_kafka_chart(self, entries: Entries) -> None:
         """Read the keys of Bitnami's chart for Kafka. Its controllers are brokers too, by default."""
+        given = {own: line_of(entries, name) for name, own in _CHART_KAFKA.items() if name in entries}
+        # The chart drops the underscore that keeps Helm from making a float of a large number.
         lines = [
-            line_of(entries, name)._replace(name=own) for name, own in _CHART_KAFKA.items() if name in entries
+            line._replace(name=own, value=line.value and line.value.lstrip("_"))
+            for own, line in given.items()
         ]
         if not lines and len(_CHART_KAFKA_KEYS & entries.keys()) < 2:
             return
