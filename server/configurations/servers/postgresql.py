@@ -158,12 +158,12 @@ def _check_others(meaning: Meaning, others: dict[str, SettingLine]) -> None:
     for name in FLUSHES:
         if name in others:
             check_flush(meaning, others[name], name)
-    for name, line in others.items():
-        text = line.value or ""
+    for name, given in others.items():
+        text = given.value or ""
         if name in _COUNTS and UNFILLED not in text and read_integer(text) is None:
-            raise meaning.refusal(line, f"{name} must be a whole number.")
+            raise meaning.refusal(given, f"{name} must be a whole number.")
         if name in _OTHER_SWITCHES and UNFILLED not in text and read_switch(text) is None:
-            raise meaning.refusal(line, f"{name} must be on or off.")
+            raise meaning.refusal(given, f"{name} must be on or off.")
     for name in ("wal_level", "max_wal_senders"):
         if (line := others.get(name)) is None or meaning.is_unfilled(line, name, is_decisive=False):
             continue
