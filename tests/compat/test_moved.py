@@ -42,7 +42,8 @@ def test_every_row_of_the_table_leads_to_the_moved_thing() -> None:
                 assert not hasattr(import_module(old), "__file__"), f"{old} still exists"
             elif "." in was:
                 kind, attribute = was.split(".")
-                source = inspect.getsource(getattr(import_module(old), kind))
+                bases = getattr(import_module(old), kind).__mro__
+                source = "".join(inspect.getsource(each) for each in bases if "server." in each.__module__)
                 member = r"(?m)(def |self\.|^    ){}\b(\(|:|,| =)"
                 assert re.search(member.format(now.partition(".")[0]), source), f"{old}.{was}"
                 assert not re.search(member.format(attribute), source), f"{old}.{was} is in use"
