@@ -10,6 +10,7 @@ from server.guarantees import Finding, Life
 from server.narration.waiting import awaited_for, out_of_reach
 from server.playground import sentences
 from server.playground.promises import LESSONS, OUTAGES, TITLES
+from server.run.part import PartOfRun
 from server.run.run import Run
 from server.view.schema import ResultState
 from server.work import BoundedCache
@@ -64,11 +65,11 @@ class Result:
         return 1 if self.kind in OUTAGES else 2 if self.is_broken else 0
 
 
-class Results:
+class Results(PartOfRun):
     """Follows one run. `observe` takes each event that's `WATCHED` or has findings."""
 
     def __init__(self, run: Run, *, is_story: bool = False) -> None:
-        self.run = run
+        super().__init__(run)
         self.is_story = is_story
         """True if the script tells a story of its own. Only broken promises are shown for its part."""
         self._story_ends_us = -1

@@ -6,10 +6,10 @@ Rooms, lessons and the command line all use `Run`. It moves time and carries out
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any, ClassVar, Self
-from weakref import WeakSet
+from typing import Any, ClassVar
 
 from server.cluster import Simulation
 from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting
@@ -46,14 +46,8 @@ STRIDE_US = 20_000
 class Run(Pipeline):
     """One run. Time moves only through `advance`, `step` and `play_script`."""
 
-    existing: ClassVar[WeakSet[Run]] = WeakSet()
-    """All runs in memory, copies too. A server frees those that have ended in small steps."""
-
-    def __new__(cls, *_: Any, **__: Any) -> Self:
-        """Create a run, and list it in `existing`."""
-        run = super().__new__(cls)
-        Run.existing.add(run)
-        return run
+    ended: ClassVar[deque[dict[str, Any]] | None] = None
+    """If a server sets this, it gets the attributes of each run that has ended, to drop them in slices."""
 
     plays_batches = True
     """False for a kind of run that looks at the cluster or its clock after every event."""
@@ -79,6 +73,11 @@ class Run(Pipeline):
         """All commands, including the script's. With seed and settings, they reproduce the run."""
         super().__init__(scenario, scenario_id, operations_shown, is_drawn)
         self.script = ScriptPlayer(self, self.scenario.script)
+
+    def __del__(self) -> None:
+        """Pass the run's parts on to a server that asks for them."""
+        if self.ended is not None:
+            self.ended.append(vars(self))
 
     # --- time ---------------------------------------------------------------------------------------
 

@@ -49,6 +49,7 @@ from server.language import (
 )
 from server.language.settings import StaticSetting
 from server.language.words import TwoReadings
+from server.run.part import PartOfRun
 from server.run.recording import FORMAT, SUFFIX, Recording, read_line
 from server.systems import TEXTBOOK, System, system_named, system_of
 from server.systems.versions import FIRST_VERSION, VERSION, read_version, settings_in
@@ -495,11 +496,11 @@ def _of_its_own(line: ScriptLine) -> ScriptLine:
     )
 
 
-class ScriptPlayer:
+class ScriptPlayer(PartOfRun):
     """The player of a script on a run. Nothing is played until you call `advance`."""
 
     def __init__(self, run: Run, script: tuple[ScriptLine, ...]) -> None:
-        self.run = run
+        super().__init__(run)
         # `ever`, `always` and `held` have a memory, so each run needs conditions of its own.
         self.script = tuple(_of_its_own(line) for line in script)
         self.next_line = 0

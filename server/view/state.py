@@ -96,6 +96,8 @@ class StateProjection:
             self._messages.forget_dropped(event.at_us)
         for handler in self._handlers.get(type(event), ()):
             handler(event)
+        if type(event) is SettingChanged:
+            self._choose_folds()
         if len(self.state["leaders"]) > 1 and self._shards.observe(event):
             for name, value in (("shards", self._shards.shards()), ("resharding", self._shards.resharding)):
                 if value != self.state[name]:
@@ -115,7 +117,7 @@ class StateProjection:
         self._document.update("operations", name, fields)
         return patches
 
-    def _choose_folds(self, event: SettingChanged | None = None) -> None:
+    def _choose_folds(self) -> None:
         """Add the family's folds. A run's opening events name its family, one setting at a time."""
         view = family_of(self.state["settings"]).view
         if view == self._view:
@@ -125,4 +127,3 @@ class StateProjection:
         for fold in (*self._folds, *(each(self._document) for each in load_part(view))):
             for kind, handler in fold.handlers():
                 self._handlers.setdefault(kind, []).append(handler)
-        self._handlers[SettingChanged].append(self._choose_folds)

@@ -1,22 +1,23 @@
 """Collects the server's garbage without long pauses.
 
 Python's full collection stops everything for about a second for each million objects, so it doesn't run by
-itself. Young objects are collected often, finished runs are freed in slices, and a full collection only
-clears up the little that's left.
+itself. Young objects are collected often, and finished runs are freed in slices. A cluster is full of
+cycles, so it waits for a full collection, but without the events that take most of its memory.
 """
 
 from __future__ import annotations
 
 import gc
 import itertools
-import logging
 import sys
+from collections import deque
 from collections.abc import Callable
+from typing import Any
 
-from server.rooms.garbage import DeadRuns
+from server.cluster.event_log import EventLog
 from server.rooms.slices import Slices
-
-log = logging.getLogger(__name__)
+from server.run.run import Run
+from server.work import Work
 
 YOUNG_SECONDS = 0.02
 """How often young objects are collected. Python's own trigger misses a run that frees as much as it makes."""
@@ -29,7 +30,11 @@ IDLE_GROWTH = 1.25
 BUSY_GROWTH_BLOCKS = 20_000_000
 """The growth at which there's one anyway, if the heap has doubled too: about 2 GB."""
 FREED_RUNS_MAX = 5_000
-"""After this many finished runs there's one too. With its connections, each leaves about 30 KB in cycles."""
+"""After this many finished runs there's one too. Each leaves its cluster and its connections in cycles."""
+FREED_PER_PAUSE = 1_000
+LARGE_FROM = 50
+GROWING = ("server.guarantees", "server.narration", "server.view")
+"""The packages whose objects grow with a run."""
 NEVER = 2**31 - 1
 
 
@@ -40,7 +45,9 @@ class Collector:
         self._slices, self._sleep, self._is_idle = slices, sleep, is_idle
         self._blocks = sys.getallocatedblocks()
         """The size of the heap after the last full collection."""
-        self._dead = DeadRuns()
+        self._ended = deque[dict[str, Any]]()
+        self._freed_count = 0
+        """The runs that have been freed since the last full collection."""
 
     def collect(self) -> None:
         """Collect garbage forever."""
@@ -51,11 +58,11 @@ class Collector:
             gc.collect(1)
             if count % FULL_EVERY == 0 and self.is_full_due(sys.getallocatedblocks()):
                 gc.collect()
-                self._blocks, self._dead.freed_count = sys.getallocatedblocks(), 0
+                self._blocks, self._freed_count = sys.getallocatedblocks(), 0
 
     def is_full_due(self, blocks: int) -> bool:
         """Return whether a heap of this many memory blocks is worth a full collection now."""
-        if self._dead.freed_count >= FREED_RUNS_MAX:
+        if self._freed_count >= FREED_RUNS_MAX:
             return True
         if self._is_idle():
             return blocks > self._blocks * IDLE_GROWTH
@@ -63,10 +70,37 @@ class Collector:
 
     def free_runs(self) -> None:
         """Free finished runs forever."""
+        Run.ended = self._ended
         while True:
             self._sleep(FREE_SECONDS)
-            try:
-                for _ in self._slices.cut(self._dead.free()):
+            while self._ended:
+                self._freed_count += 1
+                for _ in self._slices.cut(drop(self._ended.popleft())):
                     self._sleep(0)
-            except Exception:
-                log.exception("A finished run couldn't be freed.")
+
+
+def drop(parts: dict[str, Any]) -> Work[None]:
+    """Let go of a finished run's parts and its cluster's past events, pausing regularly.
+
+    The items of large containers are held until last, or they'd all be freed at once. No part is emptied, so
+    anybody who still holds one can go on using it."""
+    items = yield from _items_within(list(parts.values()))
+    if isinstance(cluster := parts.get("simulation"), EventLog):
+        items += cluster.trace
+        cluster.trace, cluster.first_sequence = [], cluster.event_count
+    parts.clear()
+    while items:
+        yield
+        del items[-FREED_PER_PAUSE:]
+
+
+def _items_within(objects: list[Any]) -> Work[list[object]]:
+    """Return the items of the large containers that these objects lead to."""
+    items, seen = list[object](), set[int]()
+    for each in objects:
+        is_container = isinstance(each, dict | list | deque)
+        if (is_container or type(each).__module__.startswith(GROWING)) and id(each) not in seen:
+            seen.add(id(each))
+            (items if is_container and len(each) > LARGE_FROM else objects).extend(gc.get_referents(each))
+            yield
+    return items

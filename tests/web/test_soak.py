@@ -27,14 +27,13 @@ answer = serve._answer_until_stopped
 
 def answer_with_small_limits(listener, app, is_stored):
     from dataclasses import replace
-    from server.run.run import Run
     from server.web import collector
 
     collector.FULL_EVERY, collector.FREED_RUNS_MAX = 50, 250
     collector.IDLE_GROWTH = 1_000  # As if somebody were always connected.
     rooms = app.extensions["sockets"].rooms
     rooms.limits = replace(rooms.limits, rooms_max=12, events_kept=1_000, checkpoint_events=1_000)
-    app.add_url_rule("/heap", "heap", lambda: {"blocks": sys.getallocatedblocks(), "runs": len(Run.existing)})
+    app.add_url_rule("/heap", "heap", lambda: {"blocks": sys.getallocatedblocks()})
     return answer(listener, app, is_stored)
 
 serve._answer_until_stopped = answer_with_small_limits
@@ -84,6 +83,6 @@ def test_memory_levels_off_while_rooms_are_made_and_left(tmp_path: Path) -> None
                 requests.get(f"{server.url}heap", timeout=60).json() | {"MB": float(resident) // 1e6}
             )
             print(heaps[-1], flush=True)
-    for name, growth in {"runs": 1.4, "blocks": 1.1, "MB": 1.15}.items():
+    for name, growth in {"blocks": 1.1, "MB": 1.15}.items():
         figures = [each[name] for each in heaps]
         assert max(figures[ROUNDS // 2 :]) <= growth * max(figures[: ROUNDS // 2]), (name, figures)

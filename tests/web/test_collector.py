@@ -1,0 +1,106 @@
+"""A run ends as soon as nothing uses it, and a server then frees it in small steps."""
+
+from __future__ import annotations
+
+import gc
+from collections import deque
+from collections.abc import Iterator
+from copy import deepcopy
+from typing import Any
+from weakref import ref
+
+import pytest
+
+from server.lessons.cases.play import stored_request
+from server.lessons.cases.requests import CaseRequest
+from server.rooms.catalogue import VARIANTS, ours
+from server.rooms.copies import RunCopy
+from server.rooms.slices import Slices
+from server.run.run import Run
+from server.run.start import Start
+from server.systems import SYSTEMS
+from server.web import collector
+from server.work import finish
+from tests.support import tiers
+
+CASE = CaseRequest(case="comments", part="design")
+STARTS = {
+    **{name: Start(settings={"system": name}) for name in SYSTEMS},
+    "shards": Start(settings={"nodes": 5, "shards": 4, "replication-factor": 3}),
+    "recipe": Start(scenario=next(iter(VARIANTS))),
+    "lesson": Start(lesson="lost-after-ok", step="bet"),
+    "case": Start(case=stored_request(ours().library.find_case(CASE.case), CASE, None)),
+    "comparison": Start(lanes=[{"replication": "async"}, {"replication": "sync"}]),
+}
+
+
+@pytest.fixture(autouse=True)
+def ended(monkeypatch: pytest.MonkeyPatch) -> Iterator[deque[Any]]:
+    """Yield the runs that have ended, and keep Python's collector out of it."""
+    gc.disable()
+    monkeypatch.setattr(Run, "ended", deque())
+    yield Run.ended  # type: ignore[misc]
+    gc.enable()
+
+
+def played(start: Start) -> Any:
+    run = ours().start_run(start)
+    if start.case is None:
+        run.command("load writes 30/s")
+    run.advance(run.now_us + 2_000_000)
+    return run
+
+
+@pytest.mark.parametrize("name", tiers.cases(STARTS, by_day=["recipe", "lesson", "case", "comparison"]))
+def test_a_run_ends_at_once_and_its_copy_plays_on(name: str, ended: deque[Any]) -> None:
+    """Neither has a cycle through itself, and freeing one takes nothing from the other."""
+    run = played(STARTS[name])
+    copy, count = RunCopy(run).restore(), len(getattr(run, "lanes", [run]))
+    ended.clear()
+    run.advance(run.now_us + 1_000_000)
+    future = deepcopy(run.state)
+    del run
+    assert len(ended) == count
+    for parts in ended:
+        finish(collector.drop(parts))
+    copy.advance(copy.now_us + 1_000_000)
+    assert copy.state == future
+    del copy
+    assert len(ended) == 2 * count
+
+
+def test_a_run_is_freed_with_pauses(ended: deque[Any], monkeypatch: pytest.MonkeyPatch) -> None:
+    """Its events and its large parts go without a collection."""
+    monkeypatch.setattr(collector, "FREED_PER_PAUSE", 1)
+    run = played(STARTS["textbook"])
+    cluster, events = ref(run.simulation), run.event_count
+    parts = [ref(each) for each in (run.judges, run.projection, run.narrator)]
+    del run
+    assert len(list(collector.drop(ended.pop()))) > events
+    assert [each() for each in parts] == [None] * 3
+    assert getattr(cluster(), "trace", []) == []
+
+
+def test_parts_that_somebody_holds_stay_whole(ended: deque[Any]) -> None:
+    run, twin = played(STARTS["textbook"]), played(STARTS["textbook"])
+    cluster, trace, judges, state = run.simulation, run.simulation.trace, run.judges, run.state
+    del run
+    finish(collector.drop(ended.pop()))
+    assert (len(trace), judges.verdicts(), state) == (twin.event_count, twin.judges.verdicts(), twin.state)
+    for each in (cluster, twin.simulation):
+        each.run_until(3_000_000)
+    future = twin.simulation.trace[len(trace) :]
+    assert [each.line() for each in cluster.trace] == [each.line() for each in future] != []
+
+
+def test_a_full_collection_waits_until_nobody_is_connected() -> None:
+    """While people are connected, only a heap that has grown enormously is worth the pause."""
+    is_idle = [False]
+    own = collector.Collector(Slices(lambda: 0.0, 1.0), lambda seconds: None, lambda: is_idle[0])
+    blocks = own._blocks
+    assert (own.is_full_due(3 * blocks), own.is_full_due(2 * blocks + collector.BUSY_GROWTH_BLOCKS)) == (
+        False,
+        True,
+    )
+    is_idle[0] = True
+    assert (own.is_full_due(blocks), own.is_full_due(2 * blocks)) == (False, True)
