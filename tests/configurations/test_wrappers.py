@@ -80,6 +80,7 @@ def test_wrapped_settings_are_found_on_their_own_lines(name: str) -> None:
         ("node.id=1\ndefault.replication.factor=3\nrequest.timeout.ms=x", {"chosen": "replication-factor=3"}),
         ("architecture: Replication\nsecondary: {}", {"no_verdict": "must be standalone or replication"}),
         ("defaultReplicationFactor: 3\nlogFlushIntervalMessages: _10000", {"chosen": "replication-factor=3"}),
+        ("primary: {}\nimage: {repository: bitnami/postgresql}", {"no_verdict": "only one server"}),
         (SET, {"chosen": "nodes=5"}),
         ("kafka: {replicas: 4, config: {default.replication.factor: 3}}", {"chosen": "nodes=4"}),
         ("architecture: replication\nsecondary: {existingConfigmap: a}", {"no_verdict": "line 2 does"}),

@@ -335,15 +335,19 @@ class _Finder:
         """Read the keys of Bitnami's charts for PostgreSQL, MySQL and MariaDB."""
         count = _line_at(entries, "replication", "numSynchronousReplicas")
         commit = _line_at(entries, "replication", "synchronousCommit")
+        image = str(_at(entries, "image", "repository")) * ("primary" in entries)
         if (
             count
             or commit
+            or re.search("bitnami.*/postgresql$", image)
             or ("architecture" in entries and ("readReplicas" in entries or key == "postgresql"))
         ):
             source = Source("postgresql", [], self.where, "chart", is_part=True)
             containers.add_bitnami_standbys(source, count, commit)
-        elif {"replication", "master", "slave"} <= entries.keys() or (
-            "architecture" in entries and ("secondary" in entries or key in ("mysql", "mariadb"))
+        elif (
+            re.search("bitnami.*/(?:mysql|mariadb)$", image)
+            or {"replication", "master", "slave"} <= entries.keys()
+            or ("architecture" in entries and ("secondary" in entries or key in ("mysql", "mariadb")))
         ):
             is_mariadb = "mariadb" in f"{key} {_at(entries, 'image', 'repository')}"
             source = Source("mariadb" if is_mariadb else "options", [], self.where, is_part=True)
