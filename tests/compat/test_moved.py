@@ -32,6 +32,13 @@ from server.web.store import Store
 from tests.released.corpus import CORPORA
 from tests.support.serving import ROOT
 
+DEFINED = [
+    (module, name)
+    for module, *names in map(str.split, (ROOT / "tests/released/4f31250/names.txt").read_text().splitlines())
+    for name in names
+]
+"""Every function, class, method and constant without an underscore in 0.2.0, which had no list of its API."""
+
 
 def test_every_row_of_the_table_leads_to_the_moved_thing() -> None:
     """Each old name gives the same object as its new one, and doesn't hide a name that's in use today."""
@@ -61,7 +68,7 @@ def test_the_table_grows_only_for_released_names() -> None:
         if check.startswith("names in ")
         for name in found["signatures"]
     }
-    offered |= {(target, now) for _, _, target, now in rows(earlier)}
+    offered |= {*DEFINED, *((target, now) for _, _, target, now in rows(earlier))}
     for old, was, target, now in rows(new.partition("\n")[2]):
         member = "." in was and any(was == name or was.endswith(f".{name}") for _, name in offered)
         is_whole = was == "*" and any(module == old for module, _ in offered)

@@ -11,7 +11,6 @@ import sys
 from collections.abc import Callable
 from functools import reduce
 from html import unescape
-from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
@@ -30,10 +29,10 @@ FAILOVER = ["write x 1", "wait until last_write.acked", "kill leader", "wait 10s
 
 
 def test_the_examples_print_what_the_page_shows(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """`…` stands for any text. The example for pandas runs only where that's installed."""
+    """`…` stands for any text."""
     monkeypatch.chdir(tmp_path)
     blocks = re.findall(r"```pycon\n(.*?)```", PAGE, re.DOTALL)
-    text = "\n".join(each for each in blocks if "pandas" not in each or find_spec("pandas"))
+    text = "\n".join(blocks)
     text = text.replace("…", doctest.ELLIPSIS_MARKER)
     examples = doctest.DocTestParser().get_doctest(text, {}, "python.md", None, 0)
     result = doctest.DocTestRunner(optionflags=doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE).run(examples)
