@@ -15,7 +15,7 @@ from typing import Any
 
 from server.lessons.carry_over import carried_over
 from server.lessons.library import Library
-from server.lessons.play import LessonPlay
+from server.lessons.position import LessonPosition
 from server.lessons.records import Lesson
 from server.lessons.session import LearnerRecord
 from server.run.encoded import compact
@@ -48,7 +48,7 @@ class Attempt:
 
     def news(self, run: object) -> dict[str, Any] | None:
         """Return what to tell the platform, or None if that hasn't changed."""
-        if not isinstance(run, LessonPlay) or not run.is_ready or run.session.lesson.id != self.lesson:
+        if not isinstance(run, LessonPosition) or not run.is_ready or run.session.lesson.id != self.lesson:
             return None
         session = run.session
         if (document := session.document()) is self._document:

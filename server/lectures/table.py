@@ -59,7 +59,7 @@ class HallTable:
     def _load(self, code: str) -> None:
         if self._is_taken(code):  # A mistyped code gets no epoch.
             lease = self._leases.claim(code)
-            if (found := self._leases.ask(lambda: self._store.load(code))) is not None:
+            if (found := self._leases.call(lambda: self._store.load(code))) is not None:
                 hall = restored(*found)
                 hall.lease = lease
                 self._add(hall)
@@ -67,7 +67,7 @@ class HallTable:
         raise CommandRefused(f"There's no lecture with the code {code}. Check it against the wall.")
 
     def _is_taken(self, code: str) -> bool:
-        return self._leases.ask(lambda: self._store.has(code))
+        return self._leases.call(lambda: self._store.has(code))
 
     def resumable(self, speaker: str, source: str) -> Hall | None:
         """Return the speaker's hall with this source, unless it has ended. Raises `CommandRefused`."""
@@ -76,12 +76,12 @@ class HallTable:
 
     def stored_code(self, speaker: str, source: str) -> str | None:
         """Return the code of that hall according to the store. Raises `CommandRefused`."""
-        return self._leases.ask(lambda: self._store.find(speaker, source))
+        return self._leases.call(lambda: self._store.find(speaker, source))
 
     def given_by(self, speaker: str) -> list[HallSummary]:
         """Return the speaker's whole lectures, and any other hall with counts. Raises `CommandRefused`."""
         given = []
-        for found, has_phones in self._leases.ask(lambda: self._store.recent(speaker, RECENT_MAX)):
+        for found, has_phones in self._leases.call(lambda: self._store.recent(speaker, RECENT_MAX)):
             hall, days = restored(found, ()), int(max(0.0, self._clock() - found.used_at) // (24 * 3600))
             has_counts = has_phones or any(vote.has_answers for vote in hall.votes.values())
             if has_counts or len(hall.order.entries) > 1:
@@ -156,7 +156,9 @@ class HallTable:
                 hall.lease.send()
             elif _is_unused(hall) and wall - hall.used_at >= limits.idle_unload_seconds:
                 del self.by_code[hall.code]
-        self._leases.tell(lambda: self._store.forget(wall - limits.forgotten_seconds, limits.stored_max))
+        self._leases.call_in_background(
+            lambda: self._store.forget(wall - limits.forgotten_seconds, limits.stored_max)
+        )
 
 
 def _is_unused(hall: Hall) -> bool:

@@ -6,9 +6,7 @@ replayed like commands, so a restored room is at the same point in the same less
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterator, Mapping
-from copy import deepcopy
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice
 from typing import Any
 
@@ -19,34 +17,31 @@ from server.cluster.events import Event
 from server.guarantees import Finding
 from server.language import Wait, WaitUntil, parse_saved, print_command
 from server.lessons.blocks.declarations import Act
-from server.lessons.carry_over import carried_over, digests_of
+from server.lessons.carry_over import carried_over
 from server.lessons.gauges import read_gauges
 from server.lessons.library import Library
 from server.lessons.limits import single_commands
-from server.lessons.opening import Opening, open_place, refutation
+from server.lessons.opening import Opening, open_place
+from server.lessons.position import LESSON_LINE, LessonPosition
 from server.lessons.records import Lesson, Step
 from server.lessons.session import Session
 from server.lessons.subtitles import Subtitles
 from server.lessons.timing import Rehearsal, Timing
 from server.narration import Telling
-from server.run.frames import ScriptFrame
+from server.run.frames import StepFrame
 from server.run.run import END_US, Run
 from server.run.sampling import Sampler, Sampling, flows_of
 from server.run.scenario import Expectation, ScriptLine, ScriptPlayer
 from server.run.start import Start
 from server.view.document import Patch
 
-LESSON_LINE = "lesson "
-"""The prefix of lines that are meant for the lesson, not the cluster."""
-OWN_LINES = ("answer", "hint")
-"""The lines that only change the learner's record, and leave the run alone."""
 SETTLE_US = 30_000_000
 """How long a goal can take after the last command of its solution."""
 BUSY_EVENTS = 5_000
 """A sentence under load that has more events than this plays at one speed."""
 
 
-class LessonPlay(Run):
+class LessonPlay(LessonPosition, Run):
     """A run in a lesson."""
 
     plays_batches = False
@@ -61,21 +56,13 @@ class LessonPlay(Run):
         """Open the run. With `is_ready` false, the caller must exhaust `before` first.
 
         Raises `CommandRefused` if the lesson doesn't have what `start` names."""
-        self.is_ready = False
-        """True once the scene has been played, and `session` exists."""
+        LessonPosition.__init__(self, start, lesson, library)
         self._subtitles: Subtitles | None = None
         self._rehearsal: Rehearsal | None = None
         self._timing: Timing | None = None
         self.expectations: list[tuple[Act, Expectation]] = []
         """Results of all `expect` lines played in this run."""
-        self.is_touched = False
-        """True if the learner has given a command since the step began."""
-        self.entered_us = 0
-        """When the step began."""
-        self.lesson_start = start
-        self.library = library
         self.opening: Opening = open_place(library.scenes, lesson, step, start.place, start.seed)
-        self._digests = digests_of(library.scenes, lesson)
         self._has_gauges = any(each.focus and each.focus.gauge != "none" for each in lesson.steps)
         kind, _, name = (start.place or "").partition(":")
         self.sentence = next((each for each in lesson.said if (kind, name) == ("item", each.id)), None)
@@ -84,7 +71,7 @@ class LessonPlay(Run):
         """Changes with that sentence's scene and commands."""
         self._has_gauges |= self.sentence is not None and self.sentence.picture is not None
         self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
-        super().__init__(scenario=self.opening.scenario, scenario_id=self.opening.scene)
+        Run.__init__(self, scenario=self.opening.scenario, scenario_id=self.opening.scene)
         self.before = self._play_before(lesson, step)
         """Plays everything that leads up to the step, yielding after each event."""
         if is_ready:
@@ -97,11 +84,6 @@ class LessonPlay(Run):
 
     # --- sharing ---
 
-    def fixed_attributes(self) -> dict[str, Any]:
-        """Return the attributes that describe the run and never change."""
-        names = ("scenario", "scenario_id", "library", "opening", "sentence", "digest", "_digests")
-        return {name: getattr(self, name) for name in names}
-
     def past(self) -> tuple[list[Event], dict[int, Telling]]:
         """Return what a copy leaves out: all events and their captions. Copies can share them."""
         return self.simulation.trace, self._tellings
@@ -111,9 +93,9 @@ class LessonPlay(Run):
         self.simulation.trace.extend(past[0])
         self.simulation.first_sequence, self._seen, self._tellings = 0, len(past[0]), dict(past[1])
 
-    def take_over(self, shared: LessonPlay) -> None:
-        """Go on for the learner of a shared run that's at the same point."""
-        self.lesson_start, self._steps = shared.lesson_start, list(shared.take_steps())
+    def take_over(self, shared: LessonPosition, steps: Iterable[StepFrame]) -> None:
+        """Go on for the learner of a shared run that's at the same point, and has these steps to send."""
+        self.lesson_start, self._steps = shared.lesson_start, list(steps)
         self.session.keep_learner_of(shared.session)
 
     # --- sampling ---
@@ -215,53 +197,13 @@ class LessonPlay(Run):
 
     # --- what the room asks ---
 
-    @property
-    def lesson(self) -> dict[str, Any] | None:
-        """The learner's progress: the same object until something changes. None until the run is ready."""
-        if not self.is_ready:
-            return None
-        lesson = self.session.lesson
-        on_disk = self.library.of_kind(lesson.kind).get(lesson.id)
-        if on_disk is not None:  # It's missing while its author has a mistake in the file.
-            self.session.tell_revision(self.library.translated(on_disk, lesson.language).revision)
-        return self.session.document()
-
-    @property
-    def results(self) -> int:
-        """How many playbacks have ended here with nothing left for the learner to do."""
-        return self.session.results if self.is_ready else 0
-
-    @property
-    def memory(self) -> dict[str, Any]:
-        """The learner's record, with what `carried_over` needs to know; empty if there isn't any."""
-        memory = deepcopy(self.session.memory.as_json())
-        if not any(memory.values()):
-            return {}
-        return {**memory, "revision": self.session.lesson.revision, "digests": self._digests}
-
-    def bookmark(self) -> dict[str, Any]:
-        """Return the learner's record and step. They still make sense if the lesson is edited."""
-        lesson, step = self.session.lesson, self.session.step
-        position = [each.id for each in lesson.steps].index(step.id)
-        return {**self.memory, "revision": lesson.revision, "step": step.id, "position": position}
-
-    @property
-    def script_frame(self) -> ScriptFrame | None:
-        """Always `None`: the lesson panel shows the script instead."""
-        return None
-
-    @property
-    def script_done(self) -> int:
-        """Always 0; see `script_frame`."""
-        return 0
-
     def command(self, text: str) -> None:
         """Carry out a command or a lesson line. Raises `CommandRefused`."""
+        if self._note_own_line(text):
+            return
         if text.startswith(LESSON_LINE):
-            line = text.removeprefix(LESSON_LINE)
-            if line.partition(" ")[0] not in OWN_LINES:
-                self.pass_time(self.now_us)
-            self._lesson_command(line)
+            self.pass_time(self.now_us)
+            self._lesson_command(text.removeprefix(LESSON_LINE))
             return
         self.session.check_allowed(text)
         self.advance(self.now_us)  # Don't count this command if the goal has already been reached.
@@ -279,14 +221,6 @@ class LessonPlay(Run):
         """Play all events up to `until_us`, then update the goal: some conditions only need time to pass."""
         super().advance(until_us)
         self.session.observe_task(self.facts())
-
-    def finish_instant(self) -> Iterator[None]:
-        """Play what's still due now of the current act, yielding after each step.
-
-        A replay stops at the last event, but an act ends a little later: its checks cause no events."""
-        while self.session.act is not None and self.next_at_us() == self.now_us:
-            self.step()
-            yield
 
     # --- steps ---
 
@@ -372,11 +306,6 @@ class LessonPlay(Run):
     def _lesson_command(self, line: str) -> None:
         action, _, rest = line.partition(" ")
         match action:
-            case "answer":
-                question, _, answer = rest.partition(" ")
-                self.session.answer(question, _read_json(answer))
-            case "hint":
-                self.session.hint()
             case "explore":
                 self._check_idle()
                 self.session.explore()
@@ -390,30 +319,6 @@ class LessonPlay(Run):
             case _:
                 raise CommandRefused(f"Lessons have no action called {action[:40]}.")
 
-    def act_of(self, kind: str, name: str) -> Act:
-        """Return what a learner asks to have played. Raises `CommandRefused` if they can't have it."""
-        session, lesson = self.session, self.session.lesson
-        if kind == "run":
-            session.check_may_run(name)
-            return lesson.act(f"run:{name}")[1]
-        if kind == "refute":
-            question, _, option = name.partition(".")
-            return refutation(self.library.scenes, lesson, question, option)
-        if kind == "sentence":
-            if lesson.sentence(name) is None:
-                raise CommandRefused(f"This answer has no sentence called {name}.")
-            return lesson.act(f"item:{name}")[1]
-        solution = session.plan.act(f"do:{session.step.id}")
-        if solution is None or not solution.lines:
-            raise CommandRefused("This step has no solution to show.")
-        return solution
-
-    def _check_idle(self) -> None:
-        if self.session.act is not None:
-            raise CommandRefused(
-                "An experiment is still running. Wait until it's finished, or restore the scene."
-            )
-
     def _following(self, name: str) -> Step:
         """Return a later step if it can continue this run. Raises `CommandRefused`.
 
@@ -423,35 +328,6 @@ class LessonPlay(Run):
             raise CommandRefused(f"The step {name} doesn't continue this run. Open it instead.")
         return step
 
-    def can_go_on(self, step: Step, *, may_pass: bool = False) -> bool:
-        """Return whether a step can begin in this run: it's the next one, and needs no moment of its own."""
-        steps = self.session.lesson.steps
-        ahead = iter(steps[steps.index(self.session.step) + 1 :])
-        if may_pass:
-            ahead = (each for each in ahead if each is step or each.setup or each.task or each.experiments)
-        is_next = next(ahead, None) is step
-        return is_next and not self.session.lesson.plan[step.id].needs_new_run and self.session.is_home
-
-    def has_happened(self) -> bool:
-        """Return whether the goal and all experiments that the next step builds on have happened in this run.
-
-        It doesn't if the learner skipped them, one stopped early, or the scene was restored."""
-        session = self.session
-        is_reached = session.step.task is None or (
-            session.task is not None and session.task.reached_us is not None
-        )
-        due = [act.name for act in session.plan.path if act.kind == "run"]
-        return is_reached and session.stopped is None and all(name in session.played for name in due)
-
-    def may_measure(self, experiment: str) -> bool:
-        """Return whether an experiment can run in this cluster as it is.
-
-        It can't run twice, nor after the learner has changed something in a step without a task, nor later
-        than a still step began."""
-        has_moved = self.session.plan.scene.is_still and self.now_us > self.entered_us
-        has_changed = self.is_touched and self.session.step.task is None
-        return experiment not in self.session.played and not has_moved and not has_changed
-
 
 def setting_lines(settings: dict[str, str | int | bool]) -> list[ScriptLine]:
     """Turn settings into `set` commands."""
@@ -460,10 +336,3 @@ def setting_lines(settings: dict[str, str | int | bool]) -> list[ScriptLine]:
         text = print_command(SetSetting(name, value))
         lines.append(ScriptLine(text, parse_saved(text), number))
     return lines
-
-
-def _read_json(text: str) -> Any:
-    try:
-        return json.loads(text)
-    except (ValueError, RecursionError):
-        raise CommandRefused("This answer isn't valid JSON.") from None

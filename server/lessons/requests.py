@@ -13,7 +13,7 @@ from annotated_types import Len, MaxLen, Predicate
 from server.cluster.commands import CommandRefused
 from server.lessons.blocks.declarations import Act
 from server.lessons.library import Library
-from server.lessons.play import LESSON_LINE, LessonPlay
+from server.lessons.position import LESSON_LINE, LessonPosition
 from server.lessons.records import Lesson, Step
 from server.lessons.session import checked_answer
 from server.run.start import Start
@@ -84,8 +84,8 @@ def plan(library: Library, request: LessonRequest, run: object, kept: Mapping[st
 
     Raises `CommandRefused`."""
     if request.action == "open":
-        return _open(library, request, run if isinstance(run, LessonPlay) else None, kept)
-    if not isinstance(run, LessonPlay):
+        return _open(library, request, run if isinstance(run, LessonPosition) else None, kept)
+    if not isinstance(run, LessonPosition):
         raise CommandRefused("No lesson is open here. Open one first.")
     match request.action:
         case "next":
@@ -124,7 +124,7 @@ def _needed(value: str | None, name: str) -> str:
     return value
 
 
-def _fresh(run: LessonPlay, act: Act | None = None) -> Plan:
+def _fresh(run: LessonPosition, act: Act | None = None) -> Plan:
     """Return the plan for the step's run anew, or for the new run in which an act is played."""
     session = run.session
     start = start_of(session.lesson, session.step, run.memory, act.place if act else None)
@@ -132,7 +132,7 @@ def _fresh(run: LessonPlay, act: Act | None = None) -> Plan:
 
 
 def _open(
-    library: Library, request: LessonRequest, run: LessonPlay | None, kept: Mapping[str, dict[str, Any]]
+    library: Library, request: LessonRequest, run: LessonPosition | None, kept: Mapping[str, dict[str, Any]]
 ) -> Plan:
     lesson = library.find(_needed(request.lesson, "lesson"), request.language)
     step = None
@@ -156,25 +156,25 @@ def _open(
     return Plan() if present.step.id == step.id else _go_to(run, lesson, step)
 
 
-def _first_speed(lesson: Lesson, step: Step, run: LessonPlay) -> float | None:
+def _first_speed(lesson: Lesson, step: Step, run: LessonPosition) -> float | None:
     """Return the speed for a step's new run, resetting one that the previous step had set."""
     return lesson.plan[step.id].start.speed or (1.0 if run.session.plan.start.speed else None)
 
 
-def _next(run: LessonPlay) -> Plan:
+def _next(run: LessonPosition) -> Plan:
     lesson = run.session.lesson
     if run.session.step.id == lesson.steps[-1].id:
         raise CommandRefused("This is the last step.")
     return _go_to(run, lesson, lesson.steps[lesson.steps.index(run.session.step) + 1])
 
 
-def _go_to(run: LessonPlay, lesson: Lesson, step: Step) -> Plan:
+def _go_to(run: LessonPosition, lesson: Lesson, step: Step) -> Plan:
     if run.can_go_on(step) and run.session.act is None and run.has_happened():
         return Plan(line=f"{LESSON_LINE}step {step.id}", speed=lesson.plan[step.id].scene.speed)
     return Plan(start_of(lesson, step, run.memory), speed=_first_speed(lesson, step, run))
 
 
-def _answer(run: LessonPlay, question: str, answer: Any) -> str:
+def _answer(run: LessonPosition, question: str, answer: Any) -> str:
     found = run.session.lesson.question_named(question)
     if found is not None:
         checked_answer(found, answer)
@@ -184,7 +184,7 @@ def _answer(run: LessonPlay, question: str, answer: Any) -> str:
     return line
 
 
-def _run(run: LessonPlay, name: str) -> Plan:
+def _run(run: LessonPosition, name: str) -> Plan:
     session, act = run.session, run.act_of("run", name)
     if act.place is None and session.is_home and session.act is None and run.may_measure(name):
         return Plan(line=LESSON_LINE + act.command)
@@ -195,14 +195,14 @@ def _run(run: LessonPlay, name: str) -> Plan:
     return _fresh(run, act)
 
 
-def _refute(run: LessonPlay, question: str, option: str) -> Plan:
+def _refute(run: LessonPosition, question: str, option: str) -> Plan:
     act = run.act_of("refute", f"{question}.{option}")
     if question not in run.session.memory.answers:
         raise CommandRefused("Answer the question first.")
     return _fresh(run, act)
 
 
-def _sentence(run: LessonPlay, name: str) -> Plan:
+def _sentence(run: LessonPosition, name: str) -> Plan:
     fresh = _fresh(run, run.act_of("sentence", name))
     is_timed = any(each.id == name for each in run.session.lesson.said)
     return replace(fresh, speed=1.0) if is_timed else fresh

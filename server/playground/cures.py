@@ -19,7 +19,6 @@ from server.playground.play import PlaygroundRun
 from server.playground.promises import OUTAGES, CandidateCure, candidates
 from server.playground.results import LOSSES, Result
 from server.run.branches import TimedCommand
-from server.run.comparison import AnyRun
 from server.run.replay import give
 from server.run.scenario import LINES_MAX, Scenario, ScriptLine, write_scenario
 from server.run.start import OWN, Start
@@ -56,7 +55,7 @@ class Cure:
         return {"label": self.label, "says": self.says}
 
 
-def find_result(run: AnyRun, sequence: int) -> tuple[PlaygroundRun, Result]:
+def find_result(run: object, sequence: int) -> tuple[PlaygroundRun, Result]:
     """Return a run with one of its broken promises. Raises `CommandRefused` if it has no such result."""
     result = run.card.kept.get(sequence) if isinstance(run, PlaygroundRun) else None
     if not isinstance(run, PlaygroundRun) or result is None or not result.is_broken:

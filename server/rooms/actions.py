@@ -10,7 +10,8 @@ from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
 from server.lessons.cases.play import CaseRun, stored_request
 from server.lessons.cases.requests import CaseRequest
-from server.lessons.play import LESSON_LINE, OWN_LINES, LessonPlay
+from server.lessons.play import LessonPlay
+from server.lessons.position import LESSON_LINE, OWN_LINES
 from server.lessons.requests import LessonRequest, Plan
 from server.playground.cures import find_result
 from server.rooms.broadcast import Delivery, Tab
@@ -284,7 +285,7 @@ class Actions:
                 room.run = shared
 
     def _locked(self, work: Work[Result]) -> Work[Result]:
-        """Do work in slices, each under the lock, because the ticks work on the same segments."""
+        """Do work in slices, each under the lock, because the ticks work on the same sections."""
         sliced = self._slices.cut(work)
         while True:
             with self._table.lock:

@@ -5,10 +5,11 @@ A tab that's new or can't keep up gets a keyframe, which has the whole state.
 
 from __future__ import annotations
 
+import math
 from collections import Counter, deque
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from server.cluster.commands import CommandRefused
 from server.lessons.cases.play import CaseRun
@@ -48,11 +49,11 @@ class Tab:
     number: int = 0
     """The number of the last frame sent to it."""
     needs_keyframe: bool = True
-    keyframe_at: float = float("-inf")
+    keyframe_at: float = -math.inf
 
     def start_anew(self) -> None:
         """Send this tab a keyframe as soon as possible, because its state is outdated."""
-        self.needs_keyframe, self.keyframe_at = True, float("-inf")
+        self.needs_keyframe, self.keyframe_at = True, -math.inf
 
     def spend(self, wall: float, limits: RoomLimits) -> None:
         """Count one request. Raises `CommandRefused` if the rate limit is reached."""
@@ -86,47 +87,44 @@ class Broadcaster:
         steps = self._take_steps(room)
         if room.replay is not None:
             return self._while_loading(room, room.replay, wall)
-        is_quiet = room.playing and abs(wall - self.flushed_at) >= room.limits.quiet_seconds
-        shown = (room.playing, room.speed, _notice(room), room.run.script_done)
-        lesson, shown_lesson = room.run.lesson, self.shown_lesson
-        is_due = bool(steps) or is_urgent or is_quiet or shown != self.shown or lesson is not shown_lesson
-        report, shown_report = _report(room), self.shown_report
-        is_due = is_due or report is not shown_report
-        if not (is_due or any(tab.needs_keyframe for tab in room.tabs.values())):
+        is_due = bool(steps) or is_urgent or self._has_news(room, wall)
+        if not is_due and not any(tab.needs_keyframe for tab in room.tabs.values()):
             return []
-        self.flushed_at, self.shown, self.shown_lesson, self.shown_report = wall, shown, lesson, report
-        shown_undo, self.shown_undo = self.shown_undo, room.undo_frame()
-        deliveries = []
-        keyframes = 0
-        is_large = room.run.event_count > room.limits.large_events
-        keyframes_max = 1 if is_large else room.limits.keyframes_per_flush_max
-        steps_max = min(
-            room.limits.steps_per_frame_max, room.limits.steps_per_flush_max // max(1, len(room.tabs))
-        )
-        if room.run.real_now_us is not None and "real" in room.run.state:
-            steps_max = room.limits.steps_per_flush_max  # Nobody else uses a server that has real clusters.
-        if isinstance(steps, EncodedSteps):
-            steps_max = room.limits.shared_steps_per_flush_max // max(1, len(room.tabs))
-        for tab in sorted(room.tabs.values(), key=lambda tab: tab.keyframe_at):
+        self.flushed_at, self.shown = wall, _status(room)
+        changes = self._take_changes(room)
+        are_too_many = len(steps) > _steps_max(room)
+        deliveries, waiting = [], []
+        for tab in room.tabs.values():
             if backlog(tab.connection) > room.limits.backlog_max:
                 tab.needs_keyframe = True  # It reads too slowly. Skip it now and send a keyframe later.
-            elif tab.needs_keyframe or len(steps) > steps_max:
+            elif tab.needs_keyframe or are_too_many:
                 tab.needs_keyframe = True
-                is_new = tab.keyframe_at == float("-inf")
-                is_due_again = abs(wall - tab.keyframe_at) >= room.limits.keyframe_seconds
-                if is_due_again and keyframes < (keyframes_max if is_new else 1):
-                    keyframes += 1
-                    deliveries.append(self._keyframe(room, tab, wall))
+                waiting.append(tab)
             elif is_due:
-                frame = _frame(room, tab, steps)
-                if lesson is not shown_lesson:
-                    frame["lesson"] = lesson
-                if report is not None and report is not shown_report:
-                    frame["case"] = report
-                if self.shown_undo != shown_undo:
-                    frame["undo"] = self.shown_undo
-                deliveries.append(Delivery(tab.connection, "frame", frame))
-        return deliveries
+                deliveries.append(Delivery(tab.connection, "frame", _frame(room, tab, steps, changes)))
+        return [self._keyframe(room, tab, wall) for tab in _next_keyframes(room, waiting, wall)] + deliveries
+
+    def _has_news(self, room: Room, wall: float) -> bool:
+        """Return whether the tabs need a frame although the run has no new steps."""
+        return (
+            (room.playing and abs(wall - self.flushed_at) >= room.limits.quiet_seconds)
+            or _status(room) != self.shown
+            or room.run.lesson is not self.shown_lesson
+            or _report(room) is not self.shown_report
+        )
+
+    def _take_changes(self, room: Room) -> dict[str, Any]:
+        """Return the fields of a frame that are only sent when they've changed."""
+        lesson, report, undo = room.run.lesson, _report(room), room.undo_frame()
+        changes: dict[str, Any] = {}
+        if lesson is not self.shown_lesson:
+            changes["lesson"] = lesson
+        if report is not None and report is not self.shown_report:
+            changes["case"] = report
+        if undo != self.shown_undo:
+            changes["undo"] = undo
+        self.shown_lesson, self.shown_report, self.shown_undo = lesson, report, undo
+        return changes
 
     def _while_loading(self, room: Room, replay: Replay, wall: float) -> list[Delivery]:
         """Return a first picture for a new tab, or else the progress if that's due."""
@@ -146,7 +144,7 @@ class Broadcaster:
         self._take_steps(room)
         room.resync_tabs()
 
-    def _take_steps(self, room: Room) -> list[StepFrame]:
+    def _take_steps(self, room: Room) -> Sequence[StepFrame]:
         """Return the run's new steps, and remember those that are narrated."""
         fresh = room.run.take_steps()
         for step in fresh.told if isinstance(fresh, EncodedSteps) else fresh:
@@ -200,7 +198,30 @@ class Broadcaster:
         return Delivery(tab.connection, "keyframe", keyframe)
 
 
-def _frame(room: Room, tab: Tab, steps: list[StepFrame]) -> Frame:
+def _status(room: Room) -> tuple[bool, float, str | None, int]:
+    return room.playing, room.speed, _notice(room), room.run.script_done
+
+
+def _steps_max(room: Room) -> int:
+    """Return the most steps in a frame. With more, the tabs get keyframes."""
+    limits, tabs = room.limits, max(1, len(room.tabs))
+    if room.shared is not None:
+        return limits.shared_steps_per_flush_max // tabs
+    if room.run.real_now_us is not None and "real" in room.run.state:
+        return limits.steps_per_flush_max  # Nobody else uses a server that has real clusters.
+    return min(limits.steps_per_frame_max, limits.steps_per_flush_max // tabs)
+
+
+def _next_keyframes(room: Room, waiting: list[Tab], wall: float) -> list[Tab]:
+    """Return the tabs whose turn it is: a few new ones, or else the one that has waited longest."""
+    limits = room.limits
+    if new := [tab for tab in waiting if tab.keyframe_at == -math.inf]:
+        return new[: 1 if room.run.event_count > limits.large_events else limits.keyframes_per_flush_max]
+    due = [tab for tab in waiting if abs(wall - tab.keyframe_at) >= limits.keyframe_seconds]
+    return [min(due, key=lambda tab: tab.keyframe_at)] if due else []
+
+
+def _frame(room: Room, tab: Tab, steps: Sequence[StepFrame], changes: dict[str, Any]) -> Frame:
     tab.number += 1
     frame: Frame = {
         "number": tab.number,
@@ -209,8 +230,9 @@ def _frame(room: Room, tab: Tab, steps: list[StepFrame]) -> Frame:
         "speed": room.speed,
         "rate": slow_motion.rate(room, room.run.now_us),
         "follows": room.follows,
-        "steps": steps,
+        "steps": cast(list[StepFrame], steps),  # Shared ones are JSON already.
     }
+    frame.update(cast(Frame, changes))
     _add_notes(room, frame)
     if room.run.script_done:
         frame["script_done"] = room.run.script_done

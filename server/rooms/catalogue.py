@@ -131,7 +131,7 @@ class Catalogue:
             pass
         return play
 
-    def plan_lesson(self, request: LessonRequest, run: AnyRun, kept: Mapping[str, dict[str, Any]]) -> Plan:
+    def plan_lesson(self, request: LessonRequest, run: object, kept: Mapping[str, dict[str, Any]]) -> Plan:
         """Return what a learner's message should do. Raises `CommandRefused` if it isn't valid now."""
         return plan(self.library, request, run, kept)
 

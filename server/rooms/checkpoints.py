@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from server.cluster.commands import CommandRefused
 from server.rooms.copies import RunCopy, RunMoved
 from server.run.branches import Branches, TimedCommand
-from server.run.comparison import AnyRun
+from server.run.playable import Playable
 from server.run.start import Start
 from server.work import Work
 
@@ -57,7 +57,7 @@ class Checkpoints:
 
     def keep_up(
         self,
-        run: AnyRun,
+        run: Playable,
         branches: Branches,
         copying: Callable[[], Work[RunCopy]],
         events_ahead: int = 0,

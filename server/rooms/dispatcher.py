@@ -17,7 +17,6 @@ from server.rooms.catalogue import complete
 from server.rooms.registry import Rooms
 from server.rooms.requests import Request
 from server.rooms.room import Room
-from server.rooms.shared_play import SharedPlay
 from server.sharing import exchange
 from server.systems import TEXTBOOK
 from server.work import Work
@@ -116,9 +115,10 @@ class Dispatcher:
 
     def _look_up(self, connection: str, request: Request) -> Answer:
         """Answer a request that changes nothing."""
-        run = self.rooms.room_for(connection).run
+        room = self.rooms.room_for(connection)
         match request:
             case requests.CompleteRequest():
+                run = room.run
                 nodes, clients = list(run.state.get("nodes", ())), list(run.state.get("clients", ()))
                 nodes += run.state.get("others", ())
                 system = str(run.start["settings"].get("system", TEXTBOOK.name))
@@ -126,16 +126,16 @@ class Dispatcher:
                 completion = complete(request.text, nodes, clients, system, regions)
                 return {"ok": True, "completions": list(completion.words), "hint": completion.hint}
             case requests.LedgerRequest():
-                return {"ok": True, "lines": run.ledger()}
+                return {"ok": True, "lines": room.simulated.ledger()}
             case requests.EvidenceRequest():
-                return {"ok": True, "findings": run.evidence(request.promise)}
+                return {"ok": True, "findings": room.simulated.evidence(request.promise)}
             case requests.WhyRequest():
                 if request.sequence is None and request.operation is None:
                     raise CommandRefused("The field sequence is missing. It takes an event's number.")
-                return {"ok": True, "chain": run.why(request.sequence, request.operation)}
+                return {"ok": True, "chain": room.simulated.why(request.sequence, request.operation)}
             case requests.ShareRequest():
                 try:
-                    link, says = exchange.share(run, request.look_us)
+                    link, says = exchange.share(room.simulated, request.look_us)
                 except CommandRefused as problem:
                     return {"ok": True, "says": str(problem)}
                 return {"ok": True, "link": link, "says": says}
@@ -144,11 +144,11 @@ class Dispatcher:
 
 def _needs_cluster(request: Request, room: Room | None) -> bool:
     """Return whether a request takes more than the run that its room shares."""
-    if room is None or not isinstance(room.run, SharedPlay):
+    if room is None or room.shared is None:
         return False
     match request:
         case requests.CommandRequest() | requests.PlaybackRequest(action="play" | "step"):
-            return room.run.is_at_stop
+            return room.shared.is_at_stop
         case (
             requests.LedgerRequest()
             | requests.EvidenceRequest()

@@ -21,13 +21,13 @@ def make_file(rooms: Rooms, room: Room, name: str, render: Callable[..., str]) -
     if name == REPLAY:
         mimetype, pieces = "text/html", (yield from _replay(rooms, room, render))
     else:
-        mimetype, pieces = exchange.export(room.run, name)
+        mimetype, pieces = exchange.export(room.simulated, name)
     return mimetype, (yield from gathered(pieces))
 
 
 def _replay(rooms: Rooms, room: Room, render: Callable[..., str]) -> Work[Iterator[str]]:
     """Make the HTML file that plays a room's run without a server."""
-    history = yield from rooms.history(room.key)
+    history = yield from rooms.history(room.key, has_every_event=True)
     if history is None:
         raise StillLoading
-    return (yield from replay.write_page(room.run, history, render))
+    return (yield from replay.write_page(room.simulated, history, render))

@@ -168,7 +168,7 @@ class Leases:
         self.fault: str | None = None
         """The reason why the store can't be used at the moment, for the server's administrator."""
         self.is_closing = False
-        """True once the store may be closed. A chore that fails from then on is no fault of the store's."""
+        """True once the store may be closed. A call that fails from then on is no fault of the store's."""
         self._clock = clock
         self._held: WeakSet[Lease] = WeakSet()
         self._opening: dict[str, _Transaction] = {}
@@ -179,7 +179,7 @@ class Leases:
     def claim(self, name: str) -> Lease:
         """Take a room or hall over from whoever had it. Releases the lock. Raises `Interrupted`."""
         wall = self._clock()
-        lease = Lease(self, name, self.ask(lambda: self.store.claim(name, wall)))
+        lease = Lease(self, name, self.call(lambda: self.store.claim(name, wall)))
         self._held.add(lease)
         return lease
 
@@ -201,14 +201,14 @@ class Leases:
             del self._opening[name]
             self._opened.notify_all()
 
-    def ask(self, question: Callable[[], Result]) -> Result:
+    def call(self, use: Callable[[], Result]) -> Result:
         """Return the result of using the store, with the lock released meanwhile. Raises `Interrupted`."""
         answered = Condition(self.lock)
         outcome: list[tuple[Result] | Exception] = []
 
         def work() -> None:
             try:
-                outcome.append((self.attempt(question),))
+                outcome.append((self.attempt(use),))
             except Exception as problem:
                 outcome.append(problem)
             with answered:
@@ -220,12 +220,12 @@ class Leases:
             raise found
         return found[0]
 
-    def tell(self, chore: Callable[[], object]) -> None:
+    def call_in_background(self, use: Callable[[], object]) -> None:
         """Use the store without waiting for it. A failure is only noted."""
 
         def work() -> None:
             with suppress(Interrupted):
-                self.attempt(chore)
+                self.attempt(use)
 
         self.store.in_background(work)
 
@@ -247,7 +247,7 @@ class Leases:
         if not self._is_watching and abs(wall - self._watched_at) >= WATCH_SECONDS:
             self._is_watching, self._watched_at = True, wall
             held = [lease for lease in self._held if lease.problem is None]
-            self.tell(lambda: self._look(held, wall))
+            self.call_in_background(lambda: self._look(held, wall))
 
     def _look(self, held: list[Lease], wall: float) -> None:
         try:

@@ -11,7 +11,6 @@ from server.playground.cures import CureFrame, find_cure, find_result
 from server.rooms.checkpoints import still_to_give
 from server.rooms.replayer import Replayer, unseen, while_watched
 from server.rooms.room import Room
-from server.rooms.shared_play import SharedPlay
 from server.rooms.slices import Slices
 from server.rooms.table import RoomTable
 from server.run.frames import StepFrame
@@ -36,24 +35,25 @@ class Past:
         self._slices = slices
         self._own = own
 
-    def history(self, key: str) -> Work[dict[str, Any] | None]:
+    def history(self, key: str, *, has_every_event: bool = False) -> Work[dict[str, Any] | None]:
         """Return a room's past: the state before the first step, and the steps that its pages apply to it.
 
+        A sampled run's steps are samples too, unless it's the room's own run and `has_every_event` is set.
         Return None if there's no such room. Raises `StillLoading`."""
         with self._table.lock:
             if (room := self._table.find(key)) is None:
                 return None
-            if isinstance(room.run, SharedPlay):
-                state, steps = room.run.history(self._first_step(room.run.event_count))
+            if room.shared is not None:
+                state, steps = room.shared.history(self._first_step(room.run.event_count))
                 return {"run": room.number, "state": state, "steps": steps}
-        return (yield from self._slices.cut(self._history(room)))
+        return (yield from self._slices.cut(self._history(room, not has_every_event)))
 
     def _first_step(self, events: int) -> int:
         """Return where the history of a run with this many events begins."""
         steps_min = self._table.limits.history_steps
         return 0 if events < 2 * steps_min else events - steps_min * 5 // 4  # A step has several events.
 
-    def _history(self, room: Room) -> Work[dict[str, Any]]:
+    def _history(self, room: Room, may_sample: bool) -> Work[dict[str, Any]]:
         with self._table.lock:
             number, commands = room.number, room.commands()
             events, now_us = room.run.event_count, room.run.now_us
@@ -61,7 +61,7 @@ class Past:
             checkpoint = room.checkpoints.find(
                 room.branches, shown, now_us, max(0, events - self._table.limits.history_steps)
             )
-        run = yield from self._replayer.resumed(room, checkpoint)
+        run = yield from self._replayer.resumed(room, checkpoint, may_sample=may_sample)
         course = play_again(run, still_to_give(commands, checkpoint), now_us, events)
         course = while_watched(room, course)
         first = self._first_step(events)
@@ -93,7 +93,7 @@ class Past:
         with self._table.lock:
             if (room := self._table.find(key)) is None:
                 return None
-            write = find_write(room.run, operation)
+            write = find_write(room.simulated, operation)
             checkpoint = room.checkpoints.find(
                 room.branches, room.branches.shown, write.called_us, write.called_sequence
             )

@@ -64,9 +64,9 @@ class RoomSaver:
     def claim(self, key: str, limits: RoomLimits) -> tuple[Lease, StoredRoom | None]:
         """Take a room over, and return it if it's stored. Releases the lock. Raises `CommandRefused`."""
         is_full = not self.space.takes_new_rooms(limits)
-        if is_full and self.leases.ask(lambda: self.store.load(key)) is None:  # A claim takes space, too.
+        if is_full and self.leases.call(lambda: self.store.load(key)) is None:  # A claim takes space, too.
             raise CommandRefused(NO_NEW)
-        return self.leases.claim(key), self.leases.ask(lambda: self.store.load(key))
+        return self.leases.claim(key), self.leases.call(lambda: self.store.load(key))
 
     def forget_unseen_since(self, wall: float) -> None:
         """Delete old rooms and measure what's left, in the background."""
@@ -75,7 +75,7 @@ class RoomSaver:
             self.store.forget_unseen_since(wall)
             self.space.measure()
 
-        self.leases.tell(tidy)
+        self.leases.call_in_background(tidy)
 
     # These three check no epoch. They're for programs that have a store to themselves.
 

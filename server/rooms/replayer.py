@@ -29,11 +29,12 @@ class Replayer:
         self._catalogue = catalogue
         self._slices = slices
 
-    def resumed(self, room: Room, checkpoint: Checkpoint | None) -> Work[AnyRun]:
+    def resumed(self, room: Room, checkpoint: Checkpoint | None, *, may_sample: bool = True) -> Work[AnyRun]:
         """Return a new run as it was at a checkpoint, or at its start if that's None.
 
         It only samples heavy traffic if the room's run does."""
-        return self._slices.cut(self._resumed(room.start, checkpoint, may_sample=room.run.is_sampled))
+        may_sample = may_sample and room.run.is_sampled
+        return self._slices.cut(self._resumed(room.start, checkpoint, may_sample=may_sample))
 
     def _resumed(self, start: Start, checkpoint: Checkpoint | None, *, may_sample: bool) -> Work[AnyRun]:
         run, opening = yield from self._begun(start, checkpoint, may_sample=may_sample)

@@ -14,7 +14,7 @@ from typing import Any
 
 from server.cluster.commands import CommandRefused
 from server.lessons.carry_over import carried_over
-from server.lessons.play import LESSON_LINE, LessonPlay
+from server.lessons.position import LESSON_LINE, LessonPosition
 from server.lessons.session import LearnerRecord
 from server.rooms.catalogue import Catalogue
 from server.rooms.room import Room
@@ -35,7 +35,7 @@ MOVED = "The step you were on has moved to this {}."
 
 def update_bookmark(room: Room) -> bool:
     """Put the learner's place into a room's start. Return whether that changed it."""
-    if not isinstance(room.run, LessonPlay) or room.start.lesson is None:
+    if not isinstance(room.run, LessonPosition) or room.start.lesson is None:
         return False
     bookmark = room.run.bookmark()
     if bookmark == room.start.kept.get(room.start.lesson):
@@ -101,14 +101,14 @@ def resume(catalogue: Catalogue, room: Room, stored: StoredRoom, replay: Iterato
         yield from replay
         is_same = _is_where_it_was(room)
         try:
-            yield from _play(room).finish_instant()
+            yield from _finish_instant(room)
         except NotShared:
             yield from room.own_run()
-            yield from _play(room).finish_instant()
+            yield from _finish_instant(room)
         # A different run will do too, unless it ends in the middle of what may have been finished.
-        can_go_on = is_same or _play(room).session.act is None
+        can_go_on = is_same or _position(room).session.act is None
     if can_go_on:
-        run = _play(room)
+        run = _position(room)
         lesson, bookmark = run.session.lesson, kept_in(stored)[run.session.lesson.id]
         run.session.recall(carried_over(catalogue.library, lesson, bookmark))
         if not is_same or bookmark.get("revision", lesson.revision) != lesson.revision:
@@ -122,8 +122,17 @@ def resume(catalogue: Catalogue, room: Room, stored: StoredRoom, replay: Iterato
         room.hold()
 
 
-def _play(room: Room) -> LessonPlay:
-    assert isinstance(room.run, LessonPlay)
+def _finish_instant(room: Room) -> Iterator[None]:
+    """Play what's still due now of the current act, yielding after each step.
+
+    A replay stops at the last event, but an act ends a little later: its checks cause no events."""
+    while _position(room).session.act is not None and room.run.next_at_us() == room.run.now_us:
+        room.run.step()
+        yield
+
+
+def _position(room: Room) -> LessonPosition:
+    assert isinstance(room.run, LessonPosition)
     return room.run
 
 

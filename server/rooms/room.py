@@ -9,10 +9,12 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from typing import cast
 
 from server.captions.cues import cue_at
 from server.captions.explained import Explained
 from server.cluster.commands import CommandRefused
+from server.cluster.phrases import timestamp
 from server.cluster.settings import LIMITS as RUN_LIMITS
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.rooms.broadcast import Broadcaster, Delivery, Tab
@@ -29,6 +31,7 @@ from server.run.branches import Branches, TimedCommand
 from server.run.calm import settle
 from server.run.comparison import AnyRun, canonical_line
 from server.run.frames import BranchFrame, UndoFrame
+from server.run.playable import Playable
 from server.run.replay import fast_forward, play_again
 from server.run.run import Run
 from server.run.start import CALM, Start
@@ -73,7 +76,7 @@ class Room:
 
     key: str
     start: Start
-    run: AnyRun
+    run: Playable
     limits: RoomLimits
     wall: float
     """Wall time up to which the run has been played."""
@@ -111,7 +114,7 @@ class Room:
     is_stand_in: bool = False
     """True if this run is shown in place of a stored one that couldn't be started. The stored one is kept
     until the visitor gives a command or starts another run."""
-    prepared: tuple[Start, AnyRun] | None = None
+    prepared: tuple[Start, Playable] | None = None
     """The run that's about to replace this one."""
     commands_count: int = 0
     target_us: float = 0.0
@@ -129,6 +132,18 @@ class Room:
         self.touched_at = self.wall
         spacing = self.limits.checkpoint_events
         self.checkpoints = Checkpoints(spacing, self.limits.events_kept + spacing)
+
+    @property
+    def shared(self) -> SharedPlay | None:
+        """The run, if it's one that several rooms share."""
+        return self.run if isinstance(self.run, SharedPlay) else None
+
+    @property
+    def simulated(self) -> AnyRun:
+        """The run with its cluster. Raises `StillLoading` if it's shared: call `own_run` first."""
+        if self.shared is not None:
+            raise StillLoading
+        return cast(AnyRun, self.run)
 
     # --- time ---
 
@@ -207,8 +222,8 @@ class Room:
                 break
         return has_stepped
 
-    def _play_on(self, action: Callable[[AnyRun], Result]) -> Result:
-        """Do something to the run. A shared one is replaced first if its recording doesn't cover that."""
+    def _play_on(self, action: Callable[[Playable], Result]) -> Result:
+        """Do something to the run. A shared one is replaced first if its sections don't cover that."""
         try:
             return action(self.run)
         except NotShared:
@@ -217,10 +232,10 @@ class Room:
 
     def own_run(self) -> Work[None]:
         """Replace a shared run with a real one, pausing regularly. The room can go on in the meantime."""
-        if isinstance(shared := self.run, SharedPlay):
+        if (shared := self.shared) is not None:
             run = yield from shared.own_copy()
             if self.run is shared:
-                run.take_over(shared)
+                run.take_over(shared, shared.take_steps())
                 self.run = run
 
     def _has_stopped(self, results: int) -> bool:
@@ -312,13 +327,12 @@ class Room:
                     return
             self.notice = (
                 f"That moment is more than {self.limits.replayed_events_max:,} events into the run, too far "
-                f"to replay. This is the run at {self.run.now_us / MICROSECONDS:.1f} s."
+                f"to replay. This is the run at {timestamp(self.run.now_us, 1)}."
             )
         except StopIteration:
             pass
         except CommandRefused as problem:
-            seconds = self.run.now_us / MICROSECONDS
-            says = f"Your run could only be restored up to {seconds:.1f} s: {problem}"
+            says = f"Your run could only be restored up to {timestamp(self.run.now_us, 1)}: {problem}"
             self._end_replay(replay)
             # A command added to the stored ones could never be replayed. They stay until a new run begins.
             self.end(f"{says} Start a new run to continue.")
@@ -435,7 +449,7 @@ class Room:
         """True if the visitor has given a command in this run."""
         return any(self.branches.own.values())
 
-    def take_run(self, run: AnyRun, branches: Branches, number: int) -> None:
+    def take_run(self, run: Playable, branches: Branches, number: int) -> None:
         """Switch to another branch's run. Every tab gets a new keyframe."""
         self.run, self.branches, self.number = run, branches, number
         self.playing, self.is_held, self.is_over, self.notice = False, False, False, None

@@ -1,52 +1,53 @@
-"""A lesson's run that a room shares with others: a position in a segment, and the learner's own record."""
+"""A lesson's run that a room shares with others: a position in a section, and the learner's own record."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from contextlib import AbstractContextManager, nullcontext, suppress
+from contextlib import suppress
 from functools import partial
-from typing import Any, cast
+from typing import Any
 
 from server.captions.cues import Cue
 from server.lessons.carry_over import carried_over
-from server.lessons.play import LESSON_LINE, OWN_LINES, LessonPlay
-from server.rooms.segments import NOTHING_DUE, Segment
+from server.lessons.play import LessonPlay
+from server.lessons.position import LESSON_LINE, LessonPosition
+from server.rooms.sections import NOTHING_DUE, RunSection
 from server.run.encoded import EncodedState, EncodedSteps
-from server.run.frames import StepFrame
 from server.run.start import Start
 from server.work import Work, finish
 
-Follow = Callable[[Segment, str | None], Segment]
-"""Returns the segment that follows another one after a line."""
+Follow = Callable[[RunSection, str | None], RunSection]
+"""Returns the section that follows another one after a line."""
 
 
 class NotShared(Exception):
-    """A shared run was asked for more than its segments record. It hasn't changed."""
+    """A shared run was asked for more than its sections record. It hasn't changed."""
 
 
-class SharedPlay(LessonPlay):
-    """It has no cluster, so it can only do what its segments have recorded. For anything else, the room
-    replaces it with `own_copy`."""
+class SharedPlay(LessonPosition):
+    """A `Playable` without a cluster, so it can only do what its sections have recorded. For anything else,
+    the room replaces it with `own_copy`."""
 
-    def __init__(self, start: Start, scene: Segment, follow: Follow) -> None:
-        vars(self).update(scene.fixed)
-        self.lesson_start, self.is_touched, self.feed, self.pacer = start, False, None, None
-        self.is_ready, self._follow = True, follow
-        self._taken = self._now_us = 0
+    real_now_us = None
+
+    def __init__(self, start: Start, scene: RunSection, follow: Follow) -> None:
+        assert scene.opening is not None
+        self.scenario, self.start, library = scene.opening
         self._mark = scene.marks[0]
         session = self._mark.session
-        record = carried_over(self.library, session.lesson, start.memory, self._digests)
-        self.session = session.for_learner(record)
+        super().__init__(start, session.lesson, library)
+        self.is_ready, self._follow = True, follow
+        self._taken = self._now_us = 0
+        self.session = session.for_learner(carried_over(library, session.lesson, start.memory, self._digests))
         self._move(scene, 0)
 
-    def _move(self, segment: Segment, position: int) -> None:
-        self._segment, self._position = segment, position
-        self._now_us = max(self._now_us, segment.now_us[position])
-        self.told_count = segment.told[position]
-        before, mark = self._mark, segment.mark_at(position)
+    def _move(self, section: RunSection, position: int) -> None:
+        self._section, self._position = section, position
+        self._now_us = max(self._now_us, section.now_us[position])
+        self.told_count = section.told[position]
+        before, mark = self._mark, section.mark_at(position)
         self._mark, self.notice, self.entered_us = mark, mark.notice, mark.entered_us
-        state = EncodedState(partial(segment.state_text, segment.step_counts[position]), mark.paces)
-        self.state = cast(dict[str, Any], state)
+        self.state = EncodedState(partial(section.state_text, section.step_counts[position]), mark.paces)
         if mark.session is not before.session:
             self.session = mark.session.in_place_of(self.session)
 
@@ -60,7 +61,7 @@ class SharedPlay(LessonPlay):
     @property
     def event_count(self) -> int:
         """How many events the run has had."""
-        return self._segment.events[self._position]
+        return self._section.events[self._position]
 
     @property
     def awaits_delivery(self) -> bool:
@@ -69,12 +70,12 @@ class SharedPlay(LessonPlay):
 
     @property
     def is_at_stop(self) -> bool:
-        """True at the end of a segment."""
-        return self._segment.has_ended and self._position == len(self._segment.now_us) - 1
+        """True at the end of a section."""
+        return self._section.has_ended and self._position == len(self._section.now_us) - 1
 
     def next_at_us(self) -> int | None:
         """Return when the next thing is due."""
-        due_us = self._segment.due_us[self._position]
+        due_us = self._section.due_us[self._position]
         return None if due_us == NOTHING_DUE else due_us
 
     def step(self) -> bool:
@@ -82,7 +83,7 @@ class SharedPlay(LessonPlay):
         if self.next_at_us() is None:
             return False
         self._record_next()
-        self._move(self._segment, self._position + 1)
+        self._move(self._section, self._position + 1)
         return True
 
     def stride(self, until_us: int) -> None:
@@ -92,19 +93,15 @@ class SharedPlay(LessonPlay):
         if self.is_at_stop and until_us > self._now_us:
             raise NotShared
         self._record_next()
-        self._move(self._segment, self._segment.reach(self._position, until_us))
-
-    def fast_forward(self) -> AbstractContextManager[None]:  # type: ignore[override]
-        """Change nothing: the steps are recorded already."""
-        return nullcontext()
+        self._move(self._section, self._section.reach(self._position, until_us))
 
     def _record_next(self) -> None:
         if self.is_at_stop and self.next_at_us() == self._now_us:
             self._go_on(None)
-        while self._position == len(self._segment.now_us) - 1:
-            if self._segment.has_ended:
+        while self._position == len(self._section.now_us) - 1:
+            if self._section.has_ended:
                 raise NotShared
-            self._segment.work()  # This room is the furthest.
+            self._section.work()  # This room is the furthest.
 
     def advance(self, until_us: int) -> None:
         """Move the clock to a moment by which nothing is due. Raises `NotShared`."""
@@ -114,19 +111,18 @@ class SharedPlay(LessonPlay):
             self._now_us = until_us
 
     def keep_newest(self, count: int) -> None:
-        """Do nothing: segments end before a run has to let go of events."""
+        """Do nothing: sections end before a run has to let go of events."""
 
     # --- commands ---
 
     def command(self, text: str) -> None:
         """Carry out a lesson's line. Raises `CommandRefused` or `NotShared`."""
+        if self._note_own_line(text):
+            return
         if not text.startswith(LESSON_LINE):
             self.session.check_allowed(text)
             raise NotShared
         action, _, name = text.removeprefix(LESSON_LINE).partition(" ")
-        if action in OWN_LINES:
-            super().command(text)
-            return
         self._check_idle()
         if action == "explore":  # Its history has every event, which sampled steps lack.
             raise NotShared
@@ -137,7 +133,7 @@ class SharedPlay(LessonPlay):
     def _go_on(self, line: str | None) -> None:
         if not self.is_at_stop or self.session.task is not None:
             raise NotShared
-        following = self._follow(self._segment, line)
+        following = self._follow(self._section, line)
         if not finish(following.begin()):
             raise NotShared
         self._move(following, 0)
@@ -152,17 +148,17 @@ class SharedPlay(LessonPlay):
                 self.step()
         if self.event_count != own.event_count:
             return False
-        self._taken = self._segment.step_counts[self._position] - len(own.take_steps())
+        self._taken = self._section.step_counts[self._position] - len(own.take_steps())
         self.session.keep_learner_of(own.session)
         return True
 
     def own_copy(self) -> Work[LessonPlay]:
         """Return a real run that's where this one is, even if this one moves on in the meantime."""
-        segment = None
-        while segment is not self._segment:
-            segment = self._segment
-            run, position = yield from segment.run_near(self._position)
-            while segment is self._segment and position < self._position:
+        section = None
+        while section is not self._section:
+            section = self._section
+            run, position = yield from section.run_near(self._position)
+            while section is self._section and position < self._position:
                 run.step()
                 run.take_steps()
                 position += 1
@@ -190,16 +186,16 @@ class SharedPlay(LessonPlay):
 
     def page_state(self) -> tuple[int, Mapping[str, Any]]:
         """Return the sequence number of the last step, and the state that a page goes on from."""
-        return self._segment.sequences[self._position], self.state
+        return self._section.sequences[self._position], self.state
 
-    def take_steps(self) -> list[StepFrame]:
-        """Return the steps since the last call, as `EncodedSteps`."""
-        first, self._taken = self._taken, self._segment.step_counts[self._position]
-        return cast(list[StepFrame], self._segment.steps(first, self._taken))
+    def take_steps(self) -> EncodedSteps:
+        """Return the steps since the last call."""
+        first, self._taken = self._taken, self._section.step_counts[self._position]
+        return self._section.steps(first, self._taken)
 
     def history(self, events: int) -> tuple[EncodedState, EncodedSteps]:
         """Return the state after this many events, and the steps since then. The scene is never cut."""
-        segment = self._segment
-        first = segment.steps_before(events)
-        state = EncodedState(partial(segment.state_text, first))
-        return state, segment.steps(first, segment.step_counts[self._position])
+        section = self._section
+        first = section.steps_before(events)
+        state = EncodedState(partial(section.state_text, first))
+        return state, section.steps(first, section.step_counts[self._position])

@@ -1,4 +1,4 @@
-"""The cache of segments, so that a class plays each scene and experiment once."""
+"""The cache of sections, so that a class plays each scene and experiment once."""
 
 from __future__ import annotations
 
@@ -6,16 +6,17 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterator
 from dataclasses import replace
 
-from server.lessons.play import LESSON_LINE, LessonPlay
+from server.lessons.play import LessonPlay
+from server.lessons.position import LESSON_LINE
 from server.lessons.records import Lesson, Step
 from server.lessons.requests import start_of
 from server.lessons.session import LearnerRecord
 from server.rooms.catalogue import Catalogue
 from server.rooms.limits import RoomLimits
-from server.rooms.segments import Segment
+from server.rooms.sections import RunSection
 from server.rooms.shared_play import SharedPlay
 from server.rooms.slices import Slices
-from server.run.comparison import AnyRun
+from server.run.playable import Playable
 from server.run.start import Start
 from server.work import Work
 
@@ -30,27 +31,27 @@ class SharedRuns:
 
     def __init__(self, catalogue: Catalogue, slices: Slices, limits: Callable[[], RoomLimits]) -> None:
         self.hits = self.misses = 0
-        """How often a room's segment was there already, and how often it wasn't."""
+        """How often a room's section was there already, and how often it wasn't."""
         self._catalogue = catalogue
         self._slices = slices
         self._limits = limits
-        self._segments: dict[Hashable, Segment] = {}
-        """The least recently used first. A segment comes before those that it follows."""
-        self._key_of: dict[Segment, Hashable] = {}
+        self._sections: dict[Hashable, RunSection] = {}
+        """The least recently used first. A section comes before those that it follows."""
+        self._key_of: dict[RunSection, Hashable] = {}
         self._only_room: dict[str, str | None] = {}
         """By lesson, the one room that has opened it; None if several have."""
-        self._needed: deque[Segment] = deque(maxlen=JOBS_MAX)
-        """Unfinished segments that rooms have asked for."""
+        self._needed: deque[RunSection] = deque(maxlen=JOBS_MAX)
+        """Unfinished sections that rooms have asked for."""
         self._jobs: deque[Iterator[None]] = deque(maxlen=JOBS_MAX)
         self._scenes: object = None
-        """The library's scenes when the segments were recorded."""
+        """The library's scenes when the sections were recorded."""
 
     @property
     def size_bytes(self) -> int:
         """The cache's rough size in memory."""
-        return sum(segment.size_bytes for segment in self._segments.values())
+        return sum(section.size_bytes for section in self._sections.values())
 
-    def start(self, room_key: str, start: Start) -> Work[AnyRun]:
+    def start(self, room_key: str, start: Start) -> Work[Playable]:
         """Return a room's new run, pausing regularly. Raises `CommandRefused` if there's no such run."""
         return (yield from self.join(room_key, start)) or (yield from self._catalogue.start_slowly(start))
 
@@ -72,15 +73,15 @@ class SharedRuns:
             self._only_room[lesson] = None
         return self._only_room[lesson] is None and self._limits().shared_bytes_max > 0
 
-    # --- segments ---
+    # --- sections ---
 
-    def _scene(self, start: Start, *, is_needed: bool = False) -> Segment:
+    def _scene(self, start: Start, *, is_needed: bool = False) -> RunSection:
         if self._scenes is not self._catalogue.library.scenarios:  # A file has changed.
             self._scenes = self._catalogue.library.scenarios
-            for kept in (self._segments, self._key_of, self._jobs):
+            for kept in (self._sections, self._key_of, self._jobs):
                 kept.clear()
         key = (start.lesson, start.language, start.step, start.place, start.seed)
-        return self._segment(key, self._opened(replace(start, memory={}, kept={})), None, is_needed)
+        return self._section(key, self._opened(replace(start, memory={}, kept={})), None, is_needed)
 
     def _opened(self, start: Start) -> Work[LessonPlay]:
         run = yield from self._catalogue.start_slowly(start)
@@ -89,36 +90,36 @@ class SharedRuns:
         run.session.memory = LearnerRecord.that_allows_all(run.session.lesson)
         return run
 
-    def _follow(self, parent: Segment, line: str | None, *, is_needed: bool = True) -> Segment:
-        return self._segment((parent, line), parent, line, is_needed)
+    def _follow(self, parent: RunSection, line: str | None, *, is_needed: bool = True) -> RunSection:
+        return self._section((parent, line), parent, line, is_needed)
 
-    def _segment(
+    def _section(
         self,
         key: Hashable,
-        origin: Segment | Work[LessonPlay],
+        origin: RunSection | Work[LessonPlay],
         line: str | None,
         is_needed: bool,
-    ) -> Segment:
-        found = self._segments.get(key)
+    ) -> RunSection:
+        found = self._sections.get(key)
         self.hits += is_needed and found is not None
         self.misses += is_needed and found is None
-        segment = found or Segment(origin, line, self._slices, self._limits().shared_events_max)
-        if is_needed and not segment.is_done and segment not in self._needed:
-            self._needed.append(segment)
-        # A segment keeps those before it in memory, so it's only cached while they are.
-        if segment.parent is None or segment.parent in self._key_of:
-            self._key_of[segment] = key
-            each: Segment | None = segment
+        section = found or RunSection(origin, line, self._slices, self._limits().shared_events_max)
+        if is_needed and not section.is_done and section not in self._needed:
+            self._needed.append(section)
+        # A section keeps those before it in memory, so it's only cached while they are.
+        if section.parent is None or section.parent in self._key_of:
+            self._key_of[section] = key
+            each: RunSection | None = section
             while each is not None:
-                self._segments.pop(self._key_of[each], None)
-                self._segments[self._key_of[each]], each = each, each.parent
+                self._sections.pop(self._key_of[each], None)
+                self._sections[self._key_of[each]], each = each, each.parent
         self._make_space()
-        return segment
+        return section
 
     def _make_space(self) -> None:
         excess = self.size_bytes - self._limits().shared_bytes_max
         while excess > 0:
-            oldest = self._segments.pop(next(iter(self._segments)))
+            oldest = self._sections.pop(next(iter(self._sections)))
             del self._key_of[oldest]
             excess -= oldest.size_bytes
 
@@ -153,11 +154,11 @@ class SharedRuns:
         for act in plan.acts if step.task is None else plan.sentences:
             lines.setdefault(act.place, []).append(act.command)
         for place, played in lines.items():
-            segment = self._scene(start_of(lesson, step, {}, place))
+            section = self._scene(start_of(lesson, step, {}, place))
             for line in played:
-                if not (yield from segment.finish()):
+                if not (yield from section.finish()):
                     return
-                if segment.due_us[-1] == segment.now_us[-1]:
-                    segment = self._follow(segment, None, is_needed=False)
-                segment = self._follow(segment, LESSON_LINE + line, is_needed=False)
-            yield from segment.finish()
+                if section.due_us[-1] == section.now_us[-1]:
+                    section = self._follow(section, None, is_needed=False)
+                section = self._follow(section, LESSON_LINE + line, is_needed=False)
+            yield from section.finish()

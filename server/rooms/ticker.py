@@ -15,7 +15,6 @@ from server.rooms.broadcast import Delivery
 from server.rooms.copies import RunCopy
 from server.rooms.persistence import RoomSaver
 from server.rooms.room import Room
-from server.rooms.shared_play import SharedPlay
 from server.rooms.shares import Shares, visitor_of
 from server.rooms.slices import Slice, Slices
 from server.rooms.table import RoomTable
@@ -155,7 +154,7 @@ class Ticker:
 
     def _left_seconds(self, room: Room) -> float:
         """Return how long a room may work. A shared run is never held back: slowing it would save nothing."""
-        if isinstance(room.run, SharedPlay) or not room.tabs:
+        if room.shared is not None or not room.tabs:
             return math.inf
         return self._shares.left_seconds(visitor_of(room.key))
 
@@ -227,7 +226,9 @@ class Ticker:
                 checkpoints.keep_up(
                     room.run,
                     room.branches,
-                    lambda: self._slices.cut(self._slices.paused(partial(RunCopy, room.run, place=place))),
+                    lambda: self._slices.cut(
+                        self._slices.paused(partial(RunCopy, room.simulated, place=place))
+                    ),
                     0 if room.replay is None else room.replay.events - room.run.event_count,
                 )
             else:

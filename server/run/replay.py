@@ -7,18 +7,19 @@ from contextlib import AbstractContextManager, nullcontext
 
 from server.cluster.commands import CommandRefused
 from server.run.branches import TimedCommand
-from server.run.comparison import AnyRun, canonical_line
+from server.run.comparison import canonical_line
+from server.run.playable import Playable
 from server.run.run import Run
 from server.work import Work
 
 
-def fast_forward(run: AnyRun) -> AbstractContextManager[None]:
+def fast_forward(run: Playable) -> AbstractContextManager[None]:
     """Do `Run.fast_forward`, except for a comparison: it works out its figures from its runs' patches."""
     return run.fast_forward() if isinstance(run, Run) else nullcontext()
 
 
 def play_again(
-    run: AnyRun,
+    run: Playable,
     commands: Sequence[TimedCommand],
     until_us: int,
     events: int | None = None,
@@ -47,7 +48,7 @@ def play_again(
         run.advance(max(until_us, run.now_us))
 
 
-def give(run: AnyRun, commands: Sequence[TimedCommand], *, may_differ: bool = False) -> Iterator[None]:
+def give(run: Playable, commands: Sequence[TimedCommand], *, may_differ: bool = False) -> Iterator[None]:
     """Give another run's commands, each at its time, pausing after every stride and command.
 
     With `may_differ`, a command that makes no sense in this run is left out. Otherwise, this raises
@@ -65,7 +66,7 @@ def give(run: AnyRun, commands: Sequence[TimedCommand], *, may_differ: bool = Fa
         yield
 
 
-def _has_reached(run: AnyRun, moment_us: int) -> bool:
+def _has_reached(run: Playable, moment_us: int) -> bool:
     """Return whether everything due by a moment has happened."""
     next_us = run.next_at_us()
     return next_us is None or next_us > moment_us

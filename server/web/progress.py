@@ -39,13 +39,13 @@ def add_routes(app: flask.Flask, rooms: Rooms, visitors: Visitors) -> None:
         body = flask.request.get_data(cache=False)
         visitor = known()
         with rooms.locked() as wall:
-            code = rooms.leases.ask(lambda: codes.keep(visitor, body, wall))
+            code = rooms.leases.call(lambda: codes.keep(visitor, body, wall))
         return flask.jsonify({"ok": True, "code": code, "days": KEPT_DAYS})
 
     def fetch() -> flask.Response:
         code, visitor = _asked(), known()
         with rooms.locked() as wall:
-            document = rooms.leases.ask(lambda: codes.fetch(visitor, code, wall))
+            document = rooms.leases.call(lambda: codes.fetch(visitor, code, wall))
         return flask.Response(f'{{"ok":true,"progress":{document}}}', mimetype="application/json")
 
     def answered(work: Callable[[], flask.Response]) -> flask.Response:

@@ -6,106 +6,33 @@ import gc
 import json
 import random
 import weakref
-from collections.abc import Generator
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from server.api.messages import read_request
-from server.cluster.commands import CommandRefused
 from server.lessons.library import Library
 from server.lessons.play import LessonPlay
-from server.rooms.broadcast import Delivery
+from server.lessons.position import LessonPosition
 from server.rooms.catalogue import Catalogue, ours
-from server.rooms.dispatcher import Dispatcher, refused
-from server.rooms.downloads import make_file
-from server.rooms.limits import RoomLimits
-from server.rooms.registry import Rooms
 from server.rooms.shared_play import SharedPlay
-from server.run.encoded import dumps
 from server.run.start import Start
-from server.view.document import apply_patches
-from server.web.store import Store
 from server.work import finish
 from tests.support import small_lesson, tiers
-from tests.support.rooms import FakeClock, FakeTimer
+from tests.support.classroom import LEARNERS, LIMITS, Classroom
+from tests.support.rooms import FakeTimer
 
-LEARNERS = ("ann", "bob", "cat")
 OWN_COMMANDS = ("write x 7", "kill B", "read x", "load writes 5/s", "nonsense")
-LIMITS = RoomLimits(
-    history_steps=150, steps_per_frame_max=60, shared_steps_per_flush_max=60, requests_burst=1e6
-)
 EVENTS_MAX = 60_000
 """A comparison ends early once its runs have had this many events together."""
 CASES = [("lost-after-ok", 0), ("lost-after-ok", 1)]
 CASES += [(each.id, seed) for seed, each in enumerate(ours().library.everything(), 2)]
 
 
-class School:
-    """A server with a tab for each learner. It collects all that they get, as JSON reads it."""
-
-    def __init__(self, limits: RoomLimits = LIMITS, catalogue: Catalogue | None = None) -> None:
-        self.clock, self.store, self.limits = FakeClock(), Store(None), limits
-        self.catalogue = catalogue or ours()
-        self.got: list[Any] = []
-        self.timer: FakeTimer | None = None
-        self._start()
-
-    def _start(self) -> None:
-        self.rooms = Rooms(self.catalogue, self.store, self.clock, self.limits, timer=self.timer)
-        for name in LEARNERS:
-            self._take(self.rooms.open(name, name))
-
-    def restart(self) -> None:
-        self.rooms.save()
-        self._start()
-
-    def _take(self, deliveries: list[Delivery]) -> None:
-        self.got += [(each.connection, each.event, json.loads(dumps(each.payload))) for each in deliveries]
-
-    def run(self, name: str) -> Any:
-        return self.rooms.table.by_key[name].run
-
-    def send(self, name: str, event: str, **fields: Any) -> Any:
-        try:
-            answer, deliveries = finish(Dispatcher(self.rooms).carry_out(name, read_request(event, fields)))
-        except CommandRefused as problem:
-            answer, deliveries = refused(problem), []
-        self._take(deliveries)
-        self.got.append(answer)
-        return answer
-
-    def tick(self, seconds: float = 0.05, times: int = 1) -> None:
-        for _ in range(times):
-            self.clock.now += seconds
-            for deliveries in self.rooms.tick():
-                self._take(deliveries)
-
-    def fetch(self, work: Generator[None, None, Any]) -> None:
-        try:
-            self.got.append(finish(work))
-        except CommandRefused as problem:
-            self.got.append(str(problem))
-
-    def export(self, name: str, file: str) -> None:
-        self.fetch(make_file(self.rooms, self.rooms.table.by_key[name], file, str))
-
-    def recall(self, name: str) -> None:
-        """Collect the history's newest steps, and the state that all of its steps lead to."""
-        if self.rooms.table.by_key[name].replay is None:
-            history = json.loads(dumps(finish(self.rooms.history(name)) or {}))
-            state, steps = history["state"], history["steps"]
-            newest = json.dumps(steps[-self.limits.history_steps :])
-            for step in steps:
-                state = apply_patches(state, step["patches"])
-            self.got.append((history["run"], newest, state))
-
-
 def usual_press(chance: random.Random, run: Any, lesson: str) -> dict[str, Any]:
     """Return what a learner who follows the lesson would press next."""
-    if not isinstance(run, LessonPlay):
+    if not isinstance(run, LessonPosition):
         return {"action": "open", "lesson": lesson, "still": True}
     step, memory = run.session.step, run.session.memory
     for question in step.questions:
@@ -137,7 +64,7 @@ def other_request(chance: random.Random, run: Any) -> tuple[str, dict[str, Any]]
         *((each, {}) for each in ("undo", "ledger", "share", "resync", "resync")),
         *(("lesson", {"action": each}) for each in ("hint", "show", "restore", "explore", "again")),
     ]
-    if isinstance(run, LessonPlay):
+    if isinstance(run, LessonPosition):
         lesson, step = run.session.lesson, run.session.step
         presses = [{"action": "open", "lesson": lesson.id, "step": chance.choice(lesson.steps).id}] * 3
         presses += [{"action": "run", "run": each.id} for each in step.experiments]
@@ -155,17 +82,17 @@ def compare(lesson: str, seed: int, turns: int) -> int:
     """Do the same in a server that shares and in one that doesn't. Return how often a run was shared."""
     chance = random.Random(f"{lesson} {seed}")
     # A small cache evicts all the time. Without work ahead, the furthest room records. With few events,
-    # segments end in the middle of an experiment.
+    # sections end in the middle of an experiment.
     limits = replace(LIMITS, shared_bytes_max=1_000_000, shared_seconds_per_tick=0) if seed % 2 else LIMITS
     scene = finish(ours().start_slowly(Start(lesson=lesson)))  # A scene over the limit isn't shared at all.
     few = max(300, scene.event_count + 50)
     limits = replace(limits, shared_events_max=chance.choice((few, 50_000, 50_000)))
-    shared, plain = schools = School(limits), School(replace(limits, shared_bytes_max=0))
+    shared, plain = schools = Classroom(limits), Classroom(replace(limits, shared_bytes_max=0))
     shared_count, events = 0, dict[int, int]()
     for turn in range(turns):
         name, kind = chance.choice(LEARNERS), chance.random()
         run = plain.run(name)
-        is_watching = isinstance(run, LessonPlay) and run.session.act is not None
+        is_watching = isinstance(run, LessonPosition) and run.session.act is not None
         event, fields = (
             other_request(chance, run) if kind < 0.2 else ("lesson", usual_press(chance, run, lesson))
         )
@@ -202,7 +129,7 @@ def test_sharing_changes_nothing(case: tuple[str, int]) -> None:
     assert compare(*case, turns=150) > 0
 
 
-def at_the_bet(school: School) -> None:
+def at_the_bet(school: Classroom) -> None:
     """Take everybody to the same step. The first room isn't shared yet when it opens the lesson."""
     for name in (*LEARNERS, "ann"):
         school.send(name, "lesson", action="open", lesson="lost-after-ok", still=True)
@@ -210,21 +137,21 @@ def at_the_bet(school: School) -> None:
         school.send(name, "lesson", action="open", lesson="lost-after-ok", step="bet", still=True)
 
 
-def bet_and_run(school: School, name: str, option: int = 0) -> None:
+def bet_and_run(school: Classroom, name: str, option: int = 0) -> None:
     step = school.run(name).session.step
     question = step.questions[0]
     school.send(name, "lesson", action="answer", question=question.id, answer=question.options[option].id)
     assert school.send(name, "lesson", action="run", run=step.experiments[0].id)["ok"]
 
 
-def has_run_it(school: School, name: str) -> bool:
+def has_run_it(school: Classroom, name: str) -> bool:
     run = school.run(name)
     return bool(run.lesson["runs"][run.session.step.experiments[0].id] == "done")
 
 
 def test_a_class_plays_an_experiment_once_even_across_a_restart(monkeypatch: pytest.MonkeyPatch) -> None:
     """Learners with different answers, at different moments, cost no run of their own."""
-    school = School()
+    school = Classroom()
     at_the_bet(school)
     school.tick()
     monkeypatch.setattr(LessonPlay, "_watch_event", None)  # From here on, no run can play.
@@ -244,7 +171,7 @@ def test_a_class_plays_an_experiment_once_even_across_a_restart(monkeypatch: pyt
 
 
 def test_a_shared_run_plays_although_its_visitor_is_in_debt() -> None:
-    school = School()
+    school = Classroom()
     at_the_bet(school)
     bet_and_run(school, "bob")
     school.rooms.shares.begin("bob")
@@ -259,7 +186,7 @@ def test_a_shared_run_plays_although_its_visitor_is_in_debt() -> None:
 
 def test_a_shared_run_frees_itself() -> None:
     """The server doesn't look for its cycles, so it mustn't have any."""
-    school = School()
+    school = Classroom()
     at_the_bet(school)
     bet_and_run(school, "bob")
     school.tick(0.5, times=5)
@@ -275,7 +202,7 @@ def test_a_shared_run_frees_itself() -> None:
 @pytest.mark.parametrize("asks", [False, True])
 def test_a_lesson_is_restored_although_its_scene_takes_many_slices(asks: bool) -> None:
     """Its page opens the step as soon as it's connected, and asks again if that was too early."""
-    school = School()
+    school = Classroom()
     at_the_bet(school)
     bet_and_run(school, "bob")
     school.tick(0.5, times=200)
@@ -293,7 +220,7 @@ def test_a_lesson_is_restored_although_its_scene_takes_many_slices(asks: bool) -
 
 def test_the_first_learner_joins_the_others() -> None:
     """Their room was the only one when it opened the step. It keeps their answer."""
-    school = School()
+    school = Classroom()
     for name in LEARNERS:
         school.send(name, "lesson", action="open", lesson="lost-after-ok", step="bet", still=True)
     assert not isinstance(school.run("ann"), SharedPlay)
@@ -304,7 +231,7 @@ def test_the_first_learner_joins_the_others() -> None:
 
 def test_a_command_stays_in_its_room() -> None:
     """Others who are at the same stop, or who come later, see nothing of it."""
-    school = School()
+    school = Classroom()
     at_the_bet(school)
     before = dict(school.run("bob").state)
     school.send("ann", "lesson", action="explore")
@@ -319,7 +246,7 @@ def test_a_command_stays_in_its_room() -> None:
 
 def test_a_room_plays_on_while_its_copy_is_made() -> None:
     """The copy catches up with it, and no step is lost or sent twice."""
-    school = School(replace(LIMITS, shared_steps_per_flush_max=10**6))
+    school = Classroom(replace(LIMITS, shared_steps_per_flush_max=10**6))
     at_the_bet(school)
     bet_and_run(school, "bob")
     while school.run("bob").now_us < school.run("cat").now_us + 500_000:
@@ -339,7 +266,7 @@ def test_a_room_plays_on_while_its_copy_is_made() -> None:
 
 def test_the_cache_stays_within_its_limit() -> None:
     """Recordings are dropped, and a room that's playing one of them gets to its end."""
-    school = School(replace(LIMITS, shared_bytes_max=50_000, shared_seconds_per_tick=0))
+    school = Classroom(replace(LIMITS, shared_bytes_max=50_000, shared_seconds_per_tick=0))
     at_the_bet(school)
     bet_and_run(school, "bob")
     school.tick(0.5, times=200)
@@ -356,7 +283,7 @@ def test_an_edited_scene_is_recorded_again(tmp_path: Path) -> None:
     for nodes in (3, 5):
         (tmp_path / "scenes/plain.yaml").write_text(f"settings: {{nodes: {nodes}}}{nodes * ' '}\n")
         library.refresh()
-        school = school or School(catalogue=Catalogue(library))
+        school = school or Classroom(catalogue=Catalogue(library))
         for name in LEARNERS:
             school.send(name, "lesson", action="open", lesson="small", still=True)
             school.send(name, "lesson", action="restore", still=True)

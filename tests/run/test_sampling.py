@@ -22,8 +22,8 @@ from server.view.document import apply_patches
 from server.work import finish
 from tests.bench.classroom import JSON_MEGABYTES
 from tests.bench.walk import Walk
-from tests.rooms.test_shared_runs import LEARNERS, School
 from tests.support import tiers
+from tests.support.classroom import LEARNERS, Classroom
 
 COMMANDS = {
     200_000: "write ann 70 by 2",
@@ -138,7 +138,7 @@ def test_other_runs_send_every_event(lesson: str, step: str | None, load: str) -
 @pytest.mark.parametrize("name", LEARNERS[:2], ids=["alone", "shared"])
 def test_a_history_fits_the_samples_until_the_learner_explores(name: str) -> None:
     """From then on, the timeline and Inspect are in view, and they get every event of the past too."""
-    school = School(RoomLimits(shared_seconds_per_tick=0))
+    school = Classroom(RoomLimits(shared_seconds_per_tick=0))
     for each in dict.fromkeys((LEARNERS[0], name)):
         school.send(each, "lesson", action="open", lesson="scaling-reads", still=True)
     school.got.clear()
@@ -149,6 +149,9 @@ def test_a_history_fits_the_samples_until_the_learner_explores(name: str) -> Non
     before = json.loads(dumps(finish(school.rooms.history(name)) or {}))
     assert before["steps"][-len(sent) :] == sent
     assert len(sent) < school.run(name).event_count / 10
+    if name == LEARNERS[0]:  # An exported page has a timeline, so it asks for this.
+        whole = finish(school.rooms.history(name, has_every_event=True)) or {}
+        assert len(whole["steps"]) == school.run(name).event_count
 
     school.got.clear()
     school.send(name, "lesson", action="explore")

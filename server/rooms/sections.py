@@ -1,4 +1,4 @@
-"""A segment: a lesson's run from one stop to the next, played once and recorded for any number of rooms.
+"""A section: a lesson's run from one stop to the next, played once and recorded for any number of rooms.
 
 A run stops where it waits for the learner: when its scene is ready, and when an experiment has ended. Time
 stands still there, so all learners give the next line at the same virtual time.
@@ -17,12 +17,14 @@ from typing import Any, NamedTuple
 
 from server.captions.cues import Cue, cue_at
 from server.cluster.commands import CommandRefused
+from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.session import Session
 from server.rooms.copies import RunCopy
 from server.rooms.slices import Slices
 from server.run.encoded import EncodedSteps, compact
-from server.run.frames import StepFrame
+from server.run.frames import StartFrame, StepFrame
+from server.run.scenario import Scenario
 from server.view.document import apply_patches
 from server.work import Work
 
@@ -50,23 +52,23 @@ class Mark(NamedTuple):
     is_sampled: bool
 
 
-class Segment:
-    """The recording, which grows as `work` is called. Position 0 is its beginning, and each step of the run
-    adds one."""
+class RunSection:
+    """The steps and states between two stops. It grows as `work` is called. Position 0 is its beginning, and
+    each step of the run adds one."""
 
     def __init__(
         self,
-        origin: Segment | Work[LessonPlay],
+        origin: RunSection | Work[LessonPlay],
         line: str | None,
         slices: Slices,
         events_max: int,
     ):
-        """Record a scene, which `origin` opens, or else what follows an earlier segment: a line and what it
+        """Record a scene, which `origin` opens, or else what follows an earlier section: a line and what it
         plays, or with None, whatever is still due at that instant."""
-        self.parent = origin if isinstance(origin, Segment) else None
+        self.parent = origin if isinstance(origin, RunSection) else None
         self.line = line
-        self.fixed: dict[str, Any] = {}
-        """The run's attributes that never change."""
+        self.opening: tuple[Scenario, StartFrame, Library] | None = None
+        """The facts of the run that never change."""
         self.now_us, self.due_us, self.events, self.told = array("q"), array("q"), array("q"), array("q")
         """By position: the time, when the next thing is due, and the counts of events and captions."""
         self.step_counts, self.sequences = array("q"), array("q")
@@ -93,12 +95,12 @@ class Segment:
         """The page's state as JSON, by number of steps."""
         self._seen: tuple[object, ...] = ()
         self._end: tuple[RunCopy, Any] | None = None
-        self._work = self._record(self._begun() if isinstance(origin, Segment) else origin)
+        self._work = self._record(self._begun() if isinstance(origin, RunSection) else origin)
 
     # --- recording ---
 
     def work(self) -> None:
-        """Do a little more. After a failure, the segment ends where it is: rooms go on by themselves."""
+        """Do a little more. After a failure, the section ends where it is: rooms go on by themselves."""
         try:
             next(self._work)
             return
@@ -109,14 +111,14 @@ class Segment:
         self.has_ended = self.is_done = True
 
     def begin(self) -> Work[bool]:
-        """Work until the segment has its first position. Return False if it can't be shared."""
+        """Work until the section has its first position. Return False if it can't be shared."""
         while not (self.now_us or self.has_ended):
             self.work()
             yield
         return bool(self.now_us) and (self.parent is not None or (yield from self.finish()))
 
     def finish(self) -> Work[bool]:
-        """Work until nothing is left. Return whether a run can go on from the segment's end."""
+        """Work until nothing is left. Return whether a run can go on from the section's end."""
         while not self.is_done:
             self.work()
             yield
@@ -126,7 +128,7 @@ class Segment:
         run = yield from beginning
         if run.feed is not None or run.event_count >= self._events_max:
             return
-        self.fixed = run.fixed_attributes()
+        self.opening = run.scenario, run.start, run.library
         if self.parent is None:
             self._states[0] = compact(run.blank_state())
         else:
@@ -150,7 +152,7 @@ class Segment:
         self.size_bytes += copy.size_bytes
 
     def _note(self, run: LessonPlay) -> bool:
-        """Add the run's position. Return whether the segment goes on from there."""
+        """Add the run's position. Return whether the section goes on from there."""
         session, due_us, now_us = run.session, run.next_at_us(), run.now_us
         paces = {"pace": run.state.get("pace"), "timing": run.state.get("timing")}
         # A room tells cues apart by identity. The newest mark keeps them alive, so their ids are unique.
@@ -220,7 +222,7 @@ class Segment:
 
     def reach(self, position: int, until_us: int) -> int:
         """Return how far a room gets from a position: one step, or all that are due by `until_us`. It stops
-        at the next mark, and where the recording does."""
+        at the next mark, and at the newest position."""
         following = bisect_right(self.marked, position)
         last = self.marked[following] if following < len(self.marked) else len(self.now_us) - 1
         return bisect_right(self.due_us, until_us, position + 1, last)
@@ -230,15 +232,15 @@ class Segment:
         return self.marks[bisect_right(self.marked, position) - 1]
 
     def steps(self, first: int, end: int) -> EncodedSteps:
-        """Return the steps from one number up to another, also those of earlier segments."""
+        """Return the steps from one number up to another, also those of earlier sections."""
         texts: list[str] = []
         told: list[StepFrame] = []
-        segment: Segment | None = self
-        while segment is not None and first < end:
-            texts[:0] = segment._texts[max(0, first - segment._first) : max(0, end - segment._first)]
-            low, high = (bisect_left(segment._told, each, key=itemgetter(0)) for each in (first, end))
-            told[:0] = (step for _, step in segment._told[low:high])
-            end, segment = min(end, segment._first), segment.parent
+        section: RunSection | None = self
+        while section is not None and first < end:
+            texts[:0] = section._texts[max(0, first - section._first) : max(0, end - section._first)]
+            low, high = (bisect_left(section._told, each, key=itemgetter(0)) for each in (first, end))
+            told[:0] = (step for _, step in section._told[low:high])
+            end, section = min(end, section._first), section.parent
         return EncodedSteps(texts, told)
 
     def steps_before(self, events: int) -> int:
