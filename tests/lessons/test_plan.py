@@ -177,6 +177,7 @@ class Riddle(Block):
     answer: str
 
     paper = "question"
+    once_per = "step"
 
     @classmethod
     def read(cls, fields: Fields, step: str, number: int) -> Self:

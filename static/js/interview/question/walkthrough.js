@@ -202,7 +202,7 @@ export const hasPlan = () =>
 const isTurn = ({ kind }) => kind === "ask" || kind === "follow-up";
 
 /** @param {Screen} screen */
-const isReading = ({ kind, id }) => kind === "senior" || (kind === "cluster" && id === "text");
+const isReading = ({ kind, needs }) => ["senior", "cluster"].includes(kind) && needs.length === 0;
 
 /** Return the words on the button that leads from one screen to the next. @param {Screen} screen @param {Screen} next */
 function onward(screen, next) {
