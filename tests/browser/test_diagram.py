@@ -56,18 +56,16 @@ def test_logs_as_rows(make_context: MakeContext, size: tuple[int, int]) -> None:
 
 
 ALONE = """async ([state, style, spot]) => {
-  const { Diagram } = await import('/static/js/diagram/diagram.js');
+  const { Stage } = await import('/static/js/diagram/stage.js');
   const host = document.querySelector('#diagram').cloneNode(false);
   document.querySelector('#diagram').replaceWith(host);
-  const diagram = new Diagram(host, {
-    choose() {}, redraw: () => requestAnimationFrame(() => diagram.draw(state, null, 0)),
-  });
-  await diagram.showLogs(style);
-  diagram.emphasise(spot);
+  const stage = new Stage(host, { logs: style, spot }, { choose() {} });
+  await stage.load();
+  stage.draw({ state, timeUs: 0 });
   const drawn = () => new Promise((done) => host.addEventListener('drawn', done, { once: true }));
-  while (diagram.anchor(spot) === null) await drawn();
+  while (stage.anchor(spot) === null) await drawn();
   const box = ({ left, top, right, bottom }) => [left, top, right, bottom].map(Math.round);
-  const at = diagram.anchor(spot);
+  const at = stage.anchor(spot);
   return {
     anchor: box(at),
     ring: box(host.querySelector('.emphasis:last-child').getBoundingClientRect()),
@@ -97,6 +95,48 @@ def test_a_text_can_point_at_an_entry(page: Page, style: str) -> None:
         (left, top, right, bottom), ring = found["anchor"], found["ring"]
         assert ring[0] < left < right < ring[2]
         assert ring[1] < top < bottom < ring[3]
+
+
+TOGETHER = """async (pictures) => {
+  const { Stage } = await import('/static/js/diagram/stage.js');
+  const stages = pictures.map(([, look]) => {
+    const host = document.body.appendChild(document.createElement('div'));
+    host.className = 'diagram';
+    const stage = new Stage(host, look);
+    stage.resize({ width: 900, height: 600 });
+    return stage;
+  });
+  await Promise.all(stages.map((stage) => stage.load()));
+  stages.forEach((stage, place) => stage.draw({ state: pictures[place][0], timeUs: 0 }));
+  return stages.map(({ host }) => ({
+    roles: [...host.querySelectorAll('.node .role')].map((text) => text.textContent),
+    says: host.querySelector('.client .last').textContent,
+    size: host.querySelector('.client .last').getAttribute('font-size'),
+    term: getComputedStyle(host.querySelector('.node .term')).display,
+  }));
+}"""
+"""JavaScript that draws each state with its look on one page, and reads the labels."""
+
+
+def test_stages_on_one_page_keep_their_own_looks_and_systems(visitor: Visitor) -> None:
+    states = []
+    for settings in ({"system": "postgresql"}, {}):
+        visitor.request("restart", scenario="calm-start", settings=settings, look_us=3_000_000)
+        visitor.settle()
+        states.append(visitor.wire.keyframes[-1]["state"])
+    postgresql, textbook = states
+    look = {"isPlain": True, "isGradual": True, "isLargePrint": True}
+    real, plain, full = visitor.page.evaluate(TOGETHER, [[postgresql, {}], [textbook, look], [textbook, {}]])
+    assert real["roles"][:2] == ["Primary", "Standby"]
+    assert re.fullmatch(r"x=1 OK at \d\.\d{4} s", real["says"])
+    assert plain == {
+        "roles": ["Leader", "Follower", "Follower"],
+        "says": "x=1 OK",
+        "size": "12",
+        "term": "none",
+    }
+    assert (full["roles"][1], full["size"], full["term"]) == ("Follower 1", "11", "block")
+    assert re.fullmatch(r"x=1 OK at \d\.\d\d s", full["says"])
 
 
 def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:

@@ -1,46 +1,45 @@
 /** The diagram's labels and the narrator's sentence, built from data. `tests/page/test_modules.py` runs this. */
 import assert from "node:assert/strict";
-import test, { beforeEach } from "node:test";
+import test from "node:test";
 
 import { troubleBetween } from "../../static/js/diagram/lanes.js";
+import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
 import {
   clientLabel,
   clientsShown,
   messageWords,
   numberedLabel,
   sideLabel,
-  wording,
 } from "../../static/js/diagram/wording.js";
 import { lineOf } from "../../static/js/panels/narrator.js";
 
-beforeEach(() => Object.assign(wording, { isPlain: false, isBare: false, hasNames: true }));
+const PLAIN = { ...DEFAULT_LOOK, isPlain: true };
 
 const withNames = (names) => ({ run: { names }, clients: { 1: {}, 2: {}, 3: {} } });
 
 test("a name fits its label, and other clients keep their numbers", () => {
   const state = withNames({ 1: "Ann", 2: "the shop" });
   assert.deepEqual(
-    clientsShown(state).map((id) => clientLabel(state, id)),
+    clientsShown(state, DEFAULT_LOOK).map((id) => clientLabel(state, DEFAULT_LOOK, id)),
     ["Ann", "Shop", "Client 3"],
   );
-  assert.equal(sideLabel(state, "2"), "The shop’s side");
-  wording.hasNames = false;
-  assert.equal(clientLabel(state, "1"), "Client 1");
+  assert.equal(sideLabel(state, DEFAULT_LOOK, "2"), "The shop’s side");
+  assert.equal(clientLabel(state, { hasNames: false }, "1"), "Client 1");
 });
 
 test("a named client can also show its number", () => {
   const state = withNames({ 1: "you", 2: "the shop" });
   assert.deepEqual(
-    ["1", "2", "3"].map((id) => numberedLabel(state, id)),
+    ["1", "2", "3"].map((id) => numberedLabel(state, DEFAULT_LOOK, id)),
     ["You (client 1)", "Shop (client 2)", "Client 3"],
   );
 });
 
 test("while there's only you, no other client is drawn", () => {
   const state = withNames({ 1: "you" });
-  assert.deepEqual(clientsShown(state), ["1"]);
-  assert.equal(clientLabel(state, "1"), "You");
-  assert.equal(sideLabel(state, "1"), "Your side");
+  assert.deepEqual(clientsShown(state, DEFAULT_LOOK), ["1"]);
+  assert.equal(clientLabel(state, DEFAULT_LOOK, "1"), "You");
+  assert.equal(sideLabel(state, DEFAULT_LOOK, "1"), "Your side");
 });
 
 test("a story shortens a message, whatever a person has typed into it", () => {
@@ -52,19 +51,22 @@ test("a story shortens a message, whatever a person has typed into it", () => {
     { ...copy, label: "–" },
     { kind: "ok", label: 'OK "client 1"', value: "client 1" },
   ];
-  const words = () => messages.map(messageWords);
+  const words = (look = DEFAULT_LOOK) => messages.map((message) => messageWords(message, look));
   assert.deepEqual(words(), ['x="a +1" +2', 'x="2 entries"', "3 entries", "A leads", 'OK "client 1"']);
-  wording.isPlain = true;
-  assert.deepEqual(words(), ['x="a +1", …', 'x="2 entries"', "log update", "A leads", 'it’s "client 1"']);
-  wording.isBare = true;
-  assert.equal(words()[3], "");
+  assert.deepEqual(words(PLAIN), [
+    'x="a +1", …',
+    'x="2 entries"',
+    "log update",
+    "A leads",
+    'it’s "client 1"',
+  ]);
+  assert.equal(words({ ...PLAIN, isBare: true })[3], "");
 });
 
 test("a story names where a slow link begins", () => {
   const state = { links: { "A>C": { cut: false, latency_us: 3_000_000, loss_percent: 0 } } };
-  assert.equal(troubleBetween(state, "C", "A").tag, "A → C 3 s");
-  wording.isPlain = true;
-  assert.equal(troubleBetween(state, "C", "A").tag, "3 s from A");
+  assert.equal(troubleBetween(state, DEFAULT_LOOK, "C", "A").tag, "A → C 3 s");
+  assert.equal(troubleBetween(state, PLAIN, "C", "A").tag, "3 s from A");
 });
 
 test("the narrator tells the caption, then what the person did, then how heavy load is doing", () => {

@@ -99,7 +99,7 @@ test("a dead leader keeps its lane until another node speaks", () => {
 
 test("a latency names its direction, as the texts do", () => {
   const slow = (us) => ({ cut: false, latency_us: us, loss_percent: 0 });
-  const tag = (links, ...given) => troubleBetween({ links }, "A", "C", ...given).tag;
+  const tag = (links, ...given) => troubleBetween({ links }, {}, "A", "C", ...given).tag;
   assert.equal(tag({ "A>C": slow(4e6) }), "A → C 4 s");
   assert.equal(tag({ "C>A": slow(4e5) }), "C → A 400 ms");
   assert.equal(tag({ "A>C": slow(4e5), "C>A": slow(4e5) }, 200), "400 ms each way");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Painter } from "../../static/js/pages/painter.js";
+import { Painter } from "../../static/js/diagram/painter.js";
 
 /** Return a painter that animates, and a function that lets one frame pass and says whether it was painted. */
 function animation({ mock }) {

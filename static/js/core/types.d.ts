@@ -189,8 +189,7 @@ interface Page {
   highlight(what: Lit | null): void;
   /** Explain why an event happened, or what became of a write. */
   why(sequence: number | null, operation?: number): void;
-  /** Shows where things are, so that a text can point at them. */
-  diagram: import("../diagram/diagram.js").Diagram;
+  stage: import("../diagram/stage.js").Stage;
   /** Show a write step by step. */
   track(operation: number): void;
   store: import("./store.js").Store;
@@ -206,12 +205,8 @@ interface Page {
   /** Return to a calm cluster of the same system. */
   startOver(): void;
   connection: Connection;
-  /** True if the diagram hides lost writes: the home page asks about them first. */
-  keepsLosses: boolean;
   /** The `set` commands that only prepared for the last command. The narrator leaves them out. */
   preparations: string[];
-  /** True if only the diagram's marks for lost writes are held back. */
-  delaysLosses?: boolean;
   /** Return the node that panels describe: the selected one, or else the leader. */
   subject(): string | null;
   /** The selected node. */

@@ -36,9 +36,6 @@ const withShortData = (text) =>
     .join("");
 
 export class Caption {
-  /** The cue that it tells about, if there's room for it. @type {MomentState | null} */
-  told = null;
-
   /** @param {Element} layer */
   constructor(layer) {
     this.root = shape("g", { class: "bubble", "aria-hidden": "true" }, layer); // The page reads it out.
@@ -49,9 +46,8 @@ export class Caption {
 
   /** @param {ClusterState} state @param {Layout} layout @param {MomentState | null} cue */
   draw(state, layout, cue) {
-    cue &&= { ...cue, text: withShortData(sentenceOf(cue)) };
+    cue &&= { ...cue, text: withShortData(sentenceOf(cue, layout.look)) };
     const bubble = cue === null ? null : place(state, layout, cue);
-    this.told = bubble === null ? null : cue;
     show(this.root, bubble !== null);
     if (cue === null || bubble === null) return;
     const { left, right, top, bottom, lines, size, tail } = bubble;

@@ -1,12 +1,12 @@
 // @ts-check
 /** The clients: a box each, with the latest request and its outcome, and a link to the node it talks to. */
-import { duration, number, spelled } from "../core/phrases.js";
+import { duration, number, spelled, timestamp } from "../core/phrases.js";
 import { isFlow } from "../core/state.js";
 import { awaited, operationWords, seconds, wordsOf } from "../core/vocabulary.js";
 import { isWalled, makeLink, tagBoxes, troubleBetween } from "./lanes.js";
 import { clientPath, pathOf } from "./layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { clientLabel, clientsShown, drawsEachRequest, numberedLabel, wording } from "./wording.js";
+import { clientLabel, clientsShown, drawsEachRequest, numberedLabel } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ root: SVGElement, box: SVGElement, name: SVGElement, last: SVGElement, grip: SVGElement }} ClientFigure */
@@ -29,17 +29,20 @@ export class Clients {
   draw(state, layout) {
     const taken = tagBoxes(state, layout);
     this.links.update(
-      clientsShown(state).flatMap((client) => linksOf(state, layout, client)),
+      clientsShown(state, layout.look).flatMap((client) => linksOf(state, layout, client)),
       ({ client, node }) => `${client}-${node}`,
       (figure, link) => drawLink(figure, link, layout, taken),
     );
     this.boxes.update(
-      clientsShown(state),
+      clientsShown(state, layout.look),
       (id) => id,
       (figure, id) => drawClient(figure, id, state, layout),
     );
   }
 }
+
+/** @param {ClusterState} state @param {Layout["look"]} look @param {number} us */
+const timeWords = (state, look, us) => (look.hasExactTimes ? timestamp(us, 4) : seconds(state, us));
 
 // --- links ---------------------------------------------------------------------------------------
 
@@ -49,7 +52,7 @@ function linksOf(state, layout, client) {
   const cut = Object.keys(layout.nodes).filter(
     (node) =>
       node !== used?.node &&
-      troubleBetween(state, client, node).isCut &&
+      troubleBetween(state, layout.look, client, node).isCut &&
       (!isWalled(state, client, node) ||
         (used === null && !layout.sidesY && node === state.clients[client].knows[0])),
   );
@@ -67,24 +70,24 @@ export function linkOf(state, layout, client) {
   } = state.clients[client];
   if (last === null) return null; // A client without operations has no link yet.
   const operation = state.operations[last];
-  const hasFlow = trafficWords(state, client, operation) !== null && !drawsEachRequest(state);
-  if (hasFlow && !troubleBetween(state, client, knows ?? "").isCut) return null;
+  const hasFlow = trafficWords(state, client, operation) !== null && !drawsEachRequest(state, layout.look);
+  if (hasFlow && !troubleBetween(state, layout.look, client, knows ?? "").isCut) return null;
   const isPending = operation?.outcome === "pending";
   const hasRead = operation?.kind === "read" && operation.outcome === "ok" && !operation.background;
   // After a timeout, a line to the client's next guess would put the blame on the wrong link.
   const hasGivenUp = operation?.outcome === "unknown" && !operation.background && Boolean(state.groups);
   const node = isPending || hasRead || hasGivenUp ? operation.target : knows;
   if (node === null || node === undefined || !layout.nodes[node]) return null;
-  const { isCut, tag } = troubleBetween(state, client, node);
+  const { isCut, tag } = troubleBetween(state, layout.look, client, node);
   const isMistaken = knows === node && state.leaders[0] !== node;
   const belief =
-    !isMistaken || wording.isPlain
+    !isMistaken || layout.look.isPlain
       ? ""
       : layout.isNarrow
         ? `still trusts ${node}`
         : `still believes ${node} leads`;
   // A request passes the label's place, so good news waits until the client has its answer.
-  const address = isMistaken || !isPending ? addressWords(state, client) : "";
+  const address = isMistaken || !isPending ? addressWords(state, layout.look, client) : "";
   return {
     client,
     node,
@@ -94,19 +97,19 @@ export function linkOf(state, layout, client) {
   };
 }
 
-/** Say where a client's cached name or proxy points, and how long it took to find a new leader. @param {ClusterState} state @param {string} client */
-function addressWords(state, client) {
+/** Say where a client's cached name or proxy points, and how long it took to find a new leader. @param {ClusterState} state @param {Layout["look"]} look @param {string} client */
+function addressWords(state, look, client) {
   const { settings, clients, leaders } = state;
   const { discovery } = settings;
   if (discovery !== "names" && discovery !== "proxy") return "";
   const { knows, noticed_us, cached_until_us } = clients[client];
   const isRight = knows[0] === leaders[0];
   const isProxy = discovery === "proxy";
-  if (wording.isPlain && !isProxy) return isRight && noticed_us[0] ? "" : `remembers ${knows[0]}’s address`;
+  if (look.isPlain && !isProxy) return isRight && noticed_us[0] ? "" : `remembers ${knows[0]}’s address`;
   if (isRight && noticed_us[0])
     return `${isProxy ? "proxy" : "lookup"} found ${knows[0]} after ${duration(noticed_us[0])}`;
   if (isProxy) return `proxy ${isRight ? "" : "still "}points to ${knows[0]}`;
-  return `${knows[0]} cached until ${seconds(state, cached_until_us[0] ?? 0)}`;
+  return `${knows[0]} cached until ${timeWords(state, look, cached_until_us[0] ?? 0)}`;
 }
 
 /** @param {LinkFigure} figure @param {ClientLink} link @param {Layout} layout @param {import("./lanes.js").TagBox[]} taken the labels so far; this adds its own */
@@ -173,12 +176,13 @@ export function makeClient(layer) {
   };
 }
 
-/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow">} layout */
+/** @param {ClientFigure} figure @param {string} id @param {ClusterState} state @param {Pick<Layout, "clients" | "isNarrow" | "look">} layout */
 export function drawClient(figure, id, state, layout) {
+  const { look } = layout;
   const { x, y, width, height } = layout.clients[id];
   const { last, load } = state.clients[id];
   const operation = last === null ? undefined : state.operations[last];
-  const words = trafficWords(state, id, operation) ?? lastWords(operation, state, last !== null);
+  const words = trafficWords(state, id, operation) ?? lastWords(operation, state, look, last !== null);
   const font = `500 11px ${SANS}`;
   const text =
     words.texts.find((candidate) => textWidth(candidate, font) <= width - 10) ??
@@ -195,11 +199,11 @@ export function drawClient(figure, id, state, layout) {
     ...size,
     "data-id": id,
     "data-operation": last ?? "",
-    "aria-label": `${clientLabel(state, id)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
+    "aria-label": `${clientLabel(state, look, id)}${isLoaded ? ", background load" : ""}, ${words.texts[0]}${belief(state, id)}`,
   });
-  const numbered = numberedLabel(state, id);
-  const hasNumber = wording.hasNumbers && textWidth(numbered, `600 13px ${SANS}`) <= width - 10;
-  const name = hasNumber ? numbered : clientLabel(state, id);
+  const numbered = numberedLabel(state, look, id);
+  const hasNumber = look.hasNumbers && textWidth(numbered, `600 13px ${SANS}`) <= width - 10;
+  const name = hasNumber ? numbered : clientLabel(state, look, id);
   const isTight = layout.isNarrow && width < 62 && textWidth(name, `600 13px ${SANS}`) > width - 10;
   write(figure.name, isTight ? `Cl. ${id}` : name);
   set(figure.name, { y: -height * 0.06, "font-size": 13 });
@@ -246,17 +250,17 @@ function trafficWords(state, id, operation) {
   };
 }
 
-/** Describe the last operation, longest version first; the first that fits is shown. @param {Operation | undefined} operation @param {ClusterState} state @param {boolean} hasAsked @returns {{ texts: string[], class: string }} */
-function lastWords(operation, state, hasAsked) {
+/** Describe the last operation, longest version first; the first that fits is shown. @param {Operation | undefined} operation @param {ClusterState} state @param {Layout["look"]} look @param {boolean} hasAsked @returns {{ texts: string[], class: string }} */
+function lastWords(operation, state, look, hasAsked) {
   // Under load, the state soon lets go of an old operation.
   if (operation === undefined)
     return { texts: hasAsked ? ["idle"] : ["no requests yet", "idle"], class: "idle" };
-  const what = wording.isSketch ? operation.kind : operationWords(operation);
+  const what = look.isSketch ? operation.kind : operationWords(operation);
   if (operation.outcome === "pending") {
     const missing = awaitedWords(state, operation);
     const trouble =
       state.nodes[operation.target]?.state === "dead"
-        ? [`${what} … ${wording.isPlain ? "no answer yet" : `${operation.target} is dead`}`] // In a plain lesson, the client can't know why.
+        ? [`${what} … ${look.isPlain ? "no answer yet" : `${operation.target} is dead`}`] // In a plain lesson, the client can't know why.
         : missing
           ? [`${what} … waits for ${missing}`, `${what} … not on ${missing}`]
           : [];
@@ -264,13 +268,15 @@ function lastWords(operation, state, hasAsked) {
   }
   if (operation.lost) return { texts: [`${what} OK, then lost`, `${what} lost`, "lost"], class: "bad" };
   const at =
-    operation.returned_us === null || wording.isPlain ? "" : ` at ${seconds(state, operation.returned_us)}`;
+    operation.returned_us === null || look.isPlain
+      ? ""
+      : ` at ${timeWords(state, look, operation.returned_us)}`;
   if (operation.outcome === "unknown") return { texts: [`${what}: no answer`, `${what} ?`], class: "doubt" };
   if (operation.outcome === "failed")
     return { texts: [`${what} failed${at}`, `${what} failed`, "failed"], class: "bad" };
-  if (operation.kind !== "read" || (wording.isSketch && !operation.stale))
+  if (operation.kind !== "read" || (look.isSketch && !operation.stale))
     return { texts: [`${what} OK${at}`, `${what} OK`, "OK"], class: "good" };
-  if (wording.isSketch) return { texts: ["stale read"], class: "doubt" };
+  if (look.isSketch) return { texts: ["stale read"], class: "doubt" };
   const key = spelled(operation.key);
   const found = operation.result === null ? `${key}: nothing` : `${key} is ${spelled(operation.result)}`;
   return operation.stale === true

@@ -1,10 +1,10 @@
 // @ts-check
 /**
- * The diagram: a function of (state, time), drawn in two layers. The lower one changes with the state; the
- * upper one holds everything that moves with time (messages, election rings), so that a frame repaints only
- * that. The diagram knows nothing about the socket, the panels or the rules of replication.
+ * The diagram of one shard: a function of (state, time), drawn in two layers. The lower one changes with the
+ * state; the upper one holds everything that moves with time (messages, election rings), so that a frame repaints
+ * only that. It knows nothing about the socket, the panels or the rules of replication. Only `Stage` makes one.
  */
-import { lastIndex, replicaOf } from "../core/state.js";
+import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
 import { needsSkins, skinOf } from "../core/vocabulary.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
@@ -12,17 +12,16 @@ import { layOut, leastHeight, leastWidth } from "./layout.js";
 import { Logs } from "./logs.js";
 import { Messages } from "./messages.js";
 import { isLimited, Nodes } from "./nodes.js";
+import { Parts } from "./parts.js";
 import { Sides } from "./sides.js";
-import { Keyed, print, set, shape } from "./svg.js";
+import { Keyed, set, shape } from "./svg.js";
 import { clientsShown } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
-/** @typedef {import("./layout.js").LogStyle} LogStyle */
-/** @typedef {{ of(state: ClusterState): ClusterState, choose(target: Target): unknown }} Preview */
+/** @typedef {import("./look.js").Look} Look */
+/** @typedef {import("./stage.js").Setup} Setup */
+/** @typedef {import("./stage.js").View} View */
 /** @typedef {{ root: SVGElement, ring: SVGElement, node: string, replica: Replica | null, left: string }} RingFigure */
-
-/** Matches if the visitor has turned animations off. */
-export const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** With more messages in flight, the logs are drawn a frame after them: together they'd make one long frame. */
 const CROWDED_FROM = 40;
@@ -31,288 +30,125 @@ const CROWDED_FROM = 40;
 const NO_LOGS = { draw() {}, boxOf: () => null };
 
 export class Diagram {
-  /** @type {ClusterState | null} */
-  #state = null;
-  /** @type {string | null} */
-  #selected = null;
-  /** @type {Layout | null} */
-  #layout = null;
-  #size = { width: 0, height: 0 };
+  /** The layout that was drawn last. @type {Layout | null} */
+  layout = null;
+  /** The view whose state is drawn, and how. @type {View & { setup: Setup, isStill: boolean } | null} */
+  #drawn = null;
+  /** @type {MomentState | null} */
+  #cue = null;
   #cast = "";
-  #isStale = true;
-  #isExcerpt = false;
   #areLogsDue = false;
-  /** @type {Preview | null} */
-  #preview = null;
-  /** The caption shown. @type {MomentState | null} */
-  cue = null;
-  /** True while another frame is sure to follow, so that moving parts can be drawn in cheaper ways. */
-  isPlaying = false;
   #areRingsResting = false;
-  /** @type {((state: ClusterState, layout: Layout, timeUs: number) => void) | null} */
-  drawGauge = null;
-  /** @type {((state: ClusterState) => void) | null} */
-  drawShardsGauge = null;
-  /** True if messages wait at fixed places, because nothing moves and no key moment is shown. */
-  #isStill = false;
-  /** Draws captions; loaded for the first one. @type {import("./caption.js").Caption | null} */
-  #caption = null;
-  /** @type {Spot | null} */
-  #emphasised = null;
-  /** Loaded when a text first points at something. @type {import("./spots.js").Pointer | null} */
-  #pointer = null;
-  /** Draws traffic that's too fast to follow; loaded for the first client that has any. @type {import("./flows.js").Flows | null} */
-  #flows = null;
-  /** @type {import("./work.js").Work | null} */
-  #work = null;
-  /** The picture of all shards, while it's shown instead. @type {import("./shards/overview.js").Overview | null} */
-  #overview = null;
-  /** Draws what only real systems have; loaded for the first one. @type {{ actors: import("../systems/skin/skin.js").Actors, positions: import("../systems/skin/skin.js").Positions } | null} */
-  #extras = null;
-  /** Loaded for the first run that has regions. @type {typeof import("./regions.js") & { figures: import("./regions.js").Regions } | null} */
-  #regions = null;
-  /** @type {(state: ClusterState) => void} */
-  #drawRegions = () => {};
-  /** @type {LogStyle} */
-  #logStyle = "columns";
-  /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
-  #columns = undefined;
-  /** What to fit into the box; with null, the style sheet decides. @type {import("./layout.js").Part | null} */
-  part = null;
-  #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
-  #onStillness = () => this.#refresh();
+  /** @type {import("./region-row.js").Frame | undefined} */
+  #regionFrame;
+  /** How the logs are drawn: as the look asks, once its rows have loaded. @type {Pick<Look, "logs" | "entries">} */
+  #logStyle = { logs: "columns", entries: undefined };
 
-  /**
-   * @param {HTMLElement} host the container: its size is the space available
-   * @param {{ choose(target: Target, at: Point, element: Element): void, redraw(): void }} listener
-   */
-  constructor(host, listener) {
+  /** @param {HTMLElement} host @param {() => void} refresh asks for a new setup @param {() => void} redraw asks for another frame */
+  constructor(host, refresh, redraw) {
     this.host = host;
-    this.listener = listener;
-    this.below = this.#canvas("still");
-    this.above = this.#canvas("moving");
-    addDefinitions(this.below);
-    const layer = (/** @type {SVGElement} */ svg, /** @type {string} */ name) =>
-      shape("g", { class: name }, svg);
-    this.glow = layer(this.below, "glow");
-    this.regionLayer = layer(this.below, "regions");
-    this.sides = new Sides(layer(this.below, "network-sides"));
-    const links = (this.linkLayer = layer(this.below, "links"));
-    this.flowLayer = layer(this.below, "flows");
-    const boxes = layer(this.below, "clients");
-    this.logLayer = layer(this.below, "logs");
-    /** @type {Logs | import("./rows.js").Rows} */
+    this.redraw = redraw;
+    const below = (this.below = shape("svg", { class: "still" }, host));
+    const above = (this.above = shape("svg", { class: "moving" }, host));
+    addDefinitions(below);
+    const layer = (/** @type {SVGElement} */ svg, name = "") => shape("g", name ? { class: name } : {}, svg);
+    const [glow, regions, sides, links, flows, clients, logs, nodes, work, actors, positions] = [
+      ..."glow regions network-sides links flows clients logs nodes".split(" "),
+      ...["", "", ""],
+    ].map((name) => layer(below, name));
+    this.logLayer = logs;
     /** @type {{ draw(state: ClusterState, layout: Layout, spot: Spot | null): void, boxOf(spot: Spot): import("./spots.js").Box | null }} */
-    this.logs = new Logs(this.logLayer);
-    this.nodes = new Nodes(layer(this.below, "nodes"));
+    this.logs = new Logs(logs);
+    const circles = (this.nodes = new Nodes(nodes));
     /** @type {Keyed<RingFigure>} */
-    this.rings = new Keyed(makeRing(layer(this.above, "rings")));
-    this.messages = new Messages(layer(this.above, "messages"), (node) => this.#focusNode(node));
-    this.clients = new Clients(links, boxes);
-    this.byRoads = new ByRoads(links);
-    this.lanes = new Lanes(links, layer(this.above, "hubs"));
-    this.#listen(listener);
+    this.rings = new Keyed(makeRing(layer(above, "rings")));
+    this.messages = new Messages(layer(above, "messages"), (node) =>
+      circles.element(node)?.focus({ preventScroll: true }),
+    );
+    /** The figures that show the network, which a preview may change. */
+    this.network = [new Sides(sides), new Clients(links, clients), new ByRoads(links)];
+    this.lanes = new Lanes(links, layer(above, "hubs"));
+    this.parts = new Parts(
+      {
+        rows: () => import("./rows.js"),
+        caption: async () => new (await import("./caption.js")).Caption(above),
+        pointer: async () => new (await import("./spots.js")).Pointer(glow),
+        flows: async () => new (await import("./flows.js")).Flows(flows),
+        work: async () => new (await import("./work.js")).Work(work, circles),
+        async regions() {
+          const module = await import("./regions.js");
+          return { ...module, figures: new module.Regions(regions) };
+        },
+        async skins() {
+          const { Actors, Positions } = await import("../systems/skin/skin.js");
+          return { actors: new Actors(links, actors), positions: new Positions(positions) };
+        },
+      },
+      refresh,
+    );
   }
 
-  /** @param {string} name */
-  #canvas(name) {
-    return shape("svg", { class: name }, this.host);
+  /** Start to load what a look needs. @param {Look} look */
+  prepare({ logs, spot }) {
+    if (logs === "rows") this.parts.need("rows");
+    if (spot !== null) this.parts.need("pointer");
   }
 
-  /** @param {{ choose(target: Target, at: Point, element: Element): void, redraw(): void }} listener */
-  #listen(listener) {
-    this.#sizes.observe(this.host);
-    stillness.addEventListener("change", this.#onStillness);
-    const choose = (/** @type {Event} */ event, /** @type {Point | null} */ point) => {
-      const found = event.target instanceof Element ? event.target.closest("[data-kind]") : null;
-      const element = found?.querySelector(".grip, .link") ?? found;
-      if (element === null) return;
-      event.preventDefault();
-      if (this.#preview) return void this.#preview.choose(targetOf(element));
-      element.dispatchEvent(new Event("chosen", { bubbles: true }));
-      const box = element.getBoundingClientRect();
-      listener.choose(
-        targetOf(element),
-        point ?? { x: box.left + box.width / 2, y: box.top + box.height / 2 },
-        element,
-      );
-    };
-    const pointed = (/** @type {MouseEvent} */ event) =>
-      choose(event, { x: event.clientX, y: event.clientY });
-    this.host.addEventListener("click", pointed);
-    this.host.addEventListener("contextmenu", pointed);
-    this.host.addEventListener("keydown", (event) => {
-      if (event.key === "Enter" || event.key === " " || event.key === "ContextMenu") {
-        event.stopPropagation();
-        choose(event, null);
-      }
-    });
-  }
-
-  /** Take the host's size. The diagram notices it by itself, but only in the next frame. @param {import("./svg.js").Extent} size */
-  resize({ width, height }) {
-    this.#size = { width: Math.floor(width), height: Math.floor(height) };
-    this.#refresh();
-  }
-
-  /** Load all parts that are otherwise loaded on demand, so that the first drawing is complete. */
-  async loadParts() {
-    await Promise.all([this.#loadPointer(), this.#loadRegions(), this.#loadFlows()]);
-    await this.#loadSkins();
-  }
-
-  close() {
-    this.#sizes.disconnect();
-    stillness.removeEventListener("change", this.#onStillness);
-  }
-
-  /** @param {string} node */
-  #focusNode(node) {
-    const element = this.nodes.element(node);
-    if (element instanceof SVGElement) element.focus({ preventScroll: true });
-  }
-
-  /** The layout that was drawn last. */
-  get layout() {
-    return this.#layout;
-  }
-
-  /** Show the network as it would be, and hand clicks to whoever is choosing; null ends that. @param {Preview | null} preview */
-  preview(preview) {
-    this.#preview = preview;
-    this.host.classList.toggle("previewing", preview !== null);
-    this.#refresh();
-  }
-
-  get #hasRoom() {
-    return this.#size.width > 0 && this.#size.height > 0;
-  }
-
-  /** The cue that the picture has a caption for. */
-  get told() {
-    return this.#hasRoom && !this.#overview ? (this.#caption?.told ?? null) : null;
-  }
-
-  /**
-   * Return where something is in the window, like `getBoundingClientRect()`; null if it isn't in the picture.
-   * Ask again whenever the host dispatches `drawn`: it may have moved, or appeared. An entry of a long log is
-   * sure to be shown only while it's emphasised.
-   * @param {Spot} spot
-   */
+  /** Return where a spot is in the window, or null. @param {Spot} spot */
   anchor(spot) {
-    if (this.#overview !== null) return this.#overview.anchor();
-    void this.#loadPointer();
-    const box = this.#pointer?.boxOf(spot) ?? null;
-    if (box === null || this.#layout === null) return null;
+    const box = this.parts.need("pointer")?.boxOf(spot);
+    if (!box || this.layout === null) return null;
     const { left, top } = this.below.getBoundingClientRect();
-    const { scale } = this.#layout;
+    const { scale } = this.layout;
     return new DOMRect(left + box.x * scale, top + box.y * scale, box.width * scale, box.height * scale);
   }
 
-  /** Draw a ring around what a text speaks of, and keep it in view; null removes the ring. @param {Spot | null} spot */
-  emphasise(spot) {
-    this.#emphasised = spot;
-    void this.#loadPointer();
-    this.#refresh();
-  }
-
-  async #loadPointer() {
-    if (this.#pointer !== null) return;
-    const { Pointer } = await import("./spots.js");
-    this.#pointer ??= new Pointer(this.glow);
-    this.#refresh();
-  }
-
-  /** @param {import("./shards/overview.js").Overview | null} overview */
-  showOverview(overview) {
-    if (overview === this.#overview) return;
-    this.#overview = overview;
-    this.#refresh();
-  }
-
-  /** Draw all shards, once their picture has loaded. @param {ClusterState} state */
-  drawOverview(state) {
-    this.drawShardsGauge?.(state);
-    if (!this.#hasRoom || (state === this.#state && !this.#isStale)) return;
-    [this.#state, this.#isStale] = [state, false];
-    this.#overview?.draw(this.#preview?.of(state) ?? state, this.#size, this.#emphasised);
-    this.host.dispatchEvent(new Event("drawn"));
-  }
-
-  /** Draw everything again. */
-  #refresh() {
-    this.#isStale = true;
-    this.listener.redraw();
-  }
-
-  /** Draw the logs as columns below the nodes, as rows that can be compared, or not at all. @param {LogStyle} style @param {number} [columns] entries to show in a row */
-  async showLogs(style, columns) {
-    if (style === this.#logStyle && columns === this.#columns) return;
-    this.#logStyle = style;
-    this.#columns = columns;
-    const Drawer = style === "rows" ? (await import("./rows.js")).Rows : Logs;
-    if (style !== this.#logStyle) return; // Changed again in the meantime.
-    this.logLayer.replaceChildren();
-    this.logs = style === "none" ? NO_LOGS : new Drawer(this.logLayer);
-    this.#refresh();
-  }
-
-  /**
-   * @param {ClusterState} state @param {string | null} selected @param {number} timeUs
-   * @param {MomentState | null} [cue] the part of a key moment to tell about
-   */
-  draw(state, selected, timeUs, cue = null) {
-    if (this.#extras === null && needsSkins(state)) return void this.#loadSkins();
-    if (this.#regions === null && state.regions) return void this.#loadRegions();
+  /** Return whether a new picture is finished. @param {View} view @param {Setup} setup @param {boolean} isCalm true if animations are off */
+  draw(view, setup, isCalm) {
+    const { state, timeUs, selected, cue = null, isPlaying = false } = view;
+    const { parts } = this;
+    if ((needsSkins(state) && !parts.need("skins")) || (state.regions && !parts.need("regions")))
+      return false;
     // Large print has no room for the numbers that stand for motion. It shows stills instead.
-    const isNumbered = stillness.matches && cue === null && print.leastSize === 0;
+    const isNumbered = isCalm && cue === null && !setup.look.isLargePrint;
     const isStill = isNumbered || state.settings.delivery === "by-hand";
-    this.#isStale ||= isStill !== this.#isStill;
-    this.#isStill = isStill;
-    const isOther = state !== this.#state || this.#isStale;
+    const before = this.#drawn;
+    const isStale = setup !== before?.setup || isStill !== before.isStill;
+    const isOther = isStale || state !== before.state;
     // While states keep coming, they take turns with the logs. Otherwise one late frame would make the next longer.
-    const canWait = this.#areLogsDue && this.isPlaying && !this.#isStale;
-    if (this.#hasRoom && (isOther || selected !== this.#selected) && !canWait)
-      this.#drawState(state, selected);
-    else if (this.#areLogsDue && this.#state && this.#layout) this.#drawLogs(this.#state, this.#layout);
-    if (isOther || cue !== this.cue) this.#tell(state, cue);
-    this.messages.move(timeUs, this.isPlaying);
-    if (!this.#isStill) this.#flows?.move(timeUs);
-    this.#turnRings(timeUs);
-    if (this.#layout) this.drawGauge?.(state, this.#layout, timeUs);
+    const canWait = this.#areLogsDue && isPlaying && !isStale;
+    const hasRoom = setup.size.width > 0 && setup.size.height > 0;
+    const isFinished =
+      hasRoom && (isOther || selected !== before.selected) && !canWait
+        ? this.#drawState((this.#drawn = { ...view, setup, isStill }), isStale)
+        : this.#areLogsDue && this.#drawLogs();
+    if (cue !== null) parts.need("caption");
+    if (this.layout && (isOther || cue !== this.#cue)) parts.made.caption?.draw(state, this.layout, cue);
+    this.#cue = cue;
+    this.messages.move(timeUs, isPlaying);
+    if (!isStill) parts.made.flows?.move(timeUs);
+    this.#turnRings(view, isCalm);
+    return isFinished;
   }
 
-  async #loadRegions() {
-    const module = await import("./regions.js");
-    this.#regions ??= { ...module, figures: new module.Regions(this.regionLayer) };
-    this.#refresh();
-  }
-
-  async #loadSkins() {
-    const { Actors, Positions } = await import("../systems/skin/skin.js");
-    this.#extras ??= {
-      actors: new Actors(this.linkLayer, shape("g", {}, this.below)),
-      positions: new Positions(shape("g", {}, this.below)),
-    };
-    this.#refresh();
-  }
-
-  /** @param {ClusterState} state @param {string | null} selected */
-  #drawState(state, selected) {
-    const network = this.#preview?.of(state) ?? state;
-    const before = this.#layout;
-    const layout = this.#layoutFor(network);
-    this.#state = state;
-    this.#selected = selected;
-    this.#isStale = false;
-    this.#drawRegions(state);
-    this.sides.draw(network, layout);
-    this.clients.draw(network, layout);
-    this.byRoads.draw(network, layout);
-    this.lanes.draw(network, layout);
+  /** @param {View & { setup: Setup, isStill: boolean }} view @param {boolean} isStale */
+  #drawState({ state: given, selected = null, setup, isStill }, isStale) {
+    const { parts, layout: before } = this;
+    const state = shownOf(given, setup.look);
+    const network = setup.preview?.of(state) ?? state;
+    this.#chooseLogs(setup.look);
+    const layout = this.#layoutFor(network, setup, isStale);
+    parts.made.regions?.figures.draw(state, this.#regionFrame, setup.look);
+    for (const figures of [...this.network, this.lanes]) figures.draw(network, layout);
     this.nodes.draw(state, layout, selected);
+    // For a page that can spare more height: five nodes have five rows, and two candidates have two lanes.
+    const roles = Object.values(state.nodes).map((node) => node.state !== "dead" && node.replicas[0]?.role);
+    this.host.classList.toggle(
+      "tall",
+      roles.length > 4 || roles.filter((role) => role === "candidate").length > 1,
+    );
     this.host.classList.toggle("skinned", skinOf(state) !== undefined);
-    this.#extras?.actors.draw(network, layout);
+    parts.made.skins?.actors.draw(network, layout);
     this.rings.update(
       Object.keys(state.nodes).filter((node) => hasRing(state, node)),
       (node) => node,
@@ -326,110 +162,82 @@ export class Diagram {
         set(figure.ring, { r: layout.radius + 5.5 });
       },
     );
-    this.#drawFlows(state, layout);
-    this.messages.draw(state, layout, this.#isStill, this.lanes.hubsShown(layout));
+    for (const name of /** @type {const} */ (["work", "flows"]))
+      (state.traffic || layout.tray > 0 ? parts.need(name) : parts.made[name])?.draw(state, layout);
+    this.messages.draw(state, layout, isStill, this.lanes.hubsShown(layout));
     const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
-    if (!isCrowded || this.#areLogsDue) return this.#drawLogs(state, layout);
+    if (!isCrowded || this.#areLogsDue) return this.#drawLogs();
     this.#areLogsDue = true;
-    this.listener.redraw();
+    this.redraw();
+    return false;
   }
 
-  /** Finish the picture with the logs and what points at them. @param {ClusterState} state @param {Layout} layout */
-  #drawLogs(state, layout) {
+  /** @param {Look} look */
+  #chooseLogs({ logs, entries }) {
+    if (logs === this.#logStyle.logs && entries === this.#logStyle.entries) return;
+    const Drawer = logs === "rows" ? this.parts.need("rows")?.Rows : Logs;
+    if (Drawer === undefined) return;
+    this.#logStyle = { logs, entries };
+    this.logLayer.replaceChildren();
+    this.logs = logs === "none" ? NO_LOGS : new Drawer(this.logLayer);
+  }
+
+  /** Finish the picture with the logs and what points at them. */
+  #drawLogs() {
+    const { layout, parts } = this;
+    if (this.#drawn === null || layout === null) return false;
+    const state = shownOf(this.#drawn.state, layout.look);
     this.#areLogsDue = false;
-    this.logs.draw(state, layout, this.#emphasised);
-    this.#extras?.positions.draw(state, layout, this.logs);
-    this.#pointer?.draw(state, layout, this, this.#emphasised);
-    this.host.dispatchEvent(new Event("drawn"));
+    this.logs.draw(state, layout, layout.look.spot);
+    parts.made.skins?.positions.draw(state, layout, this.logs);
+    parts.made.pointer?.draw(state, layout, this, layout.look.spot);
+    return true;
   }
 
-  /** @param {ClusterState} state @param {Layout} layout */
-  #drawFlows(state, layout) {
-    this.#work?.draw(state, layout);
-    if (this.#flows !== null) return this.#flows.draw(state, layout);
-    if (state.traffic || layout.tray > 0) void this.#loadFlows();
+  /** @param {ClusterState} state @param {Look} look @param {number} width @param {number} boxWidth the actors that get a box depend on it */
+  leastSize(state, look, width, boxWidth) {
+    const cast = { ...this.#castOf(state, look, boxWidth), logs: look.logs, part: look.part ?? "all", look };
+    return { width: leastWidth(cast), height: leastHeight(width, cast) };
   }
 
-  async #loadFlows() {
-    const [{ Flows }, { Work }] = await Promise.all([import("./flows.js"), import("./work.js")]);
-    this.#flows ??= new Flows(this.flowLayer);
-    this.#work ??= new Work(shape("g", {}, this.below), this.nodes);
-    this.#refresh();
-  }
-
-  /** @param {ClusterState} state @param {MomentState | null} cue */
-  #tell(state, cue) {
-    this.cue = cue;
-    if (this.#layout !== null) this.#caption?.draw(state, this.#layout, cue);
-    if (cue === null || this.#caption !== null) return;
-    void import("./caption.js").then(
-      ({ Caption }) => {
-        this.#caption ??= new Caption(this.above);
-        this.#refresh();
-      },
-      () => {}, // Without the server, the narrator still says what happens.
-    );
-  }
-
-  /**
-   * Return the least height at which a part is drawn without being reduced.
-   * @param {ClusterState} state @param {number} width @param {{ logs: LogStyle, part: import("./layout.js").Part }} form
-   */
-  leastHeight(state, width, form) {
-    return leastHeight(width, { ...this.#castOf(state), ...form });
-  }
-
-  /** Return the least width at which a part's labels stay apart. @param {ClusterState} state @param {import("./layout.js").Part} part */
-  leastWidth(state, part) {
-    return leastWidth({ ...this.#castOf(state), part });
-  }
-
-  /** @param {ClusterState} state */
-  #castOf(state) {
-    const row = state.regions && this.#regions?.rowOf(state, clientsShown(state));
+  /** @param {ClusterState} state @param {Look} look @param {number} width */
+  #castOf(state, look, width) {
+    const { regions, skins } = this.parts.made;
+    const clients = clientsShown(state, look);
+    const row = state.regions && regions?.rowOf(state, clients);
     return {
       nodes: Object.keys(row?.centres ?? state.nodes),
       row,
-      clients: clientsShown(state),
-      others: this.#extras?.actors.castOf(state, this.#size.width),
+      clients,
+      others: skins?.actors.castOf(state, width),
       positions: skinOf(state)?.positionCount,
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
       hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
-      part: this.part ?? this.#partOf(state),
       sides: state.groups,
-      logs: /** @type {LogStyle} */ (
-        this.logs === NO_LOGS ? "none" : this.logs instanceof Logs ? "columns" : "rows"
-      ),
-      columns: this.#columns,
     };
   }
 
-  /** @param {ClusterState} state @returns {Layout} */
-  #layoutFor(state) {
-    const cast = this.#castOf(state);
+  /** @param {ClusterState} state @param {Setup} setup @param {boolean} isStale @returns {Layout} */
+  #layoutFor(state, { look, size, isExcerpt }, isStale) {
+    const { logs, entries: columns } = this.#logStyle;
+    const hasRows =
+      logs === "rows" && Object.keys(state.nodes).some((id) => lastIndex(replicaOf(state, id)) > 0);
+    const part = look.part ?? (!isExcerpt ? "all" : hasRows ? "rows" : "nodes");
+    const cast = { ...this.#castOf(state, look, size.width), part, logs, columns };
     const key = JSON.stringify(cast);
-    if (this.#layout && !this.#isStale && key === this.#cast) return this.#layout;
+    if (this.layout && !isStale && key === this.#cast) return this.layout;
     this.#cast = key;
-    const layout = layOut(this.#size, cast);
-    const frame = cast.row && this.#regions?.standInRegions(layout, cast.row);
-    this.#drawRegions = (shown) => this.#regions?.figures.draw(shown, frame);
+    const layout = layOut(size, { ...cast, look });
+    this.#regionFrame = cast.row && this.parts.made.regions?.standInRegions(layout, cast.row);
     for (const svg of [this.below, this.above])
-      set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": cast.part });
-    return (this.#layout = layout);
+      set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": part });
+    return (this.layout = layout);
   }
 
-  /** Return what to show. A box that's too small for everything sets `--excerpt` in its style. @param {ClusterState} state @returns {import("./layout.js").Part} */
-  #partOf(state) {
-    if (this.#isStale) this.#isExcerpt = getComputedStyle(this.host).getPropertyValue("--excerpt") !== "";
-    if (!this.#isExcerpt) return "all";
-    const hasEntries = Object.keys(state.nodes).some((node) => lastIndex(replicaOf(state, node)) > 0);
-    return this.#logStyle === "rows" && hasEntries ? "rows" : "nodes";
-  }
-
-  /** @param {number} timeUs */
-  #turnRings(timeUs) {
+  /** @param {View} view @param {boolean} isCalm */
+  #turnRings({ timeUs, isPlaying = false }, isCalm) {
     // Rings span the picture, so they cost more to paint than all else. They're slow enough for every other frame.
-    this.#areRingsResting = this.isPlaying && !this.#areRingsResting;
+    this.#areRingsResting = isPlaying && !this.#areRingsResting;
     for (const figure of this.rings.used.values()) {
       if (this.#areRingsResting && figure.left !== "") continue;
       const replica = figure.replica;
@@ -437,7 +245,7 @@ export class Diagram {
       const part =
         (replica.election_at_us - timeUs) / Math.max(1, replica.election_at_us - replica.election_set_us);
       // Half a percent is about two pixels. Finer steps would repaint with no visible change.
-      const left = (Math.round(Math.max(0, Math.min(1, part)) * 200) / 2).toFixed(stillness.matches ? 0 : 1);
+      const left = (Math.round(Math.max(0, Math.min(1, part)) * 200) / 2).toFixed(isCalm ? 0 : 1);
       if (left === figure.left) continue;
       figure.left = left;
       figure.ring.setAttribute("stroke-dasharray", `${left} 200`);
@@ -446,25 +254,13 @@ export class Diagram {
   }
 }
 
-/** @param {Element} element @returns {Target} */
-function targetOf(element) {
-  const id = element.getAttribute("data-id") ?? "";
-  switch (element.getAttribute("data-kind")) {
-    case "link":
-      return { kind: "link", source: id.split("-")[0], target: id.split("-")[1] };
-    case "message":
-      return { kind: "message", id: Number(id) };
-    case "shard":
-      return { kind: "shard", id: Number(id) };
-    case "client":
-      return { kind: "client", id };
-    case "region":
-      return { kind: "region", id, action: element.getAttribute("data-action") };
-    case "actor":
-      return { kind: "actor", id };
-    default:
-      return { kind: "node", id };
-  }
+/** Return a state without the losses that a look holds back. @param {ClusterState} state @param {Look} look */
+function shownOf(state, { losses }) {
+  if (losses === "shown") return state;
+  const leaders = Object.values(state.nodes).filter(
+    ({ state, replicas }) => state === "up" && replicas[0]?.role === "leader",
+  );
+  return losses === "hidden" || leaders.length > 1 ? withoutLosses(state) : state;
 }
 
 /** Add the paused node's stripes. @param {Element} svg */

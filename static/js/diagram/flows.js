@@ -14,7 +14,7 @@ import { Keyed, set, shape } from "./svg.js";
 /** How far the bands move each second, whatever the rate: nothing flickers. */
 const PIXELS_PER_SECOND = 46;
 
-await loadStyles(new URL("../../css/load.css", import.meta.url));
+await loadStyles(new URL("../../css/diagram/load.css", import.meta.url));
 
 /** Return the flows that stand in for single messages. @param {ClusterState} state */
 function flowsOf(state) {

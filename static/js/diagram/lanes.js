@@ -9,7 +9,6 @@ import { hasMixedElections, lastIndex, majority, replicaOf } from "../core/state
 import { dialectOf, skinOf } from "../core/vocabulary.js";
 import { hubAt, hubWidth, isClient, landingY, laneY, measuresOf, pathOf, portOf, sideOf } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ node: string, lane: number, role: string, tally: Tally | null }} Speaker */
@@ -135,7 +134,7 @@ function dropsOf(state, layout, speaker) {
     const isOwn = node === speaker.node;
     const trouble = isOwn
       ? { isCut: false, tag: "" }
-      : troubleBetween(state, speaker.node, node, layout.column);
+      : troubleBetween(state, layout.look, speaker.node, node, layout.column);
     const said = trouble.tag;
     // The names of the sides say enough, and so does a cut that several links share.
     if (
@@ -173,9 +172,10 @@ function markWords({ kind, what }, mark) {
 /**
  * Describe what's wrong with a link: cut, slow or lossy. `A → C 4 s` means that messages from A take 4 s to
  * reach C.
- * @param {ClusterState} state @param {string} a @param {string} b @param {number} [room] the space for it @returns {Trouble}
+ * @param {ClusterState} state @param {Layout["look"]} look @param {string} a @param {string} b
+ * @param {number} [room] the space for it @returns {Trouble}
  */
-export function troubleBetween(state, a, b, room = DIRECTION_WIDTH) {
+export function troubleBetween(state, look, a, b, room = DIRECTION_WIDTH) {
   const there = state.links[`${a}>${b}`];
   const back = state.links[`${b}>${a}`];
   if (there?.cut || back?.cut) {
@@ -189,7 +189,7 @@ export function troubleBetween(state, a, b, room = DIRECTION_WIDTH) {
   const [onUs, backUs] = [there?.latency_us ?? -1, back?.latency_us ?? -1];
   const latency = duration(Math.max(onUs, backUs), EXACT);
   const [from, to] = onUs > backUs ? [a, b] : [b, a];
-  const isBrief = wording.isPlain && !isClient(from);
+  const isBrief = look.isPlain && !isClient(from);
   const oneWay = isBrief ? `${latency} from ${from}` : `${from} → ${to} ${latency}`;
   const slow =
     onUs === backUs
@@ -449,13 +449,15 @@ export class ByRoads {
     const taken = new Set(nodes.filter((_, position) => state.nodes[nodes[position - 1]]?.state === "dead"));
     this.figures.update(
       pairs.filter(
-        (pair) => !isWalled(state, pair[0], pair[1]) && troubleBetween(state, pair[0], pair[1]).tag !== "",
+        (pair) =>
+          !isWalled(state, pair[0], pair[1]) &&
+          troubleBetween(state, layout.look, pair[0], pair[1]).tag !== "",
       ),
       (pair) => pair.join("-"),
       (figure, [a, b]) => {
         const lean = layout.radius * 0.6;
         const room = layout.column - 2 * lean;
-        const { isCut, namesEnds, tag } = troubleBetween(state, a, b, room);
+        const { isCut, namesEnds, tag } = troubleBetween(state, layout.look, a, b, room);
         const [from, to] = [layout.nodes[a].x, layout.nodes[b].x];
         const sag = layout.hasLabelsInside ? 11 : 5; // It passes above labels that stand below the circles.
         const [top, y] = [layout.y + layout.radius * 0.86, layout.y + layout.radius + sag];

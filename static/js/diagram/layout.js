@@ -7,10 +7,12 @@
  * past the whole row, with a drop to each node. A message's place is its address: its lane names the speaker,
  * its column the other node. Lanes lie on both sides of the row, so that two of them never cross.
  */
-import { clamp, print, scaleToFit } from "./svg.js";
+import { DEFAULT_LOOK } from "./look.js";
+import { clamp, scaleToFit } from "./svg.js";
 
 /**
  * @typedef {object} Layout
+ * @property {import("./look.js").Look} look
  * @property {number} width
  * @property {number} height
  * @property {Part} part what lies inside the box
@@ -143,6 +145,7 @@ const BEND = 14;
  * @property {import("./region-row.js").Row} [row] the nodes' places, if there are regions
  * @property {boolean} [hasTrays] whether a node has a limited capacity
  * @property {number} [positions] rows wanted below each log, if there's room
+ * @property {import("./look.js").Look} [look]
  * @property {Part} [part]
  * @property {LogStyle} [logs]
  * @property {number} [columns] entries to show of each log, for logs drawn as rows
@@ -171,7 +174,7 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
   }[part === "nodes" ? "none" : logs];
   const under = Math.max(lanes > 1 ? lane : 0, LABELS_HEIGHT + (hasTrays ? SHARES_HEIGHT : 0));
   const cluster =
-    (part === "all" ? boxes : headroom()) + over + under + SIDE_NAME_HEIGHT + (cast.row?.foot ?? 0);
+    (part === "all" ? boxes : headroom(cast)) + over + under + SIDE_NAME_HEIGHT + (cast.row?.foot ?? 0);
   return { boxes, over, under, log, sum: 2 * EDGE + log + (part === "rows" ? 0 : cluster) };
 }
 
@@ -292,13 +295,14 @@ export function layOut(room, cast) {
   const toCircles = heights.boxes + approach + heights.over + drop + radius;
   const toLogs = toCircles + radius + under + lowerDrop + (hasLog ? 2 : SIDE_NAME_HEIGHT + foot);
   const start = Math.round(
-    EDGE + spare / 2 - { all: 0, nodes: heights.boxes - headroom(), rows: toLogs }[part],
+    EDGE + spare / 2 - { all: 0, nodes: heights.boxes - headroom(cast), rows: toLogs }[part],
   );
   const [y, logY] = [start + toCircles, start + toLogs];
   const top = start + (hasOthersRow ? size.client + EDGE : 0);
   /** @type {Layout} */
   const layout = {
     ...measures,
+    look: cast.look ?? DEFAULT_LOOK,
     part,
     isCompact: size !== SIZES[0],
     hasLabelsInside: radius >= LABELS_INSIDE_FROM,
@@ -360,8 +364,8 @@ function takeSides(layout, sides, top, height) {
     Object.assign(layout, { clients: moved, sidesY: top - 5 });
 }
 
-/** Return the room above an excerpt's lanes, for their labels and messages. A phone has none to spare. */
-const headroom = () => (print.leastSize > 0 ? 26 : 0);
+/** Return the room above an excerpt's lanes, for their labels and messages. A phone has none to spare. @param {Cast} cast */
+const headroom = ({ look }) => (look?.isLargePrint ? 26 : 0);
 
 /** Return the distance between two rows: smaller if there are many. @param {number} count */
 const rowPitchFor = (count) => Math.floor(clamp(ROW_PITCH.least, 160 / count, ROW_PITCH.most));

@@ -9,7 +9,7 @@ import { hubAt, hubWidth, laneY } from "./layout.js";
 import { speakersOf } from "./lanes.js";
 import { isDrawn, MARKS, meaningsOf } from "./marks.js";
 
-await loadStyles(new URL("../../css/legend.css", import.meta.url));
+await loadStyles(new URL("../../css/diagram/legend.css", import.meta.url));
 
 /** How long an explanation stays, and how long it is until the next one. */
 const SHOWN_MS = 5000;
@@ -43,7 +43,7 @@ class Legend {
   constructor(tip, page) {
     this.tip = tip;
     this.page = page;
-    const { host } = page.diagram;
+    const { host } = page.stage;
     host.addEventListener("pointerover", ({ target }) => this.#point(target, false));
     host.addEventListener("focusin", ({ target }) => this.#point(target, true));
     for (const kind of ["pointerleave", "focusout", "click"]) host.addEventListener(kind, () => this.#hide());
@@ -67,8 +67,8 @@ class Legend {
   }
 
   #introduce() {
-    const { host, cue } = this.page.diagram;
-    if (cue !== null || this.#subject || document.querySelector(":popover-open, .provenance:not([hidden])"))
+    const { host, view } = this.page.stage;
+    if (view?.cue || this.#subject || document.querySelector(":popover-open, .provenance:not([hidden])"))
       return this.#wait(QUIET_MS);
     for (const [selector, words] of MARKS) {
       if (this.known.has(selector) || selector.startsWith(".message")) continue; // A tip can't follow a message.
@@ -93,7 +93,7 @@ class Legend {
     // The keyboard reaches neither logs nor rings, so a node speaks for its own.
     const id = figure.getAttribute("data-id");
     const own = figure.matches(".node") ? `[data-ring="${id}"]${isFocus ? `, [data-log="${id}"]` : ""}` : "";
-    const lines = meaningsOf([figure, ...(own ? this.page.diagram.host.querySelectorAll(own) : [])]);
+    const lines = meaningsOf([figure, ...(own ? this.page.stage.host.querySelectorAll(own) : [])]);
     if (lines.length === 0) return this.#hide();
     this.#show(figure, `[class="${figure.getAttribute("class")}"]`, lines);
   }
@@ -108,7 +108,7 @@ class Legend {
 
   /** Stand on the side of a mark where the tip covers fewer texts. @param {Element} element */
   #chooseSide(element) {
-    this.#layout = this.page.diagram.layout;
+    this.#layout = this.page.stage.layout;
     const sides = element.closest(".link") ? [true, false] : [false, true];
     const [usual, other] = sides.map((isAbove) => {
       this.#place(element, isAbove);
@@ -122,7 +122,7 @@ class Legend {
     const { left, right, top, bottom } = this.tip.getBoundingClientRect();
     if (top < 0 || bottom > innerHeight) return Infinity;
     const texts = [
-      ...this.page.diagram.below.querySelectorAll("text"),
+      ...this.page.stage.host.querySelectorAll(".still text"),
       ...document.querySelectorAll(".narration > *"),
     ];
     // A line's box is taller than its letters.
@@ -142,15 +142,15 @@ class Legend {
     if (this.#subject === null) return;
     const { element, selector } = this.#subject;
     const isThere = element.matches(selector) && isDrawn(element);
-    if (!isThere || this.page.diagram.cue !== null) this.#hide();
-    else if (this.page.diagram.layout === this.#layout) this.#place(element);
+    if (!isThere || this.page.stage.view?.cue) this.#hide();
+    else if (this.page.stage.layout === this.#layout) this.#place(element);
     else this.#chooseSide(element);
   }
 
   /** Stand below the mark, or above it. @param {Element} element */
   #place(element, isAbove = this.tip.classList.contains("above")) {
     const mark = (element.closest(".cell") ?? element).getBoundingClientRect();
-    const frame = this.page.diagram.host.getBoundingClientRect();
+    const frame = this.page.stage.host.getBoundingClientRect();
     const { offsetWidth: width, offsetHeight: height, style } = this.tip;
     const centre = mark.left + mark.width / 2;
     const left = Math.max(frame.left + 4, Math.min(centre - width / 2, frame.right - width - 4));
@@ -162,21 +162,21 @@ class Legend {
 }
 
 /** Say that nodes and wires can be clicked, until one has been. @param {Page} page @param {() => void} done */
-function offerHint({ diagram, store }, done) {
+function offerHint({ stage, store }, done) {
   const verb = matchMedia("(pointer: coarse)").matches ? "Tap" : "Click";
   const hint = make(
     "p",
     { className: "click-hint", hidden: true },
     make("span", {}, `${verb} a node or a wire to break it.`),
   );
-  diagram.host.append(hint);
+  stage.host.append(hint);
   const place = () => {
-    const { layout } = diagram;
+    const { layout } = stage;
     const { state, showsAll } = store;
     const [speaker, rival] = state && !showsAll ? speakersOf(state) : [];
     // It stands above the lane, where captions, traffic and the labels of broken links have priority.
     const isFree =
-      speaker?.lane === 0 && !rival && !diagram.cue && Object.keys(state?.links ?? {}).length === 0;
+      speaker?.lane === 0 && !rival && !stage.view?.cue && Object.keys(state?.links ?? {}).length === 0;
     const isLoaded = Object.values(state?.clients ?? {}).some(({ load }) => load.write || load.read);
     hint.hidden = !isFree || isLoaded || !layout?.above.hub || !(speaker.node in layout.nodes);
     if (hint.hidden || !layout) return;
@@ -196,7 +196,7 @@ function offerHint({ diagram, store }, done) {
     hint.remove();
     done();
   };
-  diagram.host.addEventListener("drawn", place, { signal });
-  diagram.host.addEventListener("chosen", finish, { signal });
+  stage.host.addEventListener("drawn", place, { signal });
+  stage.host.addEventListener("chosen", finish, { signal });
   place();
 }

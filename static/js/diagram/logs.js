@@ -24,7 +24,6 @@ import {
   textWidth,
   write,
 } from "./svg.js";
-import { wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Record<"root" | "box" | "label" | "applied" | "tick" | "told", SVGElement>} CellFigure */
@@ -207,7 +206,7 @@ function drawLog(figure, node, state, layout, common) {
   });
   const slack = Math.max(0, layout.column - 8 - width) / 2; // Text lines may be wider than the cells.
   const name = `${node}’s ${skinOf(state)?.logName(state, node) ?? "log"}`;
-  const lags = wording.isBare ? [] : lagsOf(state, node, wording.isPlain);
+  const lags = layout.look.isBare ? [] : lagsOf(state, node, layout.look.isPlain);
   const { title, lag } = headOf(name, node, lags, layout.column - 8);
   const lagWidth = lag === "" ? 0 : textWidth(lag, `600 11px ${SANS}`) + 8;
   const long = `${name}, ${lastIndex(replica)} entries`;

@@ -22,8 +22,8 @@ import {
   pointOn,
   portOf,
 } from "./layout.js";
-import { clamp, fitLabel, Keyed, MONO, print, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { drawsEachRequest, messageWords, wording } from "./wording.js";
+import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { drawsEachRequest, messageWords } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Pick<Token, "path" | "isCut" | "exit">} Route */
@@ -117,7 +117,8 @@ export class Messages {
     this.tags = tagsOf(state, layout);
     this.hubs = hubs;
     const single = Object.values(state.messages).filter(
-      (message) => !isInFlow(state, message) && !isRepaired(state, message) && !isMoot(state, message),
+      (message) =>
+        !isInFlow(state, layout, message) && !isRepaired(state, message) && !isMoot(state, message),
     );
     const messages = withoutClutter(single, this.isRealTime);
     const { activeElement } = document;
@@ -211,10 +212,10 @@ export class Messages {
 
 // --- which messages, and where they travel --------------------------------------------------------
 
-/** Return whether a message is a part of a flow. @param {ClusterState} state @param {MessageState} message */
-function isInFlow(state, { kind, source, target, operation, dropped_us }) {
+/** Return whether a message is a part of a flow. @param {ClusterState} state @param {Layout} layout @param {MessageState} message */
+function isInFlow(state, { look }, { kind, source, target, operation, dropped_us }) {
   if (dropped_us !== null) return false; // Lost messages are always drawn.
-  if (drawsEachRequest(state)) return false;
+  if (drawsEachRequest(state, look)) return false;
   const client = [source, target].find(isClient);
   if (client === undefined) {
     const isCopy = ["append", "reply", "fetch", "records"].includes(kind);
@@ -357,7 +358,7 @@ function drawToken(token, message, route, layout, order) {
   const isDropped = message.dropped_us !== null;
   const size = layout.isCompact ? 11 : 12.5;
   const font = `600 ${size}px ${ELECTION_KINDS.has(message.kind) || isAnswer(message) ? SANS : MONO}`;
-  const words = fitLabel(messageWords(message), layout.isNarrow ? 80 : 100, font);
+  const words = fitLabel(messageWords(message, layout.look), layout.isNarrow ? 80 : 100, font);
   token.layout = layout;
   token.message = message;
   token.drawn = null;
@@ -380,7 +381,7 @@ function drawToken(token, message, route, layout, order) {
     "data-id": message.id,
     "data-operation": message.operation ?? "",
   });
-  token.name = nameOf(message, order);
+  token.name = nameOf(message, layout, order);
   token.order = order;
   set(token.text, { "font-size": size, y: (size * 0.36).toFixed(1) });
   show(token.cross, isDropped);
@@ -395,11 +396,11 @@ function heading(path) {
   return down > 0 ? "↓" : "↑";
 }
 
-/** Return a message's accessible name. It contains the visible words, and starts with them if nothing moves. @param {MessageState} message @param {number} order */
-function nameOf(message, order, shown = "") {
+/** Return a message's accessible name. It contains the visible words, and starts with them if nothing moves. @param {MessageState} message @param {Layout} layout @param {number} order */
+function nameOf(message, { look }, order, shown = "") {
   const { kind, label, source, target, dropped_us } = message;
   const ends = [source, target].map((end) => (isClient(end) ? `client ${end}` : end)).join(" to ");
-  const words = messageWords(message) || label;
+  const words = messageWords(message, look) || label;
   const more = words === label ? "" : `, ${label}`;
   const text = shown || words;
   const carried = order > 0 ? `${order} ${text}, ${kind}${more}` : `${kind} ${text}${more}`;
@@ -411,7 +412,7 @@ function locate(token, part, strength) {
   if (token.path === null) return;
   token.at = pointOn(token.path, part);
   token.size = Math.min(1, 0.4 + Math.min(part, token.isCut ? 1 : 1 - part) * 8);
-  if (token.message?.dropped_us !== null || print.leastSize > 0) token.size = 1;
+  if (token.message?.dropped_us !== null || token.layout?.look.isLargePrint) token.size = 1;
   token.strength = strength;
   token.count = 1;
   token.isDot = token.words === "" || strength === 0;
@@ -514,8 +515,8 @@ function tagsOf(state, layout) {
     if (state.traffic?.refusals[node])
       tags.push({ at, width: Math.min(layout.column, LID_WIDTH), height: 12, size: 1 });
   }
-  // Elsewhere, a message grows as it leaves its client. In large print, it's whole from the start.
-  if (print.leastSize > 0)
+  // Elsewhere, a message grows as it leaves its client. In large it's whole from the start.
+  if (layout.look.isLargePrint)
     tags.unshift(...Object.values(layout.clients).map((at) => ({ ...at, at, size: 1 })));
   return tags;
 }
@@ -558,8 +559,8 @@ function separate(tokens, hubs, isStill) {
 }
 
 /** @param {Token} token */
-const textOf = ({ words, address, count }) =>
-  words + (count > 1 ? (wording.isPlain ? "" : ` ×${count}`) : address);
+const textOf = ({ words, address, count, layout }) =>
+  words + (count > 1 ? (layout?.look.isPlain ? "" : ` ×${count}`) : address);
 
 /** @param {Token} token */
 function place(token) {
@@ -571,8 +572,8 @@ function place(token) {
     transform: isHidden ? "scale(0)" : `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`,
     opacity: strength >= 1 ? "1" : Math.max(0, strength).toFixed(2),
     "aria-label":
-      token.message && !isDot && words !== token.words
-        ? nameOf(token.message, token.order, words)
+      token.message && token.layout && !isDot && words !== token.words
+        ? nameOf(token.message, token.layout, token.order, words)
         : token.name,
   });
   if (isHidden && token.drawn !== null) return;

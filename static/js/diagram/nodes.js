@@ -5,7 +5,6 @@ import { hasMixedElections, lastIndex, majority, replicaOf } from "../core/state
 import { roleLabels, skinOf } from "../core/vocabulary.js";
 import { apartWords } from "./logs.js";
 import { clamp, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {Record<"root" | "grip" | "halo" | "chosen" | "body" | "readLevel" | "writeLevel" | "stripes" | "cross" | "bars" | "crown" | "letter" | "role" | "term", SVGElement>} NodeFigure */
@@ -15,16 +14,16 @@ export const CROWN = "M-15,0l3,-13l7,7l5,-10l5,10l7,-7l3,13z";
 export class Nodes {
   /** @param {Element} layer */
   constructor(layer) {
-    this.layer = layer;
     /** @type {Keyed<NodeFigure>} */
     this.figures = new Keyed(() => makeNode(layer));
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {string | null} selected */
   draw(state, layout, selected) {
-    const labels = roleLabels(state, !wording.isPlain);
+    const { isPlain, isGradual, topics } = layout.look;
+    const labels = roleLabels(state, !isPlain);
     // In a lesson about several leaders, none of them has replaced another.
-    const isMultiLeader = this.layer.closest('[data-plain][data-topics~="multi-leader"]') !== null;
+    const isMultiLeader = isGradual && topics.includes("multi-leader");
     const [leader] = state.leaders;
     this.figures.update(
       Object.keys(state.nodes),

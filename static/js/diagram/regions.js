@@ -28,8 +28,8 @@ export class Regions {
     this.boxes = new Keyed(() => makeRegion(layer));
   }
 
-  /** @param {ClusterState} state @param {Frame | undefined} frame none if the regions are gone */
-  draw(state, frame) {
+  /** @param {ClusterState} state @param {Frame | undefined} frame none if the regions are gone @param {import("./look.js").Look} look */
+  draw(state, frame, look) {
     const regions = state.regions ?? [];
     show(this.layer, frame !== undefined);
     if (frame === undefined) return;
@@ -41,6 +41,7 @@ export class Regions {
     this.boxes.update(regions.keys(), String, (figure, place) => {
       const [left, right] = edges(place);
       drawRegion(figure, regions[place], state, { left, right, top: frame.topOf(place), y: frame.bottom });
+      set(figure.grip, { "aria-label": describe(regions[place], state, look) });
     });
     this.roundTrips.update(
       frame.row.roundTrips,
@@ -101,7 +102,6 @@ function drawRegion(figure, region, state, { left, right, top, y }) {
     height: NAME_HEIGHT,
     rx: 9,
     "data-id": region.name,
-    "aria-label": describe(region, state),
   });
   offerWhole(figure.grip, words, whole);
   const hasNodes = region.members.some((member) => member in state.nodes);
@@ -129,11 +129,11 @@ function drawButtons(figure, region, left, right, y) {
   });
 }
 
-/** Return a region's accessible name. @param {RegionState} region @param {ClusterState} state */
-function describe(region, state) {
+/** Return a region's accessible name. @param {RegionState} region @param {ClusterState} state @param {import("./look.js").Look} look */
+function describe(region, state, look) {
   const conditions = [region.state === "up" ? [] : region.state, region.is_cut_off ? "cut off" : []].flat();
   const members = region.members.flatMap((member) => {
-    if (clientsShown(state).includes(member)) return clientName(state, member);
+    if (clientsShown(state, look).includes(member)) return clientName(state, look, member);
     if (member in state.nodes) return state.leaders.includes(member) ? `${member} (leads)` : member;
     return state.others.includes(member) ? member : [];
   });

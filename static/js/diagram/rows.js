@@ -9,7 +9,6 @@ import { operationWords, skinOf } from "../core/vocabulary.js";
 import { ANSWERS_HEIGHT, COLUMNS } from "./layout.js";
 import { hasTicks, isReadable, isRecycled, makeTick, termColour } from "./logs.js";
 import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { wording } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {import("./spots.js").Box} Box */
@@ -416,7 +415,7 @@ function makeCell(layer) {
 function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const { entry, gone, isLost, isFlushed, isApplied, isCommitted } = cell;
   const { width, height } = gridOf(layout);
-  const leads = wording.isBare ? "" : cell.leads;
+  const leads = layout.look.isBare ? "" : cell.leads;
   const leadsSize = width >= NAMED_FROM ? 12 : 11;
   const isNamed =
     entry?.kind === "noop" && leads !== "" && textWidth(leads, `${leadsSize}px ${SANS}`) <= width - 6;

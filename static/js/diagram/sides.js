@@ -4,7 +4,7 @@ import { majority } from "../core/state.js";
 import { dialectOf } from "../core/vocabulary.js";
 import { SIDE_NAME_HEIGHT } from "./layout.js";
 import { fit, Keyed, SANS, set, shape, write } from "./svg.js";
-import { clientName, clientsShown, sideLabel, wording } from "./wording.js";
+import { clientName, clientsShown, sideLabel } from "./wording.js";
 
 /** @typedef {import("./layout.js").Layout} Layout */
 /** @typedef {{ root: SVGElement, area: SVGElement, name: SVGElement }} SideFigure */
@@ -37,7 +37,7 @@ function drawSide(figure, box) {
 
 /** Return one box for each run of neighbouring nodes that can reach each other. @param {ClusterState} state @param {Layout} layout @returns {SideBox[]} */
 function boxesOf(state, layout) {
-  const { groups } = state;
+  const [{ groups }, { look }] = [state, layout];
   if (groups === null) return [];
   const { needed } = majority(state);
   const groupOf = (/** @type {string} */ node) => groups.findIndex((group) => group.includes(node));
@@ -57,24 +57,24 @@ function boxesOf(state, layout) {
     else {
       const voters = (groups[group] ?? []).filter((member) => state.nodes[member]?.replicas[0]?.voter);
       const isAlive = voters.filter((member) => state.nodes[member].state === "up").length >= needed;
-      const clients = (groups[group] ?? []).filter((member) => clientsShown(state).includes(member));
+      const clients = (groups[group] ?? []).filter((member) => clientsShown(state, look).includes(member));
       const words = [
         ...(dialectOf(state).needsMajority
           ? [voters.length < needed ? "no majority" : isAlive ? "majority" : "majority, too few up"]
           : []),
         ...state.others.filter((actor) => groups[group]?.includes(actor)),
-        ...clients.map((client) => clientName(state, client)),
+        ...clients.map((client) => clientName(state, look, client)),
       ];
       // A plain lesson names a side after its client. A number is only needed if the side's nodes aren't neighbours.
       const number = `side ${sides.indexOf(group) + 1}`;
       const isScattered =
         row.lastIndexOf(group) - row.indexOf(group) >= row.filter((each) => each === group).length;
       if (isScattered || words.length === 0) words.unshift(number);
-      const isNamed = wording.isPlain && clients.length === 1;
+      const isNamed = look.isPlain && clients.length === 1;
       boxes.push({
         key: node,
         group,
-        name: isNamed ? sideLabel(state, clients[0]) : words.join(" · "),
+        name: isNamed ? sideLabel(state, look, clients[0]) : words.join(" · "),
         x: x - layout.column / 2 + inset,
         y: top,
         width: layout.column - 2 * inset,

@@ -10,8 +10,20 @@ export { MONO, SANS, setText as write };
 /** @param {number} low @param {number} value @param {number} high */
 export const clamp = (low, value, high) => Math.max(low, Math.min(high, value));
 
-/** The least size of any text, in a picture's units. A page of large print sets it before it draws. */
+/** The least size of a text in large print, in a picture's units. `css/diagram/print.css` has it too. */
+export const PRINT_SIZE = 12;
+/** The least size of a text in the picture that's being drawn. */
 export const print = { leastSize: 0 };
+
+/** Draw a picture. In large print, its small texts are set and measured larger. @template T @param {boolean} isLarge @param {() => T} draw */
+export function inPrint(isLarge, draw) {
+  print.leastSize = isLarge ? PRINT_SIZE : 0;
+  try {
+    return draw();
+  } finally {
+    print.leastSize = 0;
+  }
+}
 
 /** @param {string} attribute @param {string | number} value */
 const printed = (attribute, value) =>
@@ -87,13 +99,13 @@ export function textWidth(text, font) {
   // Under load, every label is new. In a monospaced face, one measured letter is enough for them all.
   if (text.length > 1 && font.endsWith(MONO) && /^[ -~…]*$/.test(text))
     return text.length * textWidth("0", font);
-  const key = font + text;
+  const key = print.leastSize + font + text;
   let width = widths.get(key);
   if (width === undefined) {
     if (widths.size > 4000) widths.clear();
     pen ??= document.createElement("canvas").getContext("2d");
-    if (pen && font !== penFont)
-      Object.assign(pen, { font: asPrinted(font), textRendering: "geometricPrecision" });
+    font = asPrinted(font);
+    if (pen && font !== penFont) Object.assign(pen, { font, textRendering: "geometricPrecision" });
     penFont = font;
     width = pen ? pen.measureText(text).width : text.length * 7;
     widths.set(key, width);

@@ -6,7 +6,6 @@
 import { byId, isShortcut, loadStyles, make, upTo } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 import { skinOf } from "../core/vocabulary.js";
-import { wording } from "../diagram/wording.js";
 import { explanation } from "../panels/why.js";
 import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";
@@ -149,7 +148,8 @@ export class Dock {
       this.body.replaceChildren(view?.element ?? "");
     }
     this.host.hidden = view === null;
-    wording.hasNumbers = view !== null && !wording.isPlain; // The picture is redrawn, because its size changes.
+    const { stage } = this.page; // A comparison has none of its own.
+    stage?.set({ hasNumbers: view !== null && !stage.look.isPlain });
     this.instruments.hidden = !isOpen;
     byId("inspect").ariaExpanded = String(isOpen);
     this.#markTabs(view === null || this.#before !== null ? null : this.#name);
@@ -216,7 +216,7 @@ export class Dock {
   #markTabs(shown) {
     // Under load, the circles need the room, and nobody can read the logs. A lesson decides for itself.
     if (document.body.dataset.page === "play")
-      void this.page.diagram.showLogs(shown === "load" ? "none" : "columns");
+      this.page.stage.set({ logs: shown === "load" ? "none" : "columns" });
     byId("verdicts").ariaExpanded = String(shown === "promises");
     this.host.setAttribute("aria-labelledby", shown === null ? "inspect" : `tab-${shown}`);
     for (const tab of this.tabs) {

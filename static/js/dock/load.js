@@ -4,7 +4,6 @@
  * it costs the same at any rate. The tables have the newest of these numbers.
  */
 import { shape } from "../diagram/svg.js";
-import { wording } from "../diagram/wording.js";
 import { loadStyles, make, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
 import { KINDS, perSecond, roughly, samplesOf, stalenessWords } from "../core/traffic.js";
@@ -15,7 +14,7 @@ import { ticks } from "./view.js";
  * @typedef {object} Chart
  * @property {string} name as in a lesson's `chart:load-writes`
  * @property {string} title
- * @property {(sample: TrafficSample) => string[][]} says the legend: a class and words for each part
+ * @property {(sample: TrafficSample, isPlain: boolean) => string[][]} says the legend: a class and words for each part
  * @property {(plot: Plot) => void} draw
  */
 
@@ -149,13 +148,13 @@ const throughputChart = (kind) => ({
 const latencyChart = (kind) => ({
   name: `${kind}-latency`,
   title: `How long a ${kind} takes`,
-  says: ({ [kind]: { p50_us, p99_us } }) =>
+  says: ({ [kind]: { p50_us, p99_us } }, isPlain) =>
     p50_us === null
       ? [["", "none answered"]]
       : [
           ["heat", `few to many ${kind}s`],
-          ["p50", wording.isPlain ? "typical" : `50% ≤ ${roughly(p50_us)}`],
-          ["p99", wording.isPlain ? "slowest 1%" : `99% ≤ ${roughly(p99_us)}`],
+          ["p50", isPlain ? "typical" : `50% ≤ ${roughly(p50_us)}`],
+          ["p99", isPlain ? "slowest 1%" : `99% ≤ ${roughly(p99_us)}`],
         ],
   draw(plot) {
     const powers = plot.samples.flatMap((sample) =>
@@ -210,11 +209,13 @@ export function makeFigure(chart) {
   return { chart, root, legend, field, svg: shape("svg", { "aria-hidden": "true" }, field) };
 }
 
-/** @param {ReturnType<typeof makeFigure>} figure @param {TrafficSample[]} samples @param {number[]} size its field's width and height */
-export function drawFigure({ chart, legend, svg }, samples, [width, height]) {
+/** @param {ReturnType<typeof makeFigure>} figure @param {TrafficSample[]} samples @param {number[]} size its field's width and height @param {boolean} isPlain */
+export function drawFigure({ chart, legend, svg }, samples, [width, height], isPlain) {
   const newest = samples.at(-1);
   legend.replaceChildren(
-    ...(newest ? chart.says(newest) : []).map(([part, words]) => make("span", { "data-part": part }, words)),
+    ...(newest ? chart.says(newest, isPlain) : []).map(([part, words]) =>
+      make("span", { "data-part": part }, words),
+    ),
   );
   svg.replaceChildren();
   if (newest === undefined || width === 0) return;
@@ -263,6 +264,8 @@ export class LoadTab {
     setText(this.note, newest ? "" : missing);
     const zoom = parseFloat(getComputedStyle(this.element).fontSize) / FONT_SIZE;
     const sizes = this.figures.map(({ field }) => [field.clientWidth / zoom, field.clientHeight / zoom]);
-    this.figures.forEach((figure, place) => drawFigure(figure, samples, sizes[place]));
+    this.figures.forEach((figure, place) =>
+      drawFigure(figure, samples, sizes[place], this.page.stage.look.isPlain),
+    );
   }
 }

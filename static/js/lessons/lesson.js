@@ -67,7 +67,7 @@ export class LessonPanel {
     }
     markAll(this.root);
     offerPointing(page, this.root);
-    setPlain(this.isPlain);
+    setPlain(page, this.isPlain);
     if (this.isPlain) followFilms(page);
     if (this.isPlain) offerSkip(page);
     this.#listen();
@@ -276,7 +276,7 @@ export class LessonPanel {
     document.body.toggleAttribute("data-film", lesson.playing !== null || this.isReplaying);
     // A question's task needs the controls.
     const needsControls = isInterview && current.has_task && !lesson.place?.startsWith("item:");
-    setPlain(this.isPlain && lesson.place !== "explore" && !needsControls);
+    setPlain(this.page, this.isPlain && lesson.place !== "explore" && !needsControls);
     drawNotices(this, lesson);
     this.limits.apply(lesson);
     /** @type {HTMLElement | null} */
@@ -337,7 +337,7 @@ export class LessonPanel {
     rememberVisit(this.id, this.rev, id);
     if (isInterview) return; // There, the focus changes with each sentence.
     const focus = this.current.element.querySelector("[data-focus]");
-    void import("./focus.js").then((module) => module.point(focus, this.page.diagram));
+    void import("./focus.js").then(({ lookOf, point }) => point(this.page.stage, lookOf(focus)));
   }
 }
 

@@ -50,24 +50,14 @@ function emphasised(text) {
 
 /** Pick out on the diagram what a word means while somebody points at it. @param {Page} page @param {HTMLElement} root */
 export function offerPointing(page, root) {
-  let pointed = "";
   // `pointerover` would also come when the words move below a pointer that rests.
   root.addEventListener("pointermove", (event) => {
     const word = event.target instanceof Element ? event.target.closest("[data-means]") : null;
     const means = word?.getAttribute("data-means") ?? "";
-    const text = means === "entry" ? (word?.textContent ?? "") : means;
-    if (text === pointed) return;
-    pointed = text;
-    document.body.dataset.points = means;
     const operation = Object.values(page.store.state?.operations ?? {}).find(
-      ({ key, value }) => means === "entry" && `${key}=${value}` === text,
+      ({ key, value }) => means === "entry" && `${key}=${value}` === word?.textContent,
     );
-    for (const cell of document.querySelectorAll(".diagram [data-operation]"))
-      cell.toggleAttribute("data-pointed", cell.getAttribute("data-operation") === String(operation?.id));
+    page.stage.set({ pointed: operation?.id ?? (means || null) });
   });
-  root.addEventListener("pointerleave", () => {
-    pointed = "";
-    delete document.body.dataset.points;
-    for (const cell of document.querySelectorAll("[data-pointed]")) cell.removeAttribute("data-pointed");
-  });
+  root.addEventListener("pointerleave", () => page.stage.set({ pointed: null }));
 }

@@ -1,42 +1,42 @@
 // @ts-check
 /** Simplifies the diagram for a plain lesson: clients get their names, and captions become subtitles. */
-import { sentenceOf, wording } from "../diagram/wording.js";
+import { sentenceOf } from "../diagram/wording.js";
 import { byId, make, setText } from "../core/dom.js";
 import { cueAt } from "../core/state.js";
 import { unbroken } from "./marks.js";
 
+const OPEN_PREDICTION = `[data-plain]:not([data-film]) .step:not([hidden])
+  .question:not(.quiz, [data-result="right"], [data-result="wrong"])`;
+
 /**
  * Turn plain mode on or off. A learner who explores gets the details and the clients' numbers back: commands
  * need them.
- * @param {boolean} isPlain
+ * @param {Page} page @param {boolean} isPlain
  */
-export function setPlain(isPlain) {
+export function setPlain({ stage }, isPlain) {
   document.body.toggleAttribute("data-plain", isPlain);
-  wording.isPlain = wording.hasNames = isPlain;
+  stage.set({ isPlain, hasNames: isPlain, isGradual: isPlain });
 }
 
-/** Don't mark a write as lost while the leader that accepted it still leads. @param {Page} page @param {boolean} isPlaying */
-function delayLosses(page, isPlaying) {
-  const nodes = Object.values(page.store.state?.nodes ?? {});
-  const leaders = nodes.filter(({ state, replicas }) => state === "up" && replicas[0]?.role === "leader");
-  page.delaysLosses = isPlaying && leaders.length > 1;
-  if (!isPlaying) page.diagram.listener.redraw();
-}
-
-/** While something plays, keep its latest caption in the narrator's strip. @param {Page} page */
+/** Tell the stage whether something plays or is asked, and keep the latest caption in the narrator's strip. @param {Page} page */
 export function followFilms(page) {
   const subtitle = make("span", { id: "subtitle", "aria-hidden": "true" }); // The page reads captions out.
   byId("narration").prepend(subtitle);
   let frame = 0;
   const follow = () => {
     cancelAnimationFrame(frame);
+    const { store, stage } = page;
     const isPlaying = document.body.matches("[data-plain][data-film]");
-    delayLosses(page, isPlaying);
+    stage.set({ isFilm: isPlaying, losses: isPlaying ? "delayed" : "shown" });
     if (!isPlaying) return setText(subtitle, "");
-    const { store, diagram } = page;
-    const cue = store.showsAll ? cueAt(store.whole?.moment, store.shownUs) : diagram.cue;
-    if (cue !== null) setText(subtitle, unbroken(sentenceOf(cue)));
+    const cue = store.showsAll ? cueAt(store.whole?.moment, store.shownUs) : stage.view?.cue;
+    if (cue) setText(subtitle, unbroken(sentenceOf(cue)));
     frame = requestAnimationFrame(follow);
   };
-  new MutationObserver(follow).observe(document.body, { attributeFilter: ["data-film"] });
+  // The marks of what readers can see would give a prediction away.
+  const conceal = () => page.stage.set({ isAsked: document.querySelector(OPEN_PREDICTION) !== null });
+  const attributeFilter = ["data-film", "data-plain", "data-result", "hidden"];
+  new MutationObserver(conceal).observe(document.body, { subtree: true, attributeFilter });
+  conceal();
+  new MutationObserver(follow).observe(document.body, { attributeFilter: ["data-film", "data-plain"] });
 }

@@ -50,9 +50,9 @@ export class Proof {
   /** Draw a ring around the place. Lost writes have a frame already, and the past has nothing to prove. */
   #ring() {
     const spot = this.#shown?.spot;
-    this.page.diagram.emphasise(
-      spot && !("lost" in spot || "chart" in spot) && this.#replay === null ? spot : null,
-    );
+    this.page.stage.set({
+      spot: spot && !("lost" in spot || "chart" in spot) && this.#replay === null ? spot : null,
+    });
   }
 
   /** Replay a part of the run, then return to the present. @param {LessonReplay} replay @returns {Promise<void>} */
@@ -114,7 +114,7 @@ export class Proof {
     if ("chart" in spot) return byId("dock").getBoundingClientRect();
     const point =
       "shard" in spot && document.querySelector(`[data-plain] .hash-ring [data-shard="${spot.shard}"]`);
-    if (!point) return this.page.diagram.anchor(spot);
+    if (!point) return this.page.stage.anchor(spot);
     const { x, y, width, height } = point.getBoundingClientRect();
     return new DOMRect(x - 2 * GAP, y, width, height);
   }

@@ -5,7 +5,6 @@
  * `turnOf` says what is true now, and how to go on from there.
  */
 import { address } from "../core/connection.js";
-import { wording } from "../diagram/wording.js";
 import { byId, make, setText, upTo } from "../core/dom.js";
 import { aroundData, assignment } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
@@ -284,11 +283,14 @@ export class HomeTour {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    wording.isPlain = wording.isBare = true;
     const narrow = upTo("narrow");
-    const arrange = () => void page.diagram.showLogs(narrow.matches ? "rows" : "columns", 3);
+    const arrange = () => page.stage.set({ logs: narrow.matches ? "rows" : "columns", entries: 3 });
     narrow.addEventListener("change", arrange);
     arrange();
+    document.addEventListener("pointerover", ({ target }) => {
+      const isOnWord = target instanceof Element && target.matches('[data-means="leader"]');
+      page.stage.set({ pointed: isOnWord ? "leader" : null });
+    });
     byId("next").addEventListener("click", () => {
       const { next, isLast } = this.#turn;
       if (isLast) location.assign(byId("next").dataset.lesson ?? address("lessons"));
@@ -340,7 +342,7 @@ export class HomeTour {
     // Between two commands, the state means nothing yet.
     if (state === null || this.#isActing || this.#moves()) return;
     const turn = (this.#turn = turnOf(state));
-    page.keepsLosses = turn.isSecret === true;
+    page.stage.set({ losses: turn.isSecret ? "hidden" : "shown" });
     if (turn.found) this.#found.set(...turn.found);
     const canGoOn = turn.next === undefined && !turn.isLast && !page.isPlaying;
     const shown = JSON.stringify([turn, canGoOn, [...this.#found]]);

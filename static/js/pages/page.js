@@ -6,7 +6,7 @@
  */
 import { byId, isShortcut, make, makeButton, offerTheme } from "../core/dom.js";
 import { connect } from "../core/connection.js";
-import { Diagram, stillness } from "../diagram/diagram.js";
+import { Stage, stillness } from "../diagram/stage.js";
 import { Inspect } from "../panels/inspect.js";
 import { Narrator } from "../panels/narrator.js";
 import { Promises } from "../panels/promises.js";
@@ -14,9 +14,8 @@ import { Transport } from "../panels/transport.js";
 import { Undo } from "../panels/undo.js";
 import { actionsOf } from "../panels/node-actions.js";
 import { keysAreOn, keysOf, pressKey } from "./keys.js";
-import { Painter } from "./painter.js";
 import { Clock, Playback } from "../core/playback.js";
-import { cueAt, ofShard, paceOf, withoutLosses } from "../core/state.js";
+import { cueAt, ofShard, paceOf } from "../core/state.js";
 import { Store } from "../core/store.js";
 
 const TOAST_MS = 7000;
@@ -33,7 +32,21 @@ const LATER_AFTER_MS = 4000;
 
 const store = new Store();
 const clock = new Clock();
-const painter = new Painter(paint);
+/** The template gives the first look, so that nothing flashes before the page's panel has loaded. */
+const look = JSON.parse(document.body.dataset.diagram ?? "{}");
+const stage = new Stage(
+  byId("diagram"),
+  { hasButtons: document.body.dataset.page === "play", ...look },
+  {
+    paint,
+    choose(target, at, element) {
+      if (target.kind === "shard") return store.showShard(target.id);
+      if (target.kind === "node") page.select(target.id);
+      need(import("../panels/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
+    },
+  },
+);
+const { painter } = stage;
 /** @type {{ change(): void }[]} */
 const panels = [];
 let wordsAtMs = 0;
@@ -45,9 +58,7 @@ let paintDue = false;
 
 /** @type {Page} */
 const page = {
-  get diagram() {
-    return diagram;
-  },
+  stage,
   store,
   clock,
   selected: null,
@@ -101,7 +112,6 @@ const page = {
     return playback.isPlaying;
   },
   highlighted: null,
-  keepsLosses: false,
   highlight(what) {
     page.highlighted = what;
     const changed =
@@ -165,14 +175,6 @@ const page = {
 };
 
 const playback = new Playback(store, clock, page.connection, report);
-const diagram = new Diagram(byId("diagram"), {
-  redraw: () => painter.request(),
-  choose(target, at, element) {
-    if (target.kind === "shard") return store.showShard(target.id);
-    if (target.kind === "node") page.select(target.id);
-    need(import("../panels/menus.js"), (module) => module.openTargetMenu(page, target, at, element));
-  },
-});
 /** @type {Promise<unknown> | undefined} */
 let timeline;
 const loadTimeline = () =>
@@ -281,7 +283,7 @@ function refresh() {
   if (page.selected !== null && store.whole && !store.whole.nodes[page.selected]) page.selected = null;
   for (const panel of panels) panel.change();
   showBanner();
-  painter.request();
+  stage.redraw();
 }
 
 /** Return whether a cue passes too fast to read its caption. @param {MomentState} cue */
@@ -308,19 +310,15 @@ function paint(atMs) {
   const timeUs = playback.read(atMs);
   const state = /** @type {ClusterState} */ (store.state);
   const cue = cueAt(state.moment, timeUs);
-  const caption = cue === null || isBrief(cue) || (page.keepsLosses && cue.tone === "bad") ? null : cue;
+  const isSecret = stage.look.losses === "hidden" && cue?.tone === "bad";
+  const caption = cue === null || isBrief(cue) || isSecret ? null : cue;
   const told = caption !== null && isHere(caption, state) ? caption : null;
   narrator.tell(state, caption);
-  diagram.isPlaying = page.isPlaying;
   const shown = told !== null && stillness.matches ? stillOf(state, told) : { state, timeUs };
-  if (store.showsAll) diagram.drawOverview(/** @type {ClusterState} */ (store.whole));
-  else
-    diagram.draw(
-      page.keepsLosses || page.delaysLosses ? withoutLosses(shown.state) : shown.state,
-      page.selected,
-      shown.timeUs,
-      told,
-    );
+  const { selected, isPlaying } = page;
+  stage.set({ isOverview: store.showsAll });
+  if (store.showsAll) stage.draw({ state: /** @type {ClusterState} */ (store.whole), timeUs, isPlaying });
+  else stage.draw({ ...shown, selected, cue: told, isPlaying });
   if (!page.isPlaying || atMs - wordsAtMs >= WORDS_EVERY_MS) {
     wordsAtMs = atMs;
     const rate = store.rateIn(cueAt(paceOf(state), timeUs));
@@ -330,7 +328,6 @@ function paint(atMs) {
     paintDue = false;
     performance.mark("painted");
   }
-  if (page.isPlaying) painter.request();
 }
 
 // --- header and theme -----------------------------------------------------------------------------
@@ -392,7 +389,7 @@ function preloadWhenQuiet() {
   const pressed = () => void (isQuiet = false);
   document.addEventListener("page:act", pressed);
   const timer = setInterval(() => {
-    const isDue = isQuiet && !(page.isPlaying && diagram.messages.isCrowded);
+    const isDue = isQuiet && !(page.isPlaying && stage.isCrowded);
     isQuiet = true;
     if (!isDue) return;
     clearInterval(timer);

@@ -33,8 +33,8 @@ export function openTargetMenu(page, target, at, element) {
     case "client":
       return void openMenu(
         page,
-        numberedLabel(state, target.id) + beliefOf(state, target.id),
-        [...clientActions(target.id, state), ...moveActions(state, target.id)],
+        numberedLabel(state, page.stage.look, target.id) + beliefOf(state, target.id),
+        [...clientActions(target.id, state, page), ...moveActions(state, target.id)],
         at,
         element,
       );
@@ -111,10 +111,10 @@ function beliefOf(state, client) {
     : ` · still believes ${knows} leads`;
 }
 
-/** @param {string} client @param {ClusterState} state @returns {Action[]} */
-function clientActions(client, state) {
+/** @param {string} client @param {ClusterState} state @returns {Action[]} @param {Page} page */
+function clientActions(client, state, { stage }) {
   const node = state.clients[client].knows[0];
-  const others = clientsShown(state).filter((other) => other !== client);
+  const others = clientsShown(state, stage.look).filter((other) => other !== client);
   const isolate =
     node !== null && state.nodes[node]
       ? [

@@ -29,14 +29,17 @@ const WATCHING = "#narration, .bar, #dock, #card, header, dialog, [aria-haspopup
 /**
  * Return what the narrator says at a moment.
  * @param {ClusterState} state @param {MomentState | null} cue the caption that's being told
- * @param {boolean} tellsLoad false in a lesson, where that would give away the answer @returns {Line}
+ * @param {boolean} tellsLoad false in a lesson, where that would give away the answer
+ * @param {Page["stage"]["look"]} [look] @returns {Line}
  */
-export function lineOf({ summary, traffic }, cue, tellsLoad) {
+export function lineOf({ summary, traffic }, cue, tellsLoad, look) {
   const demand = tellsLoad ? traffic?.demand : null;
   if (cue === null && demand && summary?.is_aside !== false)
     return { text: demand.says, tone: demand.cause ? "bad" : "good", load: demand.cause ?? "none" };
   const told = cue ?? summary;
-  return told ? { ...told, text: sentenceOf(told) } : { text: "Nothing has happened yet.", tone: "info" };
+  return told
+    ? { ...told, text: sentenceOf(told, look) }
+    : { text: "Nothing has happened yet.", tone: "info" };
 }
 
 export class Narrator {
@@ -79,7 +82,7 @@ export class Narrator {
     else if (this.page.isPlaying && performance.now() - this.#captionAtMs < GAP_MS_MAX) return;
     const isLive = store.viewUs === null && store.isPlaying;
     this.#offerSkip(cue !== null && isLive && this.#isPlayground && store.rate < store.speed);
-    const [before, line] = [this.#line, lineOf(state, cue, store.lesson === null)];
+    const [before, line] = [this.#line, lineOf(state, cue, store.lesson === null, this.page.stage.look)];
     this.#line = line;
     const isOpening = store.start.scenario === CALM && line.operation === 1; // Nobody has acted yet.
     byId("narration-tools").hidden = isOpening || line.sequence === undefined;

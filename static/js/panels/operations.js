@@ -98,7 +98,7 @@ export class Operations {
       this.#run = run;
       return this.#reset();
     }
-    fillRoutes(state);
+    fillRoutes(state, this.page.stage.look);
     for (const { key, value, background } of Object.values(state.operations))
       if (!background && NUMBER.test(value ?? ""))
         this.#highest.set(key, Math.max(Number(value), this.#highest.get(key) ?? 0));
@@ -130,8 +130,8 @@ export class Operations {
   }
 }
 
-/** Offer the run's clients and nodes. A choice that's gone gives way to the first one. @param {ClusterState} state */
-function fillRoutes(state) {
+/** Offer the run's clients and nodes. A choice that's gone gives way to the first one. @param {ClusterState} state @param {Page["stage"]["look"]} look */
+function fillRoutes(state, look) {
   const { clients, nodes, settings } = state;
   const names = Object.keys(nodes).map((node) => [node, node]);
   const usual = String(settings.reads);
@@ -139,7 +139,7 @@ function fillRoutes(state) {
   const words = wordsOf(state);
   const routes = readRoutes(words);
   const options = {
-    clients: Object.keys(clients).map((client) => [client, numberedLabel(state, client)]),
+    clients: Object.keys(clients).map((client) => [client, numberedLabel(state, look, client)]),
     "write-to": [["", `the ${words.leader} it knows`], ...names],
     reads: [["", routes[usual] ?? usual], ...others.map((route) => [route, routes[route]]), ...names],
   };

@@ -24,9 +24,9 @@ const HIDE_AFTER_MS = 220;
 /**
  * Explain an operation's answer, sentence by sentence.
  * @param {ClusterState | null} state @param {Operation} operation
- * @param {boolean} [isShown] true if the state is that of the operation's moment @returns {string[]}
+ * @param {Page["stage"]["look"]} [look] the stage's, if the state is the one on it @returns {string[]}
  */
-export function provenance(state, operation, isShown) {
+export function provenance(state, operation, look) {
   const {
     client,
     kind,
@@ -42,9 +42,9 @@ export function provenance(state, operation, isShown) {
     lost_because,
     attempts,
   } = operation;
-  const who = state && isShown ? numberedLabel(state, client) : `Client ${client}`;
+  const who = state && look ? numberedLabel(state, look, client) : `Client ${client}`;
   const asked = `${who}, ${operationWords(operation)}, asked at ${seconds(state, called_us)}${attempts > 1 ? ` (${attempts} tries)` : ""}.`;
-  if (outcome === "pending") return [asked, ...awaiting(operation, isShown ? state : null)];
+  if (outcome === "pending") return [asked, ...awaiting(operation, look ? state : null)];
   if (outcome === "unknown") return [asked, "No answer came: it may or may not have happened."];
   const at = returned_us === null ? "" : ` at ${seconds(state, returned_us)}`;
   if (outcome === "failed") return [asked, `Refused${node ? ` by ${node}` : ""}${at}.`];
@@ -172,7 +172,11 @@ class Provenance {
     const operation = this.#subject && this.#operation(this.#subject);
     if (!operation || state === null || !this.#subject?.isConnected) return this.#show(null);
     const marks = this.#subject.matches(".cell, .message") ? meaningsOf([this.#subject]) : [];
-    const lines = [...provenance(state, operation, true), ...this.#broken(operation.id), ...marks];
+    const lines = [
+      ...provenance(state, operation, this.page.stage.look),
+      ...this.#broken(operation.id),
+      ...marks,
+    ];
     const said = lines.join("\n");
     if (this.card.dataset.said === said) return;
     this.card.dataset.said = said;

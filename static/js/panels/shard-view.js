@@ -3,13 +3,10 @@
 import { byId, loadStyles, make, makeButton, setText } from "../core/dom.js";
 import { capital } from "../core/phrases.js";
 import { wordsOf } from "../core/vocabulary.js";
-import { Overview } from "../diagram/shards/overview.js";
+import "../diagram/shards/overview.js"; // So that it arrives together with its controls.
 import { rolesOf } from "../diagram/shards/words.js";
 
-await Promise.all([
-  loadStyles(new URL("../../css/load.css", import.meta.url)),
-  loadStyles(new URL("../../css/shards.css", import.meta.url)),
-]);
+await loadStyles(new URL("../../css/shards.css", import.meta.url));
 
 export class Shards {
   /** The newest operation that somebody asked for. */
@@ -19,7 +16,6 @@ export class Shards {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    this.overview = new Overview(byId("diagram"));
     this.back = makeButton("", () => this.#close());
     this.choice = make("select", { "aria-label": "Shard" });
     this.choice.addEventListener("change", () => page.store.showShard(this.choice.selectedIndex));
@@ -32,19 +28,20 @@ export class Shards {
   }
 
   #close() {
-    const { store } = this.page;
-    const shard = String(store.shard);
+    const { store, stage } = this.page;
+    const row = `[data-kind="shard"][data-id="${store.shard}"]`;
     store.showShard(null);
-    requestAnimationFrame(() => this.overview.rows.used.get(shard)?.grip.focus({ preventScroll: true }));
+    requestAnimationFrame(() =>
+      /** @type {SVGElement | null} */ (stage.host.querySelector(row))?.focus({ preventScroll: true }),
+    );
   }
 
   change() {
-    const { store, diagram } = this.page;
+    const { store } = this.page;
     const { whole, shard, showsAll } = store;
     if (whole === null || this.#follow(whole)) return;
-    const hadFocus = this.overview.root.contains(document.activeElement);
+    const hadFocus = document.activeElement?.closest("svg.overview");
     document.body.toggleAttribute("data-overview", showsAll);
-    diagram.showOverview(showsAll ? this.overview : null);
     this.bar.hidden = showsAll || whole.shards.length < 2;
     setText(this.note, `This panel shows shard ${shard}. To see another one, select it in the picture.`);
     if (this.bar.hidden) return;

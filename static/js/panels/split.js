@@ -26,8 +26,12 @@ export function previewOf(state, groups) {
   return { ...state, groups, links };
 }
 
-/** Return everyone who can take a side. @param {ClusterState} state */
-const membersOf = (state) => [...Object.keys(state.nodes), ...state.others, ...clientsShown(state)];
+/** Return everyone who can take a side. @param {ClusterState} state @param {Page} page */
+const membersOf = (state, { stage }) => [
+  ...Object.keys(state.nodes),
+  ...state.others,
+  ...clientsShown(state, stage.look),
+];
 
 class Chooser {
   /** @type {Map<string, number>} each member's side */
@@ -41,7 +45,7 @@ class Chooser {
     this.page = page;
     this.button = button;
     this.state = state;
-    const members = membersOf(state);
+    const members = membersOf(state, page);
     const alone = state.leaders[page.store.shard] ?? members[0];
     this.#sides = new Map(members.map((id) => [id, id in state.clients ? BOTH : Number(id !== alone)]));
     this.#controls = new Map(members.map((id) => [id, this.#makeControl(id)]));
@@ -57,7 +61,9 @@ class Chooser {
         ...controls.flatMap(([id, control]) => (id in state.clients ? [] : control)),
       ),
       ...controls.flatMap(([id, control]) =>
-        id in state.clients ? make("label", {}, `${clientLabel(state, id)} can reach`, control) : [],
+        id in state.clients
+          ? make("label", {}, `${clientLabel(state, page.stage.look, id)} can reach`, control)
+          : [],
       ),
       make(
         "div",
@@ -99,16 +105,16 @@ class Chooser {
       "click",
       (event) => {
         const path = event.composedPath();
-        if (!path.includes(root) && !path.includes(page.diagram.host)) this.#close();
+        if (!path.includes(root) && !path.includes(page.stage.host)) this.#close();
       },
       options,
     );
     // A script or another tab may change who is there.
     const check = () => {
-      if (String(membersOf(page.store.whole ?? this.state)) !== String([...this.#sides.keys()]))
+      if (String(membersOf(page.store.whole ?? this.state, page)) !== String([...this.#sides.keys()]))
         this.#close();
     };
-    page.diagram.host.addEventListener("drawn", check, options);
+    page.stage.host.addEventListener("drawn", check, options);
   }
 
   /** Cover the button's row, so that the picture stays in view. */
@@ -150,7 +156,7 @@ class Chooser {
     const [command] = partitionCommands(this.state, groups);
     const isLocked = !page.offers(command) || !page.allows(command);
     block(this.confirm, !isSplit ? "Put someone on each side." : isLocked ? LOCKED : "");
-    page.diagram.preview({
+    page.stage.preview({
       of: (state) => (isSplit ? previewOf(state, groups) : state),
       choose: (target) =>
         target.kind !== "region" && "id" in target && typeof target.id === "string" && this.#move(target.id),
@@ -165,7 +171,7 @@ class Chooser {
   #close() {
     const hadFocus = this.root.contains(document.activeElement);
     this.#listening.abort();
-    this.page.diagram.preview(null);
+    this.page.stage.preview(null);
     this.root.remove();
     if (hadFocus) this.button.focus();
   }

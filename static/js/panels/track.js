@@ -5,8 +5,8 @@
  * that policy.
  */
 import { isShortcut, loadStyles, make, makeButton, setText, showDialog } from "../core/dom.js";
-import { Diagram } from "../diagram/diagram.js";
 import { light } from "../diagram/spotlight.js";
+import { Stage, stillness } from "../diagram/stage.js";
 import { capital } from "../core/phrases.js";
 import { ofShard } from "../core/state.js";
 import { applyPatch, firstAfter } from "../core/store.js";
@@ -26,8 +26,6 @@ const ARROWS = {
   End: Infinity,
 };
 await loadStyles(new URL("../../css/track.css", import.meta.url));
-
-const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** @param {Page} page @param {number} operation */
 export async function openTrack(page, operation) {
@@ -54,7 +52,8 @@ export async function openTrack(page, operation) {
   });
   const answer = await page.connection.track(operation);
   if (!dialog.open) return;
-  if (answer.track !== undefined) return void new Track(dialog, says, operation, answer.track);
+  if (answer.track !== undefined)
+    return void new Track(dialog, says, operation, answer.track, page.stage.look);
   dialog.close();
   page.report(answer);
 }
@@ -70,11 +69,11 @@ class Track {
   #drawn = null;
   /** @type {ClusterState | null} the same, as the diagram gets it */
   #focused = null;
-  /** @type {FrameRequestCallback | null} what moves the diagram on, until it's at the stop */
-  #travelling = null;
+  /** The way from the stop before, until the diagram is at the chosen one. @type {{ state: ClusterState, due: Step[], beganMs: number } | null} */
+  #way = null;
 
-  /** @param {HTMLDialogElement} dialog @param {HTMLElement} says @param {number} operation @param {WriteTrack} track */
-  constructor(dialog, says, operation, track) {
+  /** @param {HTMLDialogElement} dialog @param {HTMLElement} says @param {number} operation @param {WriteTrack} track @param {Stage["look"]} look the page's */
+  constructor(dialog, says, operation, track, look) {
     this.says = says;
     this.operation = operation;
     this.track = track;
@@ -84,7 +83,10 @@ class Track {
     setText(dialog.querySelector("h2"), `${track.write}, step by step`);
     // The sentences describe it, and nothing in it can be clicked.
     const host = make("div", { className: "diagram", inert: true });
-    this.diagram = new Diagram(host, { choose() {}, redraw: () => this.#paint() });
+    const { isPlain, isBare, hasNames, hasNumbers, hasButtons, isGradual, topics, marks } = look;
+    const labels = { isPlain, isBare, hasNames, hasNumbers, hasButtons, isGradual, topics, marks };
+    this.stage = new Stage(host, labels, { paint: (atMs) => this.#paint(atMs) });
+    dialog.addEventListener("close", () => this.stage.close());
     this.text = make("p", { className: "track-text", role: "status" });
     this.marks = make("div", { className: "track-marks", role: "group", "aria-label": "Where OK comes" });
     this.stops = make("div", { className: "track-stops", role: "radiogroup", "aria-label": "Stops" });
@@ -163,23 +165,30 @@ class Track {
     input.checked = true;
     input.focus({ preventScroll: true });
     chosen.scrollIntoView({ block: "nearest", inline: "nearest" });
-    this.#travelling = null;
-    if (isNext && !stillness.matches) this.#travel(this.#states[place - 1]);
-    else this.#paint();
+    const due = this.#run.steps.filter(
+      ({ sequence }) => stops[place - 1]?.sequence < sequence && sequence <= stops[place].sequence,
+    );
+    const travels = isNext && !stillness.matches;
+    this.#way = travels ? { state: this.#states[place - 1], due, beganMs: performance.now() } : null;
+    this.#paint(performance.now());
   }
 
   // --- the diagram ----------------------------------------------------------------------------------
 
-  /** Draw the chosen stop. */
-  #paint() {
-    if (this.#travelling === null) this.#draw(this.#states[this.#place], this.#timeOf(this.#place));
-  }
-
-  /** @param {ClusterState} state @param {number} us */
-  #draw(state, us) {
+  /** Draw the chosen stop, or the way to it. @param {number} atMs */
+  #paint(atMs) {
+    if (this.#way && atMs >= this.#way.beganMs + TRAVEL_MS) this.#way = null;
+    const way = this.#way;
+    let timeUs = this.#timeOf(this.#place);
+    if (way !== null) {
+      const fromUs = this.#timeOf(this.#place - 1);
+      timeUs = fromUs + ((timeUs - fromUs) * Math.max(0, atMs - way.beganMs)) / TRAVEL_MS;
+      way.state = after(way.state, way.due.splice(0, firstAfter(way.due, timeUs)));
+    }
+    const state = way?.state ?? this.#states[this.#place];
     if (state !== this.#drawn) this.#focused = alone(state, this.operation, this.track.state);
     this.#drawn = state;
-    this.diagram.draw(/** @type {ClusterState} */ (this.#focused), null, us);
+    this.stage.draw({ state: /** @type {ClusterState} */ (this.#focused), timeUs, isPlaying: way !== null });
   }
 
   /** Return the time to show for a stop: a little later, when the messages it sent are on their way. @param {number} place */
@@ -189,31 +198,6 @@ class Track {
       .filter(({ sent_us, dropped_us }) => sent_us === at_us && dropped_us === null)
       .map(({ arrives_us }) => arrives_us - at_us);
     return flights.length === 0 ? at_us : at_us + ON_THE_WAY * Math.min(...flights);
-  }
-
-  /** Play what has happened since the stop before the chosen one. @param {ClusterState} state the cluster there */
-  #travel(state) {
-    const { stops, steps } = this.#run;
-    const place = this.#place;
-    const due = steps.filter(
-      ({ sequence }) => stops[place - 1].sequence < sequence && sequence <= stops[place].sequence,
-    );
-    const fromUs = this.#timeOf(place - 1);
-    const span = this.#timeOf(place) - fromUs;
-    const beganMs = performance.now();
-    /** @param {number} nowMs */
-    const travel = (nowMs) => {
-      if (travel !== this.#travelling) return;
-      const us = fromUs + span * Math.min(1, Math.max(0, (nowMs - beganMs) / TRAVEL_MS));
-      const count = firstAfter(due, us);
-      if (count > 0) state = after(state, due.splice(0, count));
-      this.#draw(state, us);
-      if (us < fromUs + span) return void requestAnimationFrame(travel);
-      this.#travelling = null;
-      this.#paint();
-    };
-    this.#travelling = travel;
-    requestAnimationFrame(travel);
   }
 }
 

@@ -13,7 +13,6 @@ import {
   Keyed,
   makeGrip,
   MONO,
-  print,
   SANS,
   scaleToFit,
   set,
@@ -24,6 +23,7 @@ import {
 } from "../svg.js";
 import { clientsShown } from "../wording.js";
 import { drawLevel } from "../work.js";
+import { loadStyles } from "../../core/dom.js";
 import { assignment, capital, counted, isolated } from "../../core/phrases.js";
 import { difference, writesAmong } from "../../core/state.js";
 import { countedAs, operationWords, wordsOf } from "../../core/vocabulary.js";
@@ -32,6 +32,9 @@ import { denseGridOf } from "./dense.js";
 import { Wires } from "./wires.js";
 import { conditionOf, headline, holdersOf, isStopped, leadCount, restWords, rolesOf } from "./words.js";
 
+await loadStyles(new URL("../../../css/diagram/overview.css", import.meta.url));
+
+/** @typedef {import("../stage.js").Setup} Setup */
 /** @typedef {ReturnType<typeof gridOf>} Grid */
 /** @typedef {ReturnType<typeof makeRow>} RowFigure */
 
@@ -63,8 +66,8 @@ const OUTCOMES = { pending: "…", ok: "OK", failed: "refused", unknown: "no ans
 export class Overview {
   /** @type {Grid | null} */
   #grid = null;
-  /** The box's height, and whether it asked for an excerpt at that height. */
-  #box = { height: 0, isExcerpt: false };
+  /** @type {{ state: ClusterState, setup: Setup } | null} */
+  #drawn = null;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -81,13 +84,17 @@ export class Overview {
     this.rows = new Keyed(() => makeRow(rows));
   }
 
-  /** @param {ClusterState} state all shards @param {{ width: number, height: number }} size @param {Spot | null} spot */
-  draw(state, size, spot) {
-    if (size.height !== this.#box.height)
-      this.#box = { ...size, isExcerpt: getComputedStyle(this.root).getPropertyValue("--excerpt") !== "" };
-    let grid = gridOf(state, size, this.#box.isExcerpt);
+  /** Return whether anything new was drawn. @param {ClusterState} given all shards @param {Setup} setup */
+  draw(given, setup) {
+    const { look, size, preview } = setup;
+    const { spot } = look;
+    if (size.width * size.height === 0 || (given === this.#drawn?.state && setup === this.#drawn.setup))
+      return false;
+    this.#drawn = { state: given, setup };
+    const state = preview?.of(given) ?? given;
+    let grid = gridOf(state, setup);
     const isLow = size.height < overviewHeight(state, false);
-    if (print.leastSize > 0 && (isLow || grid.column < PRINT_COLUMN_MIN || state.shards.length === 1))
+    if (look.isLargePrint && (isLow || grid.column < PRINT_COLUMN_MIN || state.shards.length === 1))
       grid = denseGridOf(state, size, spot);
     this.#grid = grid;
     const { width, height, shards } = grid;
@@ -100,12 +107,15 @@ export class Overview {
     set(this.heading, { y: grid.top - 5 });
     write(this.rest, restWords(state, shards));
     set(this.rest, { x: width / 2, y: height + (grid.frame?.row.foot ?? 0) + 12 });
-    this.regions.draw(state, grid.frame);
+    this.regions.draw(state, grid.frame, look);
     this.root.classList.toggle("narrow", grid.isNarrow);
     set(this.headline, { class: state.resharding ? "headline" : "headline idle" });
-    write(this.headline, grid.hasHeadline ? fit(headline(state), width - 28, `14px ${SANS}`) : "");
+    write(
+      this.headline,
+      grid.hasHeadline ? fit(headline(state, look.isLargePrint), width - 28, `14px ${SANS}`) : "",
+    );
     this.clients.update(Object.keys(grid.clients), String, (figure, id) =>
-      drawClient(figure, id, state, grid),
+      drawClient(figure, id, state, { ...grid, look }),
     );
     this.wires.draw(state, grid);
     this.machines.update(Object.keys(state.nodes), String, (figure, node) =>
@@ -130,6 +140,7 @@ export class Overview {
     const box = spot && this.#boxOf(spot);
     show(this.ring, box !== null);
     if (box !== null) set(this.ring, box);
+    return true;
   }
 
   /** Return where the emphasised spot is in the window, or null. */
@@ -154,10 +165,10 @@ export function overviewHeight(state, hasClients) {
   return HEAD_MIN + (hasClients ? CLIENTS_HEIGHT : 0) + ROW_TIGHT * state.shards.length + foot;
 }
 
-/** @param {ClusterState} state @param {{ width: number, height: number }} size @param {boolean} isExcerpt true to leave out the clients */
-function gridOf(state, size, isExcerpt) {
+/** @param {ClusterState} state @param {Setup} setup an excerpt leaves out the clients */
+function gridOf(state, { look, size, isExcerpt }) {
   const [nodes, count] = [Object.keys(state.nodes), state.shards.length];
-  const clients = clientsShown(state);
+  const clients = clientsShown(state, look);
   const places = state.regions && rowOf(state, []);
   const { span = nodes.length, foot = 0 } = places ?? {};
   const least = HEAD_MIN + ROW_SQUEEZED * count + foot;
@@ -169,7 +180,7 @@ function gridOf(state, size, isExcerpt) {
   const width = Math.min(size.width / scale, Math.max(roomy.width, 246 + 160 * span));
   const room = size.height / scale - above - foot;
   const isNarrow = width < 640;
-  const left = isNarrow ? (print.leastSize > 0 ? 124 : 108) : 240;
+  const left = isNarrow ? (look.isLargePrint ? 124 : 108) : 240;
   const column = Math.min(190, (width - left - 6) / span);
   const radius = clamp(12, 0.38 * column, clamp(16, (room - ROW_MIN * count) / 4, 38));
   const centre = above + radius;

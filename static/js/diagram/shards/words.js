@@ -1,6 +1,5 @@
 // @ts-check
 /** The shards in words, for the overview, its table and screen readers. */
-import { print } from "../svg.js";
 import { counted, number, plural, spelled, withArticle } from "../../core/phrases.js";
 import { wordsOf } from "../../core/vocabulary.js";
 
@@ -46,8 +45,8 @@ export function rolesOf(state, shard) {
   return `leader ${named(leader)}, ${plural(others.length, "follower")} ${listed.format(others)}`;
 }
 
-/** Say what matters most about all shards: keys that move, a hot key, or else how to go on. @param {ClusterState} state */
-export function headline(state) {
+/** Say what matters most about all shards: keys that move, a hot key, or else how to go on. @param {ClusterState} state @param {boolean} isLargePrint */
+export function headline(state, isLargePrint) {
   const { shards, resharding } = state;
   const sum = (/** @type {"keys" | "rate"} */ field) => shards.reduce((all, each) => all + each[field], 0);
   const percent = (/** @type {number} */ share) => `${Math.round(100 * share)}%`;
@@ -57,6 +56,6 @@ export function headline(state) {
     return `The key ${spelled(hottest.top_key ?? "")} alone gets ${percent(hottest.top_rate / sum("rate"))} of all requests.`;
   if (resharding !== null && resharding.keys > 0)
     return `${number(resharding.moved)} of ${counted(resharding.keys, "key")} moved (${percent(resharding.moved / resharding.keys)}).`;
-  if (print.leastSize > 0) return ""; // Nobody in a hall can select one.
+  if (isLargePrint) return ""; // Nobody in a hall can select one.
   return `Select ${withArticle(wordsOf(state).shard)} to look inside.`;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /** Predict: the candidate estimates a time, and then their design is measured under load. */
 import { make } from "../../core/dom.js";
-import { stillness } from "../../diagram/diagram.js";
+import { stillness } from "../../diagram/stage.js";
 import { latencyChart } from "./charts.js";
 import { filledIn } from "./choose.js";
 import { GUESS_REFUSAL, readGuess, respondTo } from "./guess.js";

@@ -3,37 +3,36 @@
 import { byId, setText } from "../../core/dom.js";
 import { Clock } from "../../core/playback.js";
 import { roleLabels } from "../../core/vocabulary.js";
-import { Diagram } from "../../diagram/diagram.js";
-import { clamp, Keyed, set, shape } from "../../diagram/svg.js";
-import { clientLabel, wording } from "../../diagram/wording.js";
-import { Painter } from "../../pages/painter.js";
+import { Stage } from "../../diagram/stage.js";
+import { set } from "../../diagram/svg.js";
+import { clientLabel } from "../../diagram/wording.js";
 
 /** @typedef {"nothing" | "regions" | "nodes" | "links" | "cluster"} Reveal how much the candidate has earned: each includes the one before */
 /** @typedef {{ reveals: Reveal, holders: string[], holdersLabel: string }} View */
+
+/** The marks that are left out at each stage. */
+const UNEARNED = {
+  nothing: [],
+  regions: ["nodes", "traffic", "actors"],
+  nodes: ["traffic", "actors"],
+  links: ["actors"],
+  cluster: [],
+};
 
 export class Picture {
   /** @type {View} */
   #view = { reveals: "nothing", holders: [], holdersLabel: "" };
   #clock = new Clock();
-  #painter = new Painter((atMs) => this.#paint(atMs));
 
   /** @param {import("../../core/store.js").Store} store */
   constructor(store) {
-    wording.isPlain = wording.isBare = wording.isSketch = true;
     this.store = store;
-    this.diagram = new Diagram(byId("diagram"), { redraw: () => this.#painter.request(), choose() {} });
-    void this.diagram.showLogs("none");
-    const layer = shape("g", {}, this.diagram.above);
-    this.ticks = new Keyed(() => {
-      const root = shape("g", { class: "holder" }, layer);
-      shape("circle", { r: 12 }, root);
-      shape("path", { d: "M-5,0.5L-1.5,4L5.5,-4" }, root);
-      return { root };
-    });
-    this.diagram.host.addEventListener("drawn", () => this.#mark());
+    const look = { isPlain: true, isBare: true, isSketch: true, logs: /** @type {const} */ ("none") };
+    this.stage = new Stage(byId("diagram"), look, { paint: (atMs) => this.#paint(atMs) });
+    this.stage.host.addEventListener("drawn", () => this.#mark());
     store.subscribe(() => {
       this.#clock.follow(store, performance.now());
-      this.#painter.request();
+      this.stage.redraw();
     });
   }
 
@@ -46,35 +45,23 @@ export class Picture {
   /** @param {number} atMs */
   #paint(atMs) {
     const { state, isPlaying } = this.store;
-    if (state === null || this.diagram.host.offsetParent === null) return;
-    this.diagram.isPlaying = isPlaying;
-    this.diagram.draw(state, null, this.#clock.read(atMs));
-    if (isPlaying) this.#painter.request();
+    if (state === null || this.stage.host.offsetParent === null) return;
+    this.stage.draw({ state, timeUs: this.#clock.read(atMs), isPlaying });
   }
 
-  /** Draw the ticks, and say what the picture shows. */
+  /** Show what has been earned, and say what that is. */
   #mark() {
     const { state } = this.store;
-    const { layout } = this.diagram;
     const { holders } = this.#view;
     const hasNothing = !this.store.case || (this.#view.reveals === "regions" && !state?.regions);
     const reveals = hasNothing ? "nothing" : this.#view.reveals;
     const frame = byId("picture");
     set(frame, { "data-reveals": reveals, "data-playing": String(this.store.case?.is_playing) });
-    if (state === null || layout === null || !this.store.case) return;
-    const reach = layout.radius * 0.76;
-    const scale = clamp(0.75, layout.radius / 42, 1.2).toFixed(2);
-    this.ticks.update(
-      holders.filter((node) => node in layout.nodes),
-      String,
-      ({ root }, node) => {
-        const { x, y } = layout.nodes[node];
-        set(root, { "data-node": node, transform: `translate(${x + reach},${y - reach}) scale(${scale})` });
-      },
-    );
+    this.stage.set({ hides: UNEARNED[reveals], holders });
+    if (state === null || !this.store.case) return;
     setText(
       byId("picture-clients"),
-      Object.keys(state.clients).length > 1 ? "Clients" : clientLabel(state, "1"),
+      Object.keys(state.clients).length > 1 ? "Clients" : clientLabel(state, this.stage.look, "1"),
     );
     set(frame, { "aria-label": describe(state, { ...this.#view, reveals }) });
   }

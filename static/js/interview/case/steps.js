@@ -1,7 +1,7 @@
 // @ts-check
 /** Plays a run's steps one caption at a time: by itself at first, and then with *Back* and *Next*. */
 import { make } from "../../core/dom.js";
-import { stillness } from "../../diagram/diagram.js";
+import { stillness } from "../../diagram/stage.js";
 import { quietButton, words } from "./parts.js";
 
 /** @typedef {import("./interview.js").Interview} Interview */

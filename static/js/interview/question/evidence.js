@@ -4,16 +4,14 @@
  * under it, and only the marks that the sentence names.
  */
 import { byId, make } from "../../core/dom.js";
-import { wording } from "../../diagram/wording.js";
-import { point } from "../../lessons/focus.js";
+import { lookOf, point } from "../../lessons/focus.js";
 import { withLanguage, told } from "../../lessons/questions.js";
-import { logStyleOf, promiseLines, topicsOf } from "./sentence-marks.js";
+import { logStyleOf, promiseLines, sentenceLook } from "./sentence-marks.js";
 
 export class Evidence {
   #caption = make("p", { className: "sentence-caption", role: "status" });
   #result = make("p", { className: "sentence-result", role: "status" });
   #promises = make("ul", { className: "sentence-promises", "aria-label": "Promises" });
-  #topics = document.body.dataset.topics ?? "";
   /** The sentence that the cluster is about, or else the step. @type {HTMLElement | null} */
   #subject = null;
   /** What the result and the promises showed last. */
@@ -22,6 +20,7 @@ export class Evidence {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
+    this.topics = page.stage.look.topics;
     byId("diagram").before(this.#caption);
     byId("narration").after(this.#result, this.#promises);
     byId("diagram").addEventListener("drawn", () => this.#drawPromises());
@@ -32,7 +31,7 @@ export class Evidence {
     const id = place?.startsWith("item:") ? place.slice("item:".length) : "";
     /** @type {HTMLElement | null} */
     const sentence = document.querySelector(`.sentences [data-sentence="${CSS.escape(id)}"]`);
-    wording.hidesIdleClients = document.body.hasAttribute("data-plain");
+    this.page.stage.set({ hidesIdleClients: this.page.stage.look.isPlain });
     if ((sentence ?? step) !== this.#subject) this.#show(sentence, step);
     this.#drawResult(sentence !== null && playing === null ? items[id] : null);
   }
@@ -40,32 +39,19 @@ export class Evidence {
   /** @param {HTMLElement | null} sentence @param {HTMLElement} step */
   #show(sentence, step) {
     this.#subject = sentence ?? step;
-    const { dataset } = document.body;
+    const { stage, store } = this.page;
     this.#caption.replaceChildren(...(sentence?.cloneNode(true).childNodes ?? []));
     withLanguage(this.#caption, sentence?.lang ?? "");
-    /** @type {HTMLElement | null} */
     const focus = step.querySelector("[data-focus]");
-    if (sentence === null) {
-      delete dataset.marks;
-      dataset.topics = this.#topics;
-      return point(
-        focus ?? make("span", { "data-logs": logStyleOf(["logs"], this.page.store.state) }),
-        this.page.diagram,
-      );
+    const look = lookOf(focus);
+    if (sentence !== null) {
+      const { marks = "", gauge = "" } = sentence.dataset;
+      document.body.dataset.marks = marks;
+      return point(stage, sentenceLook(marks.split(" "), gauge, store.state, look));
     }
-    const marks = (sentence.dataset.marks ?? "").split(" ");
-    dataset.marks = marks.join(" ");
-    dataset.topics = topicsOf(marks).join(" ");
-    const gauge = sentence.dataset.gauge ?? "";
-    // There's room for one picture under the cluster: the sentence's, or else its step's.
-    const kept = gauge === "" ? focus?.dataset : undefined;
-    const own = make("span", {
-      "data-focus": kept?.focus ?? "",
-      "data-gauge": kept?.gauge ?? gauge,
-      "data-logs": logStyleOf(marks, this.page.store.state, focus?.dataset.logs),
-      "data-entries": focus?.dataset.entries ?? "",
-    });
-    point(own, this.page.diagram);
+    delete document.body.dataset.marks;
+    if (focus === null) look.logs = logStyleOf(["logs"], store.state);
+    point(stage, { ...look, topics: this.topics, marks: null });
   }
 
   /** @param {LessonItem | null} item */
@@ -83,7 +69,7 @@ export class Evidence {
   }
 
   #drawPromises() {
-    const isWanted = document.body.matches('[data-marks~="promises"]');
+    const isWanted = this.page.stage.look.marks?.includes("promises");
     const lines = isWanted ? promiseLines(this.page.store.state) : [];
     const drawn = JSON.stringify(lines);
     if (drawn === this.#drawn.promises) return;

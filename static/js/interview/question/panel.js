@@ -10,6 +10,7 @@ export class QuestionPanel extends LessonPanel {
   constructor(page) {
     super(page);
     this.evidence = new Evidence(page);
+    /** @type {Walkthrough} */
     this.walkthrough = new Walkthrough(this);
   }
 

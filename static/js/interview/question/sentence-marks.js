@@ -1,13 +1,26 @@
 // @ts-check
 /** What the marks of a sentence, such as `logs` or `votes`, put on the diagram. */
 
-/** The topics of a plain lesson that bring the same marks. @type {Record<string, string>} */
-const TOPICS = { terms: "term", votes: "heartbeat majority", lag: "replay" };
+/** The topics of a plain lesson that bring the same marks. @type {Record<string, string | string[]>} */
+const TOPICS = { terms: "term", votes: ["heartbeat", "majority"], lag: "replay" };
 /** More logs than this don't fit as rows. */
 const ROWS_MAX = 5;
 
-/** @param {string[]} marks */
-export const topicsOf = (marks) => marks.flatMap((mark) => TOPICS[mark] ?? []);
+/**
+ * Return the look for a sentence. There's room for one gauge or chart: the sentence's own, or else its step's.
+ * @param {string[] | undefined} marks @param {string} gauge @param {ClusterState | null} state
+ * @param {Partial<Page["stage"]["look"]>} step its step's look @returns {Partial<Page["stage"]["look"]>}
+ */
+export const sentenceLook = (marks, gauge, state, step) => ({
+  ...step,
+  ...(gauge === "" ? {} : { gauge, targets: [] }),
+  ...(marks && {
+    marks,
+    topics: marks.flatMap((mark) => TOPICS[mark] ?? []),
+    logs: logStyleOf(marks, state, step.logs),
+  }),
+  dims: false,
+});
 
 /** @param {string[]} marks @param {ClusterState | null} state @param {string} [usual] the step's style */
 export function logStyleOf(marks, state, usual) {

@@ -10,7 +10,8 @@ import { Clock, Playback } from "../../core/playback.js";
 import { cueAt, ofShard, paceOf } from "../../core/state.js";
 import { CALM, Store } from "../../core/store.js";
 import { seconds } from "../../core/vocabulary.js";
-import { Diagram } from "../../diagram/diagram.js";
+import { Painter } from "../../diagram/painter.js";
+import { Stage } from "../../diagram/stage.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import "../../lessons/theme.js";
 import { field } from "../../panels/fields.js";
@@ -22,7 +23,7 @@ import { narrow, showFigures } from "./figures.js";
 import { buttonOf, isDead, Verbs } from "./verbs.js";
 
 /** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, verdict: ComparisonVerdict, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
-/** @typedef {{ root: HTMLElement, diagram: Diagram, choice: HTMLSelectElement, told: HTMLElement }} Lane */
+/** @typedef {{ root: HTMLElement, stage: Stage, choice: HTMLSelectElement, told: HTMLElement }} Lane */
 
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
 const THIRD = { replication: "sync" };
@@ -41,7 +42,8 @@ const clock = new Clock();
 const lanes = new Map();
 /** @type {Timeline | null} */
 let timeline = null;
-let isPaintAsked = false;
+/** One for all runs, so that they show the same moment. */
+const painter = new Painter(paint);
 
 const connection = connect({
   keyframe: (keyframe) => store.takeKeyframe(keyframe),
@@ -167,12 +169,7 @@ function makeLane(name) {
     told,
   );
   byId("lanes").append(root);
-  return {
-    root,
-    diagram: new Diagram(host, { redraw, choose: (target) => act(name, target) }),
-    choice,
-    told,
-  };
+  return { root, stage: new Stage(host, {}, { choose: (target) => act(name, target) }), choice, told };
 }
 
 /** Break or repair what was pressed on one run's diagram. @param {string} name @param {Target} target */
@@ -193,11 +190,13 @@ function change() {
   const names = Object.keys(comparison.lanes);
   if ([...lanes.keys()].join() !== names.join()) {
     byId("lanes").replaceChildren();
+    for (const { stage } of lanes.values()) stage.close();
     lanes.clear();
     for (const name of names) lanes.set(name, makeLane(name));
   }
   const difference = firstDifference();
-  for (const [name, { root, choice, told }] of lanes) {
+  for (const [name, { root, stage, choice, told }] of lanes) {
+    stage.set({ hasExactTimes: store.isRealTime });
     const own = laneSettings()[Number(name) - 1];
     const chosen = String(own?.system ?? comparison.lanes[name].settings.replication ?? own?.replication);
     if (choice.value !== chosen && document.activeElement !== choice) choice.value = chosen;
@@ -222,7 +221,7 @@ function change() {
   showBanner("");
   timeline ??= new Timeline(page);
   timeline.change();
-  redraw();
+  painter.request();
 }
 
 /** Return the address that presents these runs. Nothing happens in a calm scenario, so the wall then chooses one. @param {Comparison} comparison */
@@ -244,22 +243,15 @@ function showVerdict({ verdict }) {
   if (difference) setText(byId("difference"), `First difference: ${seconds(store.newest, difference.at_us)}`);
 }
 
-function redraw() {
-  if (isPaintAsked) return;
-  isPaintAsked = true;
-  requestAnimationFrame(paint);
-}
-
 /** @param {number} atMs */
 function paint(atMs) {
-  isPaintAsked = false;
   if (store.newest === null) return;
   const timeUs = playback.read(atMs);
   const comparison = /** @type {Comparison} */ (shown());
   for (const [name, lane] of lanes)
-    if (comparison.lanes[name]) lane.diagram.draw(ofShard(comparison.lanes[name], 0), null, timeUs);
+    if (comparison.lanes[name]) lane.stage.draw({ state: ofShard(comparison.lanes[name], 0), timeUs });
   transport.tick(timeUs, store.rateIn(playback.isPlaying ? cueAt(paceOf(store.state), timeUs) : null));
-  if (playback.isPlaying) redraw();
+  if (playback.isPlaying) painter.request();
 }
 
 function typeCommand() {

@@ -2,6 +2,7 @@
 /** The page of real servers: the playground's controls, with commands that go to the servers themselves. */
 import { request } from "../../core/connection.js";
 import { byId, make, setText } from "../../core/dom.js";
+import { skinOf } from "../../core/vocabulary.js";
 import { Controls } from "../../panels/controls.js";
 import { Twin } from "./twin.js";
 
@@ -93,6 +94,9 @@ export class RealPanel {
     const [real, isLive] = [store.state?.real, this.#isLive];
     if (store.newest === null) return;
     if (store.run !== this.#run) this.#begin();
+    // Polls can't see confirmations, so a count of them would always be wrong.
+    const isBlind = skinOf(store.newest)?.lacks?.includes("polled-confirmations");
+    this.page.stage.set({ hides: isBlind ? ["counts"] : [] });
     if (isLive) store.follows = store.viewUs !== null; // Only the past can be shown in slow motion.
     if (document.body.classList.contains("is-live") !== isLive) this.controls.redraw();
     document.body.classList.toggle("is-live", isLive);

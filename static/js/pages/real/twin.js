@@ -1,7 +1,7 @@
 // @ts-check
 /** The simulated twin. It has a room of its own, and is always drawn at the moment that the real run shows. */
 import { connect } from "../../core/connection.js";
-import { Diagram } from "../../diagram/diagram.js";
+import { Stage } from "../../diagram/stage.js";
 import { byId, make, setText } from "../../core/dom.js";
 import { Clock, Playback } from "../../core/playback.js";
 import { Store } from "../../core/store.js";
@@ -10,7 +10,6 @@ export class Twin {
   #store = new Store();
   /** The real run for which the twin was last asked to start. */
   #asked = -1;
-  #isPaintAsked = false;
   #listed = "";
 
   /** @param {Page} page */
@@ -27,10 +26,14 @@ export class Twin {
       "twin",
     );
     this.playback = new Playback(store, new Clock(), this.connection, page.report);
-    this.diagram = new Diagram(byId("twin"), {
-      redraw: () => this.#redraw(),
-      choose: () => page.say("The twin only repeats what the real servers were told."),
-    });
+    this.stage = new Stage(
+      byId("twin"),
+      {},
+      {
+        paint: (atMs) => this.#paint(atMs),
+        choose: () => page.say("The twin only repeats what the real servers were told."),
+      },
+    );
     store.subscribe(() => this.change());
   }
 
@@ -46,29 +49,21 @@ export class Twin {
       this.#asked = real.run;
     } else if (!real.newest.real.is_live || real.viewUs !== null) void this.playback.recall();
     else if (real.isPlaying && !own.isPlaying && own.notice !== "") this.playback.play();
-    this.#redraw();
-  }
-
-  #redraw() {
-    if (this.#isPaintAsked) return;
-    this.#isPaintAsked = true;
-    requestAnimationFrame((atMs) => this.#paint(atMs));
+    this.stage.redraw();
   }
 
   /** @param {number} atMs */
   #paint(atMs) {
-    this.#isPaintAsked = false;
     const { store, clock, isPlaying } = this.page;
     const state = this.#store.stateAt(store.shownUs);
     if (state === null || this.#store.start.scenario !== this.#scenario) return;
-    this.diagram.draw(state, null, store.viewUs ?? clock.read(atMs));
+    this.stage.draw({ state, timeUs: store.viewUs ?? clock.read(atMs), isPlaying });
     const isLoaded = Object.values(state.clients).some(({ load }) => load.write ?? load.read);
     setText(
       byId("twin-status"),
       isLoaded ? "background load: at most 20/s, and not compared" : "same commands, same moments",
     );
     this.#list(state.differences ?? []);
-    if (isPlaying) this.#redraw();
   }
 
   /** List the differences, and light them up in both diagrams. @param {DifferenceState[]} differences */

@@ -70,7 +70,7 @@ export function actorPath(layout, actor, node) {
  */
 function drawLink(figure, node, actor, state, layout) {
   const path = actorPath(layout, actor, node);
-  const { isCut, tag } = troubleBetween(state, node, actor, 0);
+  const { isCut, tag } = troubleBetween(state, layout.look, node, actor, 0);
   set(figure.root, {
     class: `link control${isCut ? " broken" : ""}`,
     "data-id": `${node}-${actor}`,

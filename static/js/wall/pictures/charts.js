@@ -5,22 +5,22 @@ import { firstAfter } from "../../core/store.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { samplesOf } from "../../core/traffic.js";
 import { CHARTS, drawFigure, makeFigure } from "../../dock/load.js";
-import { chart as lineChart } from "../../lessons/load-gauge.js";
+import { chart as lineChart } from "../../diagram/gauges/load.js";
 
 /** @typedef {{ root: HTMLElement, draw(state: ClusterState, timeUs: number): void }} Chart */
 
 /** A lesson's axis starts out this high, so that its curves can be compared from slide to slide. */
 const WRITES_MIN = 90;
 
-/** @param {string} name @param {SlideLag[]} [lag] @returns {Chart | null} */
-export function chartOf(name, lag) {
+/** @param {string} name @param {boolean} isPlain @param {SlideLag[]} [lag] @returns {Chart | null} */
+export function chartOf(name, isPlain, lag) {
   if (lag !== undefined && (name === "behind" || name === "lag")) return lagChart(lag, name === "behind");
   const chart = CHARTS.find((each) => `load-${each.name}` === name);
-  return chart === undefined ? null : loadChart(makeFigure(chart));
+  return chart === undefined ? null : loadChart(makeFigure(chart), isPlain);
 }
 
-/** @param {ReturnType<typeof makeFigure>} figure @returns {Chart} */
-function loadChart(figure) {
+/** @param {ReturnType<typeof makeFigure>} figure @param {boolean} isPlain @returns {Chart} */
+function loadChart(figure, isPlain) {
   /** @type {unknown} */
   let drawn;
   return {
@@ -28,8 +28,8 @@ function loadChart(figure) {
     draw(state) {
       if (state.traffic === drawn) return;
       drawn = state.traffic;
-      drawFigure(figure, samplesOf(state), [0, 0]); // The legend takes its room first.
-      drawFigure(figure, samplesOf(state), [figure.field.clientWidth, figure.field.clientHeight]);
+      drawFigure(figure, samplesOf(state), [0, 0], isPlain); // The legend takes its room first.
+      drawFigure(figure, samplesOf(state), [figure.field.clientWidth, figure.field.clientHeight], isPlain);
     },
   };
 }

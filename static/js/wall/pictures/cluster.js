@@ -1,19 +1,20 @@
 // @ts-check
 /** The picture of one recorded run, drawn as its lesson or sentence asks. */
-import { cueAt, withoutLosses } from "../../core/state.js";
+import { cueAt } from "../../core/state.js";
 import { spotOf } from "../../diagram/spots.js";
 import { sentenceOf } from "../../diagram/wording.js";
-import { logStyleOf, topicsOf } from "../../interview/question/sentence-marks.js";
+import { sentenceLook } from "../../interview/question/sentence-marks.js";
+import { Fitter, plainLook } from "./fitter.js";
 import { statesOf } from "./recordings.js";
-import { Stage } from "./stage.js";
 
+/** @typedef {import("../../diagram/look.js").Look} Look */
 /** @typedef {import("./picture.js").Showing} Showing */
 
 export class ClusterScene {
   /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} picture @param {Showing} showing */
   static async of(sheet, recording, picture, showing) {
     const scene = new ClusterScene(sheet, recording, picture, showing);
-    await scene.stage.load();
+    await scene.fitter.stage.load();
     return scene;
   }
 
@@ -22,23 +23,23 @@ export class ClusterScene {
     this.stateAt = statesOf(recording);
     // What's shown is chosen once, so that nothing jumps when a node or a shard is added.
     this.states = [this.stateAt(Infinity), this.stateAt(-Infinity)];
-    this.delaysLosses = Boolean(picture.is_plain && showing.isPlaying);
-    this.stage = new Stage(sheet, { ...lookOf(picture, this.states[0]), ...showing, lag: recording.lag });
+    const look = lookOf(picture, this.states[0], showing);
+    this.fitter = new Fitter(sheet, look, { paint: showing.redraw }, recording.lag);
   }
 
   /** @param {number} width */
   heightFor(width) {
-    return this.stage.heightFor(this.states, width);
+    return this.fitter.heightFor(this.states, width);
   }
 
   layOut() {
-    return this.stage.layOut(this.states);
+    return this.fitter.layOut(this.states);
   }
 
   /** @param {number} timeUs */
   draw(timeUs) {
     const state = this.stateAt(timeUs);
-    this.stage.draw(this.delaysLosses && hasTwoLeaders(state) ? withoutLosses(state) : state, timeUs);
+    this.fitter.draw(state, timeUs);
     return captionOf(state, timeUs);
   }
 
@@ -48,7 +49,7 @@ export class ClusterScene {
   }
 
   close() {
-    this.stage.close();
+    this.fitter.stage.close();
   }
 }
 
@@ -58,28 +59,24 @@ export function captionOf({ moment }, timeUs) {
   return cue && { text: sentenceOf(cue), tone: cue.tone };
 }
 
-/** While the leader that accepted a write still leads, nobody knows that it's lost. @param {ClusterState} state */
-const hasTwoLeaders = ({ nodes }) =>
-  Object.values(nodes).filter(({ state, replicas }) => state === "up" && replicas[0]?.role === "leader")
-    .length > 1;
-
-/** @param {SlidePicture} picture @param {ClusterState} state @returns {import("./stage.js").Look} */
-function lookOf({ is_plain = false, topics = [], focus, marks, below = "", proof }, state) {
-  // There's room for one gauge or chart: a sentence's own, or else its step's.
-  const kept = below === "" ? focus : undefined;
+/** @param {SlidePicture} picture @param {ClusterState} state @param {Showing} showing @returns {Partial<Look>} */
+function lookOf({ is_plain = false, topics = [], focus, marks, below = "", proof }, state, showing) {
+  const { isPlaying: isFilm = false, isAsked = false } = showing;
   const spot = proof ? spotOf(proof) : null;
-  return {
-    isPlain: is_plain,
-    showsIdleClients: is_plain && marks === undefined && state.run.names?.[2] !== undefined,
-    topics: marks ? topicsOf(marks) : topics,
-    marks,
-    logs: marks
-      ? logStyleOf(marks, state, focus?.logs)
-      : /** @type {import("../../diagram/layout.js").LogStyle} */ (focus?.logs ?? "columns"),
+  /** @type {Partial<Look>} */
+  const step = {
+    ...plainLook(is_plain),
+    isFilm,
+    isAsked,
+    topics,
+    hidesIdleClients: !is_plain || marks !== undefined || state.run.names?.[2] === undefined,
+    losses: is_plain && isFilm ? "delayed" : "shown",
+    logs: /** @type {Look["logs"]} */ (focus?.logs ?? "columns"),
     entries: focus?.entries ?? undefined,
-    gauge: kept?.gauge ?? below,
-    targets: kept?.targets ?? [],
+    gauge: focus?.gauge ?? "",
+    targets: focus?.targets ?? [],
     // Lost writes have a frame already.
     spot: spot === null || "lost" in spot || "chart" in spot ? null : spot,
   };
+  return sentenceLook(marks, below, state, step);
 }

@@ -3,8 +3,8 @@
 import { make, setText } from "../../core/dom.js";
 import { FIGURES } from "../../pages/compare/figures.js";
 import { captionOf } from "./cluster.js";
+import { Fitter, plainLook } from "./fitter.js";
 import { statesOf } from "./recordings.js";
-import { Stage } from "./stage.js";
 
 /** @typedef {ClusterState & { lanes: Record<string, ClusterState>, figures: Record<string, Figures> }} Comparison */
 
@@ -19,7 +19,7 @@ export class ComparisonScene {
   /** @param {HTMLElement} sheet @param {SlideRecording} recording @param {SlidePicture} _picture @param {import("./picture.js").Showing} showing */
   static async of(sheet, recording, _picture, showing) {
     const scene = new ComparisonScene(sheet, recording, showing);
-    await Promise.all(scene.lanes.map(({ stage }) => stage.load()));
+    await Promise.all(scene.lanes.map(({ fitter }) => fitter.stage.load()));
     return scene;
   }
 
@@ -31,12 +31,12 @@ export class ComparisonScene {
     const logs = Object.keys(last.lanes).length > 2 ? "none" : "columns";
     this.lanes = Object.keys(last.lanes).map((name) => {
       const root = sheet.appendChild(make("section", {}, make("h3", {}, last.figures[name].title)));
-      const stage = new Stage(root, { ...showing, isPlaying: true, logs, isPlain: true });
+      const fitter = new Fitter(root, { ...plainLook(true), logs, isFilm: true }, { paint: showing.redraw });
       const values = SHOWN.map(() => make("dd"));
       root.append(
         make("dl", {}, ...SHOWN.flatMap(([title], place) => [make("dt", {}, title), values[place]])),
       );
-      return { name, stage, values, states: [last.lanes[name], first.lanes[name]] };
+      return { name, fitter, values, states: [last.lanes[name], first.lanes[name]] };
     });
   }
 
@@ -44,15 +44,15 @@ export class ComparisonScene {
     return HEIGHT_MIN;
   }
 
-  async layOut() {
-    for (const { stage, states } of this.lanes) await stage.layOut(states);
+  layOut() {
+    for (const { fitter, states } of this.lanes) fitter.layOut(states);
   }
 
   /** @param {number} timeUs */
   draw(timeUs) {
     const { lanes, figures, moment } = this.stateAt(timeUs);
-    for (const { name, stage, values } of this.lanes) {
-      stage.draw(lanes[name], timeUs);
+    for (const { name, fitter, values } of this.lanes) {
+      fitter.draw(lanes[name], timeUs);
       SHOWN.forEach(([, say, isBad], place) => {
         setText(values[place], say(figures[name], timeUs));
         values[place].classList.toggle("bad", Boolean(isBad?.(figures[name])));
@@ -67,6 +67,6 @@ export class ComparisonScene {
   }
 
   close() {
-    for (const { stage } of this.lanes) stage.close();
+    for (const { fitter } of this.lanes) fitter.stage.close();
   }
 }

@@ -17,7 +17,7 @@ const scene = new LiveScene(sheet, "embed", hasRun ? replay : undefined);
 new ResizeObserver(([{ contentRect: frame }]) => {
   const scale = Math.min(frame.width / WALL.width, frame.height / WALL.height);
   if (scale > 0) sheet.style.setProperty("--zoom", String(ZOOM * scale));
-  scene.stage.look.redraw();
+  scene.stage.redraw();
 }).observe(byId("main"));
 handBackKeys();
 void begin(scene);

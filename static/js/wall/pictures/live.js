@@ -7,8 +7,8 @@ import { Store } from "../../core/store.js";
 import { speakersOf } from "../../diagram/lanes.js";
 import { sentenceOf } from "../../diagram/wording.js";
 import { captionOf } from "./cluster.js";
+import { Fitter } from "./fitter.js";
 import { sizeOf } from "./print.js";
-import { Stage } from "./stage.js";
 import { menuOf, shardVerbs, verbsOf } from "./verbs.js";
 
 /** How long a refusal, or the news that the run is slowed, takes the caption's place. */
@@ -29,8 +29,7 @@ export class LiveScene {
   #slowedAtMs = performance.now();
   /** What the stage was laid out for. */
   #laidOut = "";
-  #isBusy = true;
-  #request = 0;
+  #isLoaded = false;
   /** The newest operation that somebody asked for. */
   #asked = 0;
 
@@ -39,15 +38,18 @@ export class LiveScene {
     const { store } = this;
     this.sheet = sheet;
     this.verbs = verbs;
-    this.stage = new Stage(sheet, {
-      logs: "columns",
-      isPlaying: true,
-      redraw: () => this.#redraw(),
-      choose: (target) =>
-        target.kind === "shard"
-          ? store.showShard(target.id)
-          : void menuOf(store, target).then((menu) => this.#open(menu)),
-    });
+    this.fitter = new Fitter(
+      sheet,
+      { isFilm: true },
+      {
+        paint: (atMs) => sheet.isConnected && this.#paint(atMs),
+        choose: (target) =>
+          target.kind === "shard"
+            ? store.showShard(target.id)
+            : void menuOf(store, target).then((menu) => this.#open(menu)),
+      },
+    );
+    this.stage = this.fitter.stage;
     sheet.append(this.#caption, this.#row);
     sheet.addEventListener(
       "keydown",
@@ -69,9 +71,12 @@ export class LiveScene {
     store.subscribe(() => {
       this.#followRequest();
       this.#clock.follow(store, performance.now());
-      this.#redraw();
+      this.stage.redraw();
     });
-    void this.stage.load().then(() => this.#resume());
+    void this.stage.load().then(() => {
+      this.#isLoaded = true;
+      this.stage.redraw();
+    });
   }
 
   /** From inside one shard, go to the shard that a new operation goes to. */
@@ -85,32 +90,20 @@ export class LiveScene {
     if (isNew && !showsAll && asked.shard !== shard) this.store.showShard(asked.shard);
   }
 
-  #resume() {
-    this.#isBusy = false;
-    this.#redraw();
-  }
-
-  #redraw() {
-    this.#request ||= requestAnimationFrame((atMs) => {
-      this.#request = 0;
-      if (this.sheet.isConnected) this.#paint(atMs);
-    });
-  }
-
   /** @param {number} atMs */
   #paint(atMs) {
     const { whole, isPlaying } = this.store;
     const timeUs = this.#clock.read(atMs);
     this.#drawCaption(whole, timeUs, atMs);
-    if (whole === null || this.#isBusy) return;
+    if (whole === null || !this.#isLoaded) return;
     this.#drawRow();
     const { nodes, shards, others, regions, traffic } = whole;
     // As on a lesson's slides, clients that have names are there before they act.
-    this.stage.look.showsIdleClients = whole.run.names?.[2] !== undefined;
+    this.stage.set({ hidesIdleClients: whole.run.names?.[2] === undefined });
     const { showsAll, shard, state } = this.store;
-    this.stage.shard = showsAll ? null : shard;
+    this.fitter.shard = showsAll ? null : shard;
     const cast = JSON.stringify([
-      this.stage.shard,
+      this.fitter.shard,
       state && speakersOf(state).some(({ lane }) => lane > 1), // The room of an outer lane comes back.
       Object.keys(nodes),
       shards?.length,
@@ -118,15 +111,13 @@ export class LiveScene {
       others,
       !regions,
       !traffic,
-      sizeOf(this.stage.root),
+      sizeOf(this.fitter.root),
     ]);
-    if (cast !== this.#laidOut) {
-      [this.#laidOut, this.#isBusy] = [cast, true];
-      return void this.stage.layOut([whole]).then(() => this.#resume());
-    }
+    if (cast !== this.#laidOut) this.fitter.layOut([whole]);
+    this.#laidOut = cast;
     const selected = this.#menu?.label ?? "";
-    this.stage.draw(whole, timeUs, selected in nodes ? selected : null);
-    if (isPlaying) this.#redraw();
+    this.fitter.draw(whole, timeUs, selected in nodes ? selected : null);
+    if (isPlaying) this.stage.redraw();
   }
 
   /** @param {ClusterState | null} state @param {number} timeUs @param {number} atMs */
@@ -170,7 +161,7 @@ export class LiveScene {
     this.#menu = menu?.more?.length ? menu : null;
     this.sheet.toggleAttribute("data-has-menu", this.#menu !== null);
     this.#drawRow();
-    this.#redraw();
+    this.stage.redraw();
     if (this.#menu) this.#row.querySelector("button")?.focus({ preventScroll: true });
   }
 
@@ -187,14 +178,14 @@ export class LiveScene {
   /** Show an answer if it's a refusal, and return whether it's OK. @param {Answer} answer */
   report({ ok, error }) {
     this.#warn(ok ? "" : (error?.says ?? "The server refused this without giving a reason."), REFUSAL_MS);
-    if (!ok) setTimeout(() => this.#redraw(), REFUSAL_MS);
+    if (!ok) setTimeout(() => this.stage.redraw(), REFUSAL_MS);
     return ok;
   }
 
   /** @param {string} says @param {number} forMs */
   #warn(says, forMs) {
     this.#trouble = { says, untilMs: performance.now() + forMs };
-    this.#redraw();
+    this.stage.redraw();
   }
 
   close() {

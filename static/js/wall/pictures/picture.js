@@ -1,6 +1,7 @@
 // @ts-check
 /** A slide's picture in a box: still, playing its recording, or live. Several can stand on one page. */
-import { stillness } from "../../diagram/diagram.js";
+import { Painter } from "../../diagram/painter.js";
+import { stillness } from "../../diagram/stage.js";
 import { convert, STEP_MS_MAX } from "../../systems/film.js";
 import { ClusterScene } from "./cluster.js";
 import { isReady, makeSheet, ZOOM } from "./print.js";
@@ -14,7 +15,7 @@ import { recordingOf } from "./recordings.js";
  * One kind of picture. Lengths are in its own units: see `print.js`.
  * @typedef {object} Scene
  * @property {(width: number) => number} heightFor the least height that shows its evidence
- * @property {() => Promise<void>} layOut choose what to show, once it's on the page
+ * @property {() => void} layOut choose what to show, once it's on the page
  * @property {(timeUs: number) => Caption | null} draw
  * @property {(timeUs: number) => string} sentenceAt with reduced motion, each gets one still
  * @property {() => void} close
@@ -59,7 +60,7 @@ export class Picture {
   #caption = "";
   /** Draws the next frame of what's shown. @type {(atMs: number) => void} */
   #paint = () => {};
-  #request = 0;
+  #painter = new Painter((atMs) => this.#paint(atMs));
 
   /**
    * @param {HTMLElement} box an empty, positioned element, measured in wall pixels
@@ -83,7 +84,7 @@ export class Picture {
   /** Go to a position of the recording that's playing or paused. @param {number} playedMs */
   seek(playedMs) {
     this.#playedMs = playedMs;
-    this.#redraw();
+    this.#painter.request();
   }
 
   /**
@@ -100,20 +101,13 @@ export class Picture {
     const scene = await sceneOf(sheet, picture, {
       isPlaying: !still,
       isAsked: isAsked || picture.is_asked,
-      redraw: () => this.#redraw(),
+      redraw: () => this.#painter.request(),
     });
     const { beats } = await recordingOf(picture.recording);
-    if (turn === this.#turn) {
-      sheet.classList.add("unfinished");
-      this.box.append(sheet);
-      await scene.layOut();
-    }
-    if (turn !== this.#turn) {
-      sheet.remove();
-      return scene.close();
-    }
+    if (turn !== this.#turn) return scene.close();
+    this.box.append(sheet);
+    scene.layOut();
     this.#replace({ sheet, scene });
-    sheet.classList.remove("unfinished");
     const untilMs = picture.until_ms ?? beats[beats.length - 1].position_ms;
     this.#playedMs = playedMs;
     this.#play(scene, beats, still ? untilMs : (picture.from_ms ?? beats[0].position_ms), untilMs, !still);
@@ -148,14 +142,14 @@ export class Picture {
       const atUs = Math.round(convert(beats, positionMs, "position_ms", "at_us"));
       if (stillness.matches && isMoving && positionMs < untilMs) {
         const said = scene.sentenceAt(atUs) || (sentence ?? "");
-        if (said === sentence) return this.#redraw();
+        if (said === sentence) return this.#painter.request();
         sentence = said;
       }
       this.#atUs = atUs;
       const caption = scene.draw(this.#atUs);
       if (hasCaptions) this.#tell(caption);
       if (!isMoving) return;
-      if (positionMs < untilMs) return this.#redraw();
+      if (positionMs < untilMs) return this.#painter.request();
       isPlaying = false;
       this.listener.onEnd?.();
     };
@@ -166,13 +160,6 @@ export class Picture {
   #tell(caption) {
     if (caption !== null && caption.text !== this.#caption)
       this.listener.onCaption?.((this.#caption = caption.text), caption.tone);
-  }
-
-  #redraw() {
-    this.#request ||= requestAnimationFrame((atMs) => {
-      this.#request = 0;
-      this.#paint(atMs);
-    });
   }
 
   /** @param {{ sheet: HTMLElement, scene: Pick<Scene, "close"> } | null} shown */
@@ -187,7 +174,7 @@ export class Picture {
   /** Hold a recording where it is, or let it go on. @param {boolean} isPaused */
   pause(isPaused) {
     this.#isPaused = isPaused;
-    this.#redraw();
+    this.#painter.request();
   }
 
   close() {

@@ -1,6 +1,7 @@
 // @ts-check
 /** A story of /systems: the same failure on each system, side by side, with its verdict. */
 import { make, setText } from "../../core/dom.js";
+import { inPrint } from "../../diagram/svg.js";
 import { frameAt, showLabel } from "../../systems/film.js";
 import { Sketch } from "../../systems/sketch.js";
 import { sizeOf } from "./print.js";
@@ -29,14 +30,14 @@ export class StoryScene {
     return HEIGHT_MIN;
   }
 
-  async layOut() {
+  layOut() {
     for (const { sketch } of this.takes) sketch.resize(sizeOf(sketch.host));
   }
 
   /** @param {number} timeUs */
   draw(timeUs) {
     for (const { panel, verdict, note, sketch } of this.takes) {
-      sketch.draw(panel, timeUs);
+      inPrint(true, () => sketch.draw(panel, timeUs));
       const frame = frameAt(panel, timeUs);
       showLabel(verdict, frame.verdict);
       setText(note, frame.note);

@@ -1,26 +1,28 @@
 // @ts-check
 /** Draws the requests that were offered against those that were served, and beside them the queue between the two. */
-import { make, setText } from "../core/dom.js";
-import { number, timestamp } from "../core/phrases.js";
-import { set, shape } from "../diagram/svg.js";
+import { make, setText } from "../../core/dom.js";
+import { number, timestamp } from "../../core/phrases.js";
+import { set, shape } from "../svg.js";
 
 /** @typedef {{ at_us: number } & Record<string, number>} Sample a value for each line; one that lacks it has a gap */
 
 /** The charts are stretched to their room, so this is only the unit of their paths. */
 const SIZE = 100;
 
-/** @param {Page["diagram"]} diagram @returns {Page["diagram"]["drawGauge"]} */
-export function loadCharts(diagram) {
+/** @param {HTMLElement} host */
+export function loadCharts(host) {
   const rates = chart(["offered", "served"], (name, value) => `${value}/s ${name}`);
   const queue = chart(["queued"], (_name, value) => `${value} waiting`);
-  diagram.host.after(make("div", { className: "gauge load-gauge" }, rates.root, queue.root));
+  const root = make("div", { className: "gauge load-gauge" }, rates.root, queue.root);
+  host.after(root);
   /** @type {unknown} */
   let drawn = null;
-  return ({ gauges }) => {
+  const drawBoth = (/** @type {ClusterState} */ { gauges }) => {
     if (gauges?.load === drawn) return;
     drawn = gauges?.load;
     for (const { draw } of [rates, queue]) draw((gauges?.load ?? []).map((point) => ({ ...point })));
   };
+  return { root, draw: drawBoth, drawShards: drawBoth }; // The load is the whole cluster's.
 }
 
 /** Create a chart of some lines over time. @param {string[]} names @param {(name: string, value: string) => string} words */

@@ -1,7 +1,7 @@
 // @ts-check
 /** Draws the ring of consistent hashing: each shard's points, the arcs that they own, and the keys. */
-import { clamp, Keyed, set, shape, write } from "../diagram/svg.js";
-import { counted } from "../core/phrases.js";
+import { clamp, Keyed, set, shape, write } from "../svg.js";
+import { counted } from "../../core/phrases.js";
 
 const RADIUS = 88;
 const COLOURS = ["--follower", "--leader", "--ok", "--candidate", "--bad", "--ink-2"];
@@ -32,13 +32,9 @@ function inLegend(shard) {
 /** @param {number} shard */
 const colourOf = (shard) => `var(${COLOURS[shard % COLOURS.length]})`;
 
-/** Add the ring to the stage, and return the function that draws it. @param {Page["diagram"]} diagram */
-export function hashRing(diagram) {
-  const root = shape(
-    "svg",
-    { class: "gauge hash-ring", viewBox: "-190 -135 380 245", role: "img" },
-    diagram.host,
-  );
+/** @param {HTMLElement} host */
+export function hashRing(host) {
+  const root = shape("svg", { class: "gauge hash-ring", viewBox: "-190 -135 380 245", role: "img" }, host);
   const [arcs, dots, marks] = [0, 1, 2].map(() => shape("g", {}, root));
   const [total, moved] = [-2, 16].map((y) => shape("text", { y }, root));
   const owned = new Keyed(() => ({ root: shape("path", { class: "arc" }, arcs) }));
@@ -49,7 +45,7 @@ export function hashRing(diagram) {
     const [name, count] = ["name", "held"].map((each) => shape("text", { class: each }, root));
     return { root, name, count, point: shape("circle", { class: "point", r: 8 }, root) };
   });
-  return (/** @type {ClusterState} */ { gauges }) => {
+  const drawShards = (/** @type {ClusterState} */ { gauges }) => {
     const [ring, stored] = [gauges?.ring_points ?? [], Object.entries(gauges?.ring_keys ?? {})];
     const held = (/** @type {number} */ shard) =>
       counted(stored.filter(([, key]) => key.shard === shard).length, "key");
@@ -90,4 +86,5 @@ export function hashRing(diagram) {
     const order = [...positions.keys()].map((shard) => `shard ${shard} with ${held(shard)}`);
     set(root, { "aria-label": `The ring, clockwise: ${order.join(", ")}` });
   };
+  return { root, drawShards };
 }

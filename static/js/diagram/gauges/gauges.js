@@ -1,0 +1,137 @@
+// @ts-check
+/** Draws a step's gauge: the leaders' leases, the parts of an outage, the load, a system's status, a stopwatch, or the hash ring. */
+import { duration, timestamp } from "../../core/phrases.js";
+import { clamp, Keyed, set, shape } from "../svg.js";
+import { loadStyles, make, setText } from "../../core/dom.js";
+import { skinOf } from "../../core/vocabulary.js";
+import { drawStatusView } from "../../systems/status-view.js";
+import { loadCharts } from "./load.js";
+import { hashRing } from "./ring.js";
+
+await loadStyles(new URL("../../../css/diagram/gauges.css", import.meta.url));
+
+/**
+ * @typedef {object} Gauge
+ * @property {Element} [root]
+ * @property {(state: ClusterState, timeUs: number) => void} [draw] draws it below the diagram
+ * @property {(state: ClusterState, layout: import("../layout.js").Layout, timeUs: number) => void} [drawOn] draws it on the diagram
+ * @property {(state: ClusterState) => void} [drawShards] draws it with the overview
+ */
+/** @typedef {(host: HTMLElement, layer: Element) => Gauge} MakeGauge */
+
+const PARTS = ["Noticing", "Electing", "Reconnecting"];
+/** The bar's full length. It grows with the longest outage, so that a shorter one looks shorter. */
+let longestUs = 10_000_000;
+
+/** @type {Record<string, MakeGauge>} */
+const GAUGES = {
+  lease: leaseRings,
+  load: loadCharts,
+  outage: outageBar,
+  ring: hashRing,
+  status: statusView,
+  wait: stopwatch(writeWait),
+  leaderless: stopwatch(leaderWait),
+};
+
+/** Add a gauge to a stage. @param {string} name @param {HTMLElement} host @param {Element} layer the diagram's upper one */
+export const makeGauge = (name, host, layer) => GAUGES[name]?.(host, layer);
+
+/** @type {MakeGauge} */
+function leaseRings(_host, above) {
+  const layer = shape("g", { class: "gauge leases" });
+  above.prepend(layer);
+  const figures = new Keyed(() => {
+    const root = shape("g", {}, layer);
+    const ring = shape("circle", { pathLength: 100, transform: "rotate(-90)" }, root);
+    return { root, ring, label: shape("text", {}, root) };
+  });
+  return {
+    root: layer,
+    drawOn: (state, { nodes, radius }, timeUs) =>
+      figures.update(
+        Object.entries(state.gauges?.leases ?? {}).filter(([node]) => node in nodes),
+        ([node]) => node,
+        ({ root, ring, label }, [node, { from_us, until_us }]) => {
+          const left = clamp(0, (until_us - timeUs) / Math.max(1, until_us - from_us), 1);
+          set(root, { transform: `translate(${nodes[node].x},${nodes[node].y})`, class: left ? "" : "over" });
+          set(ring, { r: radius + 8, "stroke-dasharray": `${(100 * left).toFixed(1)} 200` });
+          // What's left by the node's own clock, which may be slow.
+          const clock = Number(state.nodes[node].settings.clock ?? 100) / 100;
+          const time = timestamp((until_us - timeUs) * clock, 1);
+          set(label, { y: 0.68 * radius, "font-size": clamp(11, 0.22 * radius, 14) });
+          setText(label, left ? `${radius > 55 ? "lease: " : ""}${time}` : "expired");
+        },
+      ),
+  };
+}
+
+/** @type {MakeGauge} */
+function outageBar(host) {
+  const bars = PARTS.map(() => make("i"));
+  const labels = PARTS.map(() => make("span"));
+  const root = make("div", { className: "gauge outage" }, make("div", {}, ...bars), make("p", {}, ...labels));
+  host.after(root);
+  return {
+    root,
+    draw(state, timeUs) {
+      const marks = state.gauges?.outage_us ?? [];
+      const at = (/** @type {number} */ place) => Math.min(marks[place] ?? timeUs, timeUs);
+      root.classList.toggle("begun", marks.length > 0);
+      longestUs = Math.max(longestUs, at(PARTS.length) - at(0));
+      PARTS.forEach((name, place) => {
+        const lengthUs = at(place + 1) - at(place);
+        bars[place].style.width = `${(100 * lengthUs) / longestUs}%`;
+        setText(labels[place], lengthUs > 0 ? `${name} ${duration(lengthUs)}` : "");
+      });
+    },
+  };
+}
+
+/** @type {MakeGauge} */
+function statusView(host) {
+  const root = make("div", { className: "gauge status-view" });
+  host.after(root);
+  /** @type {ClusterState | null} */
+  let drawn = null;
+  return {
+    root,
+    draw(state) {
+      const skin = skinOf(state);
+      if (skin && state !== drawn) drawStatusView(root, skin.view((drawn = state)));
+    },
+  };
+}
+
+/**
+ * Return a gauge that shows a time beside the clients.
+ * @param {(state: ClusterState, timeUs: number) => string} read @returns {MakeGauge}
+ */
+function stopwatch(read) {
+  return (_host, layer) => {
+    const label = shape("text", { class: "gauge stopwatch" }, layer);
+    return {
+      root: label,
+      drawOn(state, { clients, width: edge }, timeUs) {
+        const [{ x, y, width }] = Object.values(clients).slice(-1);
+        // An excerpt has no clients.
+        set(label, y > 0 ? { x: x + width / 2 + 12, y: y + 6 } : { x: edge - 170, y: 20 });
+        setText(label, read(state, timeUs));
+      },
+    };
+  };
+}
+
+/** Say how long the newest write has waited for its answer. @param {ClusterState} state @param {number} timeUs */
+function writeWait({ operations }, timeUs) {
+  const write = Object.values(operations).findLast(({ kind }) => kind === "write");
+  if (write === undefined) return "";
+  const waitedUs = Math.max(0, (write.returned_us ?? timeUs) - write.called_us);
+  return `${write.returned_us === null ? "waiting" : "waited"} ${timestamp(waitedUs, 1)}`;
+}
+
+/** Say how long the first crash has left the cluster without a leader. @param {ClusterState} state @param {number} timeUs */
+function leaderWait({ gauges }, timeUs) {
+  const [crashedUs, , electedUs = timeUs] = gauges?.outage_us ?? [];
+  return crashedUs === undefined ? "" : `no leader for ${timestamp(Math.max(0, electedUs - crashedUs), 1)}`;
+}

@@ -1,0 +1,79 @@
+// @ts-check
+/**
+ * A stage's options, as plain data. The drawing code finds them in `layout.look`, and the style sheets in the
+ * attributes of the stage's element.
+ */
+
+/** @typedef {typeof DEFAULT_LOOK} Look */
+
+export const DEFAULT_LOOK = {
+  /** @type {import("./layout.js").LogStyle} */
+  logs: "columns",
+  /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
+  entries: undefined,
+  /** What to fit into the box. With null, it's all, unless the box has `--excerpt`. @type {import("./layout.js").Part | null} */
+  part: null,
+  /** True to draw all shards as rows, instead of one in full. */
+  isOverview: false,
+  /** A name from `gauges/gauges.js`. */
+  gauge: "",
+
+  /** True if labels leave out details such as timestamps and the numbers of followers. */
+  isPlain: false,
+  /** True if the logs show only their writes. */
+  isBare: false,
+  /** True if keys and values mean nothing to the reader: requests are dots, and a client only says how its last one went. */
+  isSketch: false,
+  /** False if clients keep their numbers even if they have names: commands need the numbers. */
+  hasNames: true,
+  /** True if a named client's box also has its number, because a text beside it uses numbers. */
+  hasNumbers: false,
+  /** True to give times as precisely as a run in real time, because one stands beside it. */
+  hasExactTimes: false,
+  /** True for a wall or paper: no text is small, and what doesn't fit is left out. */
+  isLargePrint: false,
+  /** True if a region has buttons for its faults. */
+  hasButtons: false,
+
+  /** Marks to leave out, by their names in `css/diagram/looks.css`. @type {string[]} */
+  hides: [],
+  /** True if every client but the first is left out until it has something to do. */
+  hidesIdleClients: false,
+  /** True if a mark appears only once `topics` or `marks` has introduced it. */
+  isGradual: false,
+  /** What a lesson explains. @type {string[]} */
+  topics: [],
+  /** What the sentence on the stage names, if there is one. @type {string[] | null} */
+  marks: null,
+  /** `delayed` marks a write as lost only once the leader that accepted it has stepped down. @type {"shown" | "delayed" | "hidden"} */
+  losses: "shown",
+  /** True while a prepared run plays. */
+  isFilm: false,
+  /** True to hide the marks that would answer an open question. */
+  isAsked: false,
+
+  /** What a step is about, such as `node:C`, `log:B`, `client:1` or `link:A-B`. @type {string[]} */
+  targets: [],
+  /** True to dim all but the targets. */
+  dims: false,
+  /** The chart that stands beside the picture, such as `behind`. */
+  chart: "",
+  /** Gets a ring, and is kept in view. @type {Spot | null} */
+  spot: null,
+  /** What the word under the pointer means: a role, or an operation's id. @type {string | number | null} */
+  pointed: null,
+  /** Nodes that get a tick. @type {string[]} */
+  holders: [],
+};
+
+/** Return the attributes for the style sheets; null removes one. @param {Look} look */
+export const attributesOf = (look) => ({
+  "data-flags": Object.entries(look)
+    .flatMap(([name, value]) => (value === true ? name : []))
+    .join(" "),
+  "data-hides": look.hides.join(" "),
+  "data-topics": look.topics.join(" "),
+  "data-marks": look.marks?.join(" ") ?? null,
+  "data-chart": look.chart || null,
+  "data-points-at": look.pointed,
+});

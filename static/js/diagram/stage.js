@@ -1,0 +1,232 @@
+// @ts-check
+/**
+ * The stage: the one component through which every page, the wall and paper show a cluster. A host gives it a box,
+ * a look and the moment to draw. The stage scales the picture to the box, and paints it again when either changes.
+ */
+import { Diagram } from "./diagram.js";
+import { attributesOf, DEFAULT_LOOK } from "./look.js";
+import { Painter } from "./painter.js";
+import { Parts } from "./parts.js";
+import { inPrint } from "./svg.js";
+
+/** @typedef {import("./look.js").Look} Look */
+/** @typedef {{ of(state: ClusterState): ClusterState, choose(target: Target): unknown }} Preview */
+/** @typedef {{ look: Look, size: import("./svg.js").Extent, isExcerpt: boolean, preview: Preview | null }} Setup a new one draws everything again */
+/**
+ * @typedef {object} View a moment to draw
+ * @property {ClusterState} state one shard, or all of them for the overview
+ * @property {number} timeUs
+ * @property {string | null} [selected] a node
+ * @property {MomentState | null} [cue] gets a caption
+ * @property {boolean} [isPlaying] true to paint the next frame too, so that moving parts can be drawn in cheaper ways
+ */
+/**
+ * @typedef {object} Listener
+ * @property {(atMs: number) => void} [paint] is called in each frame, and calls `draw`; by default, the last view is drawn again
+ * @property {(target: Target, at: Point, element: Element) => unknown} [choose] without it, nothing can be pressed
+ */
+
+/** Matches if the visitor has turned animations off. */
+export const stillness = matchMedia("(prefers-reduced-motion: reduce)");
+
+export class Stage {
+  /** Change it with `set`. */
+  look = DEFAULT_LOOK;
+  /** The view that was drawn last. @type {View | null} */
+  view = null;
+  #diagram;
+  #size = { width: 0, height: 0 };
+  /** @type {Setup | null} */
+  #setup = null;
+  /** @type {Preview | null} */
+  #preview = null;
+  /** @type {import("./shards/overview.js").Overview | null} */
+  #overview = null;
+  /** @type {{ name: string } & import("./gauges/gauges.js").Gauge} */
+  #gauge = { name: "" };
+  #refresh = () => {
+    this.#setup = null;
+    this.redraw();
+  };
+  #parts = new Parts(
+    {
+      overview: () => import("./shards/overview.js"),
+      gauges: () => import("./gauges/gauges.js"),
+      focus: async () => new (await import("./focus.js")).Focus(this.host, this.#diagram.above),
+    },
+    this.#refresh,
+  );
+  #sizes = new ResizeObserver(([entry]) => this.resize(entry.contentRect));
+
+  /** @param {HTMLElement} host an empty `.diagram`, which dispatches `drawn` and `chosen` @param {Partial<Look>} [look] @param {Listener} [listener] */
+  constructor(host, look = {}, { paint, choose } = {}) {
+    this.host = host;
+    this.painter = new Painter(paint ?? (() => this.view && this.draw(this.view)));
+    this.#diagram = new Diagram(host, this.#refresh, () => this.redraw());
+    this.#take({ ...DEFAULT_LOOK, ...look });
+    this.#sizes.observe(host);
+    stillness.addEventListener("change", this.#refresh);
+    host.classList.toggle("passive", choose === undefined);
+    if (choose) this.#listen(choose);
+  }
+
+  /** Change some options. @param {Partial<Look>} changes */
+  set(changes) {
+    const isNew = (/** @type {keyof Look} */ name) =>
+      JSON.stringify(changes[name]) !== JSON.stringify(this.look[name]);
+    if (!(/** @type {(keyof Look)[]} */ (Object.keys(changes)).some(isNew))) return;
+    this.#take({ ...this.look, ...changes });
+    this.#refresh();
+  }
+
+  /** @param {Look} look */
+  #take(look) {
+    this.look = look;
+    for (const [name, value] of Object.entries(attributesOf(look)))
+      if (value === null) this.host.removeAttribute(name);
+      else this.host.setAttribute(name, String(value));
+    // Both would otherwise wait for the first drawing.
+    this.#diagram.prepare(look);
+    this.#placeGauge();
+  }
+
+  /** Paint in the next frame. */
+  redraw() {
+    this.painter.request();
+  }
+
+  /** Take the host's size. The stage notices it by itself, but only in the next frame. @param {import("./svg.js").Extent} size */
+  resize({ width, height }) {
+    this.#size = { width: Math.floor(width), height: Math.floor(height) };
+    this.#refresh();
+  }
+
+  /** Load all parts that are otherwise loaded on demand, so that the first drawing is complete. */
+  async load() {
+    await Promise.all([this.#parts.loadAll(), this.#diagram.parts.loadAll()]);
+    this.#placeGauge();
+  }
+
+  close() {
+    this.#sizes.disconnect();
+    stillness.removeEventListener("change", this.#refresh);
+  }
+
+  /** Draw a view now. @param {View} view */
+  draw(view) {
+    const { host, look } = this;
+    this.view = view;
+    const setup = (this.#setup ??= {
+      look,
+      size: this.#size,
+      isExcerpt: look.part
+        ? look.part !== "all"
+        : getComputedStyle(host).getPropertyValue("--excerpt") !== "",
+      preview: this.#preview,
+    });
+    if (!look.isOverview) {
+      this.#overview?.root.remove();
+      this.#overview = null;
+    }
+    const isNew = inPrint(look.isLargePrint, () => {
+      const isDrawn = look.isOverview
+        ? this.#drawOverview(view, setup)
+        : this.#diagram.draw(view, setup, stillness.matches);
+      this.drawGauge(view);
+      return isDrawn;
+    });
+    if (view.isPlaying) this.redraw();
+    if (!isNew) return;
+    if (look.targets.length + look.holders.length > 0 || look.pointed !== null) this.#parts.need("focus");
+    this.#parts.made.focus?.draw(look, this.layout);
+    for (const each of host.matches(".passive") ? host.querySelectorAll('[tabindex="0"]') : [])
+      each.setAttribute("tabindex", "-1");
+    host.dispatchEvent(new Event("drawn"));
+  }
+
+  /** Return whether anything new was drawn. @param {View} view @param {Setup} setup */
+  #drawOverview({ state }, setup) {
+    const module = this.#parts.need("overview");
+    return module !== undefined && (this.#overview ??= new module.Overview(this.host)).draw(state, setup);
+  }
+
+  #placeGauge() {
+    const name = this.look.gauge;
+    if (name === this.#gauge.name) return;
+    const module = this.#parts.need("gauges");
+    if (module === undefined) return;
+    this.#gauge.root?.remove();
+    this.#gauge = { name, ...module.makeGauge(name, this.host, this.#diagram.above) };
+  }
+
+  /** Draw only the gauge, which may take room from the picture. @param {View} view */
+  drawGauge({ state, timeUs }) {
+    this.#placeGauge();
+    const { draw, drawOn, drawShards } = this.#gauge;
+    if (this.look.isOverview) return drawShards?.(state);
+    draw?.(state, timeUs);
+    if (this.layout) drawOn?.(state, this.layout, timeUs);
+  }
+
+  /** The layout that was drawn last. */
+  get layout() {
+    return this.#diagram.layout;
+  }
+
+  /** True while so many messages are in flight that they're drawn as dots. */
+  get isCrowded() {
+    return this.#diagram.messages.isCrowded;
+  }
+
+  /**
+   * Return where something is in the window, like `getBoundingClientRect()`; null if it isn't in the picture.
+   * Ask again whenever the host dispatches `drawn`: it may have moved, or appeared. An entry of a long log is
+   * sure to be shown only while it's the look's `spot`.
+   * @param {Spot} spot
+   */
+  anchor(spot) {
+    return this.#overview ? this.#overview.anchor() : this.#diagram.anchor(spot);
+  }
+
+  /** Return the least size at which a look is drawn without being reduced. @param {ClusterState} state @param {number} width @param {Partial<Look>} changes */
+  leastSize(state, width, changes) {
+    return this.#diagram.leastSize(state, { ...this.look, ...changes }, width, this.#size.width);
+  }
+
+  /** Show the network as it would be, and hand clicks to whoever is choosing; null ends that. @param {Preview | null} preview */
+  preview(preview) {
+    this.#preview = preview;
+    this.host.classList.toggle("previewing", preview !== null);
+    this.#refresh();
+  }
+
+  /** @param {NonNullable<Listener["choose"]>} onChosen */
+  #listen(onChosen) {
+    const choose = (/** @type {Event} */ event, /** @type {Point | null} */ point) => {
+      const found = event.target instanceof Element ? event.target.closest("[data-kind]") : null;
+      const element = found?.querySelector(".grip, .link") ?? found;
+      if (element === null) return;
+      event.preventDefault();
+      if (this.#preview) return void this.#preview.choose(targetOf(element));
+      element.dispatchEvent(new Event("chosen", { bubbles: true }));
+      const { left, top, width, height } = element.getBoundingClientRect();
+      onChosen(targetOf(element), point ?? { x: left + width / 2, y: top + height / 2 }, element);
+    };
+    for (const kind of /** @type {const} */ (["click", "contextmenu"]))
+      this.host.addEventListener(kind, (event) => choose(event, { x: event.clientX, y: event.clientY }));
+    this.host.addEventListener("keydown", (event) => {
+      if (!["Enter", " ", "ContextMenu"].includes(event.key)) return;
+      event.stopPropagation();
+      choose(event, null);
+    });
+  }
+}
+
+/** @param {Element} element @returns {Target} */
+function targetOf(element) {
+  const [kind, id] = [element.getAttribute("data-kind"), element.getAttribute("data-id") ?? ""];
+  if (kind === "link") return { kind, source: id.split("-")[0], target: id.split("-")[1] };
+  if (kind === "message" || kind === "shard") return { kind, id: Number(id) };
+  if (kind === "region") return { kind, id, action: element.getAttribute("data-action") };
+  return { kind: kind === "client" || kind === "actor" ? kind : "node", id };
+}
