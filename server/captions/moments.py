@@ -70,8 +70,9 @@ class Moments(OperationMoments):
         self._waiting = ""
         """The last caption about followers that wait for a silent leader."""
         self._refusal = ""
-        self._ignored: tuple[str, list[str | None]] | None = None
         """Why a node last refused its vote."""
+        self._ignored: tuple[str, list[str | None]] | None = None
+        """The last candidate that was ignored, and the leaders at that time."""
         self._objectors: dict[tuple[Any, ...], list[str]] = {}
         """The nodes that found a candidate's log behind, in the last election that had any."""
 
@@ -96,7 +97,7 @@ class Moments(OperationMoments):
         match event.message:
             case AppendEntries() as message:
                 if self._is_healed:
-                    self._tell_reunion(event, message)
+                    self._caption_first_contact(event, message)
             case RequestVote() as message:
                 self._on_vote_requested(event, message)
             case RequestVoteReply() as message:
@@ -205,7 +206,7 @@ class Moments(OperationMoments):
         until_us, topic = event.at_us + self._scaled(HOLD_US), Topic(event.name, event.at_us)
         self._show(event, text, self._state["nodes"], until_us, topic=topic)
 
-    def _tell_reunion(self, event: events.MessageSent, message: AppendEntries) -> None:
+    def _caption_first_contact(self, event: events.MessageSent, message: AppendEntries) -> None:
         """Follow the first message that will tell an old leader about the new one."""
         old = replicas_of(self._state, event.shard).get(event.target)
         is_replaced = old is not None and old["role"] == "leader" and old["term"] < message.term

@@ -43,6 +43,12 @@ ASKING, SAVING, COPYING, CONFIRMING, ANSWERING = range(1, 6)
 """The phases of an operation. Once a later one has begun, events of an earlier one aren't told."""
 
 
+_REFUSALS = {
+    "moved": "{key} belongs to another shard now, so {node} refuses.",
+    "too few": "Too few followers are in sync, so {node} refuses.",
+    "busy": "{node}'s queue is full, so it refuses.",
+}
+"""A node's other reasons to refuse a request, by its answer's outcome."""
 _ASKS_AGAIN = {
     "names": (
         "{asks} {node} again, because that address is cached",
@@ -61,7 +67,7 @@ class OperationMoments(CaptionBase):
         self._command = -1
         """The event of the last command."""
         self._starts_operation = False
-        self._acts: dict[int, None] = {}
+        self._asked_operations: dict[int, None] = {}
         """The operations that weren't started by background traffic."""
         self._started: tuple[str, int] = ("", -BURST_US)
         """Kind and start of the last of them."""
@@ -71,7 +77,7 @@ class OperationMoments(CaptionBase):
         """The operation being told."""
         self._operation_topic = self.topic
         self._phase = 0
-        self._asked, self._asked_us = "", 0
+        self._target, self._sent_us = "", 0
         """The node that its client last sent it to, and when."""
         self._holders: tuple[str, ...] = ()
         """The nodes that had the write when it was acknowledged."""
@@ -129,7 +135,7 @@ class OperationMoments(CaptionBase):
     def _on_operation_started(self, event: events.OperationStarted) -> None:
         if event.cause != self._command or not self._starts_operation:
             return
-        self._acts[event.operation] = None
+        self._asked_operations[event.operation] = None
         (kind, at_us), self._started = self._started, (event.operation_kind, event.at_us)
         is_burst = event.at_us - at_us < self._scaled(BURST_US)
         if kind == event.operation_kind and (
@@ -193,8 +199,8 @@ class OperationMoments(CaptionBase):
 
     def _on_operation_ended(self, event: events.OperationEnded) -> None:
         operation = self._followed(event.operation)
-        if event.operation in self._acts:
-            del self._acts[event.operation]
+        if event.operation in self._asked_operations:
+            del self._asked_operations[event.operation]
             self._ended_us = event.at_us
         if operation is None:
             return
@@ -232,7 +238,7 @@ class OperationMoments(CaptionBase):
                 operation = self._followed(number)
                 if operation is not None and not self._keeps_retrying(operation):
                     text = self._asking(event.target, operation)
-                    self._phase, self._asked, self._asked_us = ASKING, event.target, event.at_us
+                    self._phase, self._target, self._sent_us = ASKING, event.target, event.at_us
                     self._show(event, text, [event.source, event.target], event.arrives_at_us)
             case ClientReply() as message:
                 operation = self._followed(message.operation)
@@ -247,7 +253,7 @@ class OperationMoments(CaptionBase):
     def _asking(self, node: str, operation: Mapping[str, Any]) -> Sentence:
         usual = ("{asks} {node} again", "{asks} {node} instead")
         same, other = _ASKS_AGAIN.get(self._state["settings"]["discovery"], usual)
-        again = same if node == self._asked else other
+        again = same if node == self._target else other
 
         def sentence(name: Naming) -> str:
             who = name(operation["client"])
@@ -331,21 +337,13 @@ class OperationMoments(CaptionBase):
         if operation is None or self._phase == ANSWERING:
             return
         message = self._state["messages"].get(str(event.message_id))
-        awaited, node = operation["waits_for"], operation["target"]
-        policy = self._policy(node, operation)[0]
-        if awaited is None and self._phase == SAVING and policy in ("quorum", "sync"):
-            # The state only says what the newest leader waits for, and this one has been replaced.
-            voters = self._voters
-            more = len(voters) // 2 if policy == "quorum" else len(voters) - 1
-            awaited = {"nodes": [name for name in voters if name != node], "more": more}
+        node = operation["target"]
         text: Sentence
+        place: list[str] | None
         if message is not None and message["operation"] == operation["id"]:
             text = unanswered(event.target, operation["client"])
             place = [event.target]
-        elif awaited is not None:
-            place = [name for name in awaited["nodes"] if not self._reaches(node, name)]
-            if len(awaited["nodes"]) - len(place) >= awaited["more"]:
-                return
+        elif (place := self._blocking_followers(operation)) is not None:
             silent = f"{some(place, 'The others')} can't answer"
             text = f"{silent}, so the OK has to wait."
             replicas = replicas_of(self._state, operation["shard"])
@@ -354,8 +352,22 @@ class OperationMoments(CaptionBase):
         else:
             return
         self._phase, self._shard = ANSWERING, operation["shard"]
-        until_us = self._asked_us + self._state["settings"]["operation-timeout"]
+        until_us = self._sent_us + self._state["settings"]["operation-timeout"]
         self._show(event, text, place, until_us, tone="bad", is_quiet=True)
+
+    def _blocking_followers(self, operation: Mapping[str, Any]) -> list[str] | None:
+        """Return the followers that can't answer, or None if the others are enough for a write's OK."""
+        awaited, node = operation["waits_for"], operation["target"]
+        policy = self._policy(node, operation)[0]
+        if awaited is None and self._phase == SAVING and policy in ("quorum", "sync"):
+            # The state only says what the newest leader waits for, and this one has been replaced.
+            voters = self._voters
+            more = len(voters) // 2 if policy == "quorum" else len(voters) - 1
+            awaited = {"nodes": [name for name in voters if name != node], "more": more}
+        if awaited is None:
+            return None
+        silent = [name for name in awaited["nodes"] if not self._reaches(node, name)]
+        return silent if len(awaited["nodes"]) - len(silent) < awaited["more"] else None
 
     def _policy(self, leader: str, operation: Mapping[str, Any]) -> tuple[str, str]:
         own = self._state["nodes"].get(leader, {}).get("settings", {})
@@ -363,38 +375,36 @@ class OperationMoments(CaptionBase):
 
     def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> Sentence:
         """Say what a node answers, and which rule allows it to."""
-        noun, key = noun_of(operation), operation["key"]
         if message.outcome == "refused":
-            if message.leader is None:
-                return f"{node} isn't the leader and doesn't know who is."
-            if self._state["settings"]["discovery"] in _ASKS_AGAIN:
-                return f"{node} isn't the leader, so it refuses."
-            client, leader = operation["client"], message.leader
-            return lambda name: f"{node} isn't the leader. It tells {name(client).name} to ask {leader}."
-        if message.outcome in ANSWERS:
-            return ANSWERS[message.outcome].format(node=node, noun=noun)
-        if message.outcome == "moved":
-            return f"{mention(key)} belongs to another shard now, so {node} refuses."
-        if message.outcome == "too few":
-            return f"Too few followers are in sync, so {node} refuses."
-        if message.outcome == "busy":
-            return f"{node}'s queue is full, so it refuses."
+            return self._answer_not_leader(node, message.leader, operation["client"])
+        if (answer := ANSWERS.get(message.outcome) or _REFUSALS.get(message.outcome)) is not None:
+            return answer.format(node=node, noun=noun_of(operation), key=mention(operation["key"]))
         if operation["kind"] == "read":
-            replica = self._replica(node)
-            unapplied = [each for each in replica["log"] if each["index"] > replica["applied_index"]]
-            if (
-                operation["stale"]
-                and replica["role"] != "leader"
-                and any(each["key"] == key for each in unapplied)
-            ):
-                found = "nothing" if message.value is None else assignment(key, message.value)
-                return f"{node} hasn't applied the newest write yet, so the read finds {found}."
-            if message.value is None:
-                return f"{node} has no value for {mention(key)}."
-            late = " It hasn't seen the newest write." if operation["stale"] else ""
-            return f"{node} finds {assignment(key, message.value)} in its own copy.{late}"
+            return self._answer_read(node, message.value, operation)
         if message.outcome == "failed":
-            return f"{mention(key)} has another value, so {node} changes nothing."
+            return f"{mention(operation['key'])} has another value, so {node} changes nothing."
+        return self._answer_ok(node, operation)
+
+    def _answer_not_leader(self, node: str, leader: str | None, client: str) -> Sentence:
+        if leader is None:
+            return f"{node} isn't the leader and doesn't know who is."
+        if self._state["settings"]["discovery"] in _ASKS_AGAIN:
+            return f"{node} isn't the leader, so it refuses."
+        return lambda name: f"{node} isn't the leader. It tells {name(client).name} to ask {leader}."
+
+    def _answer_read(self, node: str, value: str | None, read: Mapping[str, Any]) -> str:
+        key, replica = read["key"], self._replica(node)
+        unapplied = {each["key"] for each in replica["log"] if each["index"] > replica["applied_index"]}
+        if read["stale"] and replica["role"] != "leader" and key in unapplied:
+            found = "nothing" if value is None else assignment(key, value)
+            return f"{node} hasn't applied the newest write yet, so the read finds {found}."
+        if value is None:
+            return f"{node} has no value for {mention(key)}."
+        late = " It hasn't seen the newest write." if read["stale"] else ""
+        return f"{node} finds {assignment(key, value)} in its own copy.{late}"
+
+    def _answer_ok(self, node: str, operation: Mapping[str, Any]) -> str:
+        noun = noun_of(operation)
         others = [holder for holder in self._holders if holder != node]
         followers = [name for name in self._voters if name != node]
         policy, level = self._policy(node, operation)

@@ -16,7 +16,7 @@ from server.cluster.events import Event
 from server.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
 
 Pace = dict[str, Any]
-"""A stretch of time with one speed, and those that follow it: see `PaceState` in `document.py`."""
+"""A stretch of time with one speed, and those that follow it: see `PaceState` in `view/schema.py`."""
 
 FLIGHT_SHOWN_US = 600_000
 """How long a message with news is on the screen, roughly."""

@@ -1,4 +1,4 @@
-"""Sentences that say how an operation or the cluster stands, built from the visible state."""
+"""Sentences about the status of an operation or the cluster, built from the visible state."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _ALL = ("both", *(f"all {count}" for count in ("three", "four", "five", "six", "
 
 
 class Status(NamedTuple):
-    """How something stands."""
+    """A status sentence and its tone."""
 
     sentence: Sentence
     tone: str = "info"
@@ -33,7 +33,7 @@ def reaches(state: Record, source: str, target: str) -> bool:
     return bool(node and node["state"] == "up" and not (link and link["cut"]))
 
 
-def _talk(state: Record, one: str, other: str) -> bool:
+def _are_connected(state: Record, one: str, other: str) -> bool:
     return reaches(state, one, other) and reaches(state, other, one)
 
 
@@ -101,7 +101,9 @@ def _hangs(state: Record, write: Record) -> bool:
     progress = state["nodes"][leader]["replicas"][shard]["progress"]
 
     def may_confirm(name: str) -> bool:
-        if _talk(state, leader, name) or (name in progress and progress[name]["held"] >= write["index"]):
+        if _are_connected(state, leader, name) or (
+            name in progress and progress[name]["held"] >= write["index"]
+        ):
             return True
         return name in holders(state, write) and any(
             (each["source"], each["target"], each["dropped_us"]) == (name, leader, None)
@@ -116,7 +118,7 @@ def _hangs(state: Record, write: Record) -> bool:
 def _pending(state: Record, operation: Record) -> Status:
     client, target, awaited = operation["client"], operation["target"], operation["waits_for"]
     if awaited is not None:
-        silent = [name for name in awaited["nodes"] if not _talk(state, target, name)]
+        silent = [name for name in awaited["nodes"] if not _are_connected(state, target, name)]
         if silent and len(awaited["nodes"]) - len(silent) < awaited["more"]:
             has = f"{target} has {noun_of(operation)}"
             text = f"{has}, but {some(silent, 'the others')} can't answer, so the OK has to wait."
@@ -160,9 +162,9 @@ def loss_status(state: Record, lost: Sequence[str], total: int, before: Sequence
 
 
 def cluster_status(
-    state: Record, deed: Sentence, before: Sequence[str | None], write: Record | None
+    state: Record, action: Sentence, before: Sequence[str | None], write: Record | None
 ) -> Status:
-    """Say who leads after a fault or a repair, which `deed` tells. `before` has the leaders until then."""
+    """Say who leads after a fault or a repair, which `action` tells. `before` has the leaders until then."""
     leader = state["leaders"][0]
     if len(state["shards"]) > 1:
         text, tone = _shards(state)
@@ -172,7 +174,7 @@ def cluster_status(
         return _new_leader(state, leader, write)
     else:
         text, tone = _same_leader(state, leader)
-    return Status(lambda name: f"{deed if isinstance(deed, str) else deed(name)} {text}".lstrip(), tone)
+    return Status(lambda name: f"{action if isinstance(action, str) else action(name)} {text}".lstrip(), tone)
 
 
 def _shards(state: Record) -> tuple[str, str]:
@@ -201,7 +203,7 @@ def _without_leader(state: Record) -> str:
     if state["settings"]["failover"] == "manual":
         return "There's no leader until you promote a follower."
     voters = [name for name, replica in replicas_of(state, 0).items() if replica["voter"]]
-    largest = max(sum(_talk(state, one, other) for other in voters) for one in running)
+    largest = max(sum(_are_connected(state, one, other) for other in voters) for one in running)
     if largest > len(voters) // 2:
         return "There's no leader until one is elected."
     return f"There's no leader, and no node can reach the {len(voters) // 2 + 1} votes it takes to elect one."
@@ -232,7 +234,7 @@ def _same_leader(state: Record, leader: str) -> tuple[str, str]:
     if state["nodes"][leader]["state"] != "up":
         return f"{leader} is still the leader, but it can't answer.", "bad"
     running = [name for name in replicas_of(state, 0) if state["nodes"][name]["state"] == "up"]
-    if apart := [name for name in running if not _talk(state, leader, name)]:
+    if apart := [name for name in running if not _are_connected(state, leader, name)]:
         others = some(apart, f"{len(apart)} nodes")
         return f"{leader} still leads, but it's cut off from {others}.", "info"
     return f"{leader} is the leader.", "info"

@@ -55,7 +55,7 @@ class Summarizer:
         self._judges = judges
         self._wording = wording
         self.summary: dict[str, Any] | None = None
-        """As `SummaryState` in `document.py` describes it. It's the same object until it changes."""
+        """As `SummaryState` in `view/schema.py` describes it. It's the same object until it changes."""
         self._subject = "cluster"
         """It's about the `cluster`, the `operation`, or the `news`."""
         self._command: events.CommandAccepted | None = None
@@ -68,11 +68,11 @@ class Summarizer:
         """The last operation that a command started."""
         self._write: int | None = None
         """The last of them that wasn't a read."""
-        self._deed: str | commands.Cut | commands.Heal = ""
+        self._last_action: str | commands.Cut | commands.Heal = ""
         """The last fault or repair: its sentence, or its command if that may name a client."""
-        self._struck: list[str] = []
+        self._affected_nodes: list[str] = []
         """The nodes that it names."""
-        self._region_deed = ""
+        self._region_action = ""
         """The last command's effect on a region's machines."""
         self._has_more_cuts = False
         """True if a link was cut at the same moment, just before it."""
@@ -99,20 +99,20 @@ class Summarizer:
         return self._update(event.sequence)
 
     def _on_command(self, event: events.CommandAccepted) -> None:
-        before, self._command, self._struck = self._command, event, []
+        before, self._command, self._affected_nodes = self._command, event, []
         self._lost.clear()
-        self._region_deed = ""
+        self._region_action = ""
         self.awaits_news = self._is_aside = not isinstance(event.command, _OPERATIONS)
         if isinstance(event.command, commands.Partition):
             regions = [each["name"] for each in self._state.get("regions", ())]
-            self._take_deed(f"{cut_off(event.command, regions) or 'The network is split'}.")
+            self._set_last_action(f"{cut_off(event.command, regions) or 'The network is split'}.")
         elif isinstance(event.command, commands.Cut | commands.Heal):
-            self._take_deed(event.command)
+            self._set_last_action(event.command)
             is_together = before is not None and before.at_us == event.at_us
             self._has_more_cuts = is_together and isinstance(before and before.command, commands.Cut)
 
-    def _take_deed(self, deed: str | commands.Cut | commands.Heal) -> None:
-        self._subject, self._deed, self._leaders = "cluster", deed, list(self._state["leaders"])
+    def _set_last_action(self, action: str | commands.Cut | commands.Heal) -> None:
+        self._subject, self._last_action, self._leaders = "cluster", action, list(self._state["leaders"])
         self.awaits_news = self._is_aside = False
 
     def _follows(self, event: Any) -> bool:
@@ -120,7 +120,7 @@ class Summarizer:
         command = self._command
         if type(event) is events.OperationStarted:
             if command and event.cause == command.sequence and isinstance(command.command, _OPERATIONS):
-                self._subject, self._operation, self._deed = "operation", event.operation, ""
+                self._subject, self._operation, self._last_action = "operation", event.operation, ""
                 self._write = self._write if event.operation_kind == "read" else event.operation
         elif type(event) is events.OperationEnded and event.operation == self._operation:
             self._subject, self._is_aside = "operation", False
@@ -131,14 +131,14 @@ class Summarizer:
         kind = type(event)
         self.awaits_news &= self._command is not None and event.at_us == self._command.at_us
         if kind is events.RegionSwitched:
-            self._region_deed = switch(event)
-            self._take_deed(self._region_deed)
+            self._region_action = switch(event)
+            self._set_last_action(self._region_action)
         elif kind in _CONDITIONS:
             condition = _PLANNED.get(getattr(event, "reason", ""), _CONDITIONS[kind])
             is_rolling = self._state.get("rolling")
-            self._struck = [event.node] if is_rolling else sorted({*self._struck, event.node})
-            nodes = some(self._struck, f"{len(self._struck)} nodes")
-            self._take_deed(self._region_deed or f"{nodes} {verb_for('are', self._struck)} {condition}.")
+            names = [event.node] if is_rolling else sorted({*self._affected_nodes, event.node})
+            self._affected_nodes, nodes = names, some(names, f"{len(names)} nodes")
+            self._set_last_action(self._region_action or f"{nodes} {verb_for('are', names)} {condition}.")
         elif kind in _OF_LEADERS:
             if self.summary is None or getattr(event, "how", "") in ("initial", "resumed"):
                 self._leaders = list(self._state["leaders"])
@@ -179,11 +179,11 @@ class Summarizer:
         if self._subject == "operation":
             operation = state["operations"].get(str(self._operation))
             return operation and operation_status(state, operation)
-        deed = self._deed if isinstance(self._deed, str) else _link_deed(self._deed)
-        if isinstance(self._deed, commands.Cut) and self._has_more_cuts:
+        action = self._last_action if isinstance(self._last_action, str) else _link_action(self._last_action)
+        if isinstance(self._last_action, commands.Cut) and self._has_more_cuts:
             cuts = {frozenset(ends.split(">")) for ends, link in state["links"].items() if link["cut"]}
-            deed = f"{len(cuts)} links are cut." if len(cuts) > 1 else deed
-        return cluster_status(state, deed, self._leaders, state["operations"].get(str(self._write)))
+            action = f"{len(cuts)} links are cut." if len(cuts) > 1 else action
+        return cluster_status(state, action, self._leaders, state["operations"].get(str(self._write)))
 
     def _update(self, sequence: int) -> bool:
         if (status := self._status()) is None:
@@ -207,7 +207,7 @@ def _is_news(event: Event) -> bool:
     return event.reason != "crash" and any(entry.key is not None for entry in event.entries)
 
 
-def _link_deed(command: commands.Cut | commands.Heal) -> Sentence:
+def _link_action(command: commands.Cut | commands.Heal) -> Sentence:
     """Say which link a command cuts or repairs."""
     if command.source is None or command.target is None:
         return "The network is repaired."

@@ -69,7 +69,7 @@ class Balancer:
         return first if self.unanswered.get(first, 0) <= self.unanswered.get(second, 0) else second
 
     def _nearest(self, shard: int) -> NodeId:
-        """Return the node with the shortest way, among those that answer."""
+        """Return the node with the lowest latency, among those that answer."""
         network = self.simulation.network
         latency_us = {
             name: network.latency_us(network.link(self.client, name)) for name in self._answering(shard)

@@ -10,11 +10,11 @@ from server.cluster.commands import refuse, region_named
 from server.cluster.events import NetworkPartitioned
 from server.cluster.handlers.settings import use_settings
 from server.cluster.handlers.targets import (
+    describe_address,
     find_ends,
     find_link_group,
     find_links,
     find_region,
-    spoken,
 )
 from server.cluster.messages import Address
 from server.cluster.phrases import capital
@@ -57,7 +57,7 @@ def _groups(
         addresses = tuple(address for end in group for address in find_ends(simulation, end))
         for address in addresses:
             if address in seen:
-                refuse(f"{capital(spoken(address))} is named twice: put it in one group.")
+                refuse(f"{capital(describe_address(address))} is named twice: put it in one group.")
             seen[address] = None
         groups.append(addresses)
     rest = tuple(name for name in simulation.nodes if name not in seen)

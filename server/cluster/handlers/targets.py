@@ -112,7 +112,7 @@ def find_links(
             if has_region and one not in simulation.nodes and other not in simulation.nodes:
                 continue
             if one == other:
-                refuse(f"There is no link from {spoken(one)} to itself: name two different ends.")
+                refuse(f"There is no link from {describe_address(one)} to itself: name two different ends.")
             if one.isdigit() and other.isdigit():
                 refuse("Clients don't talk to each other: one end must be a node.")
             if one not in simulation.nodes and other not in simulation.nodes:
@@ -154,6 +154,6 @@ def listed_with_verb(nodes: list[Node]) -> str:
     return f"{listed(nodes)} {conjugated(len(nodes), 'are')}"
 
 
-def spoken(address: Address) -> str:
+def describe_address(address: Address) -> str:
     """Return an address as a sentence names it."""
     return f"client {address}" if address.isdigit() else address
