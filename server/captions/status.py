@@ -101,9 +101,8 @@ def _hangs(state: Record, write: Record) -> bool:
     progress = state["nodes"][leader]["replicas"][shard]["progress"]
 
     def may_confirm(name: str) -> bool:
-        if _are_connected(state, leader, name) or (
-            name in progress and progress[name]["held"] >= write["index"]
-        ):
+        has_confirmed = name in progress and progress[name]["held"] >= write["index"]
+        if has_confirmed or _are_connected(state, leader, name):
             return True
         return name in holders(state, write) and any(
             (each["source"], each["target"], each["dropped_us"]) == (name, leader, None)

@@ -81,6 +81,8 @@ class Pending:
 class Client:
     """One client."""
 
+    __slots__ = ("balancer", "discovery", "load", "name", "pending", "read_entry", "simulation", "written")
+
     def __init__(self, simulation: Simulation, name: ClientId) -> None:
         self.simulation = simulation
         self.name = name

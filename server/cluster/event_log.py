@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, cast
 
 from server.cluster import events
 from server.cluster.commands import Command
@@ -27,6 +27,11 @@ ROUTINE = frozenset({
 
 class EventLog:
     """A clock and the trace up to it."""
+
+    __slots__ = (
+        "cause", "event_count", "first_sequence", "is_routine", "leadership", "may_split", "now_us",
+        "operation_count", "settings", "trace",
+    )  # fmt: skip
 
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
@@ -76,9 +81,10 @@ class EventLog:
         del self.trace[:count]
         self.first_sequence += count
 
-    def __getstate__(self) -> dict[str, Any]:
+    def __getstate__(self) -> tuple[dict[str, Any] | None, dict[str, Any]]:
         """Return what a copy of the run needs to go on: everything except past events."""
-        return {**self.__dict__, "trace": [], "first_sequence": self.event_count}
+        attributes, slots = cast(Any, super().__getstate__())
+        return attributes, {**slots, "trace": [], "first_sequence": self.event_count}
 
     def trace_sha256(self) -> str:
         """Return a fingerprint of the whole trace: equal inputs give equal fingerprints on any machine."""

@@ -32,6 +32,11 @@ STRAINED_FROM_PERCENT, STRAINED_DOWN_TO_PERCENT = 85, 80
 class Inbox:
     """Messages and timers waiting for one machine, in order. If something waits, the machine is busy."""
 
+    __slots__ = (
+        "_action", "_end", "_ends_at_us", "_is_strained", "_is_writing", "_left_us", "_measures", "_recorded",
+        "_service_stream", "_work_us", "_write_us", "machine", "requests_waiting", "simulation", "waiting",
+    )  # fmt: skip
+
     def __init__(self, machine: Node) -> None:
         self.machine = machine
         self.simulation = machine.simulation

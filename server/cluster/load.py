@@ -29,6 +29,10 @@ def key_at(place: int) -> str:
 class LoadGenerator:
     """The background traffic of one client. Its tables are by kind: `write` or `read`."""
 
+    __slots__ = (
+        "_burst_ends", "_next", "_stream", "client", "current", "outstanding", "simulation", "steady",
+    )  # fmt: skip
+
     def __init__(self, client: Client) -> None:
         self.client = client
         self.simulation = client.simulation

@@ -39,6 +39,12 @@ if TYPE_CHECKING:
 class Node:
     """One machine of the cluster, with everything that its replicas need from it."""
 
+    __slots__ = (
+        "_election_stream", "_erased", "_retired", "backlog", "clock", "disk", "inbox", "incarnation",
+        "is_deferring", "is_leaving", "is_wiped", "name", "overrides", "record", "replicas", "settings",
+        "shutdown", "simulation", "state",
+    )  # fmt: skip
+
     def __init__(self, simulation: Simulation, name: NodeId) -> None:
         self.simulation = simulation
         self.record = simulation.record

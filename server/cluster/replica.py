@@ -69,6 +69,13 @@ _BULK = ("import", "evict")
 class Replica:
     """One replica of one shard."""
 
+    __slots__ = (
+        "_apply", "_applying_count", "_snapshot", "_tries", "_waiting_reads", "applied_index", "commit_index",
+        "deleted", "is_closed", "is_rebuilding", "is_voter", "leader", "led_term", "log", "machine",
+        "majority", "members", "members_index", "placement", "refused_cas", "role", "round", "shard", "store",
+        "term", "voting_peers",
+    )  # fmt: skip
+
     needs_majority = True
     """True if a majority must agree on who belongs to the cluster."""
     has_connections = False

@@ -24,6 +24,8 @@ class Role:
 
     The base class is the role of a machine without power: it reacts to nothing."""
 
+    __slots__ = ("machine", "replica")
+
     name = ""
 
     def __init__(self, replica: Replica) -> None:

@@ -16,6 +16,10 @@ _CONTAINERS = frozenset({dict, list})
 class StateDocument:
     """The state that all folds share. `operations_shown` and `entries_shown` bound what it keeps."""
 
+    __slots__ = (
+        "asked", "entries_shown", "is_drawn", "makes_patches", "operations_shown", "patches", "state",
+    )  # fmt: skip
+
     def __init__(
         self, state: Document, operations_shown: int, entries_shown: int, is_drawn: bool = True
     ) -> None:

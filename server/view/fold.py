@@ -26,6 +26,8 @@ def on(*kinds: type[Event]) -> Callable[[Method], Method]:
 class Fold:
     """One part of the projection. Handlers of the same event run in the order in which they're written."""
 
+    __slots__ = ("document", "state")
+
     def __init__(self, document: StateDocument) -> None:
         self.document = document
         self.state = document.state

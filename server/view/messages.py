@@ -47,6 +47,8 @@ class Confirmation(NamedTuple):
 class MessageFold(Fold):
     """Keeps `messages`, the nodes' queues and the leaders' `progress` up to date."""
 
+    __slots__ = ("_carrying", "_confirming", "_lost", "_queued", "_ways", "dropped")
+
     def __init__(self, document: StateDocument) -> None:
         super().__init__(document)
         self.dropped: deque[tuple[int, str]] = deque()

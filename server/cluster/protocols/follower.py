@@ -23,6 +23,8 @@ PROOFS_MAX = 32
 class Follower(Role):
     """A follower of one term's leader; it votes for a candidate that may replace that leader."""
 
+    __slots__ = ("_rebuilt_index", "matched_index", "owes_reply", "promise_us", "proofs", "round")
+
     name = "follower"
 
     def __init__(self, replica: Replica) -> None:

@@ -95,6 +95,12 @@ class OwnPolicy:
 class Leader(LeaderRole):
     """The leader of one term. This state is lost with the role, as in the Raft paper."""
 
+    __slots__ = (
+        "_hand_over", "_heartbeat", "acknowledged_index", "answered_index", "has_told_successor",
+        "inherited_index", "own_index", "own_policies", "progress", "standbys", "successor", "successor_term",
+        "told_index", "waiting", "waiting_reads",
+    )  # fmt: skip
+
     name = "leader"
 
     def __init__(self, replica: Replica) -> None:
