@@ -63,7 +63,8 @@ def _find_name(module: str, name: str) -> object:
     if name in names:
         return getattr(import_module(names[name][0]), names[name][1])
     if name == "__all__":  # For `import *`.
-        rest = vars(import_module(names["*"][0] if "*" in names else module))
+        heir = names["*"][0] if "*" in names else module
+        rest = {**vars(import_module(heir)), **moved().get(heir, {})}
         return [each for each in {**rest, **names} if each.isidentifier() and each[0] != "_"]
     if "*" in names and not name.startswith("__"):
         return getattr(import_module(names["*"][0]), name)

@@ -26,7 +26,10 @@ from server.language import Expect, WaitUntil, compile_expression
 from server.language.vocabulary import TIME
 from server.run.outcome import outcome_of
 from server.run.run import END_US, Run
-from server.run.scenario import Scenario, ScriptLine, ScriptPlayer, building_scenario, write_scenario
+from server.run.scenario import Scenario, ScriptLine
+from server.run.scenario_reader import building_scenario
+from server.run.scenario_writer import write_scenario
+from server.run.script_player import ScriptPlayer
 from server.run.streamed_run import OPERATIONS_KEPT, StreamedRun
 from server.sharing import replay
 from server.systems import PARAMETERS

@@ -16,7 +16,7 @@ from server.lessons.loader import load_glossary, load_lesson, load_misconception
 from server.lessons.moved import Successor
 from server.lessons.stories.story import load_story
 from server.lessons.translation import load_overlay
-from server.run.scenario import load_scene
+from server.run.run_files import load_scene
 
 Index = dict[str, Any]
 """The file of each id in each of a library's tables, as JSON."""

@@ -17,7 +17,7 @@ from server.explore.families import SENTENCES
 from server.language import print_command, print_time, print_value
 from server.language.vocabulary import FACTS
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 
 
 def write_counterexample(case: Case) -> str:

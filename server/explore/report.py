@@ -21,7 +21,7 @@ from server.explore.counterexample import is_reproduced, write_counterexample
 from server.explore.families import PROFILES, PROMISES, ROWS, SENTENCES
 from server.explore.promises import POLICIES
 from server.explore.shrink import shrink
-from server.run.scenario import SEED_MAX
+from server.run.scenario_reader import SEED_MAX
 
 ALL_HELD, BROKEN, BAD_USE = 0, 1, 2
 """Exit statuses: every promise held; a promise broke; the arguments aren't valid."""

@@ -19,7 +19,8 @@ from server.files.yaml_repairs import without_curly_quotes
 from server.language import Wait, WaitUntil, compile_condition, parse_saved, read_time, script_text
 from server.language.cursor import without_comment
 from server.language.words import TwoReadings
-from server.run.scenario import ScriptLine, read_settings
+from server.run.scenario import ScriptLine
+from server.run.scenario_reader import read_settings
 from server.work import finish
 
 T = TypeVar("T")

@@ -27,7 +27,8 @@ from server.lessons.records import Lesson, Misconception, Step, Term
 from server.lessons.stories.corrections import Correction, load_corrections
 from server.lessons.stories.story import SystemsStory, load_story
 from server.lessons.translation import BASE, LOCALE, Overlay, lay, load_overlay
-from server.run.scenario import Scenario, load_scene
+from server.run.run_files import load_scene
+from server.run.scenario import Scenario
 from server.work import Work
 
 log = logging.getLogger(__name__)

@@ -22,7 +22,7 @@ from server.lessons.fields import Fields, LessonError, Place, load
 from server.lessons.legacy import looks_legacy
 from server.lessons.markdown import RawStep, front_matter, split
 from server.lessons.records import Lesson, Misconception, Step, Term
-from server.run.scenario import check_seed
+from server.run.scenario_reader import check_seed
 from server.systems.versions import FIRST_VERSION, read_version
 
 SEEDS_MAX = 10

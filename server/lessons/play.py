@@ -31,7 +31,8 @@ from server.narration import Telling
 from server.run.frames import StepFrame
 from server.run.run import END_US, Run
 from server.run.sampling import Sampler, Sampling, flows_of
-from server.run.scenario import Expectation, ScriptLine, ScriptPlayer
+from server.run.scenario import ScriptLine
+from server.run.script_player import Expectation, ScriptPlayer
 from server.run.start import Start
 from server.view.document import Patch
 

@@ -20,7 +20,9 @@ from server.playground.promises import OUTAGES, CandidateCure, candidates
 from server.playground.results import LOSSES, Result
 from server.run.branches import TimedCommand
 from server.run.replay import give
-from server.run.scenario import LINES_MAX, Scenario, ScriptLine, write_scenario
+from server.run.scenario import Scenario, ScriptLine
+from server.run.scenario_reader import LINES_MAX
+from server.run.scenario_writer import write_scenario
 from server.run.start import OWN, Start
 from server.view.document import Patch
 from server.work import Work

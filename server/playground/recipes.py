@@ -13,7 +13,8 @@ from pathlib import Path
 from typing import Any
 
 from server.cluster import commands
-from server.run.scenario import Scenario, building_scenario
+from server.run.scenario import Scenario
+from server.run.scenario_reader import building_scenario
 from server.systems import system_named
 from server.systems.versions import VERSION
 from server.work import finish

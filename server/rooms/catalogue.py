@@ -28,7 +28,8 @@ from server.run.calm import calm_scenario
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
 from server.run.sampling import Sampling
-from server.run.scenario import Scenario, check_seed
+from server.run.scenario import Scenario
+from server.run.scenario_reader import check_seed
 from server.run.start import CALM, OWN, Start
 from server.run.twin import TWIN, Twin
 from server.sharing.exchange import own_scenario

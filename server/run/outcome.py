@@ -19,7 +19,7 @@ from server.language.facts import replicas_of
 from server.run.frames import StepFrame
 from server.run.recorded_source import RecordedSource
 from server.run.run import Run
-from server.run.scenario import load_scenario
+from server.run.run_files import load_scenario
 from server.run.streamed_run import OPERATIONS_KEPT, StreamedRun
 
 

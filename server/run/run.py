@@ -25,7 +25,8 @@ from server.run.branches import TimedCommand
 from server.run.causes import Causes
 from server.run.frames import ScriptFrame, StartFrame
 from server.run.pipeline import Pipeline
-from server.run.scenario import Scenario, ScriptPlayer
+from server.run.scenario import Scenario
+from server.run.script_player import ScriptPlayer
 from server.systems.versions import VERSION
 from server.view.abridged import abridged
 from server.view.state import blank_state

@@ -9,7 +9,9 @@ from server.cluster.commands import CommandRefused
 from server.files.text import decode
 from server.run.comparison import AnyRun
 from server.run.run import Run
-from server.run.scenario import Scenario, read_scenario, reading_scenario, write_scenario
+from server.run.scenario import Scenario
+from server.run.scenario_reader import read_scenario, reading_scenario
+from server.run.scenario_writer import write_scenario
 from server.run.start import OWN, Start
 from server.sharing import exports, links
 from server.sharing.digest import comes_to

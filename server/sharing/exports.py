@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from server import paths
 from server.cluster.commands import CommandRefused
 from server.run.run import Run
-from server.run.scenario import scenario_pieces, write_recording, write_scenario
+from server.run.run_files import write_recording
+from server.run.scenario_writer import scenario_pieces, write_scenario
 from server.run.twin import Twin
 from server.sharing.links import scenario_of, shared_run
 from server.sharing.mermaid import write_mermaid

@@ -43,7 +43,8 @@ from server.language import Wait, parse, parse_saved, print_command, print_value
 from server.run.branches import TimedCommand
 from server.run.recorded_source import RecordedSource
 from server.run.run import Run
-from server.run.scenario import LINES_MAX, Scenario, ScriptLine, check_seed, read_settings
+from server.run.scenario import Scenario, ScriptLine
+from server.run.scenario_reader import LINES_MAX, check_seed, read_settings
 from server.sharing.digest import DIGITS, digest_of
 from server.systems import TEXTBOOK, system_named, system_of
 from server.systems.versions import FIRST_VERSION, VERSION, settings_in

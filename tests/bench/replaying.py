@@ -18,7 +18,7 @@ from server.rooms.storage import StoredRoom
 from server.run.branches import Branch
 from server.run.outcome import run_file
 from server.run.run import Run
-from server.run.scenario import load_scenario
+from server.run.run_files import load_scenario
 from server.run.start import Start
 from server.systems.versions import VERSION
 from server.web.store import Store

@@ -9,7 +9,7 @@ import pytest
 from server.captions.cues import Cue, cue_at, pace, reading_ms
 from server.rooms.requests import PlaybackRequest
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from tests.support.rooms import Harness, MakeHarness
 
 SECOND = 1_000_000

@@ -19,7 +19,7 @@ from server.explore import POLICIES, play_seed
 from server.narration import describe
 from server.rooms.catalogue import ours
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.sharing.exports import export
 from server.sharing.links import read_link, scenario_of
 from server.view.schema import ClusterState

@@ -10,7 +10,7 @@ from server.explore import case
 from server.explore.families import PROFILES
 from server.language import parse
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from tests.support.runs import come_true
 
 SETUPS = {

@@ -10,7 +10,8 @@ from server.cluster.commands import CommandRefused
 from server.cluster.settings import SAFETY_SWITCHES, SETTINGS
 from server.run.outcome import outcome_of
 from server.run.run import Run
-from server.run.scenario import Scenario, load_scenario
+from server.run.run_files import load_scenario
+from server.run.scenario import Scenario
 from tests.support import tiers
 from tests.support.serving import ROOT
 

@@ -15,7 +15,7 @@ from server.explore.sweeps.command import play_one
 from server.explore.sweeps.metrics import MeasuredRun, Sample
 from server.explore.sweeps.sweep import read_sweep
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.work import finish
 
 SMALL = "vary: {nodes: [2, 3]}\nseeds: 2\nscript: [load writes 5/s, wait 2s, %s]"

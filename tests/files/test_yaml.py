@@ -16,14 +16,10 @@ from server.explore.sweeps.sweep import read_sweep
 from server.files.yaml_reader import reading_yaml
 from server.lessons.fields import load
 from server.lessons.loader import read_lesson
-from server.run.scenario import (
-    Scenario,
-    load_scenario,
-    read_scenario,
-    reading_scenario,
-    write_recording,
-    write_scenario,
-)
+from server.run.run_files import load_scenario, write_recording
+from server.run.scenario import Scenario
+from server.run.scenario_reader import read_scenario, reading_scenario
+from server.run.scenario_writer import write_scenario
 from server.sharing.exchange import open_file, own_scenario
 from server.systems.versions import VERSION
 from server.work import finish

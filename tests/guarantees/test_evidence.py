@@ -7,7 +7,7 @@ import pytest
 from server.language.vocabulary import TIME
 from server.lessons.measures import format_value
 from server.run.run import Run
-from server.run.scenario import read_settings
+from server.run.scenario_reader import read_settings
 from tests.support.runs import play
 
 ELECTED = "until leader != none"

@@ -20,7 +20,7 @@ from server.language import (
 )
 from server.language.settings import general_name
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.systems import SYSTEMS
 from tests.support.serving import ROOT
 

@@ -21,7 +21,7 @@ from server.lessons.requests import start_of
 from server.rooms.catalogue import Catalogue, ours
 from server.run.comparison import AnyRun
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.sharing.exchange import check_link, open_link
 from server.sharing.links import read_link
 from server.work import finish

@@ -28,7 +28,7 @@ from server.cluster.phrases import (
 from server.lessons.measured import filled
 from server.narration import describe
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.systems import SYSTEMS
 from tests.support import runs, tiers
 from tests.support.awkward_texts import KEYS, VALUES

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from server.run.run import Run
-from server.run.scenario import load_scenario
+from server.run.run_files import load_scenario
 from tests.support.serving import ROOT
 
 SCENES = ROOT / "lessons" / "scenes"

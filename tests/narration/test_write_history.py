@@ -8,7 +8,7 @@ import pytest
 
 from server.cluster.commands import CommandRefused
 from server.run.run import Run
-from server.run.scenario import load_scenario
+from server.run.run_files import load_scenario
 from tests.support.serving import ROOT
 
 

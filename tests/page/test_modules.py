@@ -17,7 +17,7 @@ from server.cluster.phrases import assignment, entry_label
 from server.cluster.quoting import quoted
 from server.rooms.catalogue import ours
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.run.start import Start
 from server.systems import SYSTEMS, TEXTBOOK
 from tests.support.awkward_texts import KEYS, VALUES

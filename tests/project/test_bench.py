@@ -16,7 +16,7 @@ from server.cluster.settings import SECOND
 from server.guarantees import check_history
 from server.rooms.catalogue import ours as our_catalogue
 from server.run.run import Run
-from server.run.scenario import load_scenario
+from server.run.run_files import load_scenario
 from tests import bench
 from tests.bench import browser, checking, classroom, core, lecture, pipeline, replaying
 from tests.bench.measure import percentile, take_turns

@@ -20,7 +20,7 @@ import server
 from server import Cluster, CommandRefused, scripting, sweep
 from server.run.outcome import outcome_of
 from server.run.run import Run
-from server.run.scenario import load_scenario
+from server.run.run_files import load_scenario
 from tests.released import signatures
 from tests.support.serving import ROOT
 

@@ -18,7 +18,7 @@ from server.rooms.requests import BranchRequest
 from server.rooms.storage import StoreUnusable
 from server.run.comparison import AnyRun
 from server.run.run import Run
-from server.run.scenario import WATCHED_MAX, read_scenario
+from server.run.scenario_reader import WATCHED_MAX, read_scenario
 from server.run.start import Start
 from server.web.store import Store
 from tests.support.rooms import FakeClock, FakeTimer, Harness, MakeHarness

@@ -12,7 +12,7 @@ from server.playground.play import PlaygroundRun
 from server.rooms.catalogue import complete, describe_language, ours
 from server.rooms.requests import RestartRequest
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.run.start import Start
 from server.web.store import Store
 from tests.support import tiers

@@ -15,7 +15,7 @@ from server.narration.narrator import _tellers
 from server.playground.play import PlaygroundRun
 from server.run.pipeline import IN_TRANSIT
 from server.run.run import BATCH_STEPS, STRIDE_US, Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 
 SCENARIO = read_scenario(
     """

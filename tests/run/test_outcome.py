@@ -12,10 +12,12 @@ import pytest
 
 from server.cluster.commands import AddNode, CommandRefused, Kill
 from server.cluster.events import LeaderLearned
+from server.files.text import FILE_BYTES_MAX
 from server.run.branches import TimedCommand
 from server.run.outcome import outcome_of, run_file
 from server.run.run import Run
-from server.run.scenario import FILE_BYTES_MAX, LINES_MAX, load_scenario, read_scenario
+from server.run.run_files import load_scenario
+from server.run.scenario_reader import LINES_MAX, read_scenario
 from tests.support.serving import ROOT
 
 SCENES = ROOT / "lessons" / "scenes"

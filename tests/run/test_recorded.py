@@ -13,7 +13,8 @@ from server.rooms.catalogue import Catalogue, ours
 from server.rooms.checkpoints import RunCopy
 from server.rooms.first_runs import RECORDING
 from server.run.run import END_US, Run
-from server.run.scenario import read_recording, read_scenario
+from server.run.run_files import read_recording
+from server.run.scenario_reader import read_scenario
 from server.run.start import Start
 from server.run.twin import Twin
 from server.sharing.exports import KINDS, export

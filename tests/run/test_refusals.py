@@ -7,7 +7,8 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.language import Expect, parse, print_command
 from server.run.outcome import run_file
-from server.run.scenario import read_scenario, write_scenario
+from server.run.scenario_reader import read_scenario
+from server.run.scenario_writer import write_scenario
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from server.cluster import events
 from server.cluster.events import Event
 from server.language import print_command
 from server.run.run import Run
-from server.run.scenario import load_scenario
+from server.run.run_files import load_scenario
 from tests.support import tiers
 from tests.support.runs import broken, played_out
 from tests.support.serving import ROOT

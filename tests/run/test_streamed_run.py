@@ -17,7 +17,8 @@ from server.guarantees import ledger
 from server.run import outcome, streamed_run
 from server.run.outcome import outcome_of, run_file
 from server.run.run import Run
-from server.run.scenario import load_scenario, read_scenario
+from server.run.run_files import load_scenario
+from server.run.scenario_reader import read_scenario
 from server.run.streamed_run import StreamedRun
 from tests.bench.measure import megabytes_kept
 from tests.support.serving import ROOT

@@ -16,7 +16,7 @@ from server.cluster.settings import SETTINGS
 from server.language import print_command
 from server.run.outcome import outcome_of
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.sharing import exports, mermaid, shiviz
 from tests.support import random_runs, tiers
 from tests.support.exports import stamps, written

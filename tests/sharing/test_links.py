@@ -13,19 +13,16 @@ from hypothesis import strategies as st
 
 from server.cluster.commands import CommandRefused
 from server.cluster.settings import LIMITS, SETTINGS, Settings, safety_switches
+from server.files.text import FILE_BYTES_MAX
 from server.language import parse, print_command, print_value
 from server.rooms.catalogue import ours
 from server.run.branches import TimedCommand
 from server.run.outcome import run_file
 from server.run.run import Run
-from server.run.scenario import (
-    FILE_BYTES_MAX,
-    LINES_MAX,
-    Scenario,
-    load_scenario,
-    read_scenario,
-    write_scenario,
-)
+from server.run.run_files import load_scenario
+from server.run.scenario import Scenario
+from server.run.scenario_reader import LINES_MAX, read_scenario
+from server.run.scenario_writer import write_scenario
 from server.sharing import links as sharing
 from server.sharing.links import SharedRun, read_link, write_link
 from tests.support import random_runs, tiers

@@ -13,7 +13,7 @@ from server.language import parse, print_command
 from server.rooms.requests import RestartRequest
 from server.run.branches import TimedCommand
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.run.start import OWN, Start
 from server.sharing import exchange, links
 from server.web.store import Store

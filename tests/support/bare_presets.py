@@ -16,7 +16,7 @@ from server.cluster.commands import CommandRefused
 from server.cluster.families import FAMILIES, Family
 from server.cluster.settings import SETTINGS
 from server.playground.play import PlaygroundRun
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.systems import SYSTEMS, TEXTBOOK, loader
 from tests.support.random_lines import random_line
 

@@ -10,7 +10,7 @@ from server.playground.play import PlaygroundRun
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.run.scenario import read_settings
+from server.run.scenario_reader import read_settings
 from server.run.start import CALM
 from server.web.store import Store
 from server.work import finish

@@ -8,7 +8,7 @@ from random import Random
 
 from server.cluster import CommandRefused
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from tests.support.runs import come_true
 
 QUICK = "latency: 1ms, client-latency: 1ms, flush: 1ms, apply: 0ms, outstanding: none"

@@ -3,7 +3,7 @@
 import yaml
 
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from tests.support.runs import come_true
 
 

@@ -11,7 +11,8 @@ from server.language.help import help_text
 from server.language.settings import read_setting
 from server.rooms.catalogue import ours
 from server.run.run import Run
-from server.run.scenario import read_scenario, write_scenario
+from server.run.scenario_reader import read_scenario
+from server.run.scenario_writer import write_scenario
 from server.sharing.links import read_link, scenario_of, shared_run, write_link
 from server.sharing.trace import write_trace
 from server.systems import SYSTEMS, TEXTBOOK

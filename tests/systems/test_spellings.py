@@ -6,7 +6,7 @@ import pytest
 
 from server.cluster.commands import CommandRefused
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 
 SEMI_SYNC = "rpl_semi_sync_source_"
 WAITS = "kill B,C", "write x 1", "wait 15s", "expect last_write.pending"

@@ -12,7 +12,8 @@ import pytest
 
 from server.cluster import SETTINGS, CommandRefused, versions
 from server.run.run import Run
-from server.run.scenario import read_scenario, write_scenario
+from server.run.scenario_reader import read_scenario
+from server.run.scenario_writer import write_scenario
 from server.systems import SYSTEMS
 from server.systems.versions import VERSION, settings_in
 from tests.support.serving import ROOT
@@ -31,7 +32,7 @@ PLAY = """
 import json, sys
 from server.rooms.catalogue import ours
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.run.start import Start
 from server.sharing import links
 

@@ -14,7 +14,8 @@ from server.lessons.experiments import Experiments
 from server.lessons.lookup import BrokenFile
 from server.lessons.stories import cache
 from server.rooms.catalogue import ours
-from server.run.scenario import read_scenario, scenario_pieces
+from server.run.scenario_reader import read_scenario
+from server.run.scenario_writer import scenario_pieces
 from server.work import finish
 
 

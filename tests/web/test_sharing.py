@@ -24,7 +24,7 @@ from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest
 from server.run.branches import TimedCommand
 from server.run.run import Run
-from server.run.scenario import read_scenario
+from server.run.scenario_reader import read_scenario
 from server.sharing import exchange, exports
 from server.sharing import links as sharing
 from server.sharing.exchange import FILE_BYTES_MAX

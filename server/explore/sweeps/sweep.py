@@ -22,7 +22,8 @@ from server.explore.sweeps.metrics import METRICS, USUAL_METRICS
 from server.files.text import load_text
 from server.files.yaml_reader import Entries, as_written, at_line_of, in_file
 from server.language.words import check_number
-from server.run.scenario import Scenario, building_scenario, check_seed, read_text, read_word, reading_fields
+from server.run.scenario import Scenario
+from server.run.scenario_reader import building_scenario, check_seed, read_text, read_word, reading_fields
 from server.systems import PARAMETERS
 from server.work import finish
 

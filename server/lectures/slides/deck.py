@@ -12,7 +12,7 @@ from server.lectures.slides.clips import Clip, ClipRecipe, Clips
 from server.lectures.slides.recorder import ClipSpan, Part
 from server.lectures.slides.schema import Slide, SlideKind, SlideNote, SlidePress, SlideRun, SlideSpeaker
 from server.lessons.blocks.declarations import Paper
-from server.run.scenario import write_scenario
+from server.run.scenario_writer import write_scenario
 from server.run.start import OWN, Start
 from server.sharing.links import SharedRun, scenario_of, write_link
 from server.work import Work

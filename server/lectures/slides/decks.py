@@ -23,7 +23,8 @@ from server.narration.words import listed
 from server.rooms.catalogue import Catalogue
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
-from server.run.scenario import Scenario, read_settings
+from server.run.scenario import Scenario
+from server.run.scenario_reader import read_settings
 from server.run.start import Start
 from server.sharing import links
 from server.sharing.exchange import own_scenario

@@ -37,7 +37,8 @@ from server.lessons.cases.tally import KINDS
 from server.lessons.fields import IDENTIFIER, Fields, Place, load
 from server.lessons.loader import read_text, version_of
 from server.lessons.measured import expressions
-from server.run.scenario import SEED_MAX, ScriptLine
+from server.run.scenario import ScriptLine
+from server.run.scenario_reader import SEED_MAX
 
 DESIGNS_MAX = 500
 """The most designs that the choices of a case may allow, because the check plays them all."""

@@ -25,7 +25,8 @@ from server.lessons.cases.tally import CaseFacts, StepTally
 from server.lessons.fields import Place
 from server.run.frames import ScriptFrame
 from server.run.run import BATCH_STEPS, END_US, Run
-from server.run.scenario import Scenario, ScriptLine, ScriptPlayer
+from server.run.scenario import Scenario, ScriptLine
+from server.run.script_player import ScriptPlayer
 
 ONE_WRITE = ("write x 1", "wait until not last_write.pending")
 """The commands that are played while the candidate chooses, to show who has a write when it's confirmed."""

@@ -10,7 +10,8 @@ from server.language import parse_saved
 from server.lessons.fields import Fields, load
 from server.lessons.loader import read_text
 from server.lessons.stories.findings import COLUMNS, TOPICS
-from server.run.scenario import Scenario, ScriptLine, read_settings
+from server.run.scenario import Scenario, ScriptLine
+from server.run.scenario_reader import read_settings
 from server.systems import System, system_named, system_of
 
 

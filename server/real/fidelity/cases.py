@@ -15,13 +15,15 @@ from typing import NamedTuple
 
 from server.cluster.commands import Command, CommandRefused, SetSetting, refuse
 from server.cluster.settings import SECOND
+from server.files.text import load_text
 from server.language import Expect, ExpectRefusal, Expression, Wait, WaitUntil, parse_saved
 from server.real.cluster import GENERAL_SETTINGS, RealCluster
 from server.real.fidelity.defaults import Defaults, Unread
 from server.real.fidelity.outcomes import Invisible, Outcomes, Silent, real_outcomes, simulated_outcomes
 from server.real.problems import NotInstalled, ServerProblem, comes_true
 from server.run.run import END_US, Run
-from server.run.scenario import ScriptLine, load_text, read_scenario
+from server.run.scenario import ScriptLine
+from server.run.scenario_reader import read_scenario
 from server.systems import System
 
 EXTRA_SECONDS = 5.0

@@ -18,7 +18,7 @@ from server.language.help import help_text
 from server.real.live.process import STOPPED, LiveCluster
 from server.run.recording import write_event
 from server.run.run import Run
-from server.run.scenario import write_recording
+from server.run.run_files import write_recording
 from server.run.twin import COMPARE_US, SETTLE_US, Twin
 
 TICK_SECONDS = 0.02

@@ -16,7 +16,7 @@ from server.language import print_command
 from server.real.drivers import locate
 from server.real.problems import ServerProblem
 from server.run.recording import ServersStopped, read_command, read_line
-from server.run.scenario import begin_recording
+from server.run.run_files import begin_recording
 
 EVENTS_MAX = 1_000_000
 """A real run can't be played again from its commands, so all its events stay in memory."""

@@ -1,0 +1,56 @@
+"""Writes scenario files."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+import yaml
+
+from server.files.yaml_repairs import ODD_SPACES
+from server.language import (
+    print_time,
+)
+from server.run.scenario import Scenario
+
+if TYPE_CHECKING:
+    pass
+
+ENTRIES_PER_PIECE = 50
+
+
+def write_scenario(scenario: Scenario, comment: str = "") -> str:
+    """Return a scenario as YAML, the inverse of `read_scenario`."""
+    return "".join(scenario_pieces(scenario, comment))
+
+
+def scenario_pieces(scenario: Scenario, comment: str = "") -> Iterator[str]:
+    """Yield the text of `write_scenario` in pieces that each take a few milliseconds."""
+    document: dict[str, Any] = {"version": scenario.version, "title": scenario.title}
+    if scenario.about:
+        document["about"] = scenario.about
+    document["system"] = scenario.system
+    document["seed"] = scenario.seed
+    if scenario.printed_settings:
+        document["settings"] = scenario.printed_settings
+    entries: list[Any] = []
+    for line in scenario.script:
+        timed = {} if line.at_us is None else {"at": print_time(line.at_us)}
+        placed = {} if line.after is None else {"after": line.after}
+        entries.append({**timed, **placed, "do": line.text} if timed else line.text)
+    # A list without any mapping is written on one line, so each piece needs one.
+    size = ENTRIES_PER_PIECE if all(isinstance(each, dict) for each in entries) else len(entries)
+    if entries:
+        document["script"] = entries[:size]
+    remarks = "".join(f"# {line}\n" for line in comment.splitlines())
+    # Only some YAML readers treat the first three as line breaks, and ours may take the others for spaces.
+    is_plain = not any(sign in scenario.title + scenario.about for sign in f"\x85\u2028\u2029{ODD_SPACES}")
+
+    def dump(part: object) -> str:
+        return yaml.safe_dump(
+            part, sort_keys=False, allow_unicode=is_plain, default_flow_style=None, width=1_000
+        )
+
+    yield remarks + dump(document)
+    for start in range(size, len(entries), size):
+        yield dump(entries[start : start + size])
