@@ -12,7 +12,6 @@ from typing import Any
 from server.cluster import events
 from server.cluster.acknowledge import Condition, SenderRow
 from server.cluster.commands import Command
-from server.cluster.event_log import ROUTINE
 from server.cluster.events import Event, MessageDelivered, MessageSent
 from server.cluster.families import family_of
 from server.cluster.leadership import DECISIVE, Leadership
@@ -21,7 +20,12 @@ from server.cluster.settings import SECOND
 from server.guarantees import Judges
 from server.guarantees.observed import ObservedReplica
 
-_NOTHING_TO_REMEMBER = (ROUTINE | {events.NodeMeasured}) - {events.EntryAppended, events.MessageDropped}
+_NOTHING_TO_REMEMBER = frozenset({
+    events.ElectionTimerSet, events.EntryReceived, events.LogFlushed, events.CommitAdvanced,
+    events.EntryApplied, events.WriteAcknowledged, events.OperationStarted, events.OperationRetried,
+    events.OperationEnded, events.RequestRefused, events.MessageQueued, events.ReadDeferred,
+    events.ReadAnswered, events.NodeMeasured,
+})  # fmt: skip
 """Frequent events that `observe` skips to save time."""
 _FROM_LEADERS = frozenset({AppendEntries, InstallSnapshot})
 

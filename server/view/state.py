@@ -60,7 +60,7 @@ def blank_state(seed: int, system: str) -> Document:
 class StateProjection:
     """Passes each event to the folds that handle it: the general ones, then those of the run's family."""
 
-    __slots__ = ("_document", "_folds", "_handlers", "_messages", "_shards", "_view", "state")
+    __slots__ = ("__weakref__", "_document", "_folds", "_handlers", "_messages", "_shards", "_view", "state")
 
     def __init__(
         self,
