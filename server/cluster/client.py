@@ -81,7 +81,10 @@ class Pending:
 class Client:
     """One client."""
 
-    __slots__ = ("balancer", "discovery", "load", "name", "pending", "read_entry", "simulation", "written")
+    __slots__ = (
+        "__dict__", "__weakref__", "balancer", "discovery", "load", "name", "pending", "read_entry",
+        "simulation", "written",
+    )  # fmt: skip
 
     def __init__(self, simulation: Simulation, name: ClientId) -> None:
         self.simulation = simulation

@@ -40,9 +40,9 @@ class Node:
     """One machine of the cluster, with everything that its replicas need from it."""
 
     __slots__ = (
-        "_election_stream", "_erased", "_retired", "backlog", "clock", "disk", "inbox", "incarnation",
-        "is_deferring", "is_leaving", "is_wiped", "name", "overrides", "record", "replicas", "settings",
-        "shutdown", "simulation", "state",
+        "__dict__", "__weakref__", "_election_stream", "_erased", "_retired", "backlog", "clock", "disk",
+        "inbox", "incarnation", "is_deferring", "is_leaving", "is_wiped", "name", "overrides", "record",
+        "replicas", "settings", "shutdown", "simulation", "state",
     )  # fmt: skip
 
     def __init__(self, simulation: Simulation, name: NodeId) -> None:

@@ -97,8 +97,8 @@ class Network:
     """All links and the messages on them."""
 
     __slots__ = (
-        "_is_full", "_next_message_id", "drop_rules", "fenced", "in_flight", "is_by_hand", "links", "regions",
-        "released", "simulation",
+        "__dict__", "__weakref__", "_is_full", "_next_message_id", "drop_rules", "fenced", "in_flight",
+        "is_by_hand", "links", "regions", "released", "simulation",
     )  # fmt: skip
 
     def __init__(self, simulation: Simulation) -> None:

@@ -60,7 +60,10 @@ def blank_state(seed: int, system: str) -> Document:
 class StateProjection:
     """Passes each event to the folds that handle it: the general ones, then those of the run's family."""
 
-    __slots__ = ("__weakref__", "_document", "_folds", "_handlers", "_messages", "_shards", "_view", "state")
+    __slots__ = (
+        "__dict__", "__weakref__", "_document", "_folds", "_handlers", "_messages", "_shards", "_view",
+        "state",
+    )  # fmt: skip
 
     def __init__(
         self,
