@@ -17,3 +17,7 @@ def holds_now(text: str, facts: Facts) -> bool:
         return compile_condition(text).holds(facts)
     except CommandRefused:
         return False
+
+
+class Skipped(Exception):
+    """The real server doesn't read a line of its file. The readers now list such lines instead."""
