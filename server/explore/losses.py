@@ -80,7 +80,7 @@ def plans(node_count: int, has_actors: bool) -> tuple[FaultPlan, ...]:
     """Return all plans, the shortest first. `has_actors` says whether there's a store or a controller."""
     followers = NODE_LETTERS[1:node_count]
     isolation = [PlannedFault("isolate")] if followers else []
-    # An operator who can't reach the leader's follower either would know better than to promote the third.
+    # Cut off the leader with a follower only if failover is automatic: no operator promotes the minority.
     splits = [PlannedFault("split", name) for name in followers if has_actors and len(followers) > 1]
     cuts = [PlannedFault("cut all")] if has_actors and followers else []
     cuts += [PlannedFault("cut", name) for name in followers if len(followers) > 1]
@@ -94,7 +94,7 @@ def plans(node_count: int, has_actors: bool) -> tuple[FaultPlan, ...]:
         for others in combinations(followers, count)
         for ending in product(fates[LEADER] + isolation, *(fates[name] for name in others))
     ]
-    # Beside a crash, a lost disk is just another crash. And no cluster survives losing all of its disks.
+    # Skip plans that mix a crash and a wipe, which equal two crashes, and those that wipe every node.
     endings += [
         tuple(PlannedFault("wipe", name) for name in (LEADER, *others))
         for count in range(min(FAULTS_MAX, len(followers)))

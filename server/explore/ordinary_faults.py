@@ -77,7 +77,7 @@ def _cut_off(followers: str, has_actors: bool) -> Iterator[FaultPlan]:
         return
     yield FaultPlan((PlannedFault("isolate"),), ())
     yield from _then(_leads(followers, can_lag_long=False), PlannedFault("isolate"))
-    # An operator who can't reach the leader's follower either would know better than to promote the third.
+    # Cut off the leader with a follower only if failover is automatic: no operator promotes the minority.
     for name in _ends(followers) if has_actors and len(followers) > 1 else "":
         yield FaultPlan((PlannedFault("split", name),), ())
 

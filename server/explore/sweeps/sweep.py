@@ -148,7 +148,7 @@ def _combinations(document: Mapping[Any, Any]) -> list[Values]:
     lists = []
     for name, values in vary.items():
         if read_word(name, "vary") not in _SETTING_NAMES and name not in used:
-            raise CommandRefused(f"vary: {name} isn't a setting, and the file doesn't use ${{{name}}}.")
+            raise CommandRefused(f"vary: {name} isn't a setting, and the script doesn't use ${{{name}}}.")
         if name == "seed" or name in METRICS:
             raise CommandRefused(f"vary: {name} is already a column of the results. Choose another name.")
         if not isinstance(values, list) or not values:
