@@ -37,6 +37,9 @@ _HEAVY_BELOW_US = SECOND // 20
 class Memory:
     """The state of the run before the event being told. `observe` brings it up to date afterwards."""
 
+    is_sharded = False
+    """True if there are several shards, or machines that may hold none."""
+
     def __init__(self, judges: Judges) -> None:
         self.cluster = judges.cluster
         self.settings = judges.cluster.settings
@@ -71,8 +74,6 @@ class Memory:
         """The shard of the event being told."""
         self.placed: defaultdict[int, dict[NodeId, bool]] = defaultdict(dict)
         """By shard: its nodes in the order they joined, each with whether it can vote."""
-        self.is_sharded = False
-        """True if there are several shards, or machines that may hold none."""
         self.leaving: set[NodeId] = set()
         """The nodes that a leader has removed from its shard."""
         self.members: Members | None = None

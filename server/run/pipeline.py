@@ -12,34 +12,9 @@ from server.captions.moments import Moments
 from server.captions.pacing import Pacer, slowest
 from server.captions.status import hanging_write
 from server.captions.summary import SUMMARIZED, Summarizer
-from server.cluster import Simulation
+from server.cluster import Simulation, events
 from server.cluster.commands import StartLoad
-from server.cluster.events import (
-    CommandAccepted,
-    EntryAppended,
-    Event,
-    LinkChanged,
-    LinkCut,
-    LinkHealed,
-    LogFlushed,
-    MessageDelivered,
-    MessageDropped,
-    MessageQueued,
-    MessageSent,
-    NetworkPartitioned,
-    NodeAdded,
-    NodeKilled,
-    NodePaused,
-    NodeRemoved,
-    ReadAnswered,
-    RegionAdded,
-    RegionDistanced,
-    RegionEntered,
-    RegionRemoved,
-    ReplicaAdded,
-    SendersChanged,
-    SettingChanged,
-)
+from server.cluster.events import Event
 from server.cluster.families import load_part
 from server.guarantees import Finding, Judges, Verdict
 from server.language import (
@@ -58,23 +33,24 @@ from server.systems import TEXTBOOK, System, system_of
 from server.view.demand import Demand
 from server.view.document import Patch
 from server.view.state import StateProjection
-from server.view.traffic import METERED, Meter
+from server.view.traffic import Meter
 
 _LASTING = frozenset({
-    CommandAccepted, SettingChanged, NodeAdded, NodeRemoved, NetworkPartitioned, LinkCut, LinkHealed,
-    LinkChanged, ReplicaAdded, RegionAdded, RegionRemoved, RegionEntered, RegionDistanced,
+    events.CommandAccepted, events.SettingChanged, events.NodeAdded, events.NodeRemoved,
+    events.NetworkPartitioned, events.LinkCut, events.LinkHealed, events.LinkChanged, events.ReplicaAdded,
+    events.RegionAdded, events.RegionRemoved, events.RegionEntered, events.RegionDistanced,
 })  # fmt: skip
 """Events that are kept for good: they're few, and they explain what happens much later."""
 
-IN_TRANSIT = frozenset({MessageSent, MessageQueued, MessageDelivered})
+IN_TRANSIT = frozenset({events.MessageSent, events.MessageQueued, events.MessageDelivered})
 """More than half of all events. No judge looks at them, and they get no caption."""
 
-_AMENDED = frozenset({CommandAccepted, SettingChanged, NodeAdded})
+_AMENDED = frozenset({events.CommandAccepted, events.SettingChanged, events.NodeAdded})
 """Events about which the projection needs more than they say themselves."""
 
 _MAY_HANG = frozenset({
-    EntryAppended, LogFlushed, SettingChanged, SendersChanged, NodeKilled, NodePaused, NodeRemoved, LinkCut,
-    MessageDropped,
+    events.EntryAppended, events.LogFlushed, events.SettingChanged, events.SendersChanged, events.NodeKilled,
+    events.NodePaused, events.NodeRemoved, events.LinkCut, events.MessageDropped,
 })  # fmt: skip
 """Events after which a write may be waiting for followers that can't answer."""
 
@@ -280,7 +256,7 @@ class Pipeline:
         if (hanging := judges.availability.hanging) is not None or kind in _MAY_HANG:
             judges.note_hanging(hanging_write(self.state, hanging.operation if hanging else None))
         told = self._narrate(event, findings, telling) if telling or findings else None
-        if kind is ReadAnswered:
+        if kind is events.ReadAnswered:
             patches += self._staleness(event)
         if findings or kind in _AMENDED:
             patches += self._amendments(event, findings)
@@ -307,7 +283,7 @@ class Pipeline:
     ) -> None:
         """Update what only a page shows: the traffic, the caption and the summary. Add to the patches."""
         kind, meter, summarizer = type(event), self.meter, self.summarizer
-        if kind in METERED or (meter.due_us is not None and event.at_us >= meter.due_us):
+        if kind in meter.kinds or (meter.due_us is not None and event.at_us >= meter.due_us):
             patches += meter.observe(event)
         if not self._has_captions:
             return
@@ -370,14 +346,15 @@ class Pipeline:
     def _amendments(self, event: Event, findings: list[Finding]) -> list[Patch]:
         """Add the text of a command and the judges' findings to the projection, and return the changes."""
         patches = []
-        if type(event) is CommandAccepted:
+        if type(event) is events.CommandAccepted:
             patches.append(self.projection.amend(["command"], print_command(event.command)))
             if self.state["run"].get("names") == {"1": YOU} and involves_other_client(event.command):
                 patches.append(self.projection.amend(["run", "names"], {}))
             if isinstance(load := event.command, StartLoad) and load.burst_us is None:
                 path = ["clients", load.client, "load_commands", load.operation_kind]
                 patches.append(self.projection.amend(path, print_command(load)))
-        if type(event) in (SettingChanged, NodeAdded) and self.system.parameters and self.state["nodes"]:
+        is_configured = type(event) in (events.SettingChanged, events.NodeAdded)
+        if is_configured and self.system.parameters and self.state["nodes"]:
             configuration = configuration_of(self.state, self.system)
             patches.append(self.projection.amend(["run", "configuration"], configuration))
         for finding in findings:

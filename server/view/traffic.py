@@ -63,6 +63,8 @@ class Meter:
         self._demand = demand or Demand(projection.state, None, TEXTBOOK)
         self._projection = projection
         self._judges = judges
+        self.kinds = NOTED | _SIGNS
+        """The kinds of event that it has to see even if no sample is due."""
         self.due_us: int | None = None
         """The time of the next sample; None until there's heavy traffic."""
         self._recent = deque([Counts()], maxlen=AVERAGE_US // SAMPLE_US)
@@ -80,7 +82,7 @@ class Meter:
         return patches + self._show_demand(None) if is_change else patches
 
     def _begin(self, at_us: int) -> list[Patch]:
-        self.due_us = at_us + SAMPLE_US
+        self.due_us, self.kinds = at_us + SAMPLE_US, NOTED.union(_COUNTERS)
         demand = self._demand.describe(None, Counter())
         traffic: TrafficState = {"samples": {}, "flows": [], "refusals": {}, "demand": demand}
         return [self._projection.amend(["traffic"], traffic)]
@@ -222,5 +224,3 @@ _COUNTERS: dict[type[events.Event], Callable[[Meter, Any, Counts], None]] = {
     events.OperationStarted: Meter._on_started,
     events.OperationEnded: Meter._on_ended,
 }
-METERED = NOTED | _SIGNS | frozenset(_COUNTERS)
-"""The events that a meter has to see even if no sample is due."""
