@@ -100,5 +100,7 @@ def indexed_library(index: Index, locate: Callable[[str], Path]) -> Library:
     library.overlays = overlays
     library.lecture_files = {name: locate(file) for name, file in index["lecture_files"].items()}
     library.moved = {former: Successor(*now) for former, now in index["moved"].items()}
-    library.successors = {former: now and Successor(*now) for former, now in index["successors"].items()}
+    library.known_successors = {
+        former: now and Successor(*now) for former, now in index["successors"].items()
+    }
     return library

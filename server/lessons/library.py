@@ -120,7 +120,7 @@ class Library:
         """The broken files of the tables that have been read."""
         self.records: dict[Path, object] = {}
         """The content of each readable file of those tables."""
-        self.successors: dict[str, Successor | None] = {}
+        self.known_successors: dict[str, Successor | None] = {}
         """The answers that `successor` has given."""
         for table in TABLES:
             vars(self).pop(table, None)
@@ -214,6 +214,11 @@ class Library:
         return self._rows(MOVED)
 
     @property
+    def successors(self) -> dict[str, Successor]:
+        """The step that each of them leads to in the end."""
+        return {former: now for former in self.moved if (now := self.successor(former))}
+
+    @property
     def broken(self) -> list[Broken]:
         """All files that can't be loaded."""
         self.read_all()
@@ -271,11 +276,11 @@ class Library:
         """Return the step that `lesson/step` or `lesson#quiz` leads to, even if it has moved several times.
 
         Returns `None` if it hasn't moved, or leads nowhere."""
-        if former in self.moved and former not in self.successors:
+        if former in self.moved and former not in self.known_successors:
             # A teacher's own copy of a lesson may still have it.
             places = () if self.has(former) else self._moves(former)
-            self.successors[former] = next((each for each in places if self.has(str(each))), None)
-        return self.successors.get(former)
+            self.known_successors[former] = next((each for each in places if self.has(str(each))), None)
+        return self.known_successors.get(former)
 
     def _moves(self, former: str) -> Iterator[Successor]:
         """Yield each place that a step has moved to, whether or not it's still there."""

@@ -140,7 +140,7 @@ def start_playing(app: flask.Flask) -> None:
     sockets.socketio.start_background_task(sockets.play)
     sockets.socketio.start_background_task(app.extensions["hall_sockets"].play)
     sockets.socketio.start_background_task(watchdog.keep_reporting, sockets.socketio.sleep)
-    sockets.socketio.start_background_task(pages.prepare, app, sockets.library, sockets.socketio.sleep)
+    sockets.socketio.start_background_task(pages.prepare, app, sockets.socketio.sleep)
 
 
 def _add_data(app: flask.Flask, catalogue: Catalogue) -> None:

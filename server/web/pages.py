@@ -11,7 +11,6 @@ from werkzeug.exceptions import BadHost, HTTPException, NotFound, ServiceUnavail
 
 from server import paths
 from server.api.routes import HANDLERS
-from server.lessons.library import Library
 from server.lessons.lookup import BrokenFile, NoSuchPage
 from server.rooms.leases import Interrupted
 from server.sharing.pieces import gathered
@@ -66,7 +65,7 @@ def page(visitors: Visitors, template: str, *, is_long: bool = False, **values: 
     return response
 
 
-def prepare(app: flask.Flask, library: Library, sleep: Callable[[float], object]) -> None:
+def prepare(app: flask.Flask, sleep: Callable[[float], object]) -> None:
     """Soon after the start, do what the first visit of each page would do while others wait."""
     sleep(PREPARE_AFTER_SECONDS)
     app.extensions["static_files"].version()
@@ -76,7 +75,7 @@ def prepare(app: flask.Flask, library: Library, sleep: Callable[[float], object]
     for route in HANDLERS.values():
         sleep(READ_REST_SECONDS)
         route.load()
-    for _ in library.reading():
+    for _ in app.extensions["sockets"].library.reading():
         sleep(READ_REST_SECONDS)
 
 
