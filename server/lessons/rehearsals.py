@@ -35,11 +35,12 @@ def _rehearsed(play: LessonPlay) -> Work[Timing]:
     is_fixed = not any(isinstance(line.action, WaitUntil) or line.caption for line in item.script)
     length_us = sum(line.action.time_us for line in item.script if isinstance(line.action, Wait))
     double = LessonPlay(play.lesson_start, session.lesson, session.step, play.library, is_ready=False)
-    yield from double.before
-    double.begin(item.act)
-    while double.session.act is not None and double.step():
-        double.take_steps()
-        if is_fixed and double.is_busy:
-            return double.rehearsed(play.now_us + length_us)
-        yield
+    with double.fast_forward():
+        yield from double.before
+        double.begin(item.act)
+        while double.session.act is not None and double.step():
+            double.take_steps()
+            if is_fixed and double.is_busy:
+                return double.rehearsed(play.now_us + length_us)
+            yield
     return double.rehearsed(double.now_us)

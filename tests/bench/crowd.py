@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import json
 from collections.abc import Callable
 from itertools import chain
@@ -15,6 +16,7 @@ from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.rooms.ticker import TICK_SECONDS, rest_seconds
 from server.run.start import Start
+from server.web.collector import NEVER
 from server.web.store import Store
 
 from .measure import percentile, take_turns
@@ -155,8 +157,13 @@ class BareRuns:
 
 
 def play_for(seconds: float, tick: Callable[[], None]) -> None:
-    """Call `tick` for some seconds, at the web layer's pace."""
-    until = monotonic() + seconds
-    while (began_at := monotonic()) < until:
-        tick()
-        sleep(rest_seconds(began_at, monotonic()))
+    """Call `tick` for some seconds, at the web layer's pace and with its kind of garbage collection."""
+    thresholds, until = gc.get_threshold(), monotonic() + seconds
+    gc.set_threshold(*thresholds[:2], NEVER)
+    try:
+        while (began_at := monotonic()) < until:
+            tick()
+            gc.collect(1)
+            sleep(rest_seconds(began_at, monotonic()))
+    finally:
+        gc.set_threshold(*thresholds)
