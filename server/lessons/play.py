@@ -112,6 +112,11 @@ class LessonPlay(LessonPosition, Run):
             return super().page_state()
         return self._sampler.sequence, self._sampler.state
 
+    def sample_now(self) -> None:
+        """Bring the steps up to the newest event, if they're samples."""
+        if self._sampler is not None:
+            self._steps += self._sampler.sample(self.state, [])
+
     def stop_sampling(self) -> None:
         """Make a step of every event from now on. A page then needs a new picture."""
         self.sampling = self._sampler = None
@@ -292,8 +297,8 @@ class LessonPlay(LessonPosition, Run):
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:
         super()._play_script(until_us, steps_max)
-        if self._sampler is not None and self.script.is_done:  # The room stops here.
-            self._steps += self._sampler.sample(self.state, [])
+        if self.script.is_done:  # The room stops here.
+            self.sample_now()
         if not self.is_ready or self.session.act is None:
             return
         self.session.progress(self.script.next_line)

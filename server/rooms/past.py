@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from server.cluster.simulation import EVENTS_PER_STEP
+from server.lessons.play import LessonPlay
 from server.playground.cures import CureFrame, find_cure, find_result
 from server.rooms.checkpoints import still_to_give
 from server.rooms.replayer import Replayer, unseen, while_watched
@@ -57,6 +58,7 @@ class Past:
         with self._table.lock:
             number, commands = room.number, room.commands()
             events, now_us = room.run.event_count, room.run.now_us
+            is_sent = room.run.is_sampled and room.run.page_state()[0] == events - 1
             shown = room.branches.shown
             checkpoint = room.checkpoints.find(
                 room.branches, shown, now_us, max(0, events - self._table.limits.history_steps)
@@ -82,6 +84,8 @@ class Past:
         for _ in course:
             steps += run.take_steps()
             yield
+        if isinstance(run, LessonPlay) and is_sent:
+            run.sample_now()  # An experiment's last sample is taken after its last event.
         steps += run.take_steps()
         return {"run": number, "state": state, "steps": steps}
 

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from server.language import parse_saved
 from server.lessons.blocks.block import Act
+from server.lessons.library import Library
 from server.lessons.play import LessonPlay
 from server.lessons.session import LearnerRecord
-from server.rooms.catalogue import ours
+from server.rooms.catalogue import Catalogue, ours
 from server.rooms.limits import RoomLimits
 from server.run.encoded import dumps
 from server.run.sampling import ENTRIES_DRAWN, KEYS_DRAWN
@@ -22,7 +24,7 @@ from server.view.document import apply_patches
 from server.work import finish
 from tests.bench.classroom import JSON_MEGABYTES
 from tests.bench.walk import Walk
-from tests.support import tiers
+from tests.support import small_lesson, tiers
 from tests.support.classroom import LEARNERS, Classroom
 
 COMMANDS = {
@@ -160,6 +162,22 @@ def test_a_history_fits_the_samples_until_the_learner_explores(name: str) -> Non
     assert (event, keyframe["run"]) == ("keyframe", after["run"]) != ("keyframe", before["run"])
     assert [step["sequence"] for step in after["steps"]] == list(range(keyframe["sequence"] + 1))
     assert keyframe["state"] == as_json(school.run(name).state)
+
+
+def test_a_history_ends_with_the_sample_that_ended_the_experiment(tmp_path: Path) -> None:
+    """A replay stops at the last event, which is before that. A page refuses a history that's too short."""
+    run = '```run\nid: go\ndo: ["load writes 200/s", "wait until time > 550ms"]\n```'
+    front = small_lesson.FRONT.replace("id: small", "id: small\nplain: true")
+    (tmp_path / "01-small.md").write_text(f"{front}\n## one: One\n\nWords.\n\n{run}\n")
+    (tmp_path / "scenes").mkdir()
+    (tmp_path / "scenes/plain.yaml").write_text("settings: {latency: 1ms, client-latency: 1ms}\n")
+    school = Classroom(RoomLimits(), Catalogue(Library([tmp_path])))
+    school.send("ann", "lesson", action="open", lesson="small", still=True)
+    school.send("ann", "lesson", action="run", run="go")
+    school.tick(0.5, times=60)
+    history = finish(school.rooms.history("ann")) or {}
+    assert school.run("ann").is_sampled
+    assert history["steps"][-1]["sequence"] == school.run("ann").page_state()[0]
 
 
 @pytest.mark.slow
