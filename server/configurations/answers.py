@@ -13,13 +13,13 @@ from typing import Any
 
 from server.cluster import Settings
 from server.cluster.commands import CommandRefused
-from server.cluster.phrases import duration
+from server.cluster.phrases import capital, duration
 from server.configurations import changes, verdict
 from server.configurations.formats import FORMATS
 from server.configurations.servers import patroni
 from server.configurations.setup import FileSetup, LineRemark, read_setup
 from server.explore import losses
-from server.explore.ordinary_faults import FAULTS, LATER_US, TRIED
+from server.explore.ordinary_faults import FAULTS, LATER_US, TRIED, Flow
 from server.files.text import UnreadableFile
 from server.language import print_command, print_time
 from server.run.branches import TimedCommand
@@ -36,12 +36,8 @@ PART_EVENTS = 10_000
 """A part of the search ends with the try that passes this many events."""
 _NOT_FROM_FILE = "These settings didn't come from a configuration file. Paste yours again."
 _NO_TABLE: dict[str, Any] = {
-    "next": None,
-    "faults": [],
-    "variants": [],
-    "no_power_verdict": "",
-    "spellings": {},
-}
+    "next": None, "faults": [], "variants": [], "no_power_verdict": "", "spellings": {},
+}  # fmt: skip
 _GENERAL = ("nodes", "replication-factor", "flush")
 """The general settings that a file can choose."""
 
@@ -53,8 +49,7 @@ def read(content: bytes, kind: str = "") -> Answer:
     try:
         setup = yield from read_setup(content, kind)
     except UnreadableFile as problem:
-        reason = problem.reason
-        says = f"Line {problem.line}: {reason}" if problem.line else reason[0].upper() + reason[1:]
+        says = f"Line {problem.line}: {problem.reason}" if problem.line else capital(problem.reason)
         return {"ok": False, "error": {"says": says, "line": problem.line}}
     system = setup.format.system
     say = system.wording.say
@@ -187,11 +182,11 @@ def _request(
 
 def _read_table(done: str) -> dict[str, verdict.RowOutcome]:
     """Return the outcomes that `_request` has written as two digits each."""
-    pair = f"[0-{max(verdict.Kept):d}][0-{max(verdict.Flow):d}]"
+    pair = f"[0-{max(verdict.Kept):d}][0-{max(Flow):d}]"
     if not re.fullmatch(f"(?:{pair}){{0,{len(FAULTS)}}}", done):
         raise CommandRefused(_NOT_FROM_FILE)
     return {
-        fault.name: verdict.RowOutcome(verdict.Kept(int(kept)), verdict.Flow(int(flow)))
+        fault.name: verdict.RowOutcome(verdict.Kept(int(kept)), Flow(int(flow)))
         for fault, (kept, flow) in zip(FAULTS, re.findall("(.)(.)", done), strict=False)
     }
 

@@ -9,17 +9,16 @@ from typing import NamedTuple
 from server.cluster import Settings
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import counted, duration
-from server.configurations.verdict import Flow, Kept, RowOutcome, Table, play_row, write_time_us
-from server.explore.ordinary_faults import FAULTS
+from server.configurations.servers.kafka import FLUSH, REPLICAS
+from server.configurations.servers.postgresql import STANDBYS
+from server.configurations.verdict import Kept, RowOutcome, Table, play_row, write_time_us
+from server.explore.ordinary_faults import FAULTS, Flow
 from server.narration.words import listed
 from server.systems import System
 from server.systems.parameters import Value, Values
 from server.work import Work
 
 LINES_MAX = 2
-REPLICAS = "default.replication.factor"
-FLUSH = "log.flush.interval.messages"
-_STANDBYS = "synchronous_standby_names"
 
 
 class Edit(NamedTuple):
@@ -41,8 +40,8 @@ class Edit(NamedTuple):
 _DAY = "That's a day. After an outage that long, commits would still stop waiting."
 _EDITS = (
     Edit("synchronous_commit", "on"),
-    Edit(_STANDBYS, "ANY 1 (*)"),
-    Edit(_STANDBYS, "ANY 2 (*)"),
+    Edit(STANDBYS, "ANY 1 (*)"),
+    Edit(STANDBYS, "ANY 2 (*)"),
     Edit("pause", "false"),
     Edit("synchronous_mode", "true"),
     Edit("synchronous_mode_strict", "true"),
@@ -92,7 +91,7 @@ def edited(values: Values, edits: tuple[Edit, ...]) -> dict[str, Value]:
         else:
             after[name] = value
     if after.get("synchronous_mode") == "true":
-        after.pop(_STANDBYS, None)  # Patroni then sets it itself.
+        after.pop(STANDBYS, None)  # Patroni then sets it itself.
     return after
 
 
@@ -100,7 +99,7 @@ def edits_for(system: System, values: Values) -> list[Edit]:
     """Return the edits that this kind of file can have."""
     names = {*system.parameters, *([REPLICAS, FLUSH] if "replication-factor" in values else [])}
     if values.get("patroni") == "on":
-        names.discard(_STANDBYS)  # Patroni might promote a standby that commits didn't wait for.
+        names.discard(STANDBYS)  # Patroni might promote a standby that commits didn't wait for.
     return [each for each in _EDITS if each.name in names and _settings(system, values, (each,))]
 
 
@@ -143,11 +142,8 @@ def effects(table: Table, change: Change, write_us: int | None) -> tuple[list[st
         return lambda before, after: before.flow < after.flow is flow
 
     gains = when("No try loses a write any more", saves) + when("Writes no longer stop", unblocks)
-    time = (
-        f"still takes {took}"
-        if took == duration(write_us)
-        else f"takes {took} instead of {duration(write_us)}"
-    )
+    before = duration(write_us)
+    time = f"still takes {took}" if took == before else f"takes {took} instead of {before}"
     costs = [each.unmeasured_cost for each in change.edits if each.unmeasured_cost]
     costs = costs or [f"A write {time}, on a simulated local network."]
     costs += when("Writes now stop", worsens_to(Flow.STOPPED))

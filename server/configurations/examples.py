@@ -2,23 +2,8 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
-
-class Example(NamedTuple):
-    """A small file, as somebody might have it."""
-
-    kind: str
-    """Its format: a key of `FORMATS`."""
-    title: str
-    text: str
-
-
-EXAMPLES = (
-    Example(
-        "postgresql",
-        "PostgreSQL with two standbys",
-        """\
+EXAMPLES = {
+    "PostgreSQL with two standbys": """\
 # postgresql.conf
 listen_addresses = '*'
 wal_level = replica
@@ -26,11 +11,7 @@ max_wal_senders = 10
 hot_standby = on
 synchronous_commit = on
 """,
-    ),
-    Example(
-        "postgresql",
-        "PostgreSQL that waits for either standby",
-        """\
+    "PostgreSQL that waits for either standby": """\
 # postgresql.conf
 listen_addresses = '*'
 wal_level = replica
@@ -38,11 +19,7 @@ synchronous_commit = on
 synchronous_standby_names = 'ANY 1 (east, west)'
 wal_sender_timeout = 30s
 """,
-    ),
-    Example(
-        "patroni",
-        "Patroni with its usual settings",
-        """\
+    "Patroni with its usual settings": """\
 # patroni.yml
 scope: shop
 name: db1
@@ -55,11 +32,7 @@ bootstrap:
     postgresql:
       use_pg_rewind: true
 """,
-    ),
-    Example(
-        "patroni",
-        "Patroni in strict synchronous mode",
-        """\
+    "Patroni in strict synchronous mode": """\
 $ patronictl show-config
 loop_wait: 10
 postgresql:
@@ -69,11 +42,7 @@ synchronous_mode: true
 synchronous_mode_strict: true
 ttl: 30
 """,
-    ),
-    Example(
-        "mysql",
-        "MySQL with semi-sync",
-        """\
+    "MySQL with semi-sync": """\
 # my.cnf
 [mysqld]
 server_id = 1
@@ -85,11 +54,7 @@ rpl_semi_sync_source_enabled = ON
 rpl_semi_sync_source_timeout = 1000
 rpl_semi_sync_replica_enabled = ON
 """,
-    ),
-    Example(
-        "mariadb",
-        "MariaDB with semi-sync set to yes",
-        """\
+    "MariaDB with semi-sync set to yes": """\
 # my.cnf
 [mariadb]
 server_id = 1
@@ -98,22 +63,14 @@ sync_binlog = 1
 rpl_semi_sync_master_enabled = yes
 rpl_semi_sync_slave_enabled = ON
 """,
-    ),
-    Example(
-        "kafka",
-        "Kafka with three replicas",
-        """\
+    "Kafka with three replicas": """\
 # server.properties
 process.roles=broker
 node.id=1
 default.replication.factor=3
 unclean.leader.election.enable=true
 """,
-    ),
-    Example(
-        "kafka",
-        "Kafka in a compose file",
-        """\
+    "Kafka in a compose file": """\
 # compose.yaml
 x-settings: &settings
   KAFKA_DEFAULT_REPLICATION_FACTOR: 3
@@ -123,5 +80,5 @@ services:
   kafka2: {image: apache/kafka, environment: {<<: *settings, KAFKA_NODE_ID: 2}}
   kafka3: {image: apache/kafka, environment: {<<: *settings, KAFKA_NODE_ID: 3}}
 """,
-    ),
-)
+}
+"""Each file's text, by its title."""

@@ -55,6 +55,11 @@ class Found(NamedTuple):
     source: Source
     meaning: Meaning
 
+    @property
+    def is_telling(self) -> bool:
+        """True unless it merely sets up no replication."""
+        return bool(self.meaning.no_verdict or not self.meaning.unreplicated)
+
 
 def find(pasted: Pasted, kind: str) -> Work[Found]:
     """Return the settings to judge. `kind` is a key of `FORMATS`, or empty. Raises `UnreadableFile`."""
@@ -155,13 +160,9 @@ def _joined(sources: list[Source]) -> list[Source]:
 def _interpreted(source: Source, pasted: Pasted, kind: str) -> Work[Found]:
     is_guessed = False
     if source.kind in OPTIONS:
-        known = (
-            kind
-            if kind in OPTIONS
-            else source.kind
-            if source.kind != "options"
-            else (yield from mysql.server_of(source.lines))
-        )
+        known = kind if kind in OPTIONS else source.kind
+        if known == "options":
+            known = yield from mysql.server_of(source.lines)
         source.kind, is_guessed = known or "mysql", not known
     lines = [
         line._replace(value=UNFILLED) if line.number in pasted.conditional else line for line in source.lines
@@ -228,20 +229,14 @@ def _hide_wrapped_secrets(lines: list[SettingLine], meaning: Meaning) -> None:
 def _rank_among_servers(found: Found) -> tuple[bool, bool, bool, int]:
     """Prefer the leader's settings, and don't pass over what we can't judge."""
     source, meaning = found
-    is_telling = bool(meaning.no_verdict or not meaning.unreplicated)
-    return (
-        is_telling,
-        not source.is_replica,
-        bool(meaning.no_verdict and not source.lines),
-        len(meaning.values),
-    )
+    is_unmodelled = bool(meaning.no_verdict and not source.lines)
+    return found.is_telling, not source.is_replica, is_unmodelled, len(meaning.values)
 
 
 def _rank_among_kinds(found: Found) -> tuple[bool, bool, bool, int, bool]:
     source, meaning = found
     has_verdict = not (meaning.no_verdict or meaning.unreplicated)
-    is_telling = bool(meaning.no_verdict or not meaning.unreplicated)
-    return has_verdict, source.nodes > 1, is_telling, len(meaning.values), source.kind == "kafka"
+    return has_verdict, source.nodes > 1, found.is_telling, len(meaning.values), source.kind == "kafka"
 
 
 def _account_for_others(best: Found, found: list[Found]) -> None:
@@ -267,9 +262,8 @@ def _account_for_others(best: Found, found: list[Found]) -> None:
                 seen.add(given.line)
                 remarks = meaning.ignored if source.is_replica else meaning.problems
                 remarks.append(LineRemark(given.line, name, _LEFT_OUT))
-    for server in sorted(
-        {FORMATS[each.source.kind].server for each in found} - {FORMATS[best.source.kind].server}
-    ):
+    others = {each.source.kind for each in found} - {best.source.kind}
+    for server in sorted(FORMATS[kind].server for kind in others):
         meaning.assumed.append(
             f"You aren't asking about {server}, which is here too. If you are, choose its kind."
         )
@@ -277,10 +271,7 @@ def _account_for_others(best: Found, found: list[Found]) -> None:
 
 def _check_unread(best: Found, sources: list[Source], pasted: Pasted) -> Work[None]:
     """Give no verdict if a setting that matters is in a place that we don't understand, such as a script."""
-    understood: set[int] = set()
-    for source in sources:
-        understood |= {line.number for line in source.lines} | {line.number for line, _ in source.skipped}
-        understood |= source.understood
+    understood = {number for source in sources for number in source.accounted}
     decisive = re.compile(f"{FORMATS[best.source.kind].decisive}|{_CHARTS_OUTSIDE}", re.IGNORECASE)
     for number, row in enumerate(pasted.text.split("\n"), 1):
         yield

@@ -14,7 +14,7 @@ from server.cluster import Settings
 from server.cluster.phrases import EXACT, counted, duration
 from server.cluster.settings import SECOND
 from server.configurations.setup import WAIT_US_MAX
-from server.explore.ordinary_faults import FAULTS, FaultAttempt, OrdinaryFault, Writes, attempts
+from server.explore.ordinary_faults import FAULTS, FaultAttempt, Flow, OrdinaryFault, attempts
 from server.systems import System
 from server.systems.parameters import UNITS_US
 from server.work import Work
@@ -32,16 +32,6 @@ class Kept(IntEnum):
     UNKNOWN = 2
     """It found no loss, but couldn't finish or isn't modelled."""
     NOT_APPLICABLE = 3
-
-
-class Flow(IntEnum):
-    """A row's result for new writes, from best to worst."""
-
-    WENT_ON = 0
-    NEEDED_OPERATOR = 1
-    SOMETIMES_STOPPED = 2
-    STOPPED = 3
-    UNKNOWN = 4
 
 
 class RowOutcome(NamedTuple):
@@ -104,16 +94,16 @@ class PlayedRow:
         kept = Kept.LOST if self._losses else Kept.NO_LOSS if self.is_complete else Kept.UNKNOWN
         if not self.is_complete:
             return RowOutcome(kept, Flow.UNKNOWN)
-        if stops := self._with(Writes.STOPPED):
+        if stops := self._with(Flow.STOPPED):
             return RowOutcome(kept, Flow.STOPPED if stops == self.tries else Flow.SOMETIMES_STOPPED)
-        return RowOutcome(kept, Flow.NEEDED_OPERATOR if self._with(Writes.NEEDED_OPERATOR) else Flow.WENT_ON)
+        return RowOutcome(kept, Flow.NEEDED_OPERATOR if self._with(Flow.NEEDED_OPERATOR) else Flow.WENT_ON)
 
     @property
     def _losses(self) -> list[FaultAttempt]:
         return [each for each in self.tries if each.is_lost]
 
-    def _with(self, writes: Writes) -> list[FaultAttempt]:
-        return [each for each in self.tries if each.writes is writes]
+    def _with(self, flow: Flow) -> list[FaultAttempt]:
+        return [each for each in self.tries if each.flow is flow]
 
     def _share(self, some: list[FaultAttempt]) -> str:
         total = counted(len(self.tries), "try")
@@ -129,13 +119,8 @@ class PlayedRow:
                 )
             case Kept.NO_LOSS:
                 shown = max(self.tries, key=lambda each: each.is_acknowledged)
-                return Cell(
-                    "good",
-                    "No loss found",
-                    f"in {counted(len(self.tries), 'try')}",
-                    shown,
-                    "a try without a loss",
-                )
+                detail = f"in {counted(len(self.tries), 'try')}"
+                return Cell("good", "No loss found", detail, shown, "a try without a loss")
         return self._no_verdict
 
     @property
@@ -148,16 +133,16 @@ class PlayedRow:
                 detail = f"by themselves, within {duration(seconds * SECOND, EXACT)}"
                 return Cell("good", "Went on", detail, slowest, "the try with the longest pause")
             case Flow.NEEDED_OPERATOR:
-                helped = self._with(Writes.NEEDED_OPERATOR)
+                helped = self._with(Flow.NEEDED_OPERATOR)
                 return Cell(
                     "doubt", "Needed an operator", self._share(helped), helped[0], "a try with an operator"
                 )
             case Flow.STOPPED | Flow.SOMETIMES_STOPPED:
-                stops = self._with(Writes.STOPPED)
+                stops = self._with(Flow.STOPPED)
                 shown_as = "a try in which writes stopped"
                 if stops == self.tries:
                     return Cell("bad", "Stopped", self._share(stops), stops[0], shown_as)
-                helped = self._with(Writes.NEEDED_OPERATOR)
+                helped = self._with(Flow.NEEDED_OPERATOR)
                 more = f", and needed an operator in {len(helped)}" if helped else ""
                 return Cell("doubt", "Sometimes stopped", self._share(stops) + more, stops[0], shown_as)
         return self._no_verdict

@@ -35,12 +35,14 @@ _LATER = PlannedFault("later")
 _CRASH = PlannedFault("crash")
 
 
-class Writes(IntEnum):
-    """The fate of new writes after a fault, from best to worst."""
+class Flow(IntEnum):
+    """The fate of new writes in a try or a whole row, from best to worst."""
 
     WENT_ON = 0
     NEEDED_OPERATOR = 1
-    STOPPED = 2
+    SOMETIMES_STOPPED = 2
+    STOPPED = 3
+    UNKNOWN = 4
 
 
 # --- variants --------------------------------------------------------------------------------------
@@ -56,27 +58,24 @@ def _stalls(names: str) -> list[Faults]:
     return [(PlannedFault("stall", names),), (PlannedFault("stall", names), _SETTLE)] if names else []
 
 
-def _leads(followers: str, can_lag_long: bool = True) -> list[FaultPlan]:
-    """Return what can lead up to a fault. At most one follower is far behind: more would be another fault."""
+def _leading_to(fault: PlannedFault, followers: str, can_lag_long: bool = True) -> Iterator[FaultPlan]:
+    """Yield plans that end in a fault. At most one follower is far behind: more would be another fault."""
     lags = [lag for name in _ends(followers) for lag in _stalls(name)[: 1 + can_lag_long]]
-    befores = dict.fromkeys([(), *_stalls(followers)[:1], *lags])
-    return [*(FaultPlan(before, ()) for before in befores), FaultPlan((), (_LATER,))]
-
-
-def _then(leads: list[FaultPlan], fault: PlannedFault) -> Iterator[FaultPlan]:
-    return (FaultPlan(lead.before, (*lead.after, fault)) for lead in leads)
+    for before in dict.fromkeys([(), *_stalls(followers)[:1], *lags]):
+        yield FaultPlan(before, (fault,))
+    yield FaultPlan((), (_LATER, fault))
 
 
 def _crash(followers: str, has_actors: bool) -> Iterator[FaultPlan]:
     for kind in ("crash", "restart"):
-        yield from _then(_leads(followers), PlannedFault(kind))
+        yield from _leading_to(PlannedFault(kind), followers)
 
 
 def _cut_off(followers: str, has_actors: bool) -> Iterator[FaultPlan]:
     if not followers:
         return
     yield FaultPlan((PlannedFault("isolate"),), ())
-    yield from _then(_leads(followers, can_lag_long=False), PlannedFault("isolate"))
+    yield from _leading_to(PlannedFault("isolate"), followers, can_lag_long=False)
     # Cut off the leader with a follower only if failover is automatic: no operator promotes the minority.
     for name in _ends(followers) if has_actors and len(followers) > 1 else "":
         yield FaultPlan((PlannedFault("split", name),), ())
@@ -94,13 +93,13 @@ def _two_down(followers: str, has_actors: bool) -> Iterator[FaultPlan]:
 
 
 def _disk(followers: str, has_actors: bool) -> Iterator[FaultPlan]:
-    yield from _then(_leads(followers), PlannedFault("wipe"))
+    yield from _leading_to(PlannedFault("wipe"), followers)
     for name in _ends(followers):
         yield FaultPlan((), (PlannedFault("wipe", name),))
 
 
 def _power(followers: str, has_actors: bool) -> Iterator[FaultPlan]:
-    yield from _then(_leads(followers), PlannedFault("power cut", ""))
+    yield from _leading_to(PlannedFault("power cut", ""), followers)
     for name in _ends(followers):
         for lag in [(), *_stalls(name)]:
             yield FaultPlan(lag, (PlannedFault("power cut", name),))
@@ -179,7 +178,7 @@ class FaultAttempt(LossAttempt):
     def __init__(self, settings: Settings, patience_us: int, seed: int) -> None:
         super().__init__(settings, patience_us, seed)
         self.seed = seed
-        self.writes = Writes.STOPPED
+        self.flow = Flow.STOPPED
         self.pause_us = 0
         """The time from the last fault or restart to the next OK, if one came."""
         self._had_operator = False
@@ -287,11 +286,8 @@ class FaultAttempt(LossAttempt):
         if simulation.nodes[LEADER].state == "up" and not self._cut_off:
             has_restarted = plan.after[-1].kind in ("restart", "power cut")
             settings = simulation.settings
-            if (
-                has_restarted
-                and settings.family.followers_judge_writes
-                and settings.standby_writes == "error"
-            ):
+            starts_read_only = settings.family.followers_judge_writes and settings.standby_writes == "error"
+            if has_restarted and starts_read_only:
                 yield from self._wait(REACTION_US)
                 says = f"{LEADER} has started read-only. An operator lets it take writes."
                 self._do(says, commands.SetSetting("standby-writes", "accept", LEADER))
@@ -326,7 +322,7 @@ class FaultAttempt(LossAttempt):
             name, left_us = leader.machine.name, end_us - self.trial.now_us
             probe = yield from self._ask(commands.Write("y", "1", "2", name), max(left_us, REACTION_US))
             if _is_ok(probe):
-                self.writes = Writes.NEEDED_OPERATOR if self._had_operator else Writes.WENT_ON
+                self.flow = Flow.NEEDED_OPERATOR if self._had_operator else Flow.WENT_ON
                 # A cut-off leader that nobody replaced has taken writes all along.
                 self.pause_us = 0 if name in self._cut_off else self.trial.now_us - struck_us
                 self._say(f"Writes go on: client 2 writes y=1 to {name}, and is told OK.")

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from server.configurations.examples import EXAMPLES, Example
+from server.configurations.examples import EXAMPLES
 from server.configurations.formats import FORMATS
 from tests.configurations.reading import check, setup_of
 
@@ -112,9 +112,9 @@ def test_each_server_reads_in_its_own_way(text: str, right: dict[str, str]) -> N
     check(text, right)
 
 
-@pytest.mark.parametrize("example", EXAMPLES, ids=lambda example: example.title)
-def test_an_example_is_recognized_and_gets_a_verdict(example: Example) -> None:
-    """Each kind has one."""
-    setup = setup_of(example.text)
-    assert (setup.kind, setup.no_verdict) == (example.kind, "")
-    assert {each.kind for each in EXAMPLES} == FORMATS.keys()
+@pytest.mark.parametrize("title", EXAMPLES)
+def test_an_example_is_recognized_and_gets_a_verdict(title: str) -> None:
+    """Its title begins with its server, and each server has one."""
+    setup = setup_of(EXAMPLES[title])
+    assert (setup.format.server, setup.no_verdict) == (title.split()[0], "")
+    assert {each.split()[0] for each in EXAMPLES} == {each.server for each in FORMATS.values()}

@@ -14,7 +14,7 @@ from server.work import finish
 from tests.configurations.files import ALL, SECRET, WRAPPED
 from tests.support import tiers
 
-FILES = [*ALL, *(text for text, _, _ in WRAPPED.values()), *(each.text for each in EXAMPLES)]
+FILES = [*ALL, *(text for text, _, _ in WRAPPED.values()), *EXAMPLES.values()]
 PHRASES = ("correct_horse_battery", "purple.monkey.dishwasher", "open-sesame", "Tr0ub4dor", "swordfish")
 PLACES = (
     "@", "@=", "@ = 1", "@: 1", "@:", "[@]", "[mysqld-@]", "- @", "--@", "--@=1", "-c @=1", "KAFKA_@=1",

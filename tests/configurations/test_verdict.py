@@ -240,7 +240,7 @@ def test_a_change_says_what_it_costs() -> None:
 
 
 @pytest.mark.night
-@pytest.mark.parametrize("text", [each.text for each in EXAMPLES], ids=[each.title for each in EXAMPLES])
+@pytest.mark.parametrize("text", EXAMPLES.values(), ids=list(EXAMPLES))
 def test_every_example_gets_a_table(text: str) -> None:
     """One that loses a write also gets a change."""
     assert len(judged(text).rows) == len(FAULTS)

@@ -74,13 +74,8 @@ def _option(line: SettingLine) -> _Option:
     name = name.removeprefix("plugin_") if name.startswith("plugin_rpl_semi") else name
     is_skipped = value == "0" and prefixes[-1:] not in ([], ["loose"])
     # Listed without its prefixes, skip-name-resolve would say the opposite.
-    return _Option(
-        line._replace(name="_".join([*prefixes, name]).removeprefix("loose_")),
-        name,
-        value,
-        "loose" in prefixes,
-        is_skipped,
-    )
+    line = line._replace(name="_".join([*prefixes, name]).removeprefix("loose_"))
+    return _Option(line, name, value, "loose" in prefixes, is_skipped)
 
 
 def server_of(lines: list[SettingLine]) -> Work[str]:
@@ -236,11 +231,10 @@ class _OptionReader:
                 )
                 if not re.fullmatch(r"\s*\+?\d+[kmgtpe]?", option.value or "", re.IGNORECASE):
                     meaning.object_to(line, f"{self.system.title} reads this value as {meaning.value(name)}.")
+        elif choice := self._choice(text, parameter.examples):
+            meaning.use(line, name, choice)
         else:
-            if choice := self._choice(text, parameter.examples):
-                meaning.use(line, name, choice)
-            else:
-                self._invalid(option, name, f"{name} must be {listed(parameter.examples, 'or')}.")
+            self._invalid(option, name, f"{name} must be {listed(parameter.examples, 'or')}.")
 
     def _choice(self, text: str, choices: Sequence[str]) -> str:
         """Return the choice that a name, its beginning or a position means, or an empty string."""
@@ -262,11 +256,8 @@ class _OptionReader:
     def _number(self, text: str) -> int | None:
         """Return a number. Only the first letter of a suffix counts, so 5min is 5 times 1024 squared."""
         found = _NUMBER.fullmatch(text)
-        if (
-            found is None
-            or (self.is_mysql and not text)
-            or (not self.is_mysql and text.lstrip().startswith("-"))
-        ):
+        is_refused = not text if self.is_mysql else text.lstrip().startswith("-")
+        if found is None or is_refused:
             return None
         number: int = int(found[1] or 0) * 1024 ** ("_kmgtpe".index((found[2] or "_").lower()))
         return number if number < _NUMBER_LIMIT else None
@@ -340,8 +331,7 @@ class _OptionReader:
         elif waits not in meaning.values and meaning.value(confirms) == "ON" and not meaning.problems:
             meaning.withhold(
                 f"No verdict: this only sets up the replica's side of semi-sync. Add the line {waits} "
-                "from the "
-                "server that takes the writes."
+                "from the server that takes the writes."
             )
         if waits not in meaning.values:
             for name in [each for each in meaning.values if re.search("_(?:source|master)_", each)][:1]:
@@ -380,6 +370,5 @@ class _OptionReader:
             if "ON" in (meaning.value(f"rpl_semi_sync_{side}_enabled") for side in ("source", "master")):
                 meaning.withhold(
                     f"No verdict: with line {line.number}, semi-sync stops waiting when its replicas are "
-                    "gone. "
-                    "The simulator doesn't model that."
+                    "gone. The simulator doesn't model that."
                 )

@@ -74,11 +74,8 @@ def read(lines: list[SettingLine]) -> Work[Meaning]:
     _read_timers(meaning, found)
     _read_modes(meaning, found)
     _read_tags(meaning, found)
-    if (
-        is_local
-        and not meaning.problems
-        and not any("bootstrap" in (line.section[:9], line.name) for line in lines)
-    ):
+    has_bootstrap = any("bootstrap" in (line.section[:9], line.name) for line in lines)
+    if is_local and not meaning.problems and not has_bootstrap:
         meaning.unreplicated = (
             "No verdict: this member's file has no bootstrap section, so it gets the cluster's settings from "
             "another. Paste the output of patronictl show-config."
@@ -102,11 +99,8 @@ def _placed(meaning: Meaning, line: SettingLine, is_local: bool) -> str:
     name = line.name.lower() if is_parameter else line.name
     if line.name == "mode" and line.section.endswith("watchdog"):
         name, line = "watchdog", line._replace(name="watchdog")
-    if (
-        line.section == f"{DYNAMIC}.standby_cluster"
-        and name in ("host", "port", "restore_command")
-        and line.value
-    ):
+    is_upstream = line.section == f"{DYNAMIC}.standby_cluster" and name in ("host", "port", "restore_command")
+    if is_upstream and line.value:
         if meaning.is_unfilled(line, "standby_cluster"):
             return ""
         meaning.withhold(STANDBY_CLUSTER)

@@ -87,9 +87,7 @@ def read(lines: list[SettingLine]) -> Work[Meaning]:
         if name == INCLUDE:
             meaning.include(line)
         elif name in PARAMETERS and line is not last[line.name]:
-            meaning.use(
-                line, name, ""
-            )  # PostgreSQL doesn't look at this value, and the next one replaces it.
+            meaning.use(line, name, "")  # PostgreSQL never checks this value, and the next one replaces it.
         elif name in PARAMETERS:
             use(meaning, line, name)
         elif meant := _MISSPELLINGS.meant(name):
@@ -125,12 +123,9 @@ def use(meaning: Meaning, line: SettingLine, name: str) -> None:
         if (amount := read_integer(text, parameter.unit)) is None:
             says = f"{name} must be a whole number, with or without a unit: us, ms, s, min, h or d."
             raise meaning.refusal(line, says)
-        if not parameter.minimum <= amount <= parameter.maximum:
-            limit = (
-                f"least {parameter.minimum:,}"
-                if amount < parameter.minimum
-                else f"most {parameter.maximum:,}"
-            )
+        least, most = parameter.minimum, parameter.maximum
+        if not least <= amount <= most:
+            limit = f"least {least:,}" if amount < least else f"most {most:,}"
             raise meaning.refusal(line, f"{name} must be at {limit} {parameter.unit}.")
         meaning.use(line, name, amount)
         if re.match(r"0+[1-7][0-7]+", text):

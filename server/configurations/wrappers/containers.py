@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field
+from itertools import pairwise
 from typing import NamedTuple
 
 from server.configurations import syntax
@@ -46,6 +47,8 @@ _BROKER = re.compile(
 )
 _BITNAMI_ALIASES = (kafka.REPLICAS, kafka.FLUSH)
 """Bitnami's image also takes these without `CFG_`."""
+_NEEDS_PREFIX = "Bitnami's image ignores this variable. It must begin with KAFKA_CFG_."
+_NEEDS_NO_PREFIX = "Only Bitnami's image reads KAFKA_CFG_…. For this one, leave out CFG_."
 _KNOWN_IMAGE = re.compile(
     r"(?:^|/)(?:library|bitnami\w*|confluentinc|apache|wurstmeister|mysql|percona|postgis|timescale|pgvector)/"
     r"|^(?:docker\.io/)?(?:postgres|mysql|mariadb|percona)(?:[:@]|$)|spilo"
@@ -171,11 +174,7 @@ def source_of(container: Container) -> Work[Source | None]:
         yield from _read_postgresql(container, source)
     else:
         yield from _read_options(container, source)
-    used = (
-        {line.number for line in source.lines}
-        | {line.number for line, _ in source.skipped}
-        | source.understood
-    )
+    used = source.accounted
     source.understood |= {number for number in container.understood if {number - 1, number + 1} & used}
     _note_unseen(container, source)
     is_controller = kind == "kafka" and source.is_replica
@@ -210,10 +209,7 @@ def _kind_of(container: Container) -> str:
     )
     if any(map(_BROKER.match, names)):
         return "kafka"
-    if any(
-        name in names
-        for name in ("SPILO_CONFIGURATION", "PATRONI_CONFIGURATION", "PATRONI_NAME", "PATRONI_SCOPE")
-    ):
+    if names.keys() & {"SPILO_CONFIGURATION", "PATRONI_CONFIGURATION", "PATRONI_NAME", "PATRONI_SCOPE"}:
         return "" if is_helper else "patroni"
     if (
         "kafka" in container.program
@@ -221,11 +217,10 @@ def _kind_of(container: Container) -> str:
         and not any("server-start" in word.text for word in container.words)
     ):
         return ""  # Kafka's images also bring its clients and tools.
-    for program in programs:
+    servers = [each for each in programs if each in (container.program, "postgres", "mysqld", "mariadbd")]
+    for program in servers:
         for kind, pattern in _IMAGES.items():
-            if pattern.match(program[:200]) and (
-                program == container.program or program in ("postgres", "mysqld", "mariadbd")
-            ):
+            if pattern.match(program[:200]):
                 return "" if kind == "patroni" and is_helper else kind
     for prefix, kind in {"POSTGRES": "postgresql", "MARIADB_": "mariadb", "MYSQL_": "mysql"}.items():
         if any(
@@ -259,15 +254,9 @@ def _read_kafka(container: Container, source: Source) -> None:
         is_alias = is_bitnami and name in _BITNAMI_ALIASES
         if variable.startswith("KAFKA_CFG_") == is_bitnami or name not in kafka.NAMES or is_alias:
             source.lines.append(line)
-        elif is_bitnami:
-            source.skipped.append(
-                (line, "Bitnami's image ignores this variable. It must begin with KAFKA_CFG_.")
-            )
         else:
-            source.skipped.append(
-                (line, "Only Bitnami's image reads KAFKA_CFG_…. For this one, leave out CFG_.")
-            )
-    for before, word in zip(container.words, container.words[1:], strict=False):
+            source.skipped.append((line, _NEEDS_PREFIX if is_bitnami else _NEEDS_NO_PREFIX))
+    for before, word in pairwise(container.words):
         if before.text == "--override":
             source.lines.append(SettingLine(word.number, *word.text.partition("=")[::2]))
 
@@ -300,12 +289,10 @@ def add_spilo_defaults(lines: list[SettingLine], number: int, without: str) -> N
 
 def _flags(container: Container, variable: SettingLine | None) -> Work[list[CommandWord]]:
     """Return a container's arguments, with the words of a script or a variable that holds more."""
-    words = (
-        (yield from words_of(variable.value or "", variable.number))
-        if variable and container.may_be_bitnamis
-        else []
-    )
-    for before, word in zip([CommandWord(0, ""), *container.words], container.words, strict=False):
+    words = []
+    if variable and container.may_be_bitnamis:
+        words = yield from words_of(variable.value or "", variable.number)
+    for before, word in pairwise([CommandWord(0, ""), *container.words]):
         is_script = re.fullmatch(r"-\w*c", before.text) and not re.match(r"\s*[\w.-]+=", word.text)
         is_several = re.match(r"-c |.*\s--\w", word.text[:1000], re.DOTALL)
         words += (yield from words_of(word.text, word.number)) if is_script or is_several else [word]
@@ -329,7 +316,7 @@ def _read_postgresql(container: Container, source: Source) -> Work[None]:
         if source.replicates or source.understood:
             source.style = "POSTGRESQL_" + (": " if container.is_mapping else "=")
     words = yield from _flags(container, own.get("EXTRA_FLAGS"))
-    for before, word in zip([CommandWord(0, ""), *words], words, strict=False):
+    for before, word in pairwise([CommandWord(0, ""), *words]):
         flag = re.fullmatch(r"(-c ?|--)?([\w.-]+)=(.*)", word.text, re.DOTALL)
         if flag and (flag[1] or before.text == "-c"):
             source.lines.append(SettingLine(word.number, flag[2].replace("-", "_"), flag[3]))

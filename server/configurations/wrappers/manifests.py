@@ -23,13 +23,8 @@ _PATRONI_KEYS = re.compile(
     r"|citus|(?:primary|master)_st(?:art|op)_timeout|max(?:imum)?_\w+|member_slots_ttl|use_\w+|pg_hba|synchronous_\w+"
 )
 _PATRONI_SERVER_KEYS = {
-    "parameters",
-    "use_pg_rewind",
-    "use_slots",
-    "data_dir",
-    "authentication",
-    "connect_address",
-}
+    "parameters", "use_pg_rewind", "use_slots", "data_dir", "authentication", "connect_address",
+}  # fmt: skip
 _OPERATORS = {
     "cnpg.io": "CloudNativePG",
     "pxc.percona.com": "Galera",
@@ -191,9 +186,8 @@ class _Finder:
             lines = yield from _flattened_at(spec, "postgresql.parameters", "config", "parameters")
             lines += yield from _flattened_at(spec, "", "patroni", "dynamicConfiguration")
             for name, own in {"leaderLeaseDurationSeconds": "ttl", "syncPeriodSeconds": "loop_wait"}.items():
-                lines = [
-                    line for line in lines if (line.name, line.section) != (own, "")
-                ]  # The operator sets it.
+                # The operator sets it.
+                lines = [line for line in lines if (line.name, line.section) != (own, "")]
                 lines += [line._replace(name=own) for line in [_line_at(spec, "patroni", name)] if line]
             says = "The operator turns this on."
             lines.append(
@@ -293,9 +287,7 @@ class _Finder:
 
     def _read_parts(self, entries: Entries, key: str, is_replica: bool) -> Finding:
         """Read the files and settings directly in a mapping, and walk the rest."""
-        if any(
-            name in kafka.NAMES or name == "offsets.topic.replication.factor" for name in entries
-        ) and not OTHER_FILE.search(key):
+        if entries.keys() & {*kafka.NAMES, "offsets.topic.replication.factor"} and not OTHER_FILE.search(key):
             self.sources.append(
                 Source("kafka", [line_of(entries, name) for name in entries], self.where, ": ")
             )

@@ -55,6 +55,12 @@ class Source:
         """Its kind, with MySQL and MariaDB as one."""
         return "options" if self.kind in OPTIONS else self.kind
 
+    @property
+    def accounted(self) -> set[int]:
+        """The numbers of all lines that it has read."""
+        skipped = {line.number for line, _ in self.skipped}
+        return {line.number for line in self.lines} | skipped | self.understood
+
     def cannot_see(self, number: int, what: str) -> None:
         """Note a line that brings in a file, a script or an image. The first one becomes the headline."""
         self.unseen = self.unseen or (
