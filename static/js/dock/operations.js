@@ -62,7 +62,7 @@ export class OperationsTab {
     });
     this.element = make(
       "div",
-      { className: "dock-tab operations" },
+      { className: "dock-tab" },
       make(
         "div",
         { className: "dock-tools" },
