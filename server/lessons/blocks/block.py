@@ -116,7 +116,7 @@ class Block:
 class Reading(Block):
     """A block that asks nothing of a candidate, and that a handout always has."""
 
-    paper = "text"
+    paper: ClassVar[Paper] = "text"
 
     def screen(self) -> list[ScreenPart]:
         """Join the screen before it."""

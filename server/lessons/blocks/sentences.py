@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Any, Self
+from typing import Any, ClassVar, Self
 
 from server.language import compile_expression
 from server.lessons.blocks.block import Block, Translate
-from server.lessons.blocks.declarations import Act, ScreenPart, Wall
+from server.lessons.blocks.declarations import Act, Paper, ScreenPart, Wall
 from server.lessons.blocks.scene import Setup, opening
 from server.lessons.fields import Commands, Fields, as_saved
 from server.lessons.measured import VALUE
@@ -61,7 +61,7 @@ class Sentences(Block):
 
     items: tuple[Sentence, ...]
 
-    paper = "text"
+    paper: ClassVar[Paper] = "text"
     once_per = "step"
 
     @classmethod
