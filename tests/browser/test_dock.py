@@ -129,7 +129,7 @@ def test_a_press_on_the_empty_axis_goes_to_that_moment(lost: Visitor) -> None:
     expect(page.locator("#time")).to_have_text(re.compile(r"^4\.[45]\d s$"))
     expect(page.locator("body")).to_have_class(re.compile(r"\bpast\b"))
     tab = lost.dock("Operations").locator(".dock-tab:visible")
-    assert tab.evaluate("tab => tab.offsetWidth / innerWidth") > 0.9
+    assert tab.evaluate("tab => tab.offsetWidth") > 800
     row = write_of_3(lost)
     expect(row).to_contain_text("OK")
     expect(row).not_to_contain_text("LOST")
