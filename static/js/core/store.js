@@ -63,6 +63,13 @@ export function applyPatch(document, patch, fresh) {
   return root;
 }
 
+/** Return the document after some steps. @param {ClusterState} state @param {Step[]} steps */
+export function applySteps(state, steps) {
+  const fresh = new Set();
+  for (const { patches } of steps) for (const patch of patches) state = applyPatch(state, patch, fresh);
+  return state;
+}
+
 /** @param {Step["patches"][number]} patch */
 const isCleanStop = ([, path, value]) => value === "stopped" && path.at(-1) === "condition";
 
@@ -374,11 +381,7 @@ export class Store {
     if (this.#rebuilt !== null && this.#rebuilt.position <= end && this.#rebuilt.position >= base.position)
       base = this.#rebuilt;
     if (base.position === end) return base.state;
-    let state = base.state;
-    const fresh = new Set();
-    for (let position = base.position; position < end; position++) {
-      for (const patch of this.steps[position].patches) state = applyPatch(state, patch, fresh);
-    }
+    const state = applySteps(base.state, this.steps.slice(base.position, end));
     this.#rebuilt = { position: end, state };
     return state;
   }

@@ -10,8 +10,8 @@ import { isIdle } from "../core/state.js";
 import { operationWords, termWords } from "../core/vocabulary.js";
 
 /** @typedef {"commit" | "kill" | "restart" | "pause" | "resume" | "join" | "leave" | "election" | "leader" | "deposed" | "truncate" | "command"} SignKind */
-/** @typedef {{ from_us: number, to_us: number, role: Replica["role"], term: number, condition: NodeState["state"], isOld: boolean, beginsTerm: boolean }} Segment */
-/** @typedef {{ id: string, isClient: boolean, from_us: number, to_us: number, segments: Segment[] }} Lane */
+/** @typedef {{ from_us: number, to_us: number, role: Replica["role"], term: number, condition: NodeState["state"], isOld: boolean, beginsTerm: boolean }} RoleSpan */
+/** @typedef {{ id: string, isClient: boolean, from_us: number, to_us: number, segments: RoleSpan[] }} Lane */
 /** @typedef {{ sequence: number, from_us: number, to_us: number, chunk: number }} Span */
 /** @typedef {Span & { type: "message", id: number, kind: MessageKind, source: string, target: string, label: string, operation: number | null,
  *   term: number | null, arrives_us: number, success: boolean | null, fate: "" | "delivered" | "loss" | "cut" | "dead" | "fenced" | "asked" | "dark", isRoutine: boolean }} Flight */

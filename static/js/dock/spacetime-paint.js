@@ -14,7 +14,7 @@ import { ticks } from "./view.js";
 /** @typedef {import("./spacetime-model.js").Flight} Flight */
 /** @typedef {import("./spacetime-model.js").Course} Course */
 /** @typedef {import("./spacetime-model.js").Sign} Sign */
-/** @typedef {import("./spacetime-model.js").Segment} Segment */
+/** @typedef {import("./spacetime-model.js").RoleSpan} RoleSpan */
 /** @typedef {import("./canvas.js").Colours} Colours */
 
 /**
@@ -156,7 +156,7 @@ function drawAxis(context, scene) {
   context.globalAlpha = 1;
 }
 
-/** Return a lifeline's style for a node's role and condition. @param {Segment} segment @param {Colours} colours */
+/** Return a lifeline's style for a node's role and condition. @param {RoleSpan} segment @param {Colours} colours */
 function lookOf({ role, condition, isOld }, colours) {
   if (condition === "dead") return { colour: colours["line-2"], width: 2, dash: [4, 5] };
   if (role === "leader") return { colour: colours.leader, width: 5, dash: isOld ? [9, 4] : [] };
@@ -640,7 +640,7 @@ function drawLabels(context, scene) {
 /** @type {Record<string, string>} */
 const SHORT_ROLES = { follower: "foll.", candidate: "cand." };
 
-/** @param {Segment} segment @param {boolean} isNarrow @param {ClusterState | null} state */
+/** @param {RoleSpan} segment @param {boolean} isNarrow @param {ClusterState | null} state */
 function conditionWords({ role, condition, isOld, term }, isNarrow, state) {
   if (condition === "dead") return "dead";
   const name = isOld ? `old ${wordsOf(state).leader}` : (wordsOf(state)[role] ?? role);

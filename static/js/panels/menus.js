@@ -8,7 +8,7 @@ import { capital, counted, duration, EXACT } from "../core/phrases.js";
 import { slowed } from "../core/state.js";
 import { roleLabels, seconds, skinOf, termWords, wordsOf } from "../core/vocabulary.js";
 import { clientsShown, numberedLabel } from "../diagram/wording.js";
-import { isolationCommands, spoken, usualLatencyUs } from "./node-actions.js";
+import { isolationCommands, addressOf, usualLatencyUs } from "./node-actions.js";
 import { moveActions, regionActions } from "./regions.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
@@ -64,7 +64,7 @@ function openMessageMenu(page, message, at, element) {
   if (wasPlaying) page.pause();
   const menu = openMenu(
     page,
-    `${message.kind} ${message.kind === "heartbeat" ? "" : message.label} · ${spoken(message.source)} → ${spoken(message.target)}, ${messageFacts(page.store.newest, message)}`,
+    `${message.kind} ${message.kind === "heartbeat" ? "" : message.label} · ${addressOf(message.source)} → ${addressOf(message.target)}, ${messageFacts(page.store.newest, message)}`,
     [
       { label: "Drop", commands: [`drop message ${message.id}`], tone: "danger" },
       { label: "Delay 1 s", commands: [`delay message ${message.id} 1s`] },
@@ -136,12 +136,12 @@ function clientActions(client, state, { stage }) {
 }
 
 /** @param {{ source: string, target: string }} link */
-const linkTitle = ({ source, target }) => `Link between ${spoken(source)} and ${spoken(target)}`;
+const linkTitle = ({ source, target }) => `Link between ${addressOf(source)} and ${addressOf(target)}`;
 
 /** @param {{ source: string, target: string }} link @param {ClusterState} state @returns {Action[]} */
 export function linkActions({ source, target }, state) {
-  const a = spoken(source);
-  const b = spoken(target);
+  const a = addressOf(source);
+  const b = addressOf(target);
   const there = state.links[`${source}>${target}`];
   const back = state.links[`${target}>${source}`];
   const slow = slowed(state, usualLatencyUs(state, source, target));

@@ -90,7 +90,7 @@ function maintenanceActions({ nodes, leaders, rolling }, node) {
 }
 
 /** Return how a command names a node, a client or an actor. @param {string} end */
-export const spoken = (end) => (end >= "0" && end <= "9" ? `client ${end}` : end);
+export const addressOf = (end) => (end >= "0" && end <= "9" ? `client ${end}` : end);
 
 /** Return the commands that split the network. `partition` heals every other link, so single cuts are made again. @param {ClusterState} state @param {string[][]} groups */
 export function partitionCommands(state, groups) {
@@ -100,10 +100,10 @@ export function partitionCommands(state, groups) {
     .map((name) => name.split(">"))
     .filter(([from, to]) => !isWalled(state, from, to) && !isWalled({ ...state, groups }, from, to))
     .flatMap(([from, to]) => {
-      if (!links[`${to}>${from}`]?.cut) return `cut ${spoken(from)} -> ${spoken(to)}`;
-      return from < to ? `cut ${spoken(from)} ${spoken(to)}` : [];
+      if (!links[`${to}>${from}`]?.cut) return `cut ${addressOf(from)} -> ${addressOf(to)}`;
+      return from < to ? `cut ${addressOf(from)} ${addressOf(to)}` : [];
     });
-  return [`partition ${groups.map((group) => group.map(spoken).join(" ")).join(" | ")}`, ...cuts];
+  return [`partition ${groups.map((group) => group.map(addressOf).join(" ")).join(" | ")}`, ...cuts];
 }
 
 /** Return the sides that the network has, without the nodes that were removed. A new node joins the last side. @param {ClusterState} state */
@@ -156,7 +156,7 @@ function separation(state, node) {
   );
   return {
     label: "Reconnect",
-    commands: isAll ? ["heal"] : cut.map((ends) => `heal ${ends.map(spoken).join(" ")}`),
+    commands: isAll ? ["heal"] : cut.map((ends) => `heal ${ends.map(addressOf).join(" ")}`),
   };
 }
 
@@ -169,10 +169,10 @@ export function usualLatencyUs({ regions, settings, clients }, source, target) {
 
 /** @param {string} node @param {string[]} others @param {ClusterState} state @returns {Action[]} */
 function slowActions(node, others, state) {
-  const spoken = (/** @type {string} */ name) => `${Number(state.settings[name]) / 1000}ms`;
+  const usualOf = (/** @type {string} */ name) => `${Number(state.settings[name]) / 1000}ms`;
   const links = (/** @type {(us: number) => number} */ change) =>
     others.map((other) => `latency ${node} ${other} ${change(usualLatencyUs(state, node, other)) / 1000}ms`);
-  const usual = ["flush", "apply"].map((name) => `set ${name} ${spoken(name)} on ${node}`);
+  const usual = ["flush", "apply"].map((name) => `set ${name} ${usualOf(name)} on ${node}`);
   const latencyUs = Number(state.settings.latency);
   return [
     {

@@ -2,7 +2,7 @@
 /** The actions for regions: ready layouts, moving a node or a client, and breaking or repairing a whole region. */
 import { capital, isolated, quoted } from "../core/phrases.js";
 import { wordsOf } from "../core/vocabulary.js";
-import { partitionCommands, sidesOf, spoken } from "./node-actions.js";
+import { partitionCommands, sidesOf, addressOf } from "./node-actions.js";
 
 /**
  * Each distance is one way: the places of its two regions, its usual milliseconds, and how many times the
@@ -45,7 +45,9 @@ export function layoutCommands(state, layout) {
         ...nodes.filter((_, at) => place === (at < first ? 0 : at < nodes.length - last ? 1 : end)),
         ...clients.filter((_, at) => place === [0, end, 1][at % names.length]),
       ];
-      return members.length > 0 ? `place ${members.map(spoken).join(", ")} in ${name}` : `add region ${name}`;
+      return members.length > 0
+        ? `place ${members.map(addressOf).join(", ")} in ${name}`
+        : `add region ${name}`;
     }),
     ...distances.map(([one, other, ms, times]) => {
       const oneWayMs = Math.max(ms, Math.round(times * insideMs));
@@ -58,7 +60,7 @@ export function layoutCommands(state, layout) {
 export function moveActions({ regions = [] }, address) {
   const more = regions
     .filter(({ members }) => !members.includes(address))
-    .map(({ name }) => ({ label: name, commands: [`place ${spoken(address)} in ${quoted(name)}`] }));
+    .map(({ name }) => ({ label: name, commands: [`place ${addressOf(address)} in ${quoted(name)}`] }));
   return more.length > 0 ? [{ label: "Move to", more }] : [];
 }
 

@@ -9,7 +9,7 @@ import { light } from "../diagram/spotlight.js";
 import { Stage, stillness } from "../diagram/stage.js";
 import { capital } from "../core/phrases.js";
 import { ofShard } from "../core/state.js";
-import { applyPatch, firstAfter } from "../core/store.js";
+import { applySteps, firstAfter } from "../core/store.js";
 import { seconds } from "../core/vocabulary.js";
 
 /** How far to let messages travel after a stop, as a fraction of their way. At first, their sender hides them. */
@@ -108,7 +108,7 @@ class Track {
     let from = 0;
     this.#states = run.stops.map(({ sequence }) => {
       const to = run.steps.findLastIndex((step) => step.sequence <= sequence) + 1;
-      state = after(state, run.steps.slice(from, to));
+      state = applySteps(state, run.steps.slice(from, to));
       from = to;
       return state;
     });
@@ -183,7 +183,7 @@ class Track {
     if (way !== null) {
       const fromUs = this.#timeOf(this.#place - 1);
       timeUs = fromUs + ((timeUs - fromUs) * Math.max(0, atMs - way.beganMs)) / TRAVEL_MS;
-      way.state = after(way.state, way.due.splice(0, firstAfter(way.due, timeUs)));
+      way.state = applySteps(way.state, way.due.splice(0, firstAfter(way.due, timeUs)));
     }
     const state = way?.state ?? this.#states[this.#place];
     if (state !== this.#drawn) this.#focused = alone(state, this.operation, this.track.state);
@@ -199,13 +199,6 @@ class Track {
       .map(({ arrives_us }) => arrives_us - at_us);
     return flights.length === 0 ? at_us : at_us + ON_THE_WAY * Math.min(...flights);
   }
-}
-
-/** Return the cluster after these steps. @param {ClusterState} state @param {Step[]} steps */
-function after(state, steps) {
-  const fresh = new Set();
-  for (const { patches } of steps) for (const patch of patches) state = applyPatch(state, patch, fresh);
-  return state;
 }
 
 /**

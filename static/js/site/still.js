@@ -1,7 +1,7 @@
 // @ts-check
 /** The last picture of a room, which the next visit shows until its engine has loaded the room itself. */
 import { Kept } from "../core/kept.js";
-import { applyPatch } from "../core/store.js";
+import { applySteps } from "../core/store.js";
 import { prefixOf } from "./here.js";
 
 /** Storage is small, and the runs come first. */
@@ -47,11 +47,8 @@ export class Still {
 
   /** @param {RunKeyframe} keyframe */
   #apply(keyframe) {
-    const fresh = new Set();
-    for (const { patches, sequence } of this.#steps.splice(0)) {
-      for (const patch of patches) keyframe.state = applyPatch(keyframe.state, patch, fresh);
-      keyframe.sequence = sequence;
-    }
+    keyframe.sequence = this.#steps.at(-1)?.sequence ?? keyframe.sequence;
+    keyframe.state = applySteps(keyframe.state, this.#steps.splice(0));
   }
 
   #keep() {

@@ -47,9 +47,7 @@ const painter = new Painter(paint);
 
 const connection = connect({
   keyframe: (keyframe) => store.takeKeyframe(keyframe),
-  frame(frame) {
-    if (!store.takeFrame(frame)) connection.resync();
-  },
+  frame: (frame) => void (store.takeFrame(frame) || connection.resync()),
   status(status, says) {
     document.body.dataset.connection = status;
     showBanner(status === "open" ? "" : says);

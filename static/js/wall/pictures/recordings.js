@@ -1,7 +1,7 @@
 // @ts-check
 /** Fetches the recordings of slides, and finds the state at a time of one. */
 import { request } from "../../core/connection.js";
-import { applyPatch, firstAfter } from "../../core/store.js";
+import { applySteps, firstAfter } from "../../core/store.js";
 
 /** Enough for the slides ahead, and for going back a few. */
 const KEPT_MAX = 24;
@@ -36,9 +36,7 @@ export function statesOf({ state: first, steps }) {
   return (/** @type {number} */ timeUs) => {
     const end = firstAfter(steps, timeUs);
     if (end < position) [state, position] = [/** @type {ClusterState} */ (first), 0];
-    const fresh = new Set();
-    for (; position < end; position++)
-      for (const patch of steps[position].patches) state = applyPatch(state, patch, fresh);
+    [state, position] = [applySteps(state, steps.slice(position, end)), end];
     return state;
   };
 }
