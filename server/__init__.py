@@ -79,13 +79,19 @@ def _alias(path: str) -> property:
     )
 
 
+def _method(module: str, name: str) -> Callable[..., object]:
+    """Return a method that calls a function of another module, which is only imported then."""
+    return lambda *arguments, **keywords: getattr(import_module(module), name)(*arguments, **keywords)
+
+
 def _run_and_add_aliases(run: Callable[[ModuleType], None], module: ModuleType) -> None:
     """Run a module's code, then give its classes their old attributes, and `import *` the old names."""
     run(module)
-    for was, (_, now) in moved().get(module.__name__, {}).items():
+    for was, (new, now) in moved().get(module.__name__, {}).items():
         kind, _, attribute = was.partition(".")
         if attribute:
-            setattr(getattr(module, kind), attribute, _alias(now))
+            member = _method(new, now) if new.startswith("server.compat.") else _alias(now)
+            setattr(getattr(module, kind), attribute, member)
         elif "__all__" in vars(module):
             module.__all__.append(was)
 

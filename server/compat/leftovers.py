@@ -7,6 +7,7 @@ from server.cluster.families import FAMILIES
 from server.language import compile_condition
 from server.language.facts import Facts
 
+SAVE_SECONDS = 10.0
 NOT_IN_FETCH = FAMILIES["fetch"].unused_settings
 """Settings that every run records, but that the protocol `fetch` has no use for."""
 

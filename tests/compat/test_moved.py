@@ -47,6 +47,8 @@ def test_every_row_of_the_table_leads_to_the_moved_thing() -> None:
             target = import_module(new)
             if was == "*":
                 assert not hasattr(import_module(old), "__file__"), f"{old} still exists"
+            elif "." in was and new.startswith("server.compat."):
+                assert inspect.isfunction(getattr(target, now)), f"{old}.{was}"
             elif "." in was:
                 kind, attribute = was.split(".")
                 bases = getattr(import_module(old), kind).__mro__
@@ -56,6 +58,16 @@ def test_every_row_of_the_table_leads_to_the_moved_thing() -> None:
                 assert not re.search(member.format(attribute), source), f"{old}.{was} is in use"
             else:
                 assert getattr(import_module(old), was) is getattr(target, now), f"{old}.{was}"
+
+
+@pytest.mark.slow
+def test_every_name_that_a_release_defined_is_still_there() -> None:
+    def is_there(module: str, name: str) -> bool:
+        kind, _, method = name.partition(".")
+        found = getattr(import_module(f"server.{module}"), kind, ...)
+        return found is not ... and (not method or hasattr(found, method))
+
+    assert [each for each in DEFINED if not is_there(*each)] == []
 
 
 def test_the_table_grows_only_for_released_names() -> None:
