@@ -161,9 +161,9 @@ def loss_status(state: Record, lost: Sequence[str], total: int, before: Sequence
 
 
 def cluster_status(
-    state: Record, action: Sentence, before: Sequence[str | None], write: Record | None
+    state: Record, deed: Sentence, before: Sequence[str | None], write: Record | None
 ) -> Status:
-    """Say who leads after a fault or a repair, which `action` tells. `before` has the leaders until then."""
+    """Say who leads after a fault or a repair, which `deed` tells. `before` has the leaders until then."""
     leader = state["leaders"][0]
     if len(state["shards"]) > 1:
         text, tone = _shards(state)
@@ -173,7 +173,7 @@ def cluster_status(
         return _new_leader(state, leader, write)
     else:
         text, tone = _same_leader(state, leader)
-    return Status(lambda name: f"{action if isinstance(action, str) else action(name)} {text}".lstrip(), tone)
+    return Status(lambda name: f"{deed if isinstance(deed, str) else deed(name)} {text}".lstrip(), tone)
 
 
 def _shards(state: Record) -> tuple[str, str]:

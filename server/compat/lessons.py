@@ -1,11 +1,13 @@
-"""Functions and methods that walked a lesson before it had a plan."""
+"""Functions and methods that walked or translated a lesson in 0.2.0."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any, TypedDict
 
+from server.lessons.blocks.block import Block, Translate, translated_fields
 from server.lessons.opening import Scenes, show_of
+from server.lessons.translation import translated
 
 if TYPE_CHECKING:
     from server.lectures.slides.clips import ClipRecipe
@@ -27,6 +29,21 @@ class Measured(TypedDict):
 
     measured: str
     values: tuple[str, ...]
+
+
+def spoken(lesson: Lesson, say: Translate) -> Lesson:
+    """Return a translated lesson."""
+    return translated(lesson, say)
+
+
+def spoken_block(block: Block, say: Translate, key: str) -> Block:
+    """Return a translated block."""
+    return block.translated(say, key)
+
+
+def spoken_fields(record: Mapping[str, Any], say: Translate, key: str) -> dict[str, Any]:
+    """Return a record's translated fields."""
+    return translated_fields(record, say, key)
 
 
 def all_findings(findings: Iterator[BrokenRule]) -> list[BrokenRule]:

@@ -6,7 +6,7 @@ replayed like commands, so a restored room is at the same point in the same less
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from itertools import islice
 from typing import Any
 
@@ -28,7 +28,6 @@ from server.lessons.session import Session
 from server.lessons.subtitles import Subtitles
 from server.lessons.timing import Rehearsal, Timing
 from server.narration import Telling
-from server.run.frames import StepFrame
 from server.run.run import END_US, Run
 from server.run.sampling import Sampler, Sampling, flows_of
 from server.run.scenario import ScriptLine
@@ -94,9 +93,9 @@ class LessonPlay(LessonPosition, Run):
         self.simulation.trace.extend(past[0])
         self.simulation.first_sequence, self._seen, self._tellings = 0, len(past[0]), dict(past[1])
 
-    def take_over(self, shared: LessonPosition, steps: Iterable[StepFrame]) -> None:
-        """Go on for the learner of a shared run that's at the same point, and has these steps to send."""
-        self.lesson_start, self._steps = shared.lesson_start, list(steps)
+    def take_over(self, shared: LessonPosition) -> None:
+        """Go on for the learner of a shared run that's at the same point."""
+        self.lesson_start, self._steps = shared.lesson_start, list(shared.take_steps())
         self.session.keep_learner_of(shared.session)
 
     # --- sampling ---

@@ -44,6 +44,9 @@ class LessonPosition:
         def now_us(self) -> int:
             """Virtual time, which the run provides."""
 
+        def take_steps(self) -> Any:
+            """Return the steps since the last call, which the run provides."""
+
     @property
     def lesson(self) -> dict[str, Any] | None:
         """The learner's progress: the same object until something changes. None until the run is ready."""

@@ -235,7 +235,7 @@ class Room:
         if (shared := self.shared) is not None:
             run = yield from shared.own_copy()
             if self.run is shared:
-                run.take_over(shared, shared.take_steps())
+                run.take_over(shared)
                 self.run = run
 
     def _has_stopped(self, results: int) -> bool:

@@ -251,15 +251,15 @@ class RunSection:
             return self.parent.steps_before(events)
         return self.step_counts[bisect_left(self.events, events)]
 
-    def state_text(self, steps: int) -> str:
-        """Return the page's state after this many steps, as JSON."""
-        stored = max((each for each in self._states if each <= steps), default=None)
+    def state_text(self, events: int) -> str:
+        """Return the page's state after this many events, or samples, as JSON."""
+        stored = max((each for each in self._states if each <= events), default=None)
         if stored is None:
             assert self.parent is not None
-            return self.parent.state_text(steps)
-        if stored == steps:
+            return self.parent.state_text(events)
+        if stored == events:
             return self._states[stored]
         state = json.loads(self._states[stored])
-        for step in json.loads(self.steps(stored, steps).text):
+        for step in json.loads(self.steps(stored, events).text):
             state = apply_patches(state, step["patches"])
         return compact(state)

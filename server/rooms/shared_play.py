@@ -193,9 +193,9 @@ class SharedPlay(LessonPosition):
         first, self._taken = self._taken, self._section.step_counts[self._position]
         return self._section.steps(first, self._taken)
 
-    def history(self, events: int) -> tuple[EncodedState, EncodedSteps]:
+    def history(self, first: int) -> tuple[EncodedState, EncodedSteps]:
         """Return the state after this many events, and the steps since then. The scene is never cut."""
         section = self._section
-        first = section.steps_before(events)
-        state = EncodedState(partial(section.state_text, first))
-        return state, section.steps(first, section.step_counts[self._position])
+        start = section.steps_before(first)
+        state = EncodedState(partial(section.state_text, start))
+        return state, section.steps(start, section.step_counts[self._position])

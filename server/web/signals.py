@@ -24,7 +24,7 @@ SAVED = " Its rooms are saved."
 _exit_at = [0.0]
 
 
-def catch_signals(is_stored: bool) -> list[int]:
+def catch_signals(is_stored: bool = True) -> list[int]:
     """Return a list that collects signals to stop the server. `is_stored` is False for a store in memory.
 
     If the server hasn't called `extend` within `END_SECONDS` of the first one, for example because a run

@@ -111,7 +111,7 @@ def _check_variant(player: Player, step: Step, task: Task, experiment: Experimen
     says = f"{name}: {WHERE}, its run has every safety rule on; turn one off."
     player.hold(experiment.line, 2, is_other, says, seed)
     watch = _Goal(task, play)
-    if not player.perform(play, experiment.acts[0], seed):
+    if not player.perform(play, experiment.acts[0], experiment.line, seed):
         return
     play.advance(play.now_us)
     says = f"{name}: {WHERE}, the goal isn't reached even with the rule off."

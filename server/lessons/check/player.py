@@ -147,7 +147,7 @@ class Player:
         solution = (f"do:{plan.step.id}",) if act.kind == "run" else ()
         return () if act.place is not None else (*self._before(plan.step), *solution)
 
-    def perform(self, play: LessonPlay, act: Act, seed: int) -> bool:
+    def perform(self, play: LessonPlay, act: Act, line: int, seed: int) -> bool:
         """Play something, counting its `expect` lines as assertions; return whether it reached the end."""
         because = self._leading_to(act.stage)
         try:
@@ -155,9 +155,9 @@ class Player:
         except CommandRefused as problem:
             self._broken.add(act.stage)
             says = f"{act.name}: {WHERE}, {PLAYED[act.kind]} stopped early: {_bare(problem)}"
-            self.hold(act.line, 0, False, says, seed, because)
+            self.hold(line, 0, False, says, seed, because)
             return False
-        self._expectations(play, act.line, seed, because)
+        self._expectations(play, line, seed, because)
         return True
 
     def _expectations(self, play: LessonPlay, line: int, seed: int, because: tuple[str, ...] = ()) -> int:
@@ -208,7 +208,7 @@ class Player:
         if play is None:
             return False
         play.advance(play.now_us + linger_us)
-        if not self.perform(play, task.acts[0], seed):
+        if not self.perform(play, task.acts[0], task.line, seed):
             return False
         self.settle(play)
         watch = play.session.task
@@ -241,7 +241,7 @@ class Player:
             return
         shown = _Shown(play)
         play.attach(shown)
-        if not self.perform(play, Act("show", step.id, nudge.misfire, nudge.line), seed):
+        if not self.perform(play, Act("show", step.id, nudge.misfire), nudge.line, seed):
             return
         play.advance(play.now_us + nudge.after_us + 100_000)
         shown.observe(play.facts())
@@ -264,7 +264,7 @@ class Player:
     def _sentence(self, step: Step, item: Sentence, seed: int) -> None:
         _, act = self.lesson.act(f"item:{item.id}")
         play = self.open(step, seed, act.place)
-        if play is None or not self.perform(play, act, seed):
+        if play is None or not self.perform(play, act, act.line, seed):
             return
         held = play.session.memory.items.get(item.id) is True
         self.hold(item.line, 4, held, f"{item.id}: {WHERE}, this doesn't hold: {item.expect}", seed)
@@ -324,7 +324,7 @@ class Player:
                         play.advance(play.now_us + linger_us)
                     self._experiment(play, act, seed)
                 else:
-                    self.perform(play, act, seed)
+                    self.perform(play, act, act.line, seed)
                     self.settle(play)
             merge(truths, play.session.memory.measured)
             for act in plan.apart:
@@ -334,7 +334,7 @@ class Player:
         return truths
 
     def _experiment(self, play: LessonPlay, act: Act, seed: int) -> None:
-        if not self.perform(play, act, seed):
+        if not self.perform(play, act, act.line, seed):
             return
         for question in (each for each in self.lesson.questions() if each.stages[:1] == [act.stage]):
             for option in question.options:
