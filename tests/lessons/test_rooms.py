@@ -452,7 +452,8 @@ def app(small: Library, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> flas
     """Return the application with templates that only print the data they're given."""
     for name in ("home", "play", "lessons", "interview"):
         (tmp_path / "templates").mkdir(exist_ok=True)
-        (tmp_path / f"templates/{name}.html").write_text("{{ lessons|tojson }}{{ broken|tojson }}")
+        listed = "questions" if name == "interview" else "lessons"
+        (tmp_path / f"templates/{name}.html").write_text("{{ " + listed + "|tojson }}{{ broken|tojson }}")
     for name in ("lesson", "interview_question"):
         (tmp_path / f"templates/{name}.html").write_text("{{ lesson.title }} {{ step }}")
     (tmp_path / "templates/missing.html").write_text("{{ says }}")
