@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.page.test_styles import code
 from tests.support.serving import ROOT
+from tests.support.sources import code
 
 SCRIPTS, SHEETS = ROOT / "static/js", ROOT / "static/css"
 BOX = r"(?:\.diagram|#diagram|#twin)(?![\w-])"

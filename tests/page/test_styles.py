@@ -3,19 +3,14 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 
 from tests.support.serving import ROOT
+from tests.support.sources import code
 
 PRODUCERS = ("templates/**/*.html", "static/js/**/*.js", "server/**/*.py", "server/**/*.toml")
-COMMENT = re.compile(r'/\*.*?\*/|\{#.*?#\}|""".*?"""|^\s*(?://|#) [^\n]*', re.DOTALL | re.MULTILINE)
 FACTORS = ("0.75", "0.88", "1", "1.1", "1.3", "1.75", "2.1")
-
-
-def code(path: Path) -> str:
-    return COMMENT.sub("", path.read_text("utf-8"))
 
 
 @pytest.mark.slow
