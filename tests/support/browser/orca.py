@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import os
 import re
 import subprocess
@@ -103,6 +104,8 @@ def orca(folder: Path) -> Iterator[Listener]:
     # Without a command for it, Orca starts no speech server, which would outlive the test.
     desktop |= {"GNOME_ACCESSIBILITY": "1", "GSETTINGS_BACKEND": "memory", "SPEECHD_CMD": "/bin/false"}
     with ExitStack() as stack:
+        # Orca doesn't start while its user runs another, so the workers take turns.
+        fcntl.flock(stack.enter_context(Path(reader).open("rb")), fcntl.LOCK_EX)
 
         def first_line(*command: str) -> str:
             process = stack.enter_context(running(command, desktop, stdout=subprocess.PIPE))
