@@ -215,10 +215,10 @@ def add_lesson_actions(teaching: argparse.ArgumentParser) -> None:
 def add_lab_actions(lab: argparse.ArgumentParser) -> None:
     """Add the actions of the subcommand `lab`, and their flags."""
     actions = lab.add_subparsers(dest="action", required=True, metavar="ACTION")
-    action = actions.add_parser("new", help="write a file to begin with")
+    action = actions.add_parser("new", help="write a starter file")
     action.add_argument("file", metavar="FILE", type=Path)
     action = actions.add_parser(
-        "check", help="run a file's code, as you, and search for a run that breaks it"
+        "check", help="run a file's code with your permissions, and search for a run that breaks it"
     )
     action.add_argument("file", metavar="FILE", type=Path)
     action.add_argument(

@@ -361,9 +361,9 @@ _TABLE = (
             "points spread the keys more evenly.",
             minimum=1, maximum=256),
     Setting("protocol", "protocol", "choice",
-            "Who decides which node leads: the nodes themselves, and all obey the newest leader (votes); "
-            "only people, and an old leader knows nothing of a new one (primary); a controller (fetch); or "
-            "watchers, while the leader streams from memory (backlog).",
+            "How the leader is chosen: by the nodes (votes), an operator (primary), a controller (fetch) or "
+            "watchers (backlog). With votes, every node follows the newest leader. With primary, an old "
+            "leader never hears of the new one. With backlog, the leader streams its writes from memory.",
             choices=tuple(PROTOCOLS), is_fixed=True),
     Setting("replication", "replication", "choice",
             "When the leader answers OK: right away (async), or once some followers (semi-sync), a majority "
@@ -529,11 +529,11 @@ _TABLE = (
     Setting("append-file", "append_file", "switch",
             "A node appends every write to a file. Otherwise, a crash takes it back to its last snapshot.",
             per_node=True, protocols=("backlog",)),
-    Setting("append-flush", "append_flush", "choice", "When that file is flushed to disk.",
+    Setting("append-flush", "append_flush", "choice", "With append-file, when the file is flushed to disk.",
             choices=("always", "every-second", "never"), per_node=True, protocols=("backlog",)),
     Setting("snapshots", "snapshots", "choice",
-            "How often a node saves its data after a change. With hourly and quarter-hourly, many changes "
-            "bring that forward.",
+            "How often a node saves its data after a change. With hourly and quarter-hourly, it saves "
+            "sooner after many changes.",
             choices=("none", "hourly", "quarter-hourly", "every-minute", "every-second"),
             per_node=True, protocols=("backlog",)),
     Setting("watchers", "watchers", "switch", "Three Sentinels, S1 to S3, replace a leader that's down.",
@@ -550,8 +550,8 @@ _TABLE = (
             "Sentinels promote the follower with the lowest number, however stale. With 0, they never do.",
             minimum=0, maximum=2**31 - 1, per_node=True, protocols=("backlog",)),
     Setting("log-format", "log_format", "choice",
-            "What the log carries for a write: its result (rows), the request, which every node carries out "
-            "again (statements), or statements except for unsafe functions (mixed). See compute.",
+            "How the log records a write: as its result (rows), or as a request that every node runs again "
+            "(statements). With mixed, only unsafe functions are logged as rows. Try it with compute.",
             choices=LOG_FORMATS),
     Setting("program", "program", "choice",
             "One of our programs for every node to run, instead of following one leader: all nodes lead "
