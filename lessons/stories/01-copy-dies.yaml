@@ -1,8 +1,10 @@
 title: The only synchronous copy dies
 about: >-
   A and B both hold the data, and clients get an OK only when both have the write. **After 3 seconds, B dies.**
-  One system waits, one falls back, one refuses.
-footnote: Kafka only lets a crashed B take over if you accept that it may be missing records. Clients don't retry here.
+  One system waits, one falls back, and two refuse.
+footnote: >-
+  Kafka only lets a crashed B take over if you accept that it may be missing records. Redis has no synchronous copy,
+  so its clients send WAIT. Clients don't retry here.
 ends: 20s
 settings: { nodes: 2, jitter: 0 }
 script:
@@ -46,3 +48,11 @@ panels:
         moment: Kafka drops B
       - when: op(3).failed and op(2).pending and log(A).last == 2
         says: With too few replicas in sync, A doesn't even store y=1, and x=2 waits until it times out.
+  - system: redis
+    settings: { min-replicas-to-write: 1, numreplicas: 1, appendonly: "yes" }
+    notes:
+      - says: After each write, the client sends WAIT 1, which returns once replica B has it.
+      - when: not node(B).up
+        says: B's connection has closed, so A knows at once that it has no good replica.
+      - when: op(2).failed and log(A).writes == 1
+        says: A refuses with NOREPLICAS. Had B only fallen silent, A would take writes for 10 seconds more.

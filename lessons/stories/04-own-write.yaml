@@ -1,8 +1,10 @@
 title: Reading your own write
 about: >-
-  A client writes x=2, gets its OK and reads from B. **B has the write, but can't show it yet.**
+  A client writes x=2, gets its OK and reads from B. **B can't show the write yet.**
   Then we try again, with a fix.
-footnote: In both databases, we made B take 500 ms to apply a row. Normally it takes far less.
+footnote: >-
+  In PostgreSQL and MySQL, we made B take 500 ms to apply a row. Redis applies a write as it arrives, so there we slowed
+  the link instead.
 topic: reads
 begins: 2s
 ends: 4400ms
@@ -33,7 +35,7 @@ panels:
         says: With remote_apply, a commit waits until B has replayed it.
       - when: op(5).ok and op(5).value == 3
         says: The commit took longer, and B was ready.
-        moment: All three are fresh
+        moment: All are fresh
   - system: mysql
     settings: { rpl_semi_sync_source_enabled: ON }
     fix: SELECT WAIT_FOR_EXECUTED_GTID_SET(@gtid);
@@ -58,3 +60,18 @@ panels:
         says: B hides x=2 until it hears that the record is committed, up to 500 ms later.
       - when: op(4).pending
         says: Now the consumer fetches from the leader, which is the first to know what's committed.
+  - system: redis
+    settings: { numreplicas: 0 }
+    fix: WAIT 1 1000
+    script:
+      - { at: 0s, do: [latency A -> B 500ms] }
+      - { at: 3s, do: [set numreplicas 1] }
+      - { at: 3700ms, do: [expect op(4).result == 1, read x from B] }
+    notes:
+      - says: A answers from memory, and sends the write to replica B afterwards.
+      - when: op(3).ok and op(3).stale and log(B).writes == 1
+        says: The write was still on its way to B.
+      - when: op(4).pending
+        says: Now the client sends WAIT 1 after its write, which returns once B has processed it.
+      - when: op(5).ok and op(5).value == 3
+        says: WAIT counted B, the only replica. With two, you couldn't tell which one it counted.

@@ -30,17 +30,21 @@ OUTCOMES = {
     "copy-dies postgresql": ("Waits", [SAFE, "no OK yet", "no OK yet"]),
     "copy-dies mysql": ("Waits, Falls back", [SAFE, LOST, LOST]),
     "copy-dies kafka": ("Waits, Refuses", [SAFE, "no OK yet", "refused"]),
+    "copy-dies redis": ("Refuses", [SAFE, "refused", "refused"]),
     "leader-dies postgresql": ("Loses x=2", [SAFE, LOST, "you"]),
     "leader-dies mysql": ("Loses x=2", [SAFE, LOST, "you"]),
+    "leader-dies redis": ("Loses x=2", [SAFE, LOST, "a Sentinel"]),
     "leader-dies kafka": ("Waits, Keeps x=2", [SAFE, SAFE, "the controller"]),
     "leader-dies raft": ("Waits, Never said OK", ["safe on B, C", "never told OK", "a majority"]),
     "old-leader postgresql": ("Split brain, Stuck, You rewind it", ["gone", "you", "follows B"]),
     "old-leader mysql": ("Split brain, Keeps it", ["only on A", "nobody", "follows B"]),
     "old-leader mariadb": ("Split brain, Stuck", ["only on A", "nobody", "can't follow"]),
     "old-leader kafka": ("Truncates it", ["gone", "A, by itself", "follows B"]),
+    "old-leader redis": ("Split brain, Truncates it", ["gone", "a Sentinel's order", "follows B"]),
     "own-write postgresql": ("Stale, Waits, Fresh", [STALE, FRESH, "writes wait"]),
     "own-write mysql": ("Stale, Waits, Fresh", [STALE, FRESH, "reads wait"]),
     "own-write kafka": ("Stale, Fresh", [STALE, FRESH, "A serves reads"]),
+    "own-write redis": ("Stale, Waits, Fresh", [STALE, FRESH, "writes wait"]),
 }
 """Each panel's verdicts in order, and its last row in the table."""
 CORRECTIONS = [each for group in LIBRARY.corrections.values() for each in group]
@@ -59,6 +63,13 @@ def panel_of(name: str, system: str) -> FilmPanel:
 def outcome(panel: FilmPanel) -> tuple[str, list[str]]:
     verdicts = groupby(frame["verdict"]["text"] for frame in panel["frames"] if frame["verdict"])
     return ", ".join(text for text, _ in verdicts), [cell["text"] for cell in panel["frames"][-1]["row"]]
+
+
+def test_every_panel_has_an_expected_outcome() -> None:
+    stories = {name: story for name, story in LIBRARY.stories.items() if name != VOCABULARY}
+    assert {f"{name} {each.system.name}" for name in stories for each in stories[name].panels} == set(
+        OUTCOMES
+    )
 
 
 @pytest.mark.slow
