@@ -22,6 +22,7 @@ NOUNS = {
     "command": "command",
     "hall": "lecture",
     "answer": "vote",
+    "homework": "homework code",
     "progress": "progress code",
 }
 """The tables that people know, and what to call a row of each."""

@@ -16,6 +16,7 @@ SETTINGS = {
     "postgresql": {"system": "postgresql"},
     "mysql": {"system": "mysql"},
     "kafka": {"system": "kafka"},
+    "redis": {"system": "redis"},
 }
 """Each of these gets a room, a link and a scenario file."""
 EMBEDS = {

@@ -278,7 +278,9 @@ def test_a_released_folder_is_copied_whole_and_only_once(
 ) -> None:
     folder = shutil.copytree(released, tmp_path / "data")
     assert copy(folder, shared) == 0
-    assert capsys.readouterr().out.startswith(f"Copied {len(shared.sql('SELECT * FROM room'))} rooms")
+    said = capsys.readouterr().out
+    assert said.startswith(f"Copied {len(shared.sql('SELECT * FROM room'))} rooms")
+    assert f" {len(shared.sql('SELECT * FROM homework'))} homework code" in said
     assert (folder / "rooms.sqlite").read_bytes() == (released / "rooms.sqlite").read_bytes()
     assert copy(folder, shared) == 2
     assert "already in use" in capsys.readouterr().err

@@ -144,6 +144,9 @@ def test_rooms_lectures_and_progress_codes_outlive_their_worker(postgresql: Any,
             )
             school.workers[doomed].kill()
 
+        with pytest.raises(HTTPError, match="404") as refusal:
+            school.open(f"homework/{code}")
+        refusal.value.close()
         with tab(school, ada, transport):
             assert "write x 42" in scenario(school, ada)
         with closing(Socket(school, code, transport, role="phone", phone="p" * 16)) as phone:
