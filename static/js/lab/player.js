@@ -2,6 +2,7 @@
 import { announce, announceElement } from "../core/announcer.js";
 import { byId, make, setText } from "../core/dom.js";
 import { timestamp } from "../core/phrases.js";
+import { moveSlider } from "../core/slider.js";
 import { applySteps, firstAfter } from "../core/store.js";
 import { neededIn } from "../diagram/needs.js";
 import { Stage, stillness } from "../diagram/stage.js";
@@ -164,7 +165,8 @@ export class RunPlayer {
     const told = state.moment;
     setText(byId("lab-caption"), told ? sentenceOf(told) : "");
     setText(byId("lab-time"), timestamp(timeUs));
-    Object.assign(this.#scrub, { max: endMs, value: this.#positionMs, ariaValueText: timestamp(timeUs) });
+    const moment = { max: endMs, value: this.#positionMs, ariaValueText: timestamp(timeUs) };
+    moveSlider(this.#scrub, moment, this.isPlaying);
     // While it plays, handlers would pass too quickly to read.
     const latest = () => this.#calls().findLast(({ at_us }) => at_us <= timeUs) ?? null;
     this.#showCall(this.isPlaying ? null : (this.#stepped ?? latest()));

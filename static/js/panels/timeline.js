@@ -3,6 +3,7 @@
  * moment of the run and continue from there on a new branch.
  */
 import { byId, isDark } from "../core/dom.js";
+import { moveSlider } from "../core/slider.js";
 import { ofShard, replicaOf } from "../core/state.js";
 import { firstAfter } from "../core/store.js";
 import { seconds, termWords } from "../core/vocabulary.js";
@@ -107,15 +108,14 @@ export class Timeline {
     const scrub = /** @type {HTMLInputElement} */ (byId("scrub"));
     // In an empty range, the thumb would stand on the left, as if this were the start of the run.
     const fromUs = Math.max(0, Math.min(store.earliestUs, store.nowUs - RANGE_US_MIN));
-    scrub.min = String(Math.floor(fromUs / 1000) * 1000);
-    scrub.max = String(store.nowUs);
-    if (!this.#isDragged) scrub.value = viewUs === null ? scrub.max : String(viewUs);
-    scrub.setAttribute(
-      "aria-valuetext",
-      viewUs === null
-        ? `now, ${seconds(store.newest, store.nowUs)}`
-        : `${seconds(store.newest, shownUs)} of ${seconds(store.newest, store.nowUs)}`,
-    );
+    const now = seconds(store.newest, store.nowUs);
+    const moment = {
+      min: Math.floor(fromUs / 1000) * 1000,
+      max: store.nowUs,
+      ...(this.#isDragged ? {} : { value: viewUs ?? store.nowUs }),
+      ariaValueText: viewUs === null ? `now, ${now}` : `${seconds(store.newest, shownUs)} of ${now}`,
+    };
+    moveSlider(scrub, moment, this.page.isPlaying && viewUs !== null);
     document.body.classList.toggle("past", viewUs !== null);
     // A button that appeared now would move the timeline under the pointer.
     if (!this.#isDragged) byId("live").hidden = byId("branch-here").hidden = viewUs === null;
