@@ -140,6 +140,8 @@ def test_the_lab(student: Listener, server: Server) -> None:
     student.go_to("Hint 1")
     student.press("Return", "how can B tell")
     student.go_to("Moment shown")
-    student.press("Home")
+    # Orca keeps one last value for all controls. After the progress bar's 0, it takes a 0 here for no change.
+    student.press("Left", " s")
+    student.press("Home", "0.00 s")
     student.go_to("Step push button", "shift+Tab")
     student.press("Return", "on_write")

@@ -16,7 +16,7 @@ def test_a_story_by_keyboard(make_context: MakeContext, axe: str) -> None:
     expect(page.locator("#play")).to_have_text("Play")
     for _ in range(4):
         page.keyboard.press("ArrowRight")
-    expect(page.locator(".take-verdict")).to_have_text(["Waits", "Falls back", "Refuses"])
+    expect(page.locator(".take-verdict")).to_have_text(["Waits", "Falls back", "Refuses", "Refuses"])
     expect(page.locator("#spoken")).to_have_text("Kafka: Refuses.")
     expect(page.get_by_role("cell", name="told OK, lost")).to_have_count(2)
     page.evaluate(axe)
