@@ -60,6 +60,20 @@ test("clipping keeps emoji whole, and right-to-left text isolated", () => {
     }
 });
 
+test("a shortened entry keeps its value whole if it can", () => {
+  const within = (letters, label) => fitLabel(label, letters * 7, "");
+  assert.deepEqual(
+    [
+      within(5, "hat=20"),
+      within(4, "hat=20"),
+      within(3, "hat=20"),
+      within(4, "cart=book"),
+      within(5, "no value"),
+    ],
+    ["ha…20", "h…20", "…20", "ca…k", "no…ue"],
+  );
+});
+
 test("plurals", () => {
   assert.deepEqual(
     [counted(1, "entry"), counted(2, "entry"), counted(1200, "key"), counted(0, "standby")],

@@ -143,9 +143,13 @@ const shortened = (letters, from, to) =>
 export function fitLabel(label, room, font) {
   if (textWidth(label, font) <= room) return label;
   const letters = lettersOf(label);
+  const valueLength = letters.length - 1 - letters.lastIndexOf("=");
   let short = label;
-  for (let left = letters.length - 1; left > 1 && textWidth(short, font) > room; left--)
-    short = shortened(letters, Math.ceil(left / 2), letters.length - Math.floor(left / 2));
+  for (let left = letters.length - 1; left > 1 && textWidth(short, font) > room; left--) {
+    // A value stays whole if it can, or `hat=20` and `hat=30` would look the same.
+    const tail = Math.max(Math.floor(left / 2), valueLength <= left ? valueLength : 0);
+    short = shortened(letters, left - tail, letters.length - tail);
+  }
   return short;
 }
 
