@@ -337,6 +337,7 @@ def pairs(make: Any) -> st.SearchStrategy[Any]:
     return st.tuples(PAIRS, st.booleans()).map(lambda drawn: make(*drawn[0], drawn[1]))
 
 
+FUNCTIONS = st.sampled_from(["now()", "rand()", "sysdate()", "uuid()"])
 OWN_POLICIES = st.sampled_from((None, *SETTINGS["replication"].choices))
 COMMANDS: st.SearchStrategy[Any] = st.one_of(
     st.builds(commands.Write, KEYS, VALUES, CLIENTS, st.none() | ONE, OWN_POLICIES),
@@ -345,6 +346,8 @@ COMMANDS: st.SearchStrategy[Any] = st.one_of(
         commands.CompareAndSet, KEYS, st.none() | VALUES, VALUES, CLIENTS, st.none() | ONE, OWN_POLICIES
     ),
     st.builds(commands.Delete, KEYS, CLIENTS, st.none() | ONE, OWN_POLICIES),
+    st.builds(commands.Compute, KEYS, FUNCTIONS, CLIENTS, st.none() | ONE, OWN_POLICIES),
+    st.builds(commands.ForceFailover, st.sampled_from(["S1", "S2", "S3"])),
     *(
         st.builds(make, SEVERAL)
         for make in (
