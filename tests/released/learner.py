@@ -42,7 +42,7 @@ def study(page: Page, url: str) -> dict[str, Any]:
 def choose(page: Page) -> None:
     """Switch to the dark theme, make the dock taller and turn the shortcuts off."""
     open_cluster(page, "/play")
-    page.locator("#switch-theme").click()
+    page.locator("#switch-theme").dispatch_event("click")  # The button may be in the menu.
     open_events(page)
     page.locator(".dock-handle").press("PageUp")
     open_help(page)
