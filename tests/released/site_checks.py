@@ -102,6 +102,7 @@ def see_package(program: Program, browser: Browser) -> dict[str, Any]:
         seen: dict[str, Any] = {"step without a platform": current_step(launch(page))}
         attempt = program.corpus.given["attempts"]["mine"]
         cmi = {"cmi.core.lesson_location": attempt["step"], "cmi.suspend_data": attempt["saved"]}
+        cmi["cmi.core.lesson_status"] = "not attempted"  # A platform without a status counts as Open edX.
         page.add_init_script(f"window.cmi = {json.dumps(cmi)}; {PLATFORM}")
         seen["step"] = current_step(launch(page))
         until(page, lambda: page.evaluate("cmi['cmi.core.score.raw']"))
