@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from playwright.sync_api import Page, expect
 
@@ -32,7 +34,8 @@ def test_a_form_is_handed_in_only_whole_and_keeps_its_answers(page: Page, axe: s
     page.evaluate(MOUNT, [describe_form(form), {"wait": "ms-90", "stale": "<gone>"}])
     page.get_by_role("button", name="Hand in").press("Enter")
     expect(page.locator("#spoken")).to_contain_text("9 questions have no answer.")
-    expect(page.get_by_role("group", name="Question 2 of 10 A school").locator(":focus")).to_have_count(1)
+    expect(page.get_by_role("group", name="Question 2 of 10").locator(":focus")).to_have_count(1)
+    expect(page.locator("fieldset:has(:focus)")).to_have_accessible_name(re.compile("school's database"))
     page.evaluate(axe)
     assert (page.evaluate("axe.run('main')")["violations"], sideways(page)) == ([], 0)
 

@@ -124,9 +124,9 @@ def test_no_ignored_value_is_stored_logged_or_linked(chromium: Browser, tmp_path
             page.wait_for_selector(JUDGED, timeout=SLOWLY_MS)
             seen.append(page.locator("#result").inner_html())
         page.wait_for_selector("#steps li[data-reached]")
-        expect(page.locator("#diagram")).to_contain_text("Controller")
+        expect(page.locator("#diagram")).to_contain_text("Sentinel")
         seen += [str(context.storage_state()), page.evaluate("JSON.stringify(sessionStorage)"), page.url]
     stored = b"".join(path.read_bytes() for path in tmp_path.rglob("*") if path.is_file())
-    assert b"min.insync.replicas" in stored
+    assert b"appendonly" in stored
     assert SECRET.encode() not in stored
     assert [each for each in seen if SECRET in each] == []

@@ -113,7 +113,10 @@ def test_a_lesson_can_be_completed_by_keyboard(learner: Learner) -> None:
 def test_every_page_has_the_policy_and_its_links_stay_below_the_root(files: Files) -> None:
     for name in (each for each in files if each.endswith(".html") and not each.endswith("/index.html")):
         page = files[name].decode()
-        assert "default-src 'none'; script-src 'self';" in html.unescape(page.partition("<script")[0]), name
+        scripts = "'sha256-" if name == "lab/sandbox.html" else "'self';"  # A learner's code loads nothing.
+        assert f"default-src 'none'; script-src {scripts}" in html.unescape(page.partition("<script")[0]), (
+            name
+        )
         assert "site.invalid" not in page
         for link in re.findall(r' (?:href|src|action)="([^"]*)"', page):
             found = urlsplit(urljoin(f"file:///a/b/{name}", html.unescape(link)))

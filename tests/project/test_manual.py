@@ -110,6 +110,12 @@ def test_a_teacher_needs_few_words() -> None:
 
 
 @each_page
+def test_every_column_has_a_heading(page: Path) -> None:
+    headings = re.findall(r"^(\|.*)\n\|-", page.read_text("utf-8"), re.MULTILINE)
+    assert [row for row in headings if re.search(r"\| *\|", row)] == []
+
+
+@each_page
 def test_no_table_cell_is_a_paragraph(page: Path) -> None:
     """A piece of code counts as one word."""
     cells = [inside.content for cell, inside in pairwise(tokens(page)) if cell.type == "td_open"]
