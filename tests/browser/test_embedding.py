@@ -259,7 +259,7 @@ def test_a_lesson_is_read_in_another_language(page: Page, axe: str) -> None:
     step = page.locator(".step:not([hidden])")
     expect_said(page.locator("#lesson-title"), GERMAN.title)
     expect_said(step.locator("h2"), GERMAN.steps[0].title)
-    expect_said(step.locator(".run-it span"), GERMAN.steps[0].experiments[0].text or "")
+    expect_said(step.locator(".run-it span:not([aria-hidden])"), GERMAN.steps[0].experiments[0].text or "")
     page.evaluate(axe)
     assert page.evaluate(VIOLATIONS) == []
 

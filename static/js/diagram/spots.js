@@ -27,7 +27,9 @@ export function boxOf(spot, state, layout, logs) {
   if ("lost" in spot) return logs.boxOf(spot);
   if (layout.nodes[spot.node] === undefined) return null;
   if (spot.index !== undefined) {
-    const [first, last] = [spot.index, spot.last].map((index) => logs.boxOf({ node: spot.node, index }));
+    const [first, last] = [spot.index, spot.last ?? spot.index].map((index) =>
+      logs.boxOf({ node: spot.node, index }),
+    );
     return first && last?.y === first.y ? { ...first, width: last.x + last.width - first.x } : first;
   }
   if (layout.part === "rows") return logs.boxOf(spot); // Its circle is cut off, so its row stands for it.
