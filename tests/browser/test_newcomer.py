@@ -117,9 +117,8 @@ def test_on_a_phone_story_and_picture_share_the_screen(make_context: MakeContext
         button = visitor.button(name)
         expect(button).to_be_in_viewport(ratio=WHOLE)
         story = page.locator("#turn").bounding_box()
-        lowest = max(
-            cell.bounding_box()["y"] + cell.bounding_box()["height"] for cell in page.locator(".cell").all()
-        )
+        bottoms = "(cells) => cells.map((cell) => cell.getBoundingClientRect().bottom)"
+        lowest = max(page.locator(".cell").evaluate_all(bottoms))
         assert story is not None
         assert lowest <= story["y"], name
         button.tap()

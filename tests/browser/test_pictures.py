@@ -97,7 +97,8 @@ def test_runs_side_by_side_fit(page: Page, address: str) -> None:
     """*Present* leads to the wall, where nothing is cropped, overlapping or too small."""
     page.set_viewport_size({"width": 1280, "height": 720})
     page.goto(address)
-    link = page.get_by_role("link", name="Present")
+    page.get_by_role("button", name="Menu", exact=True).click()
+    link = page.get_by_role("link", name="Present", exact=True)
     if address == "/compare":
         expect(link).to_have_attribute("href", re.compile("runs=async"))
     projector = Projector(page, f"{address}{link.get_attribute('href')}")

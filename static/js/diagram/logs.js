@@ -382,6 +382,10 @@ export const isReadable = ({ applied_index, store }, { index, key }) =>
 /** Return whether a node has removed an entry from its log to make room. @param {Replica} replica @param {number} index */
 export const isRecycled = ({ recycled_index = 0 }, index) => index <= recycled_index;
 
+/** Return the last entry that's drawn as a snapshot, or 0. @param {Replica} replica */
+export const snapshotEnd = ({ recycled_index, snapshot_index = 0 }) =>
+  recycled_index === snapshot_index ? snapshot_index : 0;
+
 /** Return whether committed entries get a tick. A real system without votes has other marks. @param {ClusterState} state */
 export const hasTicks = (state) => !skinOf(state) || skinOf(state)?.showsCommits === true;
 
@@ -410,12 +414,13 @@ function drawCells(figure, replica, state, layout, view) {
     if (isLost) lostAt = x + view.cellWidth / 2;
     const isApplied = entry !== undefined && isReadable(replica, entry);
     const isFlushed = entry !== undefined && index <= replica.flushed_index;
+    const isUnderSnapshot = index - view.first < view.columns && index <= snapshotEnd(replica);
     set(cell.root, {
       "data-operation": entry?.operation ?? "",
       class:
         entry === undefined
           ? "cell empty"
-          : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}${isRecycled(replica, index) ? " recycled" : ""}`,
+          : `cell ${entry.kind} term-${termColour(entry.term)} ${isFlushed ? "flushed" : "received"}${isLost ? " lost" : ""}${isApplied ? "" : " unreadable"}${isRecycled(replica, index) ? " recycled" : ""}${isUnderSnapshot ? " under-snapshot" : ""}`,
     });
     const label = fitLabel(entry?.label ?? "", view.cellWidth - 5, font);
     write(cell.label, label);

@@ -1,5 +1,6 @@
 /** The old end of a log's row, where entries were recycled or came as a snapshot. Only the data has them now. */
 import { replicaOf } from "../../core/state.js";
+import { snapshotEnd } from "../logs.js";
 import { Keyed } from "../svg.js";
 import { makeIcon } from "./icons.js";
 import { drawStretch, makeStretch, stretchOf } from "./stretch.js";
@@ -28,9 +29,9 @@ export function recycledWords({ log, recycled_index: index = 0, snapshot_index }
  * have a look of their own there.
  * @param {import("../diagram.js").LogDrawer} logs @param {string} node @param {Replica} replica
  */
-function snapshotOf(logs, node, { log, recycled_index, snapshot_index }) {
-  if (!snapshot_index || recycled_index !== snapshot_index) return null;
-  const boxes = log.flatMap(({ index }) => (index <= snapshot_index && logs.boxOf({ node, index })) || []);
+function snapshotOf(logs, node, replica) {
+  const end = snapshotEnd(replica);
+  const boxes = replica.log.flatMap(({ index }) => (index <= end && logs.boxOf({ node, index })) || []);
   const [first, last] = [boxes[0], boxes.findLast(({ y }) => y === boxes[0].y)];
   return last ? { ...first, width: last.x + last.width - first.x } : null;
 }
