@@ -1,6 +1,6 @@
 /** A diagram that's small enough to stand beside three others. It shares the large diagram's styles. */
 import { cross, CROWN } from "../diagram/nodes.js";
-import { clamp, Keyed, scaleToFit, MONO, print, set, shape, textWidth, write } from "../diagram/svg.js";
+import { clamp, Keyed, scaleToFit, MONO, print, SANS, set, shape, textWidth, write } from "../diagram/svg.js";
 import { frameAt, reducedMotion } from "./film.js";
 
 const BOX_HEIGHT = 42;
@@ -138,8 +138,8 @@ export class Sketch {
     if (node !== null) shape("path", { class: "wire", d: curve(this.#route(address, node)) }, this.still);
     const root = shape("g", { class: "client", "data-mood": says.mood }, this.still);
     shape("rect", { class: "box", x: left, y: 2, width, height: BOX_HEIGHT, rx: 9 }, root);
-    text(root, name, "name", x, says.text === "" ? 28 : 20, 13);
-    text(root, says.text, "last", x, 36, 12);
+    condense(text(root, name, "name", x, says.text === "" ? 28 : 20, 13), width - 6, 13);
+    condense(text(root, says.text, "last", x, 36, 12), width - 6, 12);
   }
 
   /** @param {FilmLink} link */
@@ -226,4 +226,10 @@ function along(route, part) {
     y: route[number].y * (1 - part) + y * part,
   }));
   return along(between, part);
+}
+
+/** Narrow a text's letters to fit: on a wall they mustn't get smaller. @param {Element} words @param {number} room @param {number} size */
+function condense(words, room, size) {
+  if (textWidth(words.textContent ?? "", `600 ${size}px ${SANS}`) > room)
+    set(words, { textLength: room, lengthAdjust: "spacingAndGlyphs" });
 }
