@@ -128,7 +128,7 @@ export function fit(text, room, font) {
   return cut(length);
 }
 
-/** Split a text where it may be cut: not inside an emoji, or before an accent. @param {string} text */
+/** Split a text where it may be cut: not inside an emoji, or before an accent. @param {string} text @returns {string[]} */
 const lettersOf = (text) => text.match(/\p{RI}{2}|.(?:[\p{M}\p{EMod}]|\u200d.)*/gsu) ?? [];
 
 /** Replace some letters with `…`, but keep the marks around right-to-left text. @param {string[]} letters @param {number} from @param {number} to */

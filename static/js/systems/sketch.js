@@ -91,8 +91,9 @@ export class Sketch {
     this.#places = Object.fromEntries(
       nodes.map(({ name }, number) => [name, { x: width * edge + number * this.#column, y }]),
     );
-    const margin = width < NATURAL.width / 2 ? 2 : MARGIN;
-    const boxWidth = Math.min(150, (width - 2 * margin + 6) / Math.max(2, boxes.length) - 6);
+    const across = Math.max(2, boxes.length);
+    const margin = width / across < NATURAL.width / 4 ? 2 : MARGIN;
+    const boxWidth = Math.min(150, (width - 2 * margin + 6) / across - 6);
     boxes.forEach((box, number) => {
       const isClient = /^\d/.test(box.address);
       this.#drawBox(box, isClient ? margin + number * (boxWidth + 6) : width - margin - boxWidth, boxWidth);

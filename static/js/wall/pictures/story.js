@@ -19,8 +19,8 @@ export class StoryScene {
       const root = sheet.appendChild(make("section", make("h3", panel.title), host));
       // The vocabulary shows one system at a time, and has its notes on the slide.
       if (film.panels.length > 1) root.append(verdict, note);
-      const across = panel.frames.map(({ sketch }) => Math.max(sketch.nodes.length, sketch.boxes.length));
-      root.style.flexGrow = String(2 + Math.max(...across));
+      const shares = panel.frames.flatMap(({ sketch }) => [2 + sketch.nodes.length, 2 * sketch.boxes.length]);
+      root.style.flexGrow = String(Math.max(...shares));
       return { panel, verdict, note, sketch: new Sketch(host, redraw) };
     });
   }
