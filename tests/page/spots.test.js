@@ -26,8 +26,13 @@ test("a node's and a client's box surround what's drawn", () => {
 });
 
 test("an entry's box comes from the log that draws it", () => {
-  assert.equal(find({ node: "B", index: 2 }), ENTRY);
+  assert.deepEqual(find({ node: "B", index: 2 }), ENTRY);
   assert.equal(find({ node: "B", index: 3 }), null);
+});
+
+test("one entry's box leaves out the rest of its row", () => {
+  const logs = { boxOf: ({ index }) => (index === undefined ? { ...ENTRY, width: 300 } : ENTRY) };
+  assert.deepEqual(boxOf({ node: "B", index: 2 }, STATE, LAYOUT, logs), ENTRY);
 });
 
 test("several entries of a log share one box", () => {

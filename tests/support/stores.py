@@ -71,12 +71,16 @@ class SharedPostgresql:
             self.sql("UPDATE schema_version SET version = version - 1")
             return
         error = {"full": "disk_full", "read-only": "read_only_sql_transaction"}[how]
-        body = f"BEGIN RAISE 'it is {how}' USING ERRCODE = '{error}', DETAIL = 'a private row'; END"
-        self.sql(f"CREATE FUNCTION fail() RETURNS trigger AS $$ {body} $$ LANGUAGE plpgsql")
+        # The triggers stay and only their function changes. Dropping them locks every table at once, which
+        # can deadlock with a worker that reads two.
+        function = "CREATE OR REPLACE FUNCTION fail() RETURNS trigger AS $$ BEGIN {}; END $$ LANGUAGE plpgsql"
+        self.sql(function.format("RETURN NEW"))
         for table in TABLES:
-            self.sql(f"CREATE TRIGGER fail BEFORE INSERT OR UPDATE ON {table} EXECUTE FUNCTION fail()")
+            trigger = f"CREATE OR REPLACE TRIGGER fail BEFORE INSERT OR UPDATE ON {table}"
+            self.sql(f"{trigger} EXECUTE FUNCTION fail()")
+        self.sql(function.format(f"RAISE 'it is {how}' USING ERRCODE = '{error}', DETAIL = 'a private row'"))
         yield
-        self.sql("DROP FUNCTION fail CASCADE")
+        self.sql(function.format("RETURN NEW"))
 
     @contextmanager
     def blocking(self, name: str) -> Iterator[None]:
