@@ -6,6 +6,7 @@ Instead, it has one listener for each caller, and each broker uses its own as `i
 
 from __future__ import annotations
 
+from base64 import urlsafe_b64encode
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import ClassVar, NamedTuple
@@ -149,7 +150,11 @@ class KafkaCluster(RealCluster):
 
     def _format(self, node: NodeId) -> None:
         """Write all that formatting gives a broker, which saves starting a JVM."""
-        identity = {"version": 1, "cluster.id": CLUSTER_ID, "node.id": self.nodes.index(node)}
+        number = self.nodes.index(node)
+        # The directory's id survives a wipe. With a new one, the controller only elects the broker if it
+        # reports its replica's move before it's unfenced, and that is a race.
+        directory = urlsafe_b64encode(b"directory-of-%03d" % number).decode().rstrip("=")
+        identity = {"version": 1, "cluster.id": CLUSTER_ID, "node.id": number, "directory.id": directory}
         self.scratch.write(f"{node}/meta.properties", _properties(identity))
 
     def _prepare_classes(self) -> None:
@@ -288,7 +293,7 @@ class KafkaCluster(RealCluster):
         )
 
     def erase(self, node: NodeId) -> None:
-        """Give a broker a newly formatted disk."""
+        """Give a broker an empty, formatted disk."""
         super().erase(node)
         self._format(node)
 
