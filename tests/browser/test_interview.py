@@ -57,6 +57,18 @@ def test_the_checklist_marks_a_sentence_and_a_new_tab_keeps_the_ticks(page: Page
     expect(other.get_by_role("textbox", name="Your answer")).to_have_value("")
 
 
+@pytest.mark.parametrize("last", ["Answer", "Compare"])
+def test_the_stage_chosen_last_stays_even_if_another_was_on_its_way(page: Page, last: str) -> None:
+    Learner(page).open("/interview/handle-failover")
+    expect(page.get_by_role("textbox", name="Your answer")).to_be_visible()
+    choose = """(buttons, names) => new Promise((arrived) => {
+      document.addEventListener('lesson:step', () => arrived());
+      for (const name of names) buttons.find((each) => each.textContent === name).click();
+    })"""
+    page.locator(".stage-bar nav button").evaluate_all(choose, ["Predict", last])
+    expect(page.locator(".stage-bar [aria-current=step]")).to_have_text(last)
+
+
 def test_a_strong_answer_comes_only_after_a_try(page: Page) -> None:
     Learner(page).open("/interview/usual?step=more")
     expect(page.get_by_role("timer")).to_have_text(re.compile(r"^(1:00|0:\d\d)$"))

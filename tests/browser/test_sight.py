@@ -123,7 +123,6 @@ def question(page: Page) -> Iterator[str]:
     yield "asked"
     page.get_by_role("textbox", name="Your answer").fill("A follower takes over.")
     page.get_by_role("button", name="That’s my answer").click()
-    expect(page.locator(".stage-bar button", has_text="Predict")).to_have_attribute("aria-current", "step")
     page.locator(".stage-bar button", has_text="Compare").dispatch_event("click")
     page.get_by_role("checkbox").first.check()
     yield "compared"

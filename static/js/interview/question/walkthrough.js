@@ -24,6 +24,8 @@ export class Walkthrough {
   #screen = null;
   /** The screen to show once the server has opened its step. @type {Screen | undefined} */
   #wanted;
+  /** The request for another step, until the server has answered it. @type {Promise<void> | null} */
+  #opening = null;
   /** @type {LessonState | null} */
   #lesson = null;
 
@@ -121,9 +123,11 @@ export class Walkthrough {
 
   /** @param {Screen} screen */
   async #open(screen) {
+    // A step that's on its way would replace this screen when it arrives.
+    while (this.#opening) await this.#opening;
     if (screen.step !== this.#screen?.step) {
       this.#wanted = screen;
-      return this.panel.open(screen.step);
+      return (this.#opening = this.panel.open(screen.step).finally(() => (this.#opening = null)));
     }
     this.#enter(screen);
     this.panel.redraw();
