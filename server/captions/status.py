@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from operator import itemgetter
 from typing import Any, NamedTuple
 
 from server.cluster.phrases import assignment, counted, mention, plural, them
@@ -106,7 +107,7 @@ def operation_status(state: Record, operation: Record) -> Status | None:
 
 def hanging_write(state: Record, known: int | None) -> int | None:
     """Return a write that the leader can't confirm: `known` if that still hangs, or a client's newest."""
-    for number in (known, *(client["last"] for client in state["clients"].values())):
+    for number in (known, *map(itemgetter("last"), state["clients"].values())):
         write = state["operations"].get(str(number))
         if write and write["outcome"] == "pending" and write["index"] is not None and _hangs(state, write):
             return number

@@ -82,13 +82,14 @@ class Client:
     """One client."""
 
     __slots__ = (
-        "__dict__", "__weakref__", "balancer", "discovery", "load", "name", "pending", "read_entry",
-        "simulation", "written",
+        "__dict__", "__weakref__", "_chooses_policy", "balancer", "discovery", "load", "name", "pending",
+        "read_entry", "simulation", "written",
     )  # fmt: skip
 
     def __init__(self, simulation: Simulation, name: ClientId) -> None:
         self.simulation = simulation
         self.name = name
+        self._chooses_policy = simulation.settings.family.clients_choose_policy
         self.discovery = Discovery(self)
         self.pending: dict[int, Pending] = {}
         self.written: dict[int, Seen] = {}
@@ -107,7 +108,7 @@ class Client:
         """Start a write, cas or delete at `target`, or at the believed leader if it's `None`.
 
         `replication` is its own acknowledge policy, if it has one."""
-        if self.simulation.settings.family.clients_choose_policy:
+        if self._chooses_policy:
             replication = replication or FETCH_POLICIES[self.simulation.settings.wait_for]
         pending = self._open(kind, key, value, expected, leader_only=True, replication=replication)
         pending.is_pinned = target is not None

@@ -34,6 +34,7 @@ class Discovery:
         self._cached_until_us: dict[int, int] = {}
         """By shard: when the last lookup of its name expires."""
         self._next_check: Timer | None = None
+        self._looks_up_leader = self.simulation.settings.family.clients_look_up_leader
 
     def add_shard(self, leader: NodeId) -> None:
         """Begin with the first leader of a new shard."""
@@ -55,7 +56,7 @@ class Discovery:
         """Return the believed leader of a shard or, without one, the next node to ask."""
         if self._cached_until_us and self._cached_until_us[shard] <= self.simulation.now_us:
             self._look_up(shard)
-        if self.uses_metadata:
+        if self._looks_up_leader and self.follows_redirects:
             self._refresh_metadata(shard)
         node = self.leaders[shard] or self.client.balancer.next_in_turn(shard)
         if self.simulation.settings.discovery == "connections" and self.has_crashed(node):
@@ -86,7 +87,7 @@ class Discovery:
     @property
     def uses_metadata(self) -> bool:
         """True if the client looks up the leader instead of trying one node after another."""
-        return self.simulation.settings.family.clients_look_up_leader and self.follows_redirects
+        return self._looks_up_leader and self.follows_redirects
 
     def on_answer(self, shard: int, leader: NodeId | None) -> None:
         """Believe what an answer says about the leader."""

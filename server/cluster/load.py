@@ -51,7 +51,8 @@ class LoadGenerator:
         self._cancel_timers(kind)
         self.current[kind] = load
         self.simulation.record(LoadChanged(self.client.name, kind, load.interval_us))
-        self._schedule(load)
+        action = partial(self._start_operation, load)
+        self._next[kind] = self.simulation.set_timer(self._draw_delay_us(load), action, None)
         if load.burst_us is None:
             self.steady[kind] = load
         else:
@@ -77,17 +78,14 @@ class LoadGenerator:
         else:
             self.stop(kind)
 
-    def _schedule(self, load: StartLoad) -> None:
+    def _draw_delay_us(self, load: StartLoad) -> int:
         if self.simulation.settings.arrivals == "poisson":
-            delay_us = int(draw_exponential(self._stream) * load.interval_us)
-        else:
-            delay_us = load.interval_us // 2 + floor(self._stream.random() * (load.interval_us + 1))
-        action = partial(self._start_operation, load)
-        self._next[load.operation_kind] = self.simulation.set_timer(delay_us or 1, action, None)
+            return int(draw_exponential(self._stream) * load.interval_us) or 1
+        return load.interval_us // 2 + floor(self._stream.random() * (load.interval_us + 1)) or 1
 
     def _start_operation(self, load: StartLoad) -> None:
         """Start one operation, unless too many are still unfinished."""
-        self._schedule(load)
+        self._next[load.operation_kind].repeat(self._draw_delay_us(load))
         client, settings = self.client, self.simulation.settings
         if self.outstanding >= (settings.outstanding or LIMITS.operations_outstanding_max):
             return

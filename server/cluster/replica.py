@@ -413,14 +413,13 @@ class Replica:
         kind, key, value = entry.kind, entry.key, entry.value
         if key is None:
             return False
-        held = self.store.get(key)
         if kind in ("delete", "evict"):
-            if held is not None:
+            if was_there := key in self.store:
                 del self.store[key]
                 self.deleted[key] = entry.index
-            return held is not None
-        if kind == "cas" and (held[0] if held else None) != entry.expected:
-            self.refused_cas[entry.index] = held[0] if held else None
+            return was_there
+        if kind == "cas" and (found := self.store[key][0] if key in self.store else None) != entry.expected:
+            self.refused_cas[entry.index] = found
             return False
         assert value is not None
         if type(value) is Computed:

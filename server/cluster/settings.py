@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, fields, replace
+from typing import Any
 
 from server.cluster.acknowledge import COMMIT_LEVELS
 from server.cluster.commands import CommandRefused
@@ -227,10 +228,11 @@ class Settings:
 
     def with_values(self, values: Mapping[str, str | int | bool]) -> Settings:
         """Return a copy with several settings changed, checked one by one and then together."""
-        after = self
+        changes: dict[str, Any] = {}
         for name, value in values.items():
             check_value(name, value)
-            after = replace(after, **{SETTINGS[name].attribute: value})  # type: ignore[arg-type]
+            changes[SETTINGS[name].attribute] = value
+        after = replace(self, **changes) if changes else self
         for name in values:
             if not SETTINGS[name].applies_to(after.protocol):
                 protocols = " or ".join(SETTINGS[name].protocols)

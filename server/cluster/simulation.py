@@ -70,6 +70,11 @@ class Timer:
         """Keep the timer from ringing."""
         self.is_active = False
 
+    def repeat(self, delay_us: int) -> None:
+        """Ring once more, after `delay_us` of virtual time. Only for a timer that has just rung."""
+        self.is_active = True
+        self.simulation.schedule(self.simulation.now_us + delay_us, self)
+
     def happen(self, due_us: int) -> None:
         """Ring, or wait until the machine has time for it."""
         node = self.node

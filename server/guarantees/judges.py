@@ -424,6 +424,8 @@ class Judges:
         self.availability.ended(life)
         self.traffic.ended(life)
         life.answers = life.last_shown = life.horizon = None  # Needed only until the operation ends.
+        if self._verdicts is None:
+            return
         if life.is_mutation or life.outcome != "ok" or self._standing() != self._last_standing:
             self._verdicts = None
 

@@ -125,7 +125,10 @@ class StateDocument:
             path = ["nodes", leader, "replicas", shard, "progress", follower]
             self.set(path, {"next": index if field == "next" else 1, "match": 0, "held": 0})
         if progress[follower][field] != index:
-            self.set(["nodes", leader, "replicas", shard, "progress", follower, field], index)
+            progress[follower][field] = index
+            if self.makes_patches:
+                path = ["nodes", leader, "replicas", shard, "progress", follower, field]
+                self.patches.append(["=", path, index])
 
 
 def _as_it_is(value: Any) -> Any:

@@ -47,7 +47,7 @@ class Confirmation(NamedTuple):
 class MessageFold(Fold):
     """Keeps `messages`, the nodes' queues and the leaders' `progress` up to date."""
 
-    __slots__ = ("_carrying", "_confirming", "_lost", "_queued", "_ways", "dropped")
+    __slots__ = ("_carrying", "_confirming", "_level", "_lost", "_queued", "_ways", "dropped")
 
     def __init__(self, document: StateDocument) -> None:
         super().__init__(document)
@@ -63,6 +63,12 @@ class MessageFold(Fold):
         """The way of each of those messages."""
         self._queued: dict[int, str] = {}
         """The busy node that each waiting message is at."""
+        self._level = ""
+        """The level at which a follower's copy counts; empty until it's needed."""
+
+    @on(events.SettingChanged)
+    def _on_setting(self, event: events.SettingChanged) -> None:
+        self._level = ""
 
     @on(events.MessageSent)
     def _on_sent(self, event: events.MessageSent) -> None:
@@ -99,7 +105,8 @@ class MessageFold(Fold):
             shown["lane"] = speaker["lane"] if speaker else None
             shown["term"] = message.term
         if kind is AppendEntries:
-            shown["count"] = self._news(event, message) if entries else 0
+            if entries and self.document.is_drawn:
+                shown["count"] = self._news(event, message)
             next_index = message.previous_index + len(entries) + 1
             self.document.set_progress(event.source, event.shard, event.target, "next", next_index)
         elif kind is AppendEntriesReply:
@@ -113,10 +120,11 @@ class MessageFold(Fold):
 
     def _confirm(self, event: events.MessageSent, message: AppendEntriesReply) -> int:
         """Note a follower's agreeing answer, and return how many entries it's the first to confirm."""
+        self._level = self._level or policy_and_level(self.state["settings"])[1]
         held = {"received": message.received_index, "flushed": message.flushed_index}
-        held_index = held.get(policy_and_level(self.state["settings"])[1], message.applied_index)
-        count = max(0, held_index - self._told_index(event.source, event.target, event.shard))
+        held_index = held.get(self._level, message.applied_index)
         way = self._ways[event.message_id] = (event.source, event.target, event.shard)
+        count = max(0, held_index - self._told_index(*way)) if self.document.is_drawn else 0
         told = Confirmation(event.shard, message.term, message.received_index, held_index)
         self._confirming[way][event.message_id] = told
         return count
@@ -145,11 +153,10 @@ class MessageFold(Fold):
             return
         leader = self.state["nodes"][event.target]["replicas"][told.shard]
         if leader["role"] == "leader" and leader["term"] == told.term:
-            known = leader["progress"].get(event.source, {"match": 0, "held": 0})
+            known = leader["progress"].get(event.source, {"match": -1, "held": -1})
             for field, index in (("match", told.match_index), ("held", told.held_index)):
-                self.document.set_progress(
-                    event.target, told.shard, event.source, field, max(index, known[field])
-                )
+                if index > known[field]:
+                    self.document.set_progress(event.target, told.shard, event.source, field, index)
 
     def _end_way(self, message_id: int) -> Confirmation | None:
         """Forget a message between nodes, and return what it confirms, if anything."""

@@ -71,7 +71,7 @@ def awaited_by(
         has_entry = 0 <= position < len(log) and log[position]["term"] == operation["term"]
         return has_entry and (mark is None or index <= replica[mark])
 
-    if not holds(leader, mark and "flushed_index"):
+    if replication == "async" or not holds(leader, mark and "flushed_index"):
         return None
     followers = tuple(
         name for name, each in replicas_of(state, shard).items() if each["voter"] and name != leader

@@ -179,11 +179,9 @@ class Follower(Role):
         log = replica.log
         received = False
         for entry in message.entries:
-            held_term = log.term_at(entry.index)
-            if held_term == entry.term or entry.index <= log.snapshot_index:
-                continue
-            if held_term != -1:
-                if not self.machine.settings.truncate_on_rejoin:
+            if entry.index <= log.last_index:
+                is_known = entry.index <= log.snapshot_index or log.term_at(entry.index) == entry.term
+                if is_known or not self.machine.settings.truncate_on_rejoin:
                     continue
                 replica.truncate_from(entry.index, "conflict")
                 self.matched_index = min(self.matched_index, entry.index - 1)

@@ -538,8 +538,7 @@ class Leader(LeaderRole):
             found = replica.refused_cas[index]
             reply = ClientReply(request.operation, request.attempt, "failed", found, index, None)
         else:
-            peers = [peer for peer in self.progress if self.copied_index(peer) >= index]
-            held_by, term = (self.machine.name, *peers), replica.log.term_at(index)
+            held_by, term = self._holders(index), replica.log.term_at(index)
             if index > self.told_index:
                 self.told_index = index
             self.machine.record(
@@ -547,6 +546,14 @@ class Leader(LeaderRole):
             )
             reply = ClientReply(request.operation, request.attempt, outcome, None, index, None, term)
         replica.send(source, reply)
+
+    def _holders(self, index: int) -> tuple[NodeId, ...]:
+        """Return this node, and the followers that count as having an entry."""
+        holders = [self.machine.name]
+        for peer in self.progress:
+            if self.copied_index(peer) >= index:
+                holders.append(peer)
+        return tuple(holders)
 
     def _first_readable_index(self) -> int:
         """Return the index that must be applied before this leader answers reads: everything it inherited. If
