@@ -13,7 +13,7 @@ from server.cluster.settings import SECOND
 from server.run.run import Run
 from server.systems import SYSTEMS
 
-from .measure import megabytes_kept, seconds_of, take_turns
+from .measure import CLOSE_ROUNDS, megabytes_kept, seconds_of, take_turns
 from .report import Row
 
 if TYPE_CHECKING:
@@ -70,7 +70,7 @@ def core() -> list[Row]:
     if peer is None:
         (seconds,) = take_turns(ours)
         return [Row(CORE, f"{events / seconds:,.0f} events/s", SIMPY_MISSING)]
-    seconds, peer_seconds = take_turns(ours, peer)
+    seconds, peer_seconds = take_turns(ours, peer, rounds=CLOSE_ROUNDS)
     speed, peer_speed, ratio = events / seconds, events / peer_seconds, peer_seconds / seconds
     return [
         Row(

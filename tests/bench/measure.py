@@ -11,6 +11,8 @@ from time import perf_counter
 
 ROUNDS = 5
 """The number of times each side is measured."""
+CLOSE_ROUNDS = 21
+"""The same for a ratio that's closer to its target than five rounds can tell."""
 
 
 def seconds_of(action: Callable[[], object]) -> float:

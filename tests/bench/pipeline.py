@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from server.cluster import Settings, Simulation
 from server.cluster.commands import Command
 from server.cluster.settings import SECOND
 from server.language import parse
 from server.run.run import Run
 
-from .measure import megabytes_kept, seconds_of, take_turns
+from .measure import CLOSE_ROUNDS, megabytes_kept, seconds_of, take_turns
 from .report import Row
 
 SEED = 1
@@ -26,19 +28,23 @@ DRAWN_RATIO = 3.0
 def pipeline() -> list[Row]:
     """Measure the same work with and without the picture, the judges and the narrator."""
     operations = bare().operation_count
-    seconds, drawn_seconds, bare_seconds = take_turns(
-        lambda: seconds_of(whole), lambda: seconds_of(lambda: whole(is_drawn=True)), lambda: seconds_of(bare)
+    sides = (whole, partial(whole, is_drawn=True), fast_forwarded, bare)
+    seconds, drawn_seconds, unsent_seconds, bare_seconds = take_turns(
+        *(partial(seconds_of, side) for side in sides), rounds=CLOSE_ROUNDS
     )
     megabytes, bare_megabytes = megabytes_kept(whole), megabytes_kept(bare)
 
-    def time_row(what: str, seconds: float, target: float) -> Row:
+    def time_row(what: str, seconds: float, target: float | None = None) -> Row:
         speed, bare_speed = (f"{operations / each:,.0f} operations/s" for each in (seconds, bare_seconds))
         ratio = seconds / bare_seconds
+        if target is None:
+            return Row(what, speed, f"{bare_speed}, bare core", ratio)
         return Row(what, speed, f"{bare_speed}, bare core", ratio, f"≤ {target:g}×", ratio <= target)
 
     return [
         time_row("pipeline: state, judges and narration", seconds, RATIO),
         time_row("pipeline: … drawn for a page", drawn_seconds, DRAWN_RATIO),
+        time_row("pipeline: … drawn, but with nothing to send", unsent_seconds),
         Row(
             "pipeline: memory per operation, all kept",
             f"{megabytes / operations * 1000:.1f} KB",
@@ -61,7 +67,17 @@ def bare() -> Simulation:
 
 def whole(*, is_drawn: bool = False) -> Run:
     """Play the work as `run` does or, if it's drawn, as a room does."""
-    run = Run(SEED, SETTINGS, is_drawn=is_drawn)
+    return _played(Run(SEED, SETTINGS, is_drawn=is_drawn))
+
+
+def fast_forwarded() -> Run:
+    """Play the work with its picture, but without patches, as a room's replay does."""
+    run = Run(SEED, SETTINGS)
+    with run.fast_forward():
+        return _played(run)
+
+
+def _played(run: Run) -> Run:
     for line in LOAD:
         run.command(line)
     for until_us in range(TICK_US, RUN_US + 1, TICK_US):
