@@ -114,8 +114,11 @@ def test_the_cookie_is_secure_behind_a_proxy_that_ends_the_encryption(browser: F
 
 def test_a_forged_cookie_is_replaced(browser: FlaskClient) -> None:
     """A room cookie that this server didn't sign is replaced with a new one."""
-    browser.set_cookie("room", "a" * 43 + "." + "b" * 43)
-    assert "room=a" not in browser.get("/").headers["Set-Cookie"]
+    forged = "a" * 43
+    browser.set_cookie("room", f"{forged}.{'b' * 43}")
+    header = browser.get("/").headers["Set-Cookie"]
+    assert header.startswith("room=")
+    assert forged not in header
 
 
 def test_a_visit_from_another_site_does_not_lose_the_room(browser: FlaskClient) -> None:
