@@ -26,8 +26,8 @@ from server.rooms.requests import REQUESTS
 from server.rooms.shares import visitor_of
 from server.rooms.table import INTERRUPTED
 from server.rooms.ticker import TICK_SECONDS, rest_seconds
-from server.run.encoded import dumps, has_encoded
 from server.web import routing
+from server.web.encoding import encode_payload
 from server.web.metrics import Metrics
 from server.web.middleware import is_from_here
 from server.web.scheduler import share_sockets
@@ -62,11 +62,10 @@ class CarefulPacket(Packet):  # type: ignore[misc]
 
     def encode(self) -> Any:
         """Return the packet as text. Parts of a frame may be JSON already."""
-        if self.packet_type != EVENT or not has_encoded(self.data[-1]):
+        if self.packet_type != EVENT or not isinstance(self.data[-1], dict):
             return super().encode()
-        name, frame = self.data
-        head = Packet(EVENT, [name], self.namespace).encode()
-        return f"{head[:-1]},{dumps(frame)}]"
+        head = Packet(EVENT, self.data[:-1], self.namespace, self.id).encode()
+        return f"{head[:-1]},{encode_payload(self.data[-1])}]"
 
     def decode(self, encoded_packet: object) -> int:
         try:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Iterable
 from functools import partial
 from itertools import chain
@@ -17,6 +16,7 @@ from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
 from server.rooms.ticker import rest_seconds
+from server.web.encoding import encode_payload
 from server.web.store import Store
 
 from .measure import seconds_of, take_turns
@@ -70,7 +70,7 @@ def _rooms() -> Rooms:
 
 
 def _encoded(deliveries: Iterable[Delivery]) -> list[str]:
-    return [json.dumps(each.payload, separators=(",", ":")) for each in deliveries]
+    return [encode_payload(each.payload) for each in deliveries]
 
 
 def _tick(rooms: Rooms) -> list[str]:

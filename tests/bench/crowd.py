@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import json
 from collections.abc import Callable
 from itertools import chain
 from time import monotonic, process_time, sleep
@@ -17,6 +16,7 @@ from server.rooms.registry import Rooms
 from server.rooms.ticker import TICK_SECONDS, rest_seconds
 from server.run.start import Start
 from server.web.collector import NEVER
+from server.web.encoding import encode_payload
 from server.web.store import Store
 
 from .measure import percentile, take_turns
@@ -77,7 +77,7 @@ def _busy_room_share() -> float:
     while reached_us < BUSY_US:
         wall += TICK_SECONDS
         for delivery in chain.from_iterable(busy.tick()):
-            json.dumps(delivery.payload, separators=(",", ":"))
+            encode_payload(delivery.payload)
             reached_us = delivery.payload["now_us"]
     return (process_time() - began) * 1e6 / reached_us
 
@@ -122,7 +122,7 @@ class Crowd:
 
     def _take(self, connection: str, payload: dict[str, Any]) -> None:
         """Encode a payload and record how late its events are; keyframes don't contain any."""
-        json.dumps(payload, separators=(",", ":"))
+        encode_payload(payload)
         now = monotonic()
         started_at = self.started_at.setdefault(connection, now - payload["now_us"] / 1e6)
         for step in payload.get("steps", ()):

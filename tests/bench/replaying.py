@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import gc
 import io
-import json
 from collections.abc import Callable
 from itertools import chain
 from pathlib import Path
@@ -21,6 +20,7 @@ from server.run.run import Run
 from server.run.run_files import load_scenario
 from server.run.start import Start
 from server.systems.versions import VERSION
+from server.web.encoding import encode_payload
 from server.web.store import Store
 
 from .measure import take_turns
@@ -82,7 +82,7 @@ def restored(catalogue: Catalogue, stored: StoredRoom) -> Room:
     room = rooms.table.by_key[stored.key]
     while room.replay is not None:
         for delivery in chain(deliveries, chain.from_iterable(rooms.tick())):
-            json.dumps(delivery.payload, separators=(",", ":"))
+            encode_payload(delivery.payload)
         deliveries = []
     store.close()
     return room

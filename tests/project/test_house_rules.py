@@ -57,6 +57,7 @@ ONLY_IN: dict[str, set[str]] = {
     "werkzeug": {"web"},
     "markupsafe": {"web"},
     "pydantic": {"compat"},
+    "orjson": {"web"},
     "segno": {"web"},
     "prometheus_client": {"web"},
     "sqlite3": {"web"},
