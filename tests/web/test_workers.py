@@ -2,26 +2,30 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import re
 import shlex
 import shutil
 import socket
+import ssl
 import subprocess
 import sys
 from collections import Counter
 from collections.abc import Iterator
+from concurrent.futures import Future
 from contextlib import closing, contextmanager
 from pathlib import Path
 from queue import Queue
+from threading import Thread
 from typing import Any
 from urllib.error import HTTPError
 
+import aiohttp
 import pytest
 import requests
 import socketio
 
-from server.real.problems import wait_for
 from server.web.listening import raise_file_limit
 from tests.bench.school import PYTHON, UNIT, School, Visitor, adapted, shown
 from tests.bench.websockets import Client, Clients
@@ -47,38 +51,56 @@ def browser(school: School, token: str | None = None) -> requests.Session:
 
 
 class Socket:
-    """A page's socket, on the real client library."""
+    """A page's socket, on the real client library.
+
+    It uses the asyncio client. The threaded one reads and writes a TLS connection from two threads at once,
+    which OpenSSL doesn't allow: now and then, it takes an open connection for closed."""
 
     def __init__(self, school: School, route: str, transport: str, **auth: str) -> None:
         self.namespace = "/hall" if "role" in auth else "/"
         self.events: Queue[tuple[str, Any]] = Queue()
-        self.http = browser(school)
-        self.client = socketio.Client(reconnection=False, http_session=self.http, handle_sigint=False)
-        self.client.on("*", lambda name, payload=None: self.events.put((name, payload)), self.namespace)
-        self.client.connect(
-            f"{school.url}?route={route}",
-            auth=auth | ({"code": route} if "role" in auth else {}),
-            transports=[transport],
-            namespaces=[self.namespace],
-            socketio_path="replication/socket.io",
-            wait=False,
+        auth |= {"code": route} if "role" in auth else {}
+        self._opened: Future[asyncio.AbstractEventLoop] = Future()
+        self._closing = asyncio.Event()
+        self._thread = Thread(
+            target=asyncio.run, args=[self._run(school, route, transport, auth)], daemon=True
         )
+        self._thread.start()
+        self._loop = self._opened.result(PATIENCE_SECONDS)
+
+    async def _run(self, school: School, route: str, transport: str, auth: dict[str, str]) -> None:
+        connector = aiohttp.TCPConnector(ssl=ssl.create_default_context(cafile=school.certificate))
+        async with aiohttp.ClientSession(connector=connector) as http:
+            self.client = socketio.AsyncClient(reconnection=False, http_session=http, handle_sigint=False)
+            self.client.on("*", lambda name, payload=None: self.events.put((name, payload)), self.namespace)
+            await self.client.connect(
+                f"{school.url}?route={route}",
+                headers={"Origin": f"https://127.0.0.1:{school.port}"},
+                auth=auth,
+                transports=[transport],
+                namespaces=[self.namespace],
+                socketio_path="replication/socket.io",
+                wait=False,
+            )
+            self._opened.set_result(asyncio.get_running_loop())
+            await self._closing.wait()
 
     def next(self, event: str) -> Any:
         """Return the payload of the next such event."""
         while (found := self.events.get(timeout=PATIENCE_SECONDS))[0] != event:
             pass
-        wait_for(lambda: event == "route" or self.namespace in self.client.namespaces, "a socket to open")
         return found[1]
 
     def ask(self, event: str, **payload: object) -> Any:
         """Return the answer to a message."""
-        return self.client.call(event, payload, self.namespace, PATIENCE_SECONDS)
+        call = self.client.call(event, payload, self.namespace, PATIENCE_SECONDS)
+        return asyncio.run_coroutine_threadsafe(call, self._loop).result()
 
     def close(self) -> None:
         """Hang up."""
-        self.client.eio.disconnect(abort=True)
-        self.http.close()
+        self._loop.call_soon_threadsafe(self._closing.set)
+        self._thread.join(PATIENCE_SECONDS)
+        assert not self._thread.is_alive()
 
 
 @contextmanager
