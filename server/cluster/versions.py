@@ -54,9 +54,9 @@ def earlier_defaults(system: str, version: int) -> dict[str, Value]:
 def implied_settings(protocol: str) -> dict[str, Value]:
     """Return a protocol's newer settings, each with the value that leaves a run as it was without it."""
     first = f"{_FIRST_SETTINGS['']} {_FIRST_SETTINGS.get(protocol, '')}".split()
-    earlier = earlier_defaults("textbook", FIRST_VERSION)
+    earlier, defaults = earlier_defaults("textbook", FIRST_VERSION), Settings()
     return {
-        name: earlier.get(name, Settings().value(name))
+        name: earlier.get(name, defaults.value(name))
         for name, row in SETTINGS.items()
         if row.applies_to(protocol) and name not in first
     }
