@@ -198,6 +198,7 @@ def test_a_real_class_gets_to_the_end(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_without_simpy_the_core_is_measured_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     """Without SimPy, the core is measured alone and the row says why there's no comparison."""
     monkeypatch.setitem(sys.modules, "tests.bench.peer", None)
+    monkeypatch.setattr("gc.collect", lambda: 0)  # After other tests, each round's takes seconds.
     monkeypatch.setattr(core, "RUN_US", SECOND // 2)
     (row,) = core.core()
     assert "SimPy is not installed" in row.peer

@@ -94,6 +94,14 @@ def syntax(path: Path) -> list[ast.AST]:
     return list(ast.walk(tree(path)))
 
 
+@pytest.fixture(scope="module", autouse=True)
+def free_trees() -> Iterator[None]:
+    """They're millions of objects, which every later full collection would scan."""
+    yield
+    syntax.cache_clear()
+    tree.cache_clear()
+
+
 def server_files() -> list[Path]:
     return sorted(SERVER.rglob("*.py"))
 
