@@ -55,7 +55,7 @@ def test_a_part_that_has_loaded_waits_for_no_other_styles(visitor: Visitor) -> N
 
 def test_text_is_measured_in_the_shipped_typefaces(page: Page) -> None:
     """The module that measures text waits for both fonts, even on a page that hasn't used them."""
-    page.goto("/static/js/core/fonts.js")
+    page.goto("/static/js/diagram/fonts.js")
     statuses = page.evaluate("""async () => {
       for (const [family, file] of [["Inter", "inter"], ["JetBrains Mono", "jetbrains-mono"]])
         document.fonts.add(new FontFace(family, `url(/static/vendor/${file}.woff2)`));

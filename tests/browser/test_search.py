@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from server.web.site.command import site_files
 from tests.browser.conftest import MakeContext
@@ -127,3 +127,14 @@ def test_plain_files_search_too(chromium: Browser, tmp_path: Path) -> None:
         expect(page).to_have_url(re.compile(r"/glossary\.html#term-quorum$"), timeout=LONG_MS)
         expect(page.locator(":target")).to_contain_text("quorum")
         assert host.missed == []
+
+
+def test_a_page_without_a_diagram_does_not_wait_for_its_fonts(page: Page) -> None:
+    held: list[Route] = []
+    page.route("**/*.woff2", lambda route: held.append(route))
+    page.goto("/manual/systems", wait_until="domcontentloaded")
+    page.keyboard.press("Control+k")
+    expect(page.get_by_role("dialog", name="Search")).to_be_visible()
+    assert held
+    for route in held:
+        route.continue_()

@@ -119,7 +119,7 @@ def test_no_module_that_loads_on_demand_has_a_top_level_await() -> None:
     command = ["--experimental-vm-modules", "-e", FIND_AWAITS]
     found = node(command, return_completed_process=True, input=scripts, capture_output=True, text=True)
     entries = re.findall(r'^  "(js/.*)",$', (ROOT / ".build/bundle.js").read_text("utf-8"), re.MULTILINE)
-    allowed = {f"../{name}" for name in [*entries, "js/core/fonts.js", "js/pages/preload.js"]}
+    allowed = {f"../{name}" for name in [*entries, "js/diagram/fonts.js", "js/pages/preload.js"]}
     awaiting = str(found.stdout).split()
     assert awaiting
     assert [

@@ -1,7 +1,7 @@
 /** Helpers for drawing with SVG: creating, updating and reusing elements, and fitting text. */
 import { setText } from "../core/dom.js";
 
-import { MONO, SANS } from "../core/fonts.js";
+import { MONO, SANS } from "./fonts.js";
 export { MONO, SANS, setText as write };
 
 /** @typedef {{ width: number, height: number }} Extent */

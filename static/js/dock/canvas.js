@@ -1,7 +1,7 @@
 /** Canvas helpers: screen resolution, and the theme's colours and fonts. */
 import { isDark } from "../core/dom.js";
 
-export { MONO, SANS } from "../core/fonts.js";
+export { MONO, SANS } from "../diagram/fonts.js";
 
 const NAMES = /** @type {const} */ ([
   "paper",

@@ -1,4 +1,7 @@
-/** The typefaces. A module that imports this one runs after they have loaded, so it can measure text at once. */
+/**
+ * The typefaces. A module that imports this one runs after they have loaded, so it can measure text at once.
+ * Keep it out of `core/`, which is bundled as one file: every page would wait.
+ */
 
 export const SANS = '"Inter", system-ui, sans-serif';
 export const MONO = '"JetBrains Mono", ui-monospace, monospace';
