@@ -102,7 +102,7 @@ RESERVED = frozenset({
 })  # fmt: skip
 """Words that a preset replaces, or that stand for no value. A key or value with one of them gets quotes."""
 
-DATA = re.compile(rf'(?<!\S)(?![=→] )(?:del |[^\s"=→]*+(?:{QUOTED}|[=→]))(?:{QUOTED}|[^\s"])*+')
+DATA = re.compile(rf'(?<!\S)(?![=→] )(?:del |[^\s"=→]*+(?:{QUOTED}|[=→]))(?>{QUOTED}|[^\s"])*+')
 """A word that holds a person's text: `x=1`, `x:1→2`, `del x`, or anything in quotes."""
 
 TYPED_FACTS = ("key", "keys", "value", "expected", "entries", "store")

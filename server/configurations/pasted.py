@@ -26,10 +26,10 @@ _PROMPT = re.compile(
 _PROMPT_AFTER_JSON = re.compile(rf"(?<=\}})(?:{_SHELL}|%) ?$")
 _CONTAINER_COMMAND = re.compile(r"\s*+(?:sudo )?(?:(?:docker|podman) run|export) ")
 _TAG = re.compile(
-    r"(?P<comment>\{#(?:[^#{]|#(?!\})|\{(?!#))*+#\}|\{\{-? ?/\*(?:[^*{]|\*(?!/)|\{(?!\{))*+\*/ ?-?\}\})"
-    r"|\{\{(?P<braces>(?:[^{}]|\{[^{}]*+\})*+)\}\}"
-    r"|\{%(?P<statement>(?:[^%{]|%(?!\})|\{(?!%))*+)%\}"
-    r"|<%(?P<ruby>(?:[^%<]|%(?!>)|<(?!%))*+)%>"
+    r"(?P<comment>\{#(?>[^#{]|#(?!\})|\{(?!#))*+#\}|\{\{-? ?/\*(?>[^*{]|\*(?!/)|\{(?!\{))*+\*/ ?-?\}\})"
+    r"|\{\{(?P<braces>(?>[^{}]|\{[^{}]*+\})*+)\}\}"
+    r"|\{%(?P<statement>(?>[^%{]|%(?!\})|\{(?!%))*+)%\}"
+    r"|<%(?P<ruby>(?>[^%<]|%(?!>)|<(?!%))*+)%>"
     r"|\$\$?\{[\w.]++:?[-=](?P<default>[^${}\n]*+)\}"
     r"|(?P<variable>\$\$?\{[^{}\n]*+\}|\$\$?\(\w++\)|(?<![\w$])\$\$?[A-Z_]\w++"
     r"|(?<!\w)(?:@@?[A-Z]\w++@@?|%%?[A-Z]\w\w++%%?|__[A-Z][A-Z0-9_]{0,60}__|<[A-Za-z][\w -]{0,60}>))"
@@ -119,7 +119,7 @@ def _filled(text: str) -> Work[Pasted]:
     lines = "".join([*parts, text[position:]]).split("\n")
     for index, line in enumerate(lines):
         yield
-        if re.fullmatch(rf"\s*+(?:{UNFILLED}[\s=:'\"]*+)++", line) and not line.rstrip().endswith(":"):
+        if re.fullmatch(rf"\s*+(?>{UNFILLED}[\s=:'\"]*+)++", line) and not line.rstrip().endswith(":"):
             lines[index] = ""
             pasted.inserted.append(index + 1)
     pasted.text = "\n".join(lines)

@@ -19,19 +19,19 @@ SENTINEL = "sentinel"
 
 _LETTER = "A-Za-z_\x80-\U0010ffff"
 _IDENTIFIER = f"[{_LETTER}][{_LETTER}0-9]*+"
-_POSTGRESQL_NAME = re.compile(rf"({_IDENTIFIER}(?:\.{_IDENTIFIER})?+)(?![-.:/])\s*+=?\s*+")
+_POSTGRESQL_NAME = re.compile(rf"({_IDENTIFIER}(?>\.{_IDENTIFIER})?+)(?![-.:/])\s*+=?\s*+")
 _POSTGRESQL_VALUE = re.compile(
-    rf"(?:'((?:[^'\\]|\\.|'')*+)'|(?!{_IDENTIFIER}\.{_IDENTIFIER}(?![-.:/]))"
+    rf"(?:'((?>[^'\\]|\\.|'')*+)'|(?!{_IDENTIFIER}\.{_IDENTIFIER}(?![-.:/]))"
     rf"([{_LETTER}][-.:/{_LETTER}0-9]*+|[-+]?(?:0x[0-9a-fA-F]++|[0-9]++)[a-zA-Z]*+"
     r"|[-+]?[0-9]*+\.[0-9]*+(?:[Ee][-+]?[0-9]++)?))\s*+(?:#.*)?"
 )
 _POSTGRESQL_ESCAPE = re.compile(r"\\([0-7]{1,3})|\\(.)|'(')")
 _CONTROLS = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
-_BEFORE_COMMENT = re.compile(r"""(?:[^#'"]|"(?:[^"\\]|\\.?)*+"?|'(?:[^'\\]|\\.?)*+'?)*+""")
-_PROPERTY = re.compile(r"((?:[^\s=:\\]|\\.)*+)\s*+[=:]?\s*+(.*)", re.DOTALL)
+_BEFORE_COMMENT = re.compile(r"""(?>[^#'"]|"(?>[^"\\]|\\.?)*+"?|'(?>[^'\\]|\\.?)*+'?)*+""")
+_PROPERTY = re.compile(r"((?>[^\s=:\\]|\\.)*+)\s*+[=:]?\s*+(.*)", re.DOTALL)
 _PROPERTY_ESCAPE = re.compile(r"\\(?:u([\da-fA-F]{4})|(.))")
 _REDIS_WORD = re.compile(
-    r"""\s*+(?=\S)([^\s"']*+)(?:"((?:[^"\\]|\\.)*+)"|'((?:\\'|[^'])*+)')?+(?!\S)""", re.ASCII | re.DOTALL
+    r"""\s*+(?=\S)([^\s"']*+)(?>"((?>[^"\\]|\\.)*+)"|'((?>\\'|[^'])*+)')?+(?!\S)""", re.ASCII | re.DOTALL
 )
 _REDIS_ESCAPE = re.compile(r"\\(?:x([\da-fA-F]{2})|(.))")
 _NEXT_DOCUMENT = re.compile(r"^---[ \t]*+(?:#.*)?$", re.MULTILINE)

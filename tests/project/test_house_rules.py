@@ -411,3 +411,25 @@ def test_no_class_name_has_two_meanings() -> None:
     texts = [path.read_text("utf-8") for path in (ROOT / "server").rglob("*.py")]
     names = [name for text in texts for name in re.findall(r"^class (\w+)", text, re.MULTILINE)]
     assert {name for name in names if names.count(name) > 1} == {"Entry", "Node", "Replica"}
+
+
+def possessive_groups(line: str) -> Iterator[int]:
+    """Yield where each group with a possessive quantifier begins, in a line with a regular expression."""
+    starts = []
+    for token in re.finditer(r"\\.|\[(?:\\.|[^\]\\])*\]|\(|\)([*+?]\+)?", line):
+        if token[0] == "(":
+            starts.append(token.start())
+        elif token[0].startswith(")"):
+            start = starts.pop() if starts else 0
+            if token[1]:
+                yield start
+
+
+def test_possessive_groups_are_atomic() -> None:
+    """Write `(?>…)*+`. Before Python 3.11.5, `(?:…)*+` keeps part of a failed repetition (gh-106052)."""
+    assert [
+        f"{path.name}: {line}"
+        for path in server_files()
+        for line in path.read_text("utf-8").splitlines()
+        if "+" in line and not all(line.startswith("(?>", start) for start in possessive_groups(line))
+    ] == []

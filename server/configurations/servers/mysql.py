@@ -29,8 +29,8 @@ _MARIADB_OPTION = re.compile(
 _MYSQL_OPTION = re.compile(
     r"gtid_mode|enforce_gtid|rpl_semi_sync_(?:source|replica|master_wait_for)|pxc_|group_replication|mysqlx|super_read"
 )
-_OPTION = re.compile(r"((?:(?:loose|skip|disable|enable)_)*+)(.*)", re.DOTALL)
-_NUMBER = re.compile(r"\s*+([-+]?[0-9]{1,30}+)?+(?:([kmgtpe]).*)?", re.IGNORECASE)
+_OPTION = re.compile(r"((?>(?:loose|skip|disable|enable)_)*+)(.*)", re.DOTALL)
+_NUMBER = re.compile(r"\s*+(?>([-+]?[0-9]{1,30}+))?+(?:([kmgtpe]).*)?", re.IGNORECASE)
 _SEMI_SYNC = re.compile(r"rpl_semi_sync_(master|source|slave|replica)_")
 _OTHER_NAME = {"master": "source", "slave": "replica", "source": "master", "replica": "slave"}
 _REPLICATION = re.compile(

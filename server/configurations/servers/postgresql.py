@@ -37,8 +37,8 @@ _COUNTS = ("max_wal_senders", "max_replication_slots")
 _OTHER_SWITCHES = ("hot_standby", "hot_standby_feedback", "wal_log_hints")
 _OTHER_TOOLS = {"repmgr": "repmgr", "pgautofailover": "pg_auto_failover", "bdr": "BDR", "spock": "Spock"}
 _MISSPELLINGS = Misspellings(PARAMETERS)
-_NAME = r'"(?:[^"]|"")*+"|\*|[0-9]++|(?!(?:any|first)(?![\w$]))[^\W\d][\w$]*+'
-_LIST = rf"(?:{_NAME})\s*+(?:,\s*+(?:{_NAME})\s*+)*+"
+_NAME = r'"(?>[^"]|"")*+"|\*|[0-9]++|(?!(?:any|first)(?![\w$]))[^\W\d][\w$]*+'
+_LIST = rf"(?:{_NAME})\s*+(?>,\s*+(?:{_NAME})\s*+)*+"
 _STANDBYS = re.compile(
     rf"\s*+(?:(?:(first|any)\s++)?([0-9]{{1,9}})\s*+\(\s*+({_LIST})\)\s*+|({_LIST}))", re.I
 )

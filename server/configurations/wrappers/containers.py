@@ -20,13 +20,13 @@ VARIABLE = re.compile(
 )
 """The variables that the images read."""
 
-_WORD = re.compile(r"""(?:[^\s'"\\]|\\[^\n]|'[^']*+'|"(?:[^"\\]|\\.)*+")++""", re.DOTALL)
-_QUOTED = re.compile(r"""'([^']*+)'|"((?:[^"\\]|\\.)*+)"|\\(.)""", re.DOTALL)
+_WORD = re.compile(r"""(?>[^\s'"\\]|\\[^\n]|'[^']*+'|"(?>[^"\\]|\\.)*+")++""", re.DOTALL)
+_QUOTED = re.compile(r"""'([^']*+)'|"((?>[^"\\]|\\.)*+)"|\\(.)""", re.DOTALL)
 _ASSIGNMENT = re.compile(
-    r"""^[ \t]*+(?:export |ENV |- )?+([A-Z][A-Z0-9_]*+)=(?:('[^']*+'|"(?:[^"\\]|\\.)*+")|(.*))""",
+    r"""^[ \t]*+(?>export |ENV |- )?+([A-Z][A-Z0-9_]*+)=(?:('[^']*+'|"(?>[^"\\]|\\.)*+")|(.*))""",
     re.MULTILINE,
 )
-_RUN = re.compile(r"^[ \t]*+(?:sudo )?(?:docker|podman) run (?:\\\n|.)*+", re.MULTILINE)
+_RUN = re.compile(r"^[ \t]*+(?:sudo )?(?:docker|podman) run (?>\\\n|.)*+", re.MULTILINE)
 _IMAGES = {
     "patroni": re.compile(r".*(?:patroni|spilo)"),
     "postgresql": re.compile(r"(?:.*[-_])?(?:postgres(?:ql)?|postgis|timescaledb|pgvector)$"),

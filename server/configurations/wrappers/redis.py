@@ -32,7 +32,7 @@ _WRITTEN = re.compile(
     r"""(?:^[ \t]*+|(?<=['"])|(?<=\\n)|(?<=echo ))(sentinel [^\n'"\\>;&|]++)""", re.M | re.I
 )
 """A line of sentinel.conf in a script."""
-_ITEM = re.compile(r'(?:\d{1,6}\) ++)++(".*")')
+_ITEM = re.compile(r'(?>\d{1,6}\) ++)++(".*")')
 _PAIR = re.compile(r'(?:\d{1,6}\) ++)?\d{1,6}# ++"([^"]*+)" => (".*")')
 _ROWS_AHEAD = 40
 

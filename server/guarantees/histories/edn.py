@@ -14,9 +14,9 @@ from functools import lru_cache
 from typing import Any
 
 _TOKEN = re.compile(
-    r"""(?:[\s,]++|;.*+)*+(
+    r"""(?>[\s,]++|;.*+)*+(
         [^\s,;"\\\#()\[\]{}][^\s,;"()\[\]{}]*+  # A keyword, number or symbol.
-      | \#?"(?:[^"\\]++|\\[\s\S])*+"            # A string or regular expression.
+      | \#?"(?>[^"\\]++|\\[\s\S])*+"            # A string or regular expression.
       | \#[{_]
       | (?:\#|\\.)[^\s,;"()\[\]{}]*+            # A tag or character.
       | [\s\S] | \Z

@@ -20,9 +20,9 @@ BYTES_MAX = 512 * 1024**2
 RawEntry = tuple[str, int, Any]
 """The unit (`Line` or `Item`), the record's number in that unit, and its fields."""
 
-_EDN_START = re.compile(r"(?:[\s,\[(]|;.*|\#[\w.]+)*+\{(?:\s|;.*)*+:")
+_EDN_START = re.compile(r"(?>[\s,\[(]|;.*|\#[\w.]+)*+\{(?>\s|;.*)*+:")
 _JSON_START = re.compile(r'\s*(?:\{|\[\s*+(?:[\[\]{"]|\Z))')
-_NOTHING = re.compile(r"(?:[\s\[\]()]|;.*)*+\Z")
+_NOTHING = re.compile(r"(?>[\s\[\]()]|;.*)*+\Z")
 _BETWEEN_OBJECTS = re.compile(r"[\s,]*")
 _COLUMNS = r"(:?[\w.-]+)[ \t]+(:\w+|invoke|ok|fail|info)[ \t]+(\S+)[ \t]*(.*)"
 _TEXT_LINE = re.compile(rf"^[ \t]*{_COLUMNS}", re.MULTILINE)
