@@ -24,7 +24,7 @@ const ENTRIES = [
   "js/lessons/glossary.js",
   "js/lessons/index.js",
   "js/lessons/article.js",
-  "js/lessons/theme.js",
+  "js/header/header.js",
   "js/wall/page.js",
   "js/hall/console/page.js",
   "js/hall/phone/page.js",
@@ -43,7 +43,7 @@ const ENTRIES = [
 ];
 /** Modules that are loaded on demand, but never by replay.html. */
 const NOT_RECORDED =
-  /^js\/(lessons\/|search\/|interview\/|diagram\/(gauges\/|(focus|samples)\.js)|pages\/(real\/|(preload|home|embed|opening)\.js)|panels\/(controls|sharding|share|track)\.js|systems\/configuration\.js)/;
+  /^js\/(lessons\/|links\/|search\/|interview\/|diagram\/(gauges\/|(focus|samples)\.js)|pages\/(real\/|(preload|home)\.js)|panels\/(controls|sharding|share|track)\.js|systems\/configuration\.js)/;
 const OWN_ADDRESS = /new URL\("([^"]+)", import\.meta\.url\)/g;
 const AWAITS_STYLES = /^await(?= (Promise\.all\(\[\s*)?loadStyles\()/gm;
 /** An `import()` in code. One in a type is followed by the type's name. */
@@ -87,7 +87,7 @@ function sharedFile(file, context) {
   const [isForPage, ...others] = ENTRIES.map((entry) => importers.includes(fileOf(entry)));
   if (!isForPage) return null;
   if (!others.includes(true)) return "page-parts";
-  return nameOf(file).startsWith("js/core/") ? "core" : "stage";
+  return /^js\/(core|header)\//.test(nameOf(file)) ? "core" : "stage";
 }
 
 function scripts(input, plugins, output) {

@@ -281,7 +281,7 @@ def port_number(text: str) -> int:
 def delegate(flags: argparse.Namespace) -> int:
     """Run a subcommand in its own module and return its exit code."""
     if flags.subcommand == "serve" and flags.dev:
-        from server.web import reloader
+        from server.web.process import reloader
 
         return reloader.serve_while_editing(flags)
     if flags.subcommand == "serve":
@@ -295,7 +295,7 @@ def delegate(flags: argparse.Namespace) -> int:
 
         return building.main(flags.folder, flags.lessons, flags.scorm, flags.language, flags.one_grade)
     if flags.subcommand == "copy-data":
-        from server.web import copying
+        from server.web.stores import copying
 
         return copying.main(flags.folder, flags.database)
     if flags.subcommand == "run":

@@ -19,7 +19,7 @@ from server.real.problems import NotInstalled
 from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.web import static_files
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.rooms import FakeCatalogue, FakeClock, FakeTimer, Harness, MakeHarness
 
 pytest.register_assert_rewrite("tests.support.browser.journeys")

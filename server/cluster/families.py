@@ -26,7 +26,7 @@ class Family:
     faults: str
     """Its random settings and faults: a module in `explore/families/`."""
     dialect: str
-    """How the page draws and labels it: a module in `static/js/systems/dialects/`."""
+    """How the page draws and labels it: a module in `static/js/diagram/dialects/`."""
     view: str = "view.waiting:FOLDS"
     """The folds that it adds to the visible state."""
     narration: str = ""

@@ -1,4 +1,4 @@
-"""The records of a homework, and the interface of their store. `web/homework_store.py` implements it."""
+"""The records of a homework, and the interface that `web/stores/homework_store.py` implements."""
 
 from __future__ import annotations
 

@@ -109,7 +109,7 @@ class LabRow:
 
 @dataclass(frozen=True, slots=True)
 class ProgressDocument:
-    """The progress document that `static/js/lessons/progress-format.js` describes."""
+    """The progress document that `static/js/learner/progress-format.js` describes."""
 
     version: Literal[1]
     steps: Annotated[dict[StepKey, StepRow], MaxLen(ROWS_MAX)]

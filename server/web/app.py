@@ -49,13 +49,13 @@ from server.web import (
     static_files,
     systems,
     teach,
-    watchdog,
 )
 from server.web.handlers import FlaskHost
-from server.web.logs import QuietFlask
 from server.web.middleware import RequestFilter
-from server.web.pausing import paused
-from server.web.scheduler import Busy, Scheduler
+from server.web.process import watchdog
+from server.web.process.logs import QuietFlask
+from server.web.process.pausing import paused
+from server.web.process.scheduler import Busy, Scheduler
 from server.web.sockets import Sockets, make_socketio
 from server.web.visitors import Visitors
 

@@ -16,7 +16,7 @@ from server.lectures.halls import NO_ROOM, group
 from server.lectures.requests import REQUESTS, JoinRequest
 from server.rooms.leases import Interrupted
 from server.web import reach
-from server.web.scheduler import Busy
+from server.web.process.scheduler import Busy
 from server.web.sockets import Sockets, current_connection
 from server.web.visitors import COOKIE
 from server.work import finish

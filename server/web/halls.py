@@ -17,7 +17,7 @@ from server.lectures.table import HallSummary
 from server.rooms.leases import Interrupted
 from server.web import pages, reach
 from server.web.hall_sockets import HallSockets
-from server.web.scheduler import Busy
+from server.web.process.scheduler import Busy
 from server.web.sockets import Sockets
 from server.web.visitors import Visitors
 from server.work import finish

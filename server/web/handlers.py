@@ -21,7 +21,7 @@ from server.rooms.broadcast import Delivery
 from server.rooms.catalogue import Catalogue
 from server.web import pages, reach, routing, static_files
 from server.web.hall_sockets import NAMESPACE
-from server.web.scheduler import RETRY_SECONDS, Busy
+from server.web.process.scheduler import RETRY_SECONDS, Busy
 from server.web.sockets import Sockets
 from server.web.static_files import YEAR_SECONDS
 from server.work import Result, Work, finish

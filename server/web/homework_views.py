@@ -21,9 +21,9 @@ from server.lessons import documents, lookup
 from server.lessons.library import Library
 from server.rooms.registry import Rooms
 from server.web import pages, reach, routing
-from server.web.homework_store import HomeworkStore
 from server.web.lessons import asked_language
-from server.web.store import Store
+from server.web.stores.homework_store import HomeworkStore
+from server.web.stores.store import Store
 from server.web.visitors import Visitors
 
 NOT_SET = "This isn't part of that homework."

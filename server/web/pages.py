@@ -17,7 +17,7 @@ from server.rooms.leases import Interrupted
 from server.sharing.pieces import gathered
 from server.web import static_files
 from server.web.middleware import is_from_here
-from server.web.scheduler import RETRY_SECONDS, Busy
+from server.web.process.scheduler import RETRY_SECONDS, Busy
 from server.web.visitors import COOKIE, COOKIE_SECONDS, Visitors
 
 THEMES = ("light", "dark")

@@ -18,8 +18,8 @@ from typing import Any, NoReturn
 
 from server import paths
 from server.files import console
-from server.web import selecting, watchdog
-from server.web.signals import FINISH_SECONDS, SAVED, catch_signals, extend
+from server.web.process import selecting, watchdog
+from server.web.process.signals import FINISH_SECONDS, SAVED, catch_signals, extend
 
 REQUEST_SECONDS = 75.0
 """How long a connection can be idle before it's closed. Must be longer than a proxy's own timeout."""
@@ -56,7 +56,8 @@ def serve(
     import eventlet.wsgi
 
     from server.rooms.storage import StoreUnusable
-    from server.web import listening, logs, opening
+    from server.web.process import listening, logs
+    from server.web.stores import opening
 
     logs.start_logging()
     if lessons is not None and not lessons.is_dir():
@@ -101,7 +102,7 @@ def _run(listener: socket.socket, app: Any, *, is_stored: bool, allows_real: boo
 
     from server.web import real
     from server.web.app import start_playing
-    from server.web.collector import Collector
+    from server.web.process.collector import Collector
 
     rooms = app.extensions["sockets"].rooms
     if allows_real:
@@ -134,7 +135,7 @@ def _answer_until_stopped(listener: socket.socket, app: Any, is_stored: bool) ->
     """Answer requests until a signal comes or the server fails. Return the signals and its green thread."""
     import eventlet.wsgi
 
-    from server.web import listening
+    from server.web.process import listening
 
     connections = eventlet.GreenPool(listening.raise_file_limit())
     app.extensions["sockets"].connections_max = connections.size

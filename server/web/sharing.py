@@ -18,7 +18,7 @@ from server.lessons.lookup import check_scenario
 from server.sharing import embedding
 from server.web import lessons
 from server.web.pages import fixed_theme, is_outside_link
-from server.web.scheduler import Busy
+from server.web.process.scheduler import Busy
 from server.web.visitors import Visitors
 from server.work import finish
 

@@ -29,9 +29,9 @@ from server.rooms.table import INTERRUPTED
 from server.rooms.ticker import TICK_SECONDS, rest_seconds
 from server.web import routing
 from server.web.encoding import encode_payload
-from server.web.metrics import Metrics
 from server.web.middleware import is_from_here
-from server.web.scheduler import share_sockets
+from server.web.process.metrics import Metrics
+from server.web.process.scheduler import share_sockets
 from server.web.visitors import COOKIE, Visitors
 
 log = logging.getLogger(__name__)

@@ -11,7 +11,7 @@ from collections.abc import Hashable
 import flask
 
 from server.rooms.first_runs import room_key
-from server.web.scheduler import Scheduler
+from server.web.process.scheduler import Scheduler
 from server.work import Result, Work
 
 COOKIE = "room"

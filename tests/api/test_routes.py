@@ -12,7 +12,7 @@ from server.api.routes import HANDLERS, NEEDS_SERVER, WRITTEN
 from server.rooms.catalogue import Catalogue
 from server.web import real
 from server.web.app import create_app, open_rooms
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support import small_lesson
 from tests.support.engine_pages import EnginePage
 from tests.support.halls import ORDER

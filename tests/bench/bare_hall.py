@@ -19,7 +19,7 @@ def serve() -> None:
     import flask
     from flask_socketio import SocketIO
 
-    from server.web import listening
+    from server.web.process import listening
 
     app = flask.Flask(__name__)
     app.add_url_rule("/healthz", "healthz", lambda: "ok")

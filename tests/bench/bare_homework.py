@@ -22,7 +22,7 @@ def serve(folder: str) -> None:
     import eventlet.wsgi
     import flask
 
-    from server.web import listening
+    from server.web.process import listening
 
     sql = sqlite3.connect(f"{folder}/bare.sqlite", isolation_level=None, check_same_thread=False).execute
     sql("PRAGMA journal_mode = WAL")

@@ -17,7 +17,7 @@ from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
 from server.rooms.ticker import rest_seconds
 from server.web.encoding import encode_payload
-from server.web.store import Store
+from server.web.stores.store import Store
 
 from .measure import seconds_of, take_turns
 from .report import Row

@@ -15,9 +15,9 @@ from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.rooms.ticker import TICK_SECONDS, rest_seconds
 from server.run.start import Start
-from server.web.collector import NEVER
 from server.web.encoding import encode_payload
-from server.web.store import Store
+from server.web.process.collector import NEVER
+from server.web.stores.store import Store
 
 from .measure import percentile, take_turns
 from .report import Row

@@ -13,7 +13,7 @@ import time
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.web import app as web
-from server.web.store import Store
+from server.web.stores.store import Store
 
 ECHO = """<!doctype html><title>Echo</title>
 <input aria-label="Value"><button>Write</button><output></output>

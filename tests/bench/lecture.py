@@ -13,7 +13,7 @@ from typing import Any
 from urllib.request import Request, urlopen
 
 from server.real.problems import NotInstalled
-from server.web.listening import raise_file_limit
+from server.web.process.listening import raise_file_limit
 from server.web.routing import key_of
 from server.web.visitors import COOKIE, TOKEN_HEADER
 

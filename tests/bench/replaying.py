@@ -21,7 +21,7 @@ from server.run.run_files import load_scenario
 from server.run.start import Start
 from server.systems.versions import VERSION
 from server.web.encoding import encode_payload
-from server.web.store import Store
+from server.web.stores.store import Store
 
 from .measure import take_turns
 from .report import Row

@@ -8,7 +8,7 @@ from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest, RestartRequest
 from server.run.start import CALM, Start
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.calm_start import Settings
 from tests.support.rooms import FakeClock, Harness
 

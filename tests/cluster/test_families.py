@@ -50,7 +50,7 @@ def test_every_part_of_a_family_exists(family: Family) -> None:
     if family.narration:
         assert all(issubclass(kind, Event) for kind in load_part(family.narration))
     assert (ROOT / f"server/explore/families/{family.faults}.py").is_file()
-    assert (ROOT / f"static/js/systems/dialects/{family.dialect}.js").is_file()
+    assert (ROOT / f"static/js/diagram/dialects/{family.dialect}.js").is_file()
 
 
 @pytest.mark.parametrize(("system", "name"), PRESETS.items())

@@ -28,7 +28,7 @@ from server.rooms.registry import Rooms
 from server.run.run import Run
 from server.run.scenario import read_scenario
 from server.sharing.trace import write_trace
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.released.corpus import CORPORA
 from tests.support.serving import ROOT
 

@@ -29,9 +29,9 @@ from server.rooms.catalogue import Catalogue, ours
 from server.rooms.transfer import DAY_SECONDS
 from server.web import homework
 from server.web.app import create_app, open_rooms
-from server.web.homework_store import HomeworkStore
 from server.web.site.pages import Pages
-from server.web.store import Store
+from server.web.stores.homework_store import HomeworkStore
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support import small_lesson
 from tests.support.homework import Person, Student, Teacher

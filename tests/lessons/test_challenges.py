@@ -26,7 +26,7 @@ from server.rooms.catalogue import Catalogue, ours
 from server.rooms.registry import Rooms
 from server.run.start import Start
 from server.web import app as web
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import FakeClock, Harness

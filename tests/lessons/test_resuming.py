@@ -19,7 +19,7 @@ from server.rooms.catalogue import Catalogue, ours
 from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest
 from server.rooms.resuming import BEGUN_AGAIN, MOVED, UPDATED
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support.lesson_rooms import say, shown
 from tests.support.rooms import FakeClock, Harness

@@ -21,7 +21,7 @@ from server.rooms import room
 from server.rooms.catalogue import Catalogue, ours
 from server.rooms.requests import PlaybackRequest
 from server.web import app as web
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import Harness

@@ -25,7 +25,7 @@ from server.lessons.translation import digest, gaps, load_overlay, plain_texts, 
 from server.rooms.catalogue import ours
 from server.web import app as web
 from server.web.app import open_rooms
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import opened_harness
 from tests.support.rooms import Harness

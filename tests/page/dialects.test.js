@@ -6,9 +6,9 @@ import test from "node:test";
 import { withArticle } from "../../static/js/core/phrases.js";
 import * as vocabulary from "../../static/js/core/vocabulary.js";
 import { nodeActions } from "../../static/js/panels/node-actions.js";
-import * as dialects from "../../static/js/systems/dialects/index.js";
-import { actorName } from "../../static/js/systems/skin/actors.js";
-import { findSkin } from "../../static/js/systems/skin/skins.js";
+import * as dialects from "../../static/js/diagram/dialects/index.js";
+import { actorName } from "../../static/js/diagram/skin/actors.js";
+import { findSkin } from "../../static/js/diagram/skin/skins.js";
 
 /** The states of a run of each preset, the names of the bare presets, and a pattern for products' words. */
 const { runs, bare, product_words } = JSON.parse(readFileSync(process.env.PRESETS, "utf8"));

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import test, { beforeEach } from "node:test";
 
-import { decoded, exported, imported } from "../../static/js/lessons/progress-file.js";
-import * as progress from "../../static/js/lessons/progress.js";
+import { decoded, exported, imported } from "../../static/js/learner/progress-file.js";
+import * as progress from "../../static/js/learner/progress.js";
 import { dueWords, goneWords, sortDue, waitingWords } from "../../static/js/lessons/review-words.js";
 
 const { DAY_MS, load, update } = progress;

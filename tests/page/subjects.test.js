@@ -10,7 +10,7 @@ import { iconOf } from "../../static/js/diagram/subjects/people.js";
 import { framesOf } from "../../static/js/diagram/subjects/quorums.js";
 import { recycledWords } from "../../static/js/diagram/subjects/recycled.js";
 import { stoppedWords } from "../../static/js/diagram/subjects/stopped.js";
-import { indexRepairs, indexWords } from "../../static/js/systems/skin/search-index.js";
+import { indexRepairs, indexWords } from "../../static/js/diagram/skin/search-index.js";
 
 const log = [3, 4, 5].map((index) => ({ index, label: `x=${index}` }));
 

@@ -110,4 +110,4 @@ def test_the_pages_modules(tmp_path: Path) -> None:
 
 
 def test_the_page_knows_the_undo_of_an_untouched_run():
-    assert f'"{ANOTHER_RUN}"' in (Path(__file__).parents[2] / "static/js/pages/opening.js").read_text("utf-8")
+    assert f'"{ANOTHER_RUN}"' in (Path(__file__).parents[2] / "static/js/links/opening.js").read_text("utf-8")

@@ -18,7 +18,7 @@ from server.rooms.first_runs import FIRST_SCENARIO
 from server.rooms.registry import Rooms
 from server.run.start import Start
 from server.web.app import create_app
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.__main__ import CHROMIUM, installed_browser
 
 STEP_MS_MAX = 120

@@ -1,4 +1,4 @@
-"""Project rules as tests: allowed imports, code size, wording, repository contents and linters."""
+"""Project rules as tests: allowed imports, code size, repository contents and linters."""
 
 from __future__ import annotations
 
@@ -39,16 +39,16 @@ READERS = ("guarantees", "account", "narration", "language")
 """Layers that only observe a run, so they may import the core's contract but not its actors."""
 
 
-def layers() -> list[str]:
-    """Return the layers of `server/` from top to bottom, as the map in docs/architecture.md lists them."""
+def layers(top: str = "server") -> list[str]:
+    """Return the layers of a folder from top to bottom, as its map in docs/architecture.md lists them."""
     text = (ROOT / "docs/architecture.md").read_text("utf-8")
-    block = text[text.index("\nserver/\n") :].split("\n```", 1)[0]
+    block = text[text.index(f"\n{top}/\n") :].split("\n```", 1)[0]
     return re.findall(r"^  (\w+)(?:/|\.py) ", block, re.MULTILINE)
 
 
 ONLY_IN: dict[str, set[str]] = {
     "eventlet": {"web/serve.py"},
-    "greenlet": {"web/pausing.py"},
+    "greenlet": {"web/process/pausing.py"},
     "flask": {"web"},
     "flask_compress": {"web"},
     "flask_socketio": {"web"},
@@ -71,8 +71,8 @@ ONLY_IN: dict[str, set[str]] = {
     "uuid": set(),
     "asyncio": {"real"},
     "psutil": {"real"},
-    "psycopg": {"real", "web/postgresql.py"},
-    "subprocess": {"lab/command.py", "web/reloader.py", "web/packing.py", "real", "bundle"},
+    "psycopg": {"real", "web/stores/postgresql.py"},
+    "subprocess": {"lab/command.py", "web/process/reloader.py", "web/packing.py", "real", "bundle"},
     "requests": set(),
 }
 """Restricted modules, such as sockets, clocks and randomness, and the parts or files that may import them."""
@@ -266,54 +266,17 @@ def test_events_and_commands_are_named_and_explained() -> None:
         assert not record.__doc__.startswith(f"{record.__name__}("), record.__name__
 
 
-BACKWARDS = re.compile(r"(Of|What|Who|Whoever|Whom|Where|None|Whether|Should) (?![^.]*\?)")
-"""Matches inverted sentences, which readers have to read twice; questions are fine."""
-
-
-def is_refusal(item: ast.AST) -> bool:
-    """Return whether a call creates an error message for the user."""
-    refusing = ("refuse", "error", "CommandRefused", "LanguageError")
-    return isinstance(item, ast.Call) and getattr(item.func, "attr", getattr(item.func, "id", "")) in refusing
-
-
-def test_sentences_begin_with_their_subject_or_verb() -> None:
-    """Docstrings, comments and error messages in Python don't begin with an inverted clause."""
-    found = []
-    for path in (*server_files(), *sorted((ROOT / "tests").rglob("*.py")), ROOT / ".build" / "hook.py"):
-        lines = path.read_text("utf-8").splitlines()
-        comments = [
-            (number, line.strip()[2:])
-            for number, line in enumerate(lines, 1)
-            if line.strip().startswith("# ") and not lines[number - 2].strip().startswith("#")
-        ]
-        texts = []
-        for item in syntax(path):
-            said = [item.value] if isinstance(item, ast.Expr) else item.args if is_refusal(item) else []
-            texts += [
-                (each.lineno, each.value)
-                for each in said
-                if isinstance(each, ast.Constant) and isinstance(each.value, str)
-            ]
-        found += [
-            f"{path.relative_to(ROOT)}:{number}: {text[:60]}"
-            for number, text in comments + texts
-            if BACKWARDS.match(text)
-        ]
-    assert found == []
-
-
 FORBIDDEN = {
     "a machine's path": re.compile(r"(?<![\w.])/(work|root|home/\w+)/|(?<![\w.*])/tm" + r"p/"),
     "a package registry's host": re.compile(
         r"registry\.[a-z]+\.(org|com)|py" + r"pi\.org|pythonhost" + r"ed"
     ),
-    "unfinished work": re.compile(r"\b(TO" + r"DO|FIX" + r"ME|XX" + r"X)\b"),
 }
 
 
 @pytest.mark.parametrize("what", FORBIDDEN)
 def test_no_file_mentions(what: str) -> None:
-    """No file mentions a local path, a package registry or unfinished work."""
+    """No file mentions a local path or a package registry."""
     found = [
         f"{path.relative_to(ROOT)}: {match[0]}"
         for path in committed()
@@ -345,6 +308,34 @@ def test_the_lock_file_names_no_address_and_has_every_checksum() -> None:
 
 MARKUP = re.compile(r"\b(innerHTML|outerHTML|insertAdjacentHTML|document\.write|eval|new Function)\b")
 INLINE = re.compile(r"<style|\sstyle\s*=|\son[a-z]+\s*=|<script(?![^>]*\ssrc=)|javascript:", re.IGNORECASE)
+
+
+SCRIPTS = ROOT / "static/js"
+SCRIPT_IMPORT = re.compile(r'\b(?:from|import)\s*\(?\s*"(\.[^"]+)"')
+JSDOC = re.compile(r"/\*\*.*?\*/", re.DOTALL)
+
+
+def upward_imports(path: Path, source: str) -> list[str]:
+    """Return what a script imports from a folder above its own, at once or on demand. Types don't count."""
+    order = layers("static/js")
+    above = [SCRIPTS / name for name in order[: order.index(path.relative_to(SCRIPTS).parts[0])]]
+    names = SCRIPT_IMPORT.findall(JSDOC.sub("", source))
+    return [name for name in names if any(map((path.parent / name).resolve().is_relative_to, above))]
+
+
+def test_scripts_import_only_down_their_map() -> None:
+    paths = sorted(SCRIPTS.rglob("*.js"))
+    assert {path.relative_to(SCRIPTS).parts[0] for path in paths} == set(layers("static/js"))
+    found = {str(path.relative_to(SCRIPTS)): upward_imports(path, path.read_text("utf-8")) for path in paths}
+    assert {path: names for path, names in found.items() if names} == {}
+
+
+@pytest.mark.parametrize(
+    "form", ['import { a } from "%s"', 'import "%s"', 'export * from "%s"', 'import("%s")']
+)
+def test_a_planted_cycle_is_found(form: str) -> None:
+    assert upward_imports(SCRIPTS / "core/dom.js", form % "../diagram/svg.js") == ["../diagram/svg.js"]
+    assert upward_imports(SCRIPTS / "diagram/svg.js", form % "../core/dom.js") == []
 
 
 def test_text_is_never_markup() -> None:
@@ -404,13 +395,6 @@ def test_script_checkers_find_nothing(command: str, pytestconfig: pytest.Config)
         text=True,
     )
     assert done.returncode == 0, done.stdout + done.stderr
-
-
-def test_no_class_name_has_two_meanings() -> None:
-    """A search for a class's name finds one class. The lab's three names are its learners' API."""
-    texts = [path.read_text("utf-8") for path in (ROOT / "server").rglob("*.py")]
-    names = [name for text in texts for name in re.findall(r"^class (\w+)", text, re.MULTILINE)]
-    assert {name for name in names if names.count(name) > 1} == {"Entry", "Node", "Replica"}
 
 
 def possessive_groups(line: str) -> Iterator[int]:

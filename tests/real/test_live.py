@@ -23,7 +23,7 @@ from server.real.problems import wait_for
 from server.rooms.catalogue import Catalogue, ours
 from server.web import real
 from server.web.app import create_app, open_rooms
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.real_servers import installed
 from tests.support.serving import ROOT
 

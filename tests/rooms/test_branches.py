@@ -14,7 +14,7 @@ from server.rooms.catalogue import ours
 from server.rooms.requests import PlaybackRequest
 from server.run.branches import BRANCHES_MAX
 from server.run.run import Run
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support.real_rooms import branch, enter, fold, play, real_harness
 

@@ -15,7 +15,7 @@ from server.rooms.catalogue import Catalogue
 from server.rooms.checkpoints import RunCopy
 from server.rooms.registry import Rooms
 from server.sharing import exchange
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support.cases import PROBE_WITH_RUN, ask, played, report, settled, write_case
 from tests.support.rooms import FakeClock, FakeTimer, Harness

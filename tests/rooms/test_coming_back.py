@@ -19,7 +19,7 @@ from server.run.branches import Branch
 from server.run.replay import fast_forward, play_again
 from server.run.run import Run
 from server.run.start import Start
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import play, real_harness

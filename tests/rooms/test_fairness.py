@@ -20,7 +20,7 @@ from server.run.comparison import AnyRun
 from server.run.run import Run
 from server.run.scenario_reader import WATCHED_MAX, read_scenario
 from server.run.start import Start
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.rooms import FakeClock, FakeTimer, Harness, MakeHarness
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL, library

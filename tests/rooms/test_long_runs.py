@@ -25,7 +25,7 @@ from server.rooms.room import Room
 from server.run.comparison import Lanes
 from server.run.run import Run
 from server.run.start import Start
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support import tiers
 from tests.support.real_rooms import branch, enter, fold, play, real_harness

@@ -14,7 +14,7 @@ from server.rooms.requests import RestartRequest
 from server.run.run import Run
 from server.run.scenario_reader import read_scenario
 from server.run.start import Start
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support import tiers
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import FakeTimer

@@ -14,7 +14,7 @@ from server.rooms import room
 from server.rooms.requests import PlaybackRequest, RestartRequest
 from server.rooms.storage import StoreUnusable
 from server.rooms.ticker import REST_SECONDS, TICK_SECONDS, rest_seconds
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.rooms import BEAT_US, FakeClock, FakeTimer, Harness, MakeHarness
 
 

@@ -12,8 +12,8 @@ from server.rooms.copies import RunCopy, RunMoved
 from server.rooms.requests import PlaybackRequest
 from server.rooms.shares import SLOWED, Shares, fair_rate
 from server.run.run import Run
-from server.web.pausing import paused
-from server.web.scheduler import REQUEST_DEBT_SECONDS, Scheduler
+from server.web.process.pausing import paused
+from server.web.process.scheduler import REQUEST_DEBT_SECONDS, Scheduler
 from server.work import finish
 from tests.support.real_rooms import branch, play, real_harness
 from tests.support.rooms import FakeClock, FakeRun, FakeTimer, Harness, MakeHarness

@@ -11,7 +11,7 @@ from server.rooms import space
 from server.rooms.registry import Rooms
 from server.rooms.requests import BranchRequest, RestartRequest
 from server.run.start import Start
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support.rooms import Harness, MakeHarness
 

@@ -8,8 +8,8 @@ import weakref
 from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest, RestartRequest
-from server.web.pausing import paused
-from server.web.store import Store
+from server.web.process.pausing import paused
+from server.web.stores.store import Store
 from tests.support.real_rooms import real_harness
 from tests.support.rooms import FakeCatalogue, FakeClock, FakeTimer, Harness
 

@@ -17,7 +17,7 @@ from server.rooms.registry import Rooms
 from server.rooms.room import Room
 from server.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
 from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.rooms import FakeClock, Harness
 from tests.support.small_lesson import library
 

@@ -15,7 +15,7 @@ from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
 from server.run.comparison import Lanes
 from server.run.start import Start
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support import tiers
 from tests.support.comparison import THREE, lanes

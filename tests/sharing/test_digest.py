@@ -16,7 +16,7 @@ from server.rooms.requests import OpenRequest, PlaybackRequest
 from server.run.run import Run
 from server.sharing import digest, exchange, links
 from server.systems import SYSTEMS
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support.random_lines import random_line
 from tests.support.rooms import FakeClock, FakeTimer, Harness

@@ -16,7 +16,7 @@ from server.run.run import Run
 from server.run.scenario_reader import read_scenario
 from server.run.start import OWN, Start
 from server.sharing import exchange, links
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.random_lines import random_ordinary_line
 from tests.support.real_rooms import opened_harness
 from tests.support.tiers import seeds

@@ -16,7 +16,7 @@ from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.run.encoded import dumps
 from server.view.document import apply_patches
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support.rooms import FakeClock, FakeTimer
 

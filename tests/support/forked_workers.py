@@ -66,7 +66,11 @@ def _keep_forking() -> None:
 
     from server.__main__ import main
     from server.rooms import catalogue
-    from server.web import app, postgresql, store  # noqa: F401
+    from server.web import app  # noqa: F401
+    from server.web.stores import (
+        postgresql,  # noqa: F401
+        store,
+    )
 
     catalogue.ours = cache(catalogue.ours)
     catalogue.ours()

@@ -9,7 +9,7 @@ from typing import Any
 
 from server.rooms.catalogue import Catalogue
 from server.web.app import create_app, open_rooms
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support import small_lesson
 from tests.support.rooms import FakeClock
 

@@ -9,7 +9,7 @@ from select import POLLIN, POLLOUT, poll
 from types import SimpleNamespace
 
 from server.__main__ import main
-from server.web.selecting import Ready
+from server.web.process.selecting import Ready
 from server.web.serve import silence_eventlet
 
 

@@ -12,7 +12,7 @@ from server.rooms.registry import Rooms
 from server.rooms.requests import PlaybackRequest, RestartRequest
 from server.run.scenario_reader import read_settings
 from server.run.start import CALM
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 
 TICK_SECONDS = 0.25

@@ -10,7 +10,7 @@ from server.rooms.limits import RoomLimits
 from server.rooms.registry import Rooms
 from server.rooms.requests import BranchRequest, EnterRequest
 from server.run.start import Start
-from server.web.store import Store
+from server.web.stores.store import Store
 from server.work import finish
 from tests.support.rooms import FakeClock, FakeTimer, Harness
 

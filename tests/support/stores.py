@@ -7,8 +7,8 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
-from server.web import migrations
-from server.web.store import Store
+from server.web.stores import migrations
+from server.web.stores.store import Store
 
 TABLES = ("secret", "room", "branch", "command", "progress", "hall", "answer", "owner", "homework", "student")
 
@@ -52,7 +52,7 @@ class SharedPostgresql:
         self.sql("DROP SCHEMA IF EXISTS school CASCADE; CREATE SCHEMA school")
 
     def open(self) -> Store:
-        from server.web.postgresql import Postgresql
+        from server.web.stores.postgresql import Postgresql
 
         store = Store(None, Postgresql(self.url))
         self._cleanup.callback(store.close)

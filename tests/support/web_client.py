@@ -8,7 +8,7 @@ from server.lessons.library import Library
 from server.rooms.catalogue import Catalogue, ours
 from server.web import app as web
 from server.web.app import open_rooms
-from server.web.store import Store
+from server.web.stores.store import Store
 
 
 def browser_of(found: Library) -> FlaskClient:

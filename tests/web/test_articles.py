@@ -12,7 +12,7 @@ from flask.testing import FlaskClient
 from server.lessons.blocks.texts import Explain, Prose
 from server.rooms.catalogue import Catalogue, ours
 from server.web.app import create_app, open_rooms
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.small_lesson import SMALL, library
 from tests.support.tiers import cases
 

@@ -20,7 +20,7 @@ from server.rooms.slices import Slices
 from server.run.run import Run
 from server.run.start import Start
 from server.systems import SYSTEMS
-from server.web import collector
+from server.web.process import collector
 from server.work import finish
 from tests.support import tiers
 

@@ -14,7 +14,7 @@ from server.explore.sweeps.command import play_one
 from server.explore.sweeps.sweep import load_sweep
 from server.lessons import experiments
 from server.lessons.library import Library
-from server.web import scheduler
+from server.web.process import scheduler
 from tests.support.serving import ROOT
 from tests.support.web_client import browser_of
 

@@ -10,7 +10,7 @@ from server.rooms.registry import Rooms
 from server.rooms.requests import RestartRequest
 from server.web import app as web
 from server.web.app import open_rooms
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.rooms import FakeClock
 
 LINK = "v=1&seed=7&do=500:write+x+1;2500:kill+A&end=4000"

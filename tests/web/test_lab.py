@@ -16,7 +16,7 @@ from server.rooms.catalogue import Catalogue
 from server.rooms.progress import CODE_CHARACTERS_MAX
 from server.web.app import create_app, open_rooms
 from server.web.site.engine_files import PINNED
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.serving import ROOT
 
 
@@ -67,5 +67,5 @@ def test_no_other_page_loads_the_lab_or_may_have_a_frame(browser: FlaskClient) -
 def test_figures_that_stand_twice_agree() -> None:
     ours, sites = (json.loads((folder / "package.json").read_bytes()) for folder in (ROOT / ".build", PINNED))
     assert sites["dependencies"].items() <= ours["dependencies"].items()
-    script = (ROOT / "static/js/lessons/progress-format.js").read_text("utf-8")
+    script = (ROOT / "static/js/learner/progress-format.js").read_text("utf-8")
     assert f"CODE_CHARACTERS_MAX = {CODE_CHARACTERS_MAX:_};" in script

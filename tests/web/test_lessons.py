@@ -15,7 +15,7 @@ from server.playground.scenario_topics import SCENARIO_TOPICS
 from server.rooms.catalogue import ours
 from server.web import app as web
 from server.web.app import open_rooms
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.small_lesson import SCENE, SMALL, folder, library
 from tests.support.web_client import browser_of
 

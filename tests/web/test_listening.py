@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from server.web.listening import Listener
+from server.web.process.listening import Listener
 
 
 class Refusing:

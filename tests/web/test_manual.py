@@ -14,7 +14,7 @@ from server.rooms.catalogue import ours
 from server.web import manual_pages
 from server.web.app import create_app, open_rooms
 from server.web.site.pages import Pages
-from server.web.store import Store
+from server.web.stores.store import Store
 from tests.support.serving import ROOT
 
 pytestmark = pytest.mark.slow

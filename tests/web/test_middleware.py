@@ -11,7 +11,7 @@ from server.rooms.catalogue import ours
 from server.web import app as web
 from server.web.app import open_rooms
 from server.web.middleware import is_from_here
-from server.web.store import Store
+from server.web.stores.store import Store
 
 OWN = [
     {"HTTP_ORIGIN": "http://school.test:5000", "HTTP_SEC_FETCH_SITE": "same-origin"},

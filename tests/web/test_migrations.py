@@ -14,8 +14,8 @@ import pytest
 from server.rooms.requests import RestartRequest
 from server.rooms.storage import StoreUnusable
 from server.run.branches import Branch, TimedCommand
-from server.web import migrations
-from server.web.store import Store
+from server.web.stores import migrations
+from server.web.stores.store import Store
 from tests.support.rooms import FakeCatalogue, MakeHarness
 from tests.support.serving import ROOT
 

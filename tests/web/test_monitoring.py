@@ -10,8 +10,8 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from server.rooms.catalogue import ours
 from server.web import app as web
-from server.web.logs import FORMAT, PrivateFormatter
-from server.web.metrics import PREFIX, RECENT_TICKS
+from server.web.process.logs import FORMAT, PrivateFormatter
+from server.web.process.metrics import PREFIX, RECENT_TICKS
 from server.web.sockets import STOPPING
 from tests.support.rooms import Harness
 

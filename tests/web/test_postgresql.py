@@ -22,9 +22,9 @@ from server.real.problems import wait_for
 from server.rooms import storage
 from server.rooms.leases import UNCERTAIN, UNSAVED, Interrupted
 from server.rooms.storage import StoreUnusable
-from server.web import migrations, opening
-from server.web import postgresql as driver
-from server.web.store import Store
+from server.web.stores import migrations, opening
+from server.web.stores import postgresql as driver
+from server.web.stores.store import Store
 from tests.bench.postgres import PASSWORD, Postgresql
 from tests.support.halls import RIGHT, WRONG, Lecture
 from tests.support.rooms import MakeHarness
@@ -252,7 +252,7 @@ def test_a_stopped_server_is_named_as_one(tmp_path: Path) -> None:
 
 
 def test_a_missing_driver_is_named_with_its_extra(database_url: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delitem(sys.modules, "server.web.postgresql")
+    monkeypatch.delitem(sys.modules, "server.web.stores.postgresql")
     monkeypatch.setitem(sys.modules, "psycopg_pool", None)
     with pytest.raises(StoreUnusable, match=r"Couldn't find the Python library psycopg_pool.*\[database\]"):
         opening.open_store(None, database_url)

@@ -25,8 +25,8 @@ from server.rooms.registry import Rooms
 from server.rooms.transfer import DAY_SECONDS, KEPT_DAYS, LETTERS, read_code
 from server.web import app as web
 from server.web.app import open_rooms
-from server.web.migrations import MIGRATIONS
-from server.web.store import Store
+from server.web.stores.migrations import MIGRATIONS
+from server.web.stores.store import Store
 from server.web.transfer import TransferStore, read_progress
 from tests.support.rooms import FakeClock
 

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from server.sharing.pieces import json_pieces
-from server.web import scheduler as scheduling
-from server.web.scheduler import Busy, Scheduler, share_sockets
+from server.web.process import scheduler as scheduling
+from server.web.process.scheduler import Busy, Scheduler, share_sockets
 
 # --- sockets -------------------------------------------------------------------------------------
 

@@ -290,7 +290,7 @@ def test_a_busy_server_says_that_its_rooms_are_saved_only_if_they_are(
 SLOW_START = """
 import os
 from server import __main__ as program
-from server.web import sqlite
+from server.web.stores import sqlite
 
 migrate = sqlite.Sqlite._migrate
 

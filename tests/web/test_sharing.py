@@ -29,9 +29,10 @@ from server.sharing import exchange, exports
 from server.sharing import links as sharing
 from server.sharing.exchange import FILE_BYTES_MAX
 from server.web import app as web
-from server.web import scheduler, visitors
+from server.web import visitors
 from server.web.app import open_rooms
-from server.web.store import Store
+from server.web.process import scheduler
+from server.web.stores.store import Store
 from tests.support.rooms import FakeClock
 
 LINK = "v=1&seed=7&set=fencing:off&do=500:write+x+1;2500:kill+A&end=4000"
@@ -585,7 +586,7 @@ def test_a_page_that_is_not_there_leads_on(browser: FlaskClient) -> None:
         for way in ("/lessons", "/interview", "/play"):
             assert f'<a href="{way}">' in main
         assert not re.search(r"https?://(?!www\.w3\.org/2000/svg)", response.text)
-        assert re.findall(r"<script.*/(.*)\"", response.text) == ["theme.js"]  # It opens the search.
+        assert re.findall(r"<script.*/(.*)\"", response.text) == ["header.js"]  # It opens the search.
     assert browser.get("/lessons/gone.json").json == {
         "ok": False,
         "error": {"says": "There is no lesson called gone here."},

@@ -27,7 +27,7 @@ answer = serve._answer_until_stopped
 
 def answer_with_small_limits(listener, app, is_stored):
     from dataclasses import replace
-    from server.web import collector
+    from server.web.process import collector
 
     collector.FULL_EVERY, collector.FREED_RUNS_MAX = 50, 250
     collector.IDLE_GROWTH = 1_000  # As if somebody were always connected.

@@ -23,7 +23,7 @@ from server.web.site.addresses import LINK, ORIGIN, PREFIX, Address, relative
 from server.web.site.engine_files import Listing, with_digest
 from server.web.site.folder import BuildFailed, Files
 from server.web.site.interpreter import VENDORED, ZIPPED, compressed
-from server.web.store import Store
+from server.web.stores.store import Store
 
 HALL_PAGES: dict[str, tuple[str, dict[str, Any]]] = {
     "wall": ("wall.html", {"hall": ""}),

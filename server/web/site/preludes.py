@@ -40,7 +40,7 @@ def designing(case: str) -> list[Request]:
 
 
 def playing(scenario: str) -> list[Request]:
-    """Return what `static/js/pages/embed.js` asks for."""
+    """Return what `static/js/links/embed.js` asks for."""
     return [("restart", {"scenario": scenario, "look_us": 0}), ("playback", {"action": "play"})]
 
 

@@ -11,7 +11,7 @@ export const offerSkins = (find) => void (findSkin = find);
 /** All that the first load knows of dialects: enough for the textbook with its default settings. */
 const FIRST_DIALECT = { name: "votes", needsMajority: true };
 
-/** Return whether a run can't be drawn until `systems/skin/skin.js` has loaded. @param {ClusterState} state */
+/** Return whether a run can't be drawn until `diagram/skin/skin.js` has loaded. @param {ClusterState} state */
 export const needsSkins = ({ run }) => Boolean(run.words) || run.dialect !== FIRST_DIALECT.name;
 
 /** Return how a run's family is drawn, under a preset or in the textbook. @param {ClusterState} state @returns {Capabilities} */

@@ -90,7 +90,7 @@ export class Diagram {
           return { ...module, figures: new module.Regions(regions) };
         },
         async skins() {
-          const { Actors, Positions } = await import("../systems/skin/skin.js");
+          const { Actors, Positions } = await import("./skin/skin.js");
           return { actors: new Actors(links, actors), positions: new Positions(positions) };
         },
       },

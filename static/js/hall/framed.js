@@ -5,7 +5,7 @@
 import { request } from "../core/connection.js";
 import { byId, saveFile, setText } from "../core/dom.js";
 import { kept } from "../core/kept.js";
-import { isOutsideLink } from "../core/outside-link.js";
+import { isOutsideLink } from "../links/outside-link.js";
 import { listen } from "../wall/clicker.js";
 import { Wall } from "../wall/wall.js";
 import { HandsField } from "./hands.js";

@@ -1,7 +1,7 @@
 /** The runs that a lecture has shown, as links under the titles of its parts. */
 import { address } from "../core/connection.js";
 import { make } from "../core/dom.js";
-import { words } from "../lessons/marks.js";
+import { words } from "../core/word-marks.js";
 
 /** @param {ShownRun[]} runs */
 export function runList(runs) {

@@ -1,5 +1,5 @@
 /** The teacher's page of a homework: its links, the class's picture, and the opening of the next lecture. */
-import "../lessons/theme.js";
+import "../header/header.js";
 import { announce } from "../core/announcer.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";

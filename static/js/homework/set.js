@@ -1,5 +1,5 @@
 /** The page on which a teacher sets homework. */
-import "../lessons/theme.js";
+import "../header/header.js";
 import { byId, isConfirmed, make, makeButton, setText } from "../core/dom.js";
 import { ask } from "./api.js";
 import { allOwn, forgetOwn, keepOwn, resultsLink } from "./own-list.js";

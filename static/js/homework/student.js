@@ -1,5 +1,5 @@
 /** A student's page of a homework: joining, what to do, and everything that the teacher sees of them. */
-import "../lessons/theme.js";
+import "../header/header.js";
 import { announce } from "../core/announcer.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";

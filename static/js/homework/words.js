@@ -1,7 +1,7 @@
 /** Small things that the pages of teachers and students share. */
 import { byId, make, setText } from "../core/dom.js";
 import { plural } from "../core/phrases.js";
-import { words } from "../lessons/marks.js";
+import { words } from "../core/word-marks.js";
 
 /** Return an exact count with its noun. @param {number} count @param {string} noun */
 export const exactly = (count, noun) => `${count.toLocaleString("en")} ${plural(count, noun)}`;

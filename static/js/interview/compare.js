@@ -1,9 +1,9 @@
 /** A person's answer beside the model paragraph, with the checklist that they tick themselves. */
 import { make } from "../core/dom.js";
-import { answerScorer } from "../lessons/progress.js";
+import { answerScorer } from "../learner/progress.js";
 import { told } from "../lessons/questions.js";
-import { strongAnswer } from "./answer.js";
-import { keepNote, keptNote } from "./notes.js";
+import { strongAnswer } from "../learner/answer.js";
+import { keepNote, keptNote } from "../learner/notes.js";
 import { sentencesOf, touching } from "./overlap.js";
 
 /**

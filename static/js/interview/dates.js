@@ -1,5 +1,5 @@
 /** Days of the person's own calendar, written as `2027-01-31`. Sums are done in UTC, where no day has 23 hours. */
-import { DAY_MS } from "../lessons/progress.js";
+import { DAY_MS } from "../learner/progress.js";
 
 /** @param {number} utcMs */
 const written = (utcMs) => new Date(utcMs).toISOString().slice(0, 10);

@@ -5,7 +5,7 @@ import { byWeakness, isWeak } from "./plan.js";
 const BETWEEN = 3;
 
 /** @typedef {{ id: string, isFirst: boolean, isStudied: boolean }} Candidate */
-/** @import { DrillRecord } from "../lessons/progress-format.js" */
+/** @import { DrillRecord } from "../learner/progress-format.js" */
 
 /**
  * Return the id of the next question: weak answers, then what was studied, then the questions to do first, then

@@ -2,13 +2,13 @@
 import { byId, make } from "../core/dom.js";
 import { counted, duration } from "../core/phrases.js";
 import { whenShown } from "../lessons/index.js";
-import { load, update } from "../lessons/progress.js";
+import { load, update } from "../learner/progress.js";
 import { withLanguage } from "../lessons/questions.js";
 import { dateInWords, dateOf, daysBetween, plusDays, startOf } from "./dates.js";
 import { isNeeded, minutesOf, nameOf, readDays, reviewOf, schedule, shareOfToday, wishesOf } from "./plan.js";
 
 /** @import { Task, Wishes } from "./plan.js" */
-/** @import { Progress, PlanRecord } from "../lessons/progress-format.js" */
+/** @import { Progress, PlanRecord } from "../learner/progress-format.js" */
 
 /** A long plan folds the days after these. */
 const DAYS_LISTED = 6;

@@ -21,7 +21,7 @@ export const DAYS_MAX = 365;
  * @property {string} system the real system that it's about, if any
  * @property {boolean} isDone
  */
-/** @import { DrillRecord, PlanRecord } from "../lessons/progress-format.js" */
+/** @import { DrillRecord, PlanRecord } from "../learner/progress-format.js" */
 /** What a person has said about themselves. @typedef {Required<Pick<PlanRecord, "minutes" | "level" | "stack">>} Wishes */
 
 /** Return a plan's wishes. An older plan was made for two hours a day. @param {Partial<Wishes>} plan @returns {Wishes} */

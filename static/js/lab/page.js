@@ -2,9 +2,9 @@
 import { announce, announceElement } from "../core/announcer.js";
 import { address } from "../core/connection.js";
 import { byId, isConfirmed, make, makeButton, saveFile, setText, upTo } from "../core/dom.js";
-import { decoded } from "../lessons/progress-file.js";
-import { CODE_CHARACTERS_MAX } from "../lessons/progress-format.js";
-import "../lessons/theme.js";
+import { decoded } from "../learner/progress-file.js";
+import { CODE_CHARACTERS_MAX } from "../learner/progress-format.js";
+import "../header/header.js";
 import { makeEditor } from "./editor.js";
 import { LiveCluster } from "./live.js";
 import { inWords, lineLink, RunPlayer } from "./player.js";

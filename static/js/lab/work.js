@@ -4,10 +4,10 @@
  */
 import { Kept } from "../core/kept.js";
 import { requestPersistence } from "../core/persistence.js";
-import { load, update } from "../lessons/progress.js";
-import { SCOPE } from "../lessons/scope.js";
+import { load, update } from "../learner/progress.js";
+import { SCOPE } from "../learner/scope.js";
 
-/** @typedef {import("../lessons/progress-format.js").LabRecord} LabRecord */
+/** @typedef {import("../learner/progress-format.js").LabRecord} LabRecord */
 
 /** The rows that the browser has refused to keep. They last until the page is closed. @type {Record<string, LabRecord>} */
 const unsaved = {};

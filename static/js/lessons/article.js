@@ -2,8 +2,8 @@
 import { announce } from "../core/announcer.js";
 import { make, makeButton, setText } from "../core/dom.js";
 import { Figure } from "../teach/figure.js";
-import { markAll, words } from "./marks.js";
-import "./theme.js";
+import { markAll, words } from "../core/word-marks.js";
+import "../header/header.js";
 
 const NOT_LOADED = "Couldn’t load this picture. Reload the page to try again.";
 

@@ -1,7 +1,7 @@
 /** A form of the ten-question check. It never has the right answers, and gives no feedback: that would teach. */
 import { announce } from "../core/announcer.js";
 import { make } from "../core/dom.js";
-import { unbroken } from "./marks.js";
+import { unbroken } from "../core/word-marks.js";
 
 /** @typedef {Record<string, string>} AssessmentAnswers The chosen option of each question, by their ids. */
 

@@ -1,7 +1,7 @@
 /** A challenge's extras, compared with a lesson step: the command count, par, and this browser's best score. */
 import { block, byId, setText } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
-import { bestOf, load, score as remember, update } from "./progress.js";
+import { bestOf, load, score as remember, update } from "../learner/progress.js";
 
 export class Challenge {
   /** Set once the learner claims that the goal is impossible. They are then asked why. */

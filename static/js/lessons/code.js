@@ -1,8 +1,8 @@
 /** Transfers progress between devices: the server keeps it for some days under a code, which is typed in on the other device. */
 import { request } from "../core/connection.js";
 import { make } from "../core/dom.js";
-import { imported } from "./progress-file.js";
-import { NEWER_VERSION, fromNewerVersion, isEmpty, load } from "./progress.js";
+import { imported } from "../learner/progress-file.js";
+import { NEWER_VERSION, fromNewerVersion, isEmpty, load } from "../learner/progress.js";
 
 const NO_ANSWER = "The server didn’t answer. Nothing was changed.";
 const BYTES_MAX = 128 * 1024;

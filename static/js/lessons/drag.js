@@ -1,8 +1,8 @@
 /** The slider of a `drag` block. The runs of all its values are fetched ahead, so moving it asks for nothing. */
 import { request } from "../core/connection.js";
 import { makeButton } from "../core/dom.js";
-import { makeTrack } from "./drag-track.js";
-import { words } from "./marks.js";
+import { makeTrack } from "../panels/drag-track.js";
+import { words } from "../core/word-marks.js";
 
 /** @typedef {{ track: DragTrack, why: string, stills: SlideRecording[] }} DragRuns */
 

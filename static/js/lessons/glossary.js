@@ -1,7 +1,7 @@
 /** The glossary's filter. */
 import { byId } from "../core/dom.js";
 import { counted } from "../core/phrases.js";
-import "./theme.js";
+import "../header/header.js";
 
 const field = /** @type {HTMLInputElement} */ (byId("filter"));
 

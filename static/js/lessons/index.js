@@ -2,13 +2,13 @@
 import { isConfirmed, make, saveFile, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
 import { counted } from "../core/phrases.js";
-import "./theme.js";
+import "../header/header.js";
 import { offerCode } from "./code.js";
 import { countOwnWords, forgetOwnWords } from "./own-words.js";
 import { offerPaths } from "./path-choice.js";
 import { withLanguage } from "./questions.js";
-import { decoded, exported, imported } from "./progress-file.js";
-import { NEWER_VERSION, bestOf, fromNewerVersion, isEmpty, load, summaryOf } from "./progress.js";
+import { decoded, exported, imported } from "../learner/progress-file.js";
+import { NEWER_VERSION, bestOf, fromNewerVersion, isEmpty, load, summaryOf } from "../learner/progress.js";
 import { offerReview } from "./review.js";
 
 const kind = document.body.dataset.page ?? "lessons";

@@ -1,6 +1,6 @@
 /** What a learner has written in lessons. It stays in this browser: it isn't progress, so no file or code has it. */
 import { Kept } from "../core/kept.js";
-import { SCOPE } from "./scope.js";
+import { SCOPE } from "../learner/scope.js";
 
 /** `isOver` is true once the learner has answered or skipped. @typedef {{ text: string, isOver: boolean }} OwnWords */
 

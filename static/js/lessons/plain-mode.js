@@ -1,7 +1,7 @@
 /** Simplifies the diagram for a plain lesson: clients get their names, and captions become subtitles. */
 import { sentenceOf } from "../diagram/wording.js";
 import { byId, make, setText } from "../core/dom.js";
-import { unbroken } from "./marks.js";
+import { unbroken } from "../core/word-marks.js";
 
 const OPEN_PREDICTION = `[data-plain]:not([data-film]) .step:not([hidden])
   .question:not(.quiz, [data-result="right"], [data-result="wrong"])`;

@@ -5,7 +5,7 @@
  */
 import { announceElement } from "../core/announcer.js";
 import { make, makeButton } from "../core/dom.js";
-import { words } from "./marks.js";
+import { words } from "../core/word-marks.js";
 import { reveal } from "./reveal.js";
 
 /** @typedef {(request: LessonRequest) => Promise<boolean>} Act */

@@ -1,7 +1,7 @@
 /** Asks a learner to explain a step's run, and holds our explanations back until they've answered or skipped. */
 import { announceElement, announceUncovered } from "../core/announcer.js";
 import { make, makeButton } from "../core/dom.js";
-import { Answer, ownAnswer } from "../interview/answer.js";
+import { Answer, ownAnswer } from "../learner/answer.js";
 import { keepOwnWords, ownWords } from "./own-words.js";
 import { reveal } from "./reveal.js";
 

@@ -1,5 +1,5 @@
 /** Saves what a learner does in a lesson to this browser's progress. */
-import { learn, keyOf, stepRecord, update } from "./progress.js";
+import { learn, keyOf, stepRecord, update } from "../learner/progress.js";
 
 /** @import { Question } from "./questions.js" */
 

@@ -2,7 +2,7 @@
 import { announceElement } from "../core/announcer.js";
 import { address, request } from "../core/connection.js";
 import { byId, make, makeButton } from "../core/dom.js";
-import { DAY_MS, due, forget, load, returning, review, update } from "./progress.js";
+import { DAY_MS, due, forget, load, returning, review, update } from "../learner/progress.js";
 import { told } from "./questions.js";
 import { dueWords, goneWords, sortDue, waitingWords } from "./review-words.js";
 

@@ -1,6 +1,6 @@
 /** Draws what's around a lesson's step: the bar of steps, the notice about the cluster, and the footer. */
 import { byId } from "../core/dom.js";
-import { words } from "./marks.js";
+import { words } from "../core/word-marks.js";
 import { reveal } from "./reveal.js";
 
 /** @import { LessonPanel } from "./lesson.js" */

@@ -8,13 +8,13 @@ import { byId, make, makeButton, offerTheme } from "../core/dom.js";
 import { keepFocus } from "../core/lost-focus.js";
 import { connect } from "../core/connection.js";
 import { Stage, stillness } from "../diagram/stage.js";
-import { Inspect } from "../panels/inspect.js";
+import { Inspect } from "../dock/inspect.js";
 import { Narrator } from "../panels/narrator.js";
 import { Promises } from "../panels/promises.js";
 import { Transport } from "../panels/transport.js";
 import { Undo } from "../panels/undo.js";
 import { actionsOf } from "../panels/node-actions.js";
-import { offerPalette, openPalette } from "../core/palette-key.js";
+import { offerPalette, openPalette } from "../header/palette-key.js";
 import { keysOf, pressKey } from "./keys.js";
 import { keysAreOn } from "../core/kept.js";
 import { Clock, Playback } from "../core/playback.js";
@@ -258,7 +258,7 @@ let hasSkins = false;
 store.subscribe(() => {
   if (store.newest?.run?.words && !hasSkins) {
     hasSkins = true;
-    need(import("../systems/skin/skin.js"), refresh);
+    need(import("../diagram/skin/skin.js"), refresh);
   }
   if (store.showsAll && !hasShards) {
     hasShards = true;
@@ -354,7 +354,7 @@ document
   .getElementById("open-share")
   ?.addEventListener("click", () => need(import("../panels/share.js"), (module) => module.openShare(page)));
 if (location.search !== "" && isPlayground)
-  need(import("./opening.js"), (module) => module.openAddress(page));
+  need(import("../links/opening.js"), (module) => module.openAddress(page));
 
 // Load the timeline and the legend once the cluster is on screen.
 setTimeout(() => {
@@ -384,7 +384,7 @@ const PANELS = {
   play: async () => (await import("../panels/controls.js")).Controls,
   real: async () => (await import("./real/real.js")).RealPanel,
   configuration: async () => (await import("../systems/configuration.js")).ConfigurationPanel,
-  embed: async () => (await import("./embed.js")).EmbedPanel,
+  embed: async () => (await import("../links/embed.js")).EmbedPanel,
   replay: async () => (await import("./replay.js")).ReplayPanel,
 };
 const card = isPlayground ? import("../panels/card.js") : null;

@@ -12,7 +12,7 @@ export default await Promise.all([
   import("../dock/dock.js"),
   import("../panels/help.js"),
   import("../panels/menus.js"),
-  import("../panels/palette.js"),
+  import("../header/palette.js"),
   import("../panels/provenance.js"),
   import("../panels/settings.js"),
   import("../panels/snapshot.js"),

@@ -37,9 +37,7 @@ export class Controls {
     document
       .getElementById("system")
       ?.addEventListener("click", () =>
-        page.need(import("../systems/skin/menu.js"), ({ chooseSystem }) =>
-          chooseSystem(page, byId("system")),
-        ),
+        page.need(import("./system/menu.js"), ({ chooseSystem }) => chooseSystem(page, byId("system"))),
       );
   }
 
@@ -132,7 +130,7 @@ export class Controls {
 
   async #loadSystem() {
     this.#system = null;
-    this.#system = await (await import("../systems/skin/panel.js")).loadPanel(this.page);
+    this.#system = await (await import("./system/panel.js")).loadPanel(this.page);
     this.redraw();
   }
 }

@@ -44,7 +44,7 @@ export function openShare(page) {
   const fault = make("p.fault", { hidden: true, role: "alert" });
   const toWall = () => {
     dialog.close();
-    page.need(import("../pages/opening.js"), ({ present }) => present(page));
+    page.need(import("../links/opening.js"), ({ present }) => present(page));
   };
   dialog.append(
     make(

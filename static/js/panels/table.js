@@ -5,7 +5,7 @@ import { rolesOf } from "../diagram/shards/words.js";
 import { apart, lastIndex, programOf, replicaOf } from "../core/state.js";
 import { operationWords, roleLabels, seconds, skinOf } from "../core/vocabulary.js";
 import { KINDS, perSecond, reasonWords, roughly, samplesOf, stalenessWords } from "../core/traffic.js";
-import { indexWords } from "../systems/skin/search-index.js";
+import { indexWords } from "../diagram/skin/search-index.js";
 
 const REFRESH_MS = 400;
 const OPERATIONS_SHOWN = 12;

@@ -38,7 +38,7 @@ export class Undo {
     if (page.store.lesson !== null) return byId("restore").click();
     const state = page.store.newest;
     const { scenario, settings } = firstRunOf(state);
-    const tools = state?.run.words && (await (await import("../systems/skin/menu.js")).toolsInUse(page));
+    const tools = state?.run.words && (await (await import("./system/menu.js")).toolsInUse(page));
     await page.restart({ scenario, settings: { ...settings, ...tools } });
   }
 }

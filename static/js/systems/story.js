@@ -1,7 +1,7 @@
 /** The page of a story: the same failure on several systems, in step. */
 import { makeCopyButton } from "../core/clipboard.js";
 import { byId, make, makeButton, offerTheme, setText, upTo } from "../core/dom.js";
-import { offerPalette } from "../core/palette-key.js";
+import { offerPalette } from "../header/palette-key.js";
 import { timestamp } from "../core/phrases.js";
 import { frameAt, showLabel } from "./film.js";
 import { films, Player } from "./player.js";

@@ -1,6 +1,6 @@
 /** The vocabulary map. Each column is the run of one system, and each row is a moment of that run. */
 import { byId, offerTheme, setText } from "../core/dom.js";
-import { offerPalette } from "../core/palette-key.js";
+import { offerPalette } from "../header/palette-key.js";
 import { films, Player } from "./player.js";
 import { Sketch } from "./sketch.js";
 

@@ -1,10 +1,10 @@
 /** The page that puts a running order together. */
-import "../lessons/theme.js";
+import "../header/header.js";
 import { announce } from "../core/announcer.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";
 import { byId, make, saveFile, setText } from "../core/dom.js";
-import { mayReplace } from "../core/outside-link.js";
+import { mayReplace } from "../links/outside-link.js";
 import { requestPersistence } from "../core/persistence.js";
 import { stopwatch } from "../core/phrases.js";
 import { PdfEditing } from "../pdf/editing.js";

@@ -1,6 +1,6 @@
 /** Draws the pictures of a handout, and prints it. */
 import { byId, offerTheme, setText } from "../core/dom.js";
-import { offerPalette } from "../core/palette-key.js";
+import { offerPalette } from "../header/palette-key.js";
 import { Figure } from "./figure.js";
 
 /** Draw the pictures that are missing, one at a time because the server may have to play their runs. */

@@ -1,6 +1,6 @@
 /** Draws a slide in a fixed picture of 1920 × 1080, which is scaled as a whole to the width of its host. */
 import { make } from "../core/dom.js";
-import { markAll, words } from "../lessons/marks.js";
+import { markAll, words } from "../core/word-marks.js";
 import { fitOptions, fitText } from "./fit.js";
 import { liftImages } from "./images.js";
 import { Picture, heightFor } from "./pictures/picture.js";

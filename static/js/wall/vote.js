@@ -1,6 +1,6 @@
 /** A question's options on the wall, and how the hall voted on them. */
 import { make } from "../core/dom.js";
-import { words } from "../lessons/marks.js";
+import { words } from "../core/word-marks.js";
 
 /**
  * @typedef {object} Votes

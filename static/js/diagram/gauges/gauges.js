@@ -3,7 +3,7 @@ import { duration, timestamp } from "../../core/phrases.js";
 import { clamp, Keyed, set, shape } from "../svg.js";
 import { loadStyles, make, setText } from "../../core/dom.js";
 import { skinOf } from "../../core/vocabulary.js";
-import { drawStatusView } from "../../systems/status-view.js";
+import { drawStatusView } from "../status-view.js";
 import { loadCharts } from "./load.js";
 import { hashRing } from "./ring.js";
 

@@ -1,7 +1,7 @@
 /** The search index as a card with its values, and its slots as bookmarks: in the rows of logs, or else beside the nodes. */
 import { spelled } from "../../core/phrases.js";
 import { replicaOf } from "../../core/state.js";
-import { indexRows, indexWords } from "../../systems/skin/search-index.js";
+import { indexRows, indexWords } from "../skin/search-index.js";
 import { clamp, fitLabel, Keyed, makeGrip, MONO, set, shape, textWidth, write } from "../svg.js";
 import { makeIcon, placeIcon } from "./icons.js";
 import { drawBadge, makeBadge } from "./lease.js";

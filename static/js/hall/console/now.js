@@ -1,7 +1,7 @@
 /** The lecture's present place: the slide's title, the next press, the notes, and small copies of the wall. */
 import { byId, make, setText } from "../../core/dom.js";
 import { counted } from "../../core/phrases.js";
-import { words } from "../../lessons/marks.js";
+import { words } from "../../core/word-marks.js";
 import { nameOf } from "../../wall/position.js";
 import { SlideView } from "../../wall/slide.js";
 import { redraw } from "./redraw.js";

@@ -1,7 +1,7 @@
 /** The running order with its minutes. Each item, and each of its steps, is a button that goes there. */
 import { byId, make, setText } from "../../core/dom.js";
 import { counted, stopwatch } from "../../core/phrases.js";
-import { words } from "../../lessons/marks.js";
+import { words } from "../../core/word-marks.js";
 import { redraw } from "./redraw.js";
 
 /** Kinds of item whose own name wouldn't be clear. @type {Record<string, string>} */

@@ -2,7 +2,7 @@
 import { address } from "../../core/connection.js";
 import { byId, make, setText } from "../../core/dom.js";
 import { counted } from "../../core/phrases.js";
-import { words } from "../../lessons/marks.js";
+import { words } from "../../core/word-marks.js";
 import { redraw } from "./redraw.js";
 
 /** How long to wait for the phone before saying what to try. */

@@ -2,7 +2,7 @@
 import { address } from "../../core/connection.js";
 import { byId, isConfirmed, make } from "../../core/dom.js";
 import { counted } from "../../core/phrases.js";
-import { words } from "../../lessons/marks.js";
+import { words } from "../../core/word-marks.js";
 import { runList } from "../runs.js";
 import { redraw } from "./redraw.js";
 

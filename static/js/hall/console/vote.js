@@ -1,7 +1,7 @@
 /** The current question: its right answer, the counts, advice, and fields for hands. */
 import { byId, make, setText } from "../../core/dom.js";
 import { counted } from "../../core/phrases.js";
-import { words } from "../../lessons/marks.js";
+import { words } from "../../core/word-marks.js";
 import { ordinal, percentages } from "../../wall/vote.js";
 import { label } from "./now.js";
 import { redraw } from "./redraw.js";

@@ -1,7 +1,7 @@
 /** The screen that a phone shows in each phase of a lecture. */
 import { address } from "../../core/connection.js";
 import { make } from "../../core/dom.js";
-import { words } from "../../lessons/marks.js";
+import { words } from "../../core/word-marks.js";
 import { percentages } from "../../wall/vote.js";
 import { runList } from "../runs.js";
 import { pictureInWords } from "./tables.js";

@@ -1,5 +1,5 @@
 /** One attempt at a case: how far the candidate is, and what they asked and chose. It survives a reload. */
-import { LEVELS } from "../../lessons/progress-format.js";
+import { LEVELS } from "../../learner/progress-format.js";
 
 /**
  * @typedef {object} Attempt

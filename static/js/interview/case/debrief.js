@@ -2,8 +2,8 @@
 import { address } from "../../core/connection.js";
 import { isConfirmed, make, makeButton } from "../../core/dom.js";
 import { capital, counted } from "../../core/phrases.js";
-import { LEVELS } from "../../lessons/progress-format.js";
-import { caseScorer } from "../../lessons/progress.js";
+import { LEVELS } from "../../learner/progress-format.js";
+import { caseScorer } from "../../learner/progress.js";
 import { missed, weakestFirst } from "./attempt.js";
 import { filledIn } from "./choose.js";
 import { designs } from "./designs.js";

@@ -1,7 +1,7 @@
 /** The state that the stages of a case share: the case, the attempt, the run, the clock and the candidate's answers. */
-import { Answer } from "../answer.js";
+import { Answer } from "../../learner/answer.js";
 import { AnswerTimer } from "../clock.js";
-import { forgetNotes, keepNote, keptNote, noteKeys } from "../notes.js";
+import { forgetNotes, keepNote, keptNote, noteKeys } from "../../learner/notes.js";
 import { completed, newAttempt, redesign, restoreAttempt } from "./attempt.js";
 import { CaseRun } from "./run.js";
 
@@ -96,7 +96,7 @@ export class Interview {
     this.update(newAttempt(this.case));
   }
 
-  /** Return the box for an answer, which keeps its text and its recording. @param {string} name @param {Omit<import("../answer.js").AnswerOptions, "key" | "clock">} options */
+  /** Return the box for an answer, which keeps its text and its recording. @param {string} name @param {Omit<import("../../learner/answer.js").AnswerOptions, "key" | "clock">} options */
   answer(name, options) {
     const key = this.#keyOf(name);
     const answer = this.#answers.get(key) ?? new Answer({ ...options, key, clock: this.clock });

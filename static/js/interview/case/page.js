@@ -1,7 +1,7 @@
 /** The page of a design case. Each stage says what it wants on the screen, and this module puts it there. */
 import { announce, startAnnouncer } from "../../core/announcer.js";
 import { byId, makeButton, offerTheme, setText } from "../../core/dom.js";
-import { offerPalette } from "../../core/palette-key.js";
+import { offerPalette } from "../../header/palette-key.js";
 import { StageBar } from "../stages.js";
 import { choose } from "./choose.js";
 import { clarify } from "./clarify.js";

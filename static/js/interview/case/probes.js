@@ -1,7 +1,7 @@
 /** Probes: questions about this design and its run. A strong answer appears only after the candidate's own. */
 import { make, makeButton } from "../../core/dom.js";
 import { stillness } from "../../diagram/stage.js";
-import { strongAnswer } from "../answer.js";
+import { strongAnswer } from "../../learner/answer.js";
 import * as parts from "./parts.js";
 
 /** @import { Interview, Screen } from "./interview.js" */

@@ -2,12 +2,12 @@
 import { announceElement } from "../../core/announcer.js";
 import { byId, make } from "../../core/dom.js";
 import { Kept } from "../../core/kept.js";
-import { load } from "../../lessons/progress.js";
-import { SCOPE } from "../../lessons/scope.js";
-import { Answer } from "../answer.js";
+import { load } from "../../learner/progress.js";
+import { SCOPE } from "../../learner/scope.js";
+import { Answer } from "../../learner/answer.js";
 import { AnswerTimer } from "../clock.js";
 import { comparison } from "../compare.js";
-import { forgetNotes, keepNote, keptNote } from "../notes.js";
+import { forgetNotes, keepNote, keptNote } from "../../learner/notes.js";
 
 /** @import { Screen } from "./walkthrough.js" */
 

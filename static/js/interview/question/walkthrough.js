@@ -3,7 +3,7 @@
  * shown is this page's own business, and `at` in the address names it.
  */
 import { byId, make, setText } from "../../core/dom.js";
-import { load } from "../../lessons/progress.js";
+import { load } from "../../learner/progress.js";
 import { dateOf } from "../dates.js";
 import { StageBar } from "../stages.js";
 import { Turns } from "./turns.js";

@@ -4,7 +4,7 @@
  */
 import { connect, request } from "../../core/connection.js";
 import { block, byId, isShortcut, make, setText } from "../../core/dom.js";
-import { offerPalette } from "../../core/palette-key.js";
+import { offerPalette } from "../../header/palette-key.js";
 import { isSwitchedOff } from "../../core/kept.js";
 import { capital } from "../../core/phrases.js";
 import { Clock, Playback } from "../../core/playback.js";
@@ -14,13 +14,13 @@ import { seconds } from "../../core/vocabulary.js";
 import { Painter } from "../../diagram/painter.js";
 import { Stage } from "../../diagram/stage.js";
 import { sentenceOf } from "../../diagram/wording.js";
-import "../../lessons/theme.js";
+import "../../header/header.js";
 import { field } from "../../panels/fields.js";
-import { Inspect } from "../../panels/inspect.js";
+import { Inspect } from "../../dock/inspect.js";
 import { Timeline } from "../../panels/timeline.js";
 import { showTransport, Transport } from "../../panels/transport.js";
 import { Undo } from "../../panels/undo.js";
-import { narrow, showFigures } from "./figures.js";
+import { narrow, showFigures } from "../../panels/compared-figures.js";
 import { buttonOf, isDead, Verbs } from "./verbs.js";
 
 /** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, verdict: ComparisonVerdict, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */

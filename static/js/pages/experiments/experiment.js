@@ -1,7 +1,7 @@
 /** The page of an experiment: the learner draws a curve, then the server measures it, one run at a time. */
 import { address, request } from "../../core/connection.js";
 import { byId, make, offerTheme, saveFile, setText } from "../../core/dom.js";
-import { offerPalette } from "../../core/palette-key.js";
+import { offerPalette } from "../../header/palette-key.js";
 import { amount, isNumeric, widestGap } from "./curves.js";
 import { Plot } from "./plot.js";
 

@@ -2,7 +2,7 @@
 import { address } from "../../core/connection.js";
 import { byId, make, setText } from "../../core/dom.js";
 import { timestamp } from "../../core/phrases.js";
-import { openLink, whenReady } from "../../pages/opening.js";
+import { openLink, whenReady } from "../../links/opening.js";
 
 /** @typedef {{ title: string, steps: { at_us: number, says: string, is_fault: boolean }[], link: string, end_us: number }} Try */
 

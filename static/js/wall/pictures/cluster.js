@@ -3,7 +3,7 @@ import { cueAt } from "../../core/state.js";
 import { neededIn } from "../../diagram/needs.js";
 import { spotOf } from "../../diagram/spots.js";
 import { sentenceOf } from "../../diagram/wording.js";
-import { sentenceLook } from "../../interview/question/sentence-marks.js";
+import { sentenceLook } from "../../diagram/sentence-marks.js";
 import { Fitter, plainLook } from "./fitter.js";
 import { statesOf } from "./recordings.js";
 
@@ -20,7 +20,7 @@ export class ClusterScene {
     const scene = new ClusterScene(sheet, recording, picture, showing);
     await scene.fitter.stage.load();
     if (picture.track) {
-      const { makeTrack } = await import("../../lessons/drag-track.js");
+      const { makeTrack } = await import("../../panels/drag-track.js");
       sheet.append(makeTrack(picture.track, picture.track.found.length - 1));
       scene.trackHeight = TRACK_HEIGHT;
     }

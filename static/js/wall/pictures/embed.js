@@ -1,6 +1,6 @@
 /** An embedded run in the wall's large print. It's scaled with its frame, so it looks the same at any size. */
 import { byId } from "../../core/dom.js";
-import { begin, handBackKeys } from "../../pages/embed.js";
+import { begin, handBackKeys } from "../../links/embed.js";
 import { LiveScene } from "./live.js";
 import { isReady, makeSheet, ZOOM } from "./print.js";
 

@@ -5,8 +5,8 @@ import { COLUMNS } from "../../diagram/layout.js";
 import { denseHeight } from "../../diagram/shards/dense.js";
 import { overviewHeight } from "../../diagram/shards/overview.js";
 import { Stage } from "../../diagram/stage.js";
-import { promiseLines } from "../../interview/question/sentence-marks.js";
-import { actorName, reportWords } from "../../systems/skin/actors.js";
+import { promiseLines } from "../../diagram/sentence-marks.js";
+import { actorName, reportWords } from "../../diagram/skin/actors.js";
 import { chartOf } from "./charts.js";
 import { sizeOf } from "./print.js";
 

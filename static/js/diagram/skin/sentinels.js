@@ -1,8 +1,8 @@
 /** Redis's Sentinels: what each believes, their shared links to the nodes, and what a person can do to them. */
 import { duration, EXACT } from "../../core/phrases.js";
-import { troubleBetween } from "../../diagram/lanes.js";
+import { troubleBetween } from "../lanes.js";
 
-/** @import { Layout } from "../../diagram/layout.js" */
+/** @import { Layout } from "../layout.js" */
 
 /** From the boxes down to the line that joins them. */
 const RAIL_DROP = 5;

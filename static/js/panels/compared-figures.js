@@ -1,6 +1,6 @@
 /** The table of what each run has cost and lost. */
-import { byId, make, upTo } from "../../core/dom.js";
-import { duration, number } from "../../core/phrases.js";
+import { byId, make, upTo } from "../core/dom.js";
+import { duration, number } from "../core/phrases.js";
 
 const latency = (/** @type {number | null} */ us) => (us === null ? "–" : duration(us));
 

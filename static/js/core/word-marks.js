@@ -2,7 +2,7 @@
  * Makes a lesson's words the legend of its diagram: `leader` wears the crown, `OK` is the pill that a client
  * gets, `x=6` is its cell. Pointing at such a word picks out what it means.
  */
-import { make } from "../core/dom.js";
+import { make } from "./dom.js";
 
 /** @type {[RegExp, string][]} */
 const MARKS = [

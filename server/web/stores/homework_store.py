@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from server.homework.storage import AnswerRow, StoredHomework, StoredStudent, StoredVersion
 from server.rooms.storage import Statement
-from server.web.database import Database, marks
+from server.web.stores.database import Database, marks
 
 
 class HomeworkStore:

@@ -1,5 +1,5 @@
 /** The header's search button and Ctrl+K. They open the palette, which loads on first use. */
-import { byId, isShortcut, make } from "./dom.js";
+import { byId, isShortcut, make } from "../core/dom.js";
 
 const MISSING = "Couldn’t load the search: the server isn’t responding. Reload the page when it’s back.";
 const MISSING_MS = 7000;
@@ -35,7 +35,7 @@ export async function openPalette() {
     event.stopImmediatePropagation();
   };
   addEventListener("keydown", keep, { capture: true });
-  const module = await import("../panels/palette.js").catch(() => null);
+  const module = await import("./palette.js").catch(() => null);
   removeEventListener("keydown", keep, { capture: true });
   isLoading = false;
   if (module !== null) return module.showPalette(target, typed);

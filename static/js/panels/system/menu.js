@@ -1,7 +1,7 @@
 /** The menu of systems, each with the evidence that the simulator behaves like it. */
 import { address, request } from "../../core/connection.js";
 import { loadStyles, make } from "../../core/dom.js";
-import { openMenu } from "../../panels/menus.js";
+import { openMenu } from "../menus.js";
 import { capital } from "../../core/phrases.js";
 import { programOf } from "../../core/state.js";
 import { CALM } from "../../core/store.js";

@@ -2,11 +2,11 @@
 import { byId, make } from "../../core/dom.js";
 import { capital } from "../../core/phrases.js";
 import { skinOf } from "../../core/vocabulary.js";
-import { restartWith } from "../../panels/restart.js";
-import { drawStatusView } from "../status-view.js";
+import { restartWith } from "../restart.js";
+import { drawStatusView } from "../../diagram/status-view.js";
 import { loadPresets, makeEvidence, toolsOf } from "./menu.js";
 import { Parameters } from "./parameters.js";
-import "./skin.js";
+import "../../diagram/skin/skin.js";
 
 /** Return the panel once the systems have loaded. @param {Page} page */
 export const loadPanel = async (page) => new SystemPanel(page, await loadPresets(page));

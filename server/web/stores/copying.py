@@ -14,8 +14,8 @@ from server import paths
 from server.cluster.phrases import counted
 from server.files import console
 from server.rooms.storage import StoreUnusable
-from server.web import opening
-from server.web.sqlite import FILE, Sqlite, lock_folder
+from server.web.stores import opening
+from server.web.stores.sqlite import FILE, Sqlite, lock_folder
 
 NOUNS = {
     "room": "room",

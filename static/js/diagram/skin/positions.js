@@ -1,12 +1,12 @@
 /** A system's own marks on the logs: a bar for each position, the high watermark, and errant transactions. */
-import { ANSWERS_HEIGHT, CELL_PITCH, POSITION_PITCH } from "../../diagram/layout.js";
-import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../../diagram/svg.js";
+import { ANSWERS_HEIGHT, CELL_PITCH, POSITION_PITCH } from "../layout.js";
+import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { skinOf } from "../../core/vocabulary.js";
 import { drawCascade, makeCascade } from "./streams.js";
 
-/** @import { Layout } from "../../diagram/layout.js" */
-/** @typedef {import("../../diagram/spots.js").Box & { index: number }} Slot a cell that's drawn, filled or empty */
+/** @import { Layout } from "../layout.js" */
+/** @typedef {import("../spots.js").Box & { index: number }} Slot a cell that's drawn, filled or empty */
 
 /** More cells than any log shows. */
 const CELLS_MAX = 24;
@@ -20,7 +20,7 @@ export class Positions {
     this.figures = new Keyed(() => makeMarks(layer));
   }
 
-  /** @param {ClusterState} state @param {Layout} layout @param {import("../../diagram/diagram.js").Diagram["logs"]} logs */
+  /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").Diagram["logs"]} logs */
   draw(state, layout, logs) {
     const skin = skinOf(state);
     const hasCircles = layout.part !== "rows";

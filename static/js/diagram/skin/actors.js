@@ -1,15 +1,15 @@
 /** Whoever picks the leader in a real system: a controller, a coordination store, Sentinels, or you. Also the search index's links. */
-import { drawCut, makeLink, troubleBetween } from "../../diagram/lanes.js";
-import { laneY, pathOf } from "../../diagram/layout.js";
-import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../../diagram/svg.js";
-import { clientName } from "../../diagram/wording.js";
+import { drawCut, makeLink, troubleBetween } from "../lanes.js";
+import { laneY, pathOf } from "../layout.js";
+import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
+import { clientName } from "../wording.js";
 import { capital, withArticle } from "../../core/phrases.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { label } from "../dialects/neutral.js";
 import { indexWords } from "./search-index.js";
 import { isSentinel, railPath, sentinelReport, sentinelsOf, sharedTrouble } from "./sentinels.js";
 
-/** @import { Layout } from "../../diagram/layout.js" */
+/** @import { Layout } from "../layout.js" */
 /** @typedef {{ says: string, brief?: string, isNeeded: boolean, isDead?: boolean, marked?: string[] }} Report */
 
 /** The most nodes that get a chip each in an actor's box. */
@@ -113,7 +113,7 @@ export function actorPath(layout, actor, node) {
 }
 
 /**
- * @param {import("../../diagram/lanes.js").LinkFigure} figure @param {string} node @param {string} actor
+ * @param {import("../lanes.js").LinkFigure} figure @param {string} node @param {string} actor
  * @param {ClusterState} state @param {Layout} layout
  */
 function drawLink(figure, node, actor, state, layout) {

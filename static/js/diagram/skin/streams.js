@@ -1,7 +1,7 @@
 /** The arrow to a follower from another follower, which it copies. */
-import { set, shape, show } from "../../diagram/svg.js";
+import { set, shape, show } from "../svg.js";
 
-/** @import { Layout } from "../../diagram/layout.js" */
+/** @import { Layout } from "../layout.js" */
 
 /** @param {Element} layer */
 export function makeCascade(layer) {

@@ -3,7 +3,7 @@
  * attempt, and the next person at a shared computer, start with an empty page.
  */
 import { keptInTab } from "../core/kept.js";
-import { SCOPE } from "../lessons/scope.js";
+import { SCOPE } from "./scope.js";
 
 const notes = keptInTab(`interview:${SCOPE}`);
 /** Stands in for the storage, which may be full, or blocked in another site's frame. @type {Map<string, string>} */

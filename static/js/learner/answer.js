@@ -11,7 +11,7 @@ const HINT_AFTER = { characters: 20, ms: 30_000 };
  * @typedef {object} AnswerOptions
  * @property {(answer: Answer, isPassed: boolean) => unknown} done called after either button
  * @property {string} [key] under which the typed text survives a reload
- * @property {import("./clock.js").AnswerTimer} [clock] held while the browser asks for the microphone
+ * @property {import("../interview/clock.js").AnswerTimer} [clock] held while the browser asks for the microphone
  * @property {string} [submit] the main button's words
  * @property {string} [pass] the words of the button for not answering; "" leaves it out
  * @property {string} [hint]

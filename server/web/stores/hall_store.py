@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from server.lectures.storage import StoredAnswer, StoredHall
 from server.rooms.storage import Change
-from server.web.database import Database, Row, inserts
+from server.web.stores.database import Database, Row, inserts
 
 _HAS_ANSWERS = "EXISTS (SELECT 1 FROM answer WHERE answer.hall = code)"
 

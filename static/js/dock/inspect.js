@@ -2,7 +2,7 @@
 import { byId } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 
-/** @import { Dock } from "../dock/dock.js" */
+/** @import { Dock } from "./dock.js" */
 
 /** True on the pages that open Inspect again after a reload. A lesson decides for itself. */
 const isRemembered = ["play", "real"].includes(document.body.dataset.page ?? "");
@@ -34,7 +34,7 @@ export class Inspect {
 
   /** Do something with the dock once it has loaded. @param {(dock: Dock) => unknown} act */
   use(act) {
-    void Promise.all([import("../dock/dock.js"), this.loadTools()]).then(
+    void Promise.all([import("./dock.js"), this.loadTools()]).then(
       ([{ Dock }]) => act((this.#dock ??= new Dock(this.page, remember))),
       () =>
         this.page.say(

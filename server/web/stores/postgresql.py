@@ -30,8 +30,8 @@ from server.rooms.storage import (
     Statement,
     StoreUnusable,
 )
-from server.web import migrations
-from server.web.database import ROWS_PER_INSERT, Owner, Row
+from server.web.stores import migrations
+from server.web.stores.database import ROWS_PER_INSERT, Owner, Row
 
 CONNECTIONS_MAX = 10
 """Connections of one worker."""

@@ -1,5 +1,5 @@
 /** Asks before a link from another site replaces the visitor's work. */
-import { make, makeButton, showDialog } from "./dom.js";
+import { make, makeButton, showDialog } from "../core/dom.js";
 
 /** A site of plain files has no server to tell it, and knows only the referrer. */
 export const isOutsideLink = () =>

@@ -11,9 +11,9 @@ from pathlib import Path
 from server.rooms.storage import Change, Displaced, StoredRoom
 from server.run.branches import Branch, TimedCommand
 from server.run.start import Start
-from server.web.database import Database, Owner, Row, inserts, marks
-from server.web.hall_store import HallStore
-from server.web.sqlite import Sqlite
+from server.web.stores.database import Database, Owner, Row, inserts, marks
+from server.web.stores.hall_store import HallStore
+from server.web.stores.sqlite import Sqlite
 
 _TRIAL_BYTES = 16 * 1024
 """The size of the row that tries out a database. It's too large for the space left in a page."""

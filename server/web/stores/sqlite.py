@@ -12,8 +12,8 @@ from pathlib import Path
 from weakref import finalize
 
 from server.rooms.storage import FULL, NEWER, UNUSABLE, Displaced, Statement, StoreUnusable
-from server.web import migrations
-from server.web.database import Owner, Row
+from server.web.stores import migrations
+from server.web.stores.database import Owner, Row
 
 FILE = "rooms.sqlite"
 OWN_FOLDER = "Stop that server, or use --data DIR to give this one its own folder."

@@ -1,0 +1,1 @@
+"""Keeps rooms, halls and homework in SQLite or PostgreSQL."""
