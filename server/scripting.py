@@ -14,6 +14,8 @@ from os import PathLike
 from pathlib import Path
 from typing import Any, ParamSpec, Self
 
+from server.cluster import Simulation
+from server.cluster.candidacies import who_can_win
 from server.cluster.commands import CommandRefused as CommandRefused
 from server.cluster.phrases import counted, timestamp
 from server.cluster.settings import SETTINGS
@@ -110,6 +112,13 @@ class Cluster:
             run.watch(compiled)
         value = compiled.evaluate((run.play() if compiled.watched else self._played()).facts())
         return value / 1000 if compiled.kind is TIME and value is not None else value
+
+    @_with_plain_errors
+    def who_can_win(self) -> list[str]:
+        """Return the nodes that lead, or would if only their timer ran out now. This changes nothing."""
+        simulation = self._played().simulation
+        assert isinstance(simulation, Simulation)
+        return [node for node, each in finish(who_can_win(simulation)).items() if each.wins]
 
     def verdicts(self) -> dict[str, Verdict]:
         """Return the judges' verdict on each promise, such as `durable` or `linearizable`."""
@@ -305,6 +314,8 @@ def _plain(value: Any) -> Any:
     """Return a value as a file would have it. It may be NumPy's, a range, or None for `none`."""
     if hasattr(value, "tolist"):
         return value.tolist()
-    if isinstance(value, Iterable) and not isinstance(value, str | Mapping):
+    if isinstance(value, Mapping):
+        return {name: _plain(each) for name, each in value.items()}
+    if isinstance(value, Iterable) and not isinstance(value, str):
         return [_plain(each) for each in value]
     return "none" if value is None else value

@@ -24,7 +24,7 @@ CHANGES_WAITS = frozenset({
     events.LeaderStarted, events.LeaderStepped, events.LeaderRecognised, events.StandbyDiverged,
     events.ReplicationStopped, events.ReplicationStarted, events.LogTruncated, events.SnapshotInstalled,
     events.AssignmentChanged, events.KeyDeclined, events.SyncStandbyNoted, events.SentinelChanged,
-    events.PreVoteStarted, events.ElectionStarted, events.AgentDecided,
+    events.PreVoteStarted, events.ElectionStarted, events.AgentDecided, events.PreVoteEnded, events.LogsGiven,
 })  # fmt: skip
 """The rare events after which a write or a shard may wait for something else than before."""
 _DROPS = {"dead": "dead", "cut": "cut off", "fenced": "fenced"}

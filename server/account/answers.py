@@ -40,10 +40,11 @@ class AwaitedFollowers(NamedTuple):
 VacancyReason = Literal[
     "nobody runs", "manual", "no majority", "no safe replica", "no controller", "no store", "agents paused",
     "not synchronous", "unfit", "too few sentinels", "sentinels apart", "sentinels resting", "old leader",
-    "election", "elections fail", "hand-over", "controller", "agents", "sentinels",
+    "election", "elections fail", "hand-over", "controller", "agents", "sentinels", "by hand", "candidate",
 ]  # fmt: skip
 _PASSING = (
     "election",
+    "candidate",
     "elections fail",
     "hand-over",
     "controller",
@@ -72,7 +73,7 @@ class Vacancy(NamedTuple):
 
 TakeoverReason = Literal[
     "initial", "silence", "handed over", "promoted", "resumed", "key expired", "key released", "session",
-    "shutdown", "preferred", "returned", "unclean", "sentinels", "forced", "unseen",
+    "shutdown", "preferred", "returned", "unclean", "sentinels", "forced", "unseen", "timed out",
 ]  # fmt: skip
 
 

@@ -8,7 +8,7 @@ from typing import Any, TypeVar, cast
 from server.account.answers import Trouble
 from server.cluster import events
 from server.cluster.acknowledge import Condition
-from server.cluster.commands import Command
+from server.cluster.commands import Command, TimeOut
 from server.cluster.events import Event, MessageDelivered, MessageSent
 from server.cluster.families import family_of
 from server.cluster.leadership import DECISIVE, Leadership
@@ -63,6 +63,10 @@ class History:
         """When each replica first stood for election after it last heard from a leader."""
         self.ordered_election = -1
         """The event of the last election that a leader asked its successor to call."""
+        self.timed_out: events.ElectionStarted | events.PreVoteStarted | None = None
+        """The last election or pre-vote that `timeout` started."""
+        self._polling: set[tuple[NodeId, int]] = set()
+        """The replicas whose pre-vote will end with an event, because no timer repeats it."""
         self.has_key_expired = False
         """True if the leader key last became free by expiring."""
         self.step_downs: dict[tuple[NodeId, int], events.LeaderStepped] = {}
@@ -123,8 +127,37 @@ class History:
 
     def newest_of(self, kinds: tuple[type[Event], ...], node: NodeId, shard: int = 0) -> Event | None:
         """Return a node's last event of any of these kinds."""
-        found = (event for kind in kinds if (event := self.newest(kind, node, shard)))
+        found = (
+            event
+            for kind in kinds
+            if (event := self.newest(kind, node, 0 if kind is events.NodeKilled else shard))
+        )
         return max(found, key=lambda event: event.sequence, default=None)
+
+    @property
+    def has_election_timers(self) -> bool:
+        """False if only a command starts an election."""
+        return bool(self.setting("failover") == "automatic" == self.setting("elections"))
+
+    def standing(self, shard: int) -> tuple[NodeId, ...]:
+        """Return the running nodes that are asking for votes, in a cluster without election timers."""
+        last = {node: type(self.newest_of(_OF_CANDIDACY, node, shard)) for node in self.running(shard)}
+        return tuple(
+            node
+            for node, kind in last.items()
+            if kind is events.ElectionStarted
+            or (kind is events.PreVoteStarted and (node, shard) in self._polling)
+        )
+
+    def was_timed_out(self, election: events.ElectionStarted) -> bool:
+        """Return whether `timeout` started an election, or the pre-vote before it."""
+        return self.timed_out is not None and (
+            self.timed_out is election
+            or (
+                self.timed_out is self.newest(events.PreVoteStarted, election.node, election.shard)
+                and self.timed_out.term == election.term
+            )
+        )
 
     def has_reported(self, node: NodeId, leader: NodeId, shard: int, since_us: int) -> bool:
         """Return whether anything that a node has sent its leader since then has arrived, or will."""
@@ -179,6 +212,8 @@ class History:
             self.leadership.observe(event)
         if kind in (events.PreVoteStarted, events.ElectionStarted):
             self.candidacy_counts[shard] += 1
+            self.timed_out = event if self.caused_by_command(event, TimeOut) else self.timed_out
+            (self._polling.discard if self.has_election_timers else self._polling.add)((event.node, shard))
         self._note_members(event)
         match event:
             case events.CommandAccepted():
@@ -234,6 +269,10 @@ class History:
         self.is_sharded |= len(self.placed) > 1
 
 
+_OF_CANDIDACY = (
+    events.PreVoteStarted, events.PreVoteEnded, events.ElectionStarted, events.LeaderStarted,
+    events.LeaderStepped, events.NodeKilled,
+)  # fmt: skip
 _SKIPPED = frozenset({
     events.ElectionTimerSet, events.EntryReceived, events.LogFlushed, events.CommitAdvanced,
     events.EntryApplied, events.MessageQueued, events.ReadAnswered, events.NodeMeasured, events.EntryAppended,

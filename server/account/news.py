@@ -66,6 +66,8 @@ class News:
             return self._follows(event) or has_losses
         if kind is events.CommandAccepted:
             self._on_command(event, is_narrated)
+        elif kind is events.LogsGiven or event is self._account.timed_out:
+            self._set_action([event])
         elif not self.leaders and self._command is None and kind is not events.LeaderStarted:
             return False  # The cluster is still being built.
         elif kind is events.MessageDropped and not self.awaits_effect:

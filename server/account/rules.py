@@ -64,6 +64,8 @@ class Rules:
         history = self.history
         last = history.leadership.newest.get(shard, ("", 0))[0]
         stepped = history.step_downs.get((last, shard))
+        if not history.has_election_timers and (standing := history.standing(shard)):
+            return Vacancy("candidate", standing)
         if self.chooser == "manual":
             plan = history.newest_of((events.HandOverStarted, events.NodeKilled), last, shard)
             if stepped and stepped.reason == "hand-over" and isinstance(plan, events.HandOverStarted):
@@ -95,6 +97,8 @@ class Rules:
 
     def _election(self, shard: int) -> Vacancy:
         """Tell a usual election from those that never end, as on links that are slower than the timers."""
+        if not self.history.has_election_timers:
+            return Vacancy("by hand")
         is_long = self.history.candidacy_counts[shard] > USUAL_CANDIDACIES * len(self.history.placed[shard])
         return Vacancy("elections fail" if is_long else "election")
 
@@ -116,6 +120,8 @@ class Rules:
         counts = len(event.votes), len(history.full_members(shard))
         if election.sequence == history.ordered_election:
             return Takeover(node, old, "handed over", 0, *counts)
+        if history.was_timed_out(election):
+            return Takeover(node, old, "timed out", 0, *counts)
         first_us = history.candidacies_us.get((node, shard), election.at_us)
         silence_us = first_us - history.heard_us.get((node, shard), first_us)
         return Takeover(node, old, "silence", max(0, silence_us), *counts, first_us < election.at_us)

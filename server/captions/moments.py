@@ -24,6 +24,7 @@ from server.captions.cues import chained, end_us, make_cue, remaining
 from server.captions.operations import OperationMoments
 from server.captions.status import different_results
 from server.cluster import events
+from server.cluster.commands import TimeOut
 from server.cluster.events import Event
 from server.cluster.families import family_of
 from server.cluster.messages import (
@@ -101,6 +102,8 @@ class Moments(OperationMoments):
             case AppendEntries() as message:
                 if self._is_healed and self._account.family.has_elections:
                     self._caption_first_contact(event, message)
+                if "given" in self._state:
+                    self._caption_backing_up(event, message)
             case RequestVote() as message:
                 self._on_vote_requested(event, message)
             case RequestVoteReply() as message:
@@ -219,6 +222,20 @@ class Moments(OperationMoments):
             topic = Topic("reunion", event.at_us)
             self._show(event, text, [event.source, event.target], event.arrives_at_us, topic=topic)
 
+    def _caption_backing_up(self, event: events.MessageSent, message: AppendEntries) -> None:
+        """Follow a leader that looks for the place where a follower's log agrees with its own."""
+        cause = self._account.caused_by_delivery(event)
+        if cause and isinstance(reply := cause.message, AppendEntriesReply) and not reply.success:
+            leader, index = event.source, reply.rejected_index
+            nodes = self._gather(("backing up", message.term, index), event.target)
+            to = f" to {message.previous_index + 1}" if len(nodes) == 1 else ""
+            lack = f"{some(nodes, f'{len(nodes)} nodes')} {verb_for('lack', nodes)}"
+            text, topic = (
+                f"{lack} {leader}'s entry {index}, so {leader} backs up{to}.",
+                Topic("repair", message.term),
+            )
+            self._show(event, text, [leader, *nodes], event.arrives_at_us, is_about_cluster=True, topic=topic)
+
     def _on_node_resumed(self, event: events.NodeResumed) -> None:
         self._woken = (event.node, event.at_us)
         if self.cue is not None:
@@ -250,7 +267,8 @@ class Moments(OperationMoments):
         first_term = term if message.is_trial else self._campaigns.setdefault((source, event.shard), term)
         text = f"{source}'s timer runs out. It votes for itself and asks the others."
         if message.is_trial:
-            text = f"{source} hears no leader. It asks if it could win an election."
+            why = "times out" if self._account.caused_by_command(event, TimeOut) else "hears no leader"
+            text = f"{source} {why}. It asks if it could win an election."
         elif message.is_transfer:
             text = f"{source} has been told to take over, and asks for votes."
         elif len(asking) > 1:
@@ -380,6 +398,10 @@ class Moments(OperationMoments):
 
     def _on_log_truncated(self, event: events.LogTruncated) -> None:
         names = [entry.label for entry in event.entries if entry.key is not None]
+        if event.reason == "conflict" and event.entries and event.entries[0].kind == "given" and not names:
+            nodes = self._gather(("dropping", self._replica(event.node)["term"]), event.node)
+            drop = f"{some(nodes, f'{len(nodes)} nodes')} {verb_for('drop', nodes)}"
+            self._tell_loss(event, f"{drop} what isn't in the leader's log.", nodes)
         is_told = self._dropping.pop((event.node, event.shard), None) == event.from_index + len(event.entries)
         if event.reason in ("conflict", "rewind") and names and not is_told:
             doomed = self._conflicting(event)

@@ -11,7 +11,7 @@ from server.captions.status import Status, of_cluster, of_losses, of_operation
 from server.cluster import commands, events
 from server.cluster.events import Event
 from server.guarantees import Finding, Judges
-from server.narration import Telling
+from server.narration import Telling, reasons
 from server.narration.client_names import Naming, Sentence, spellings
 from server.narration.operation_words import some, verb_for
 from server.narration.regions import cut_off, switch
@@ -70,6 +70,10 @@ class Summarizer:
         """Say what the last fault or repair was."""
         if isinstance(action[0], events.RegionSwitched):
             return switch(action[0])
+        if isinstance(action[-1], events.LogsGiven):
+            return "The nodes start with the given logs."
+        if isinstance(action[-1], events.ElectionStarted | events.PreVoteStarted):
+            return reasons.defeat(self._account) or f"{action[-1].node} has timed out."
         if not isinstance(last := action[-1], events.CommandAccepted):
             alike = (each for each in action if _condition(each) == _condition(last))
             names = sorted({getattr(each, "node", None) or each.sentinel for each in alike})

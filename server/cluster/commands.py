@@ -281,6 +281,14 @@ class Promote(Command):
 
 
 @dataclass(frozen=True, slots=True)
+class TimeOut(Command):
+    """`timeout B for 2`: fire its election timer now."""
+
+    node: Selector
+    shard: int = 0
+
+
+@dataclass(frozen=True, slots=True)
 class Switchover(Command):
     """`switchover B`: planned; the leader catches B up and hands over, and nothing is lost."""
 

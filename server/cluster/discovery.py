@@ -36,8 +36,8 @@ class Discovery:
         self._next_check: Timer | None = None
         self._looks_up_leader = self.simulation.settings.family.clients_look_up_leader
 
-    def add_shard(self, leader: NodeId) -> None:
-        """Begin with the first leader of a new shard."""
+    def add_shard(self, leader: NodeId | None) -> None:
+        """Begin with the first leader of a new shard, if it has one."""
         self.leaders.append(leader)
         self.on_settings_changed()
 
@@ -109,8 +109,11 @@ class Discovery:
 
     def _look_up(self, shard: int) -> None:
         simulation = self.simulation
-        self._cached_until_us[shard] = simulation.now_us + simulation.settings.name_cache_us
-        self._believe(shard, simulation.leadership.newest[shard][0])
+        leader = simulation.leadership.newest.get(shard, (None,))[0]
+        self._cached_until_us[shard] = simulation.now_us + (
+            simulation.settings.name_cache_us if leader else 0
+        )
+        self._believe(shard, leader)
 
     # --- the proxy ----------------------------------------------------------------------------------
 

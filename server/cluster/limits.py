@@ -52,6 +52,9 @@ class Limits:
     """The longest run, and the longest time a command accepts."""
     regions_max: int = 5
     region_characters_max: int = 16
+    given_entries_max: int = 30
+    """Entries in a log that a run starts with."""
+    given_term_max: int = 999
 
 
 LIMITS = Limits()

@@ -87,7 +87,8 @@ class LogEntry(NamedTuple):
     """The term of the leader that created it."""
     kind: str
     """`write`, `cas`, `delete`, `noop` (a new leader's first entry, Raft §8), `members`, or `import` and
-    `evict` (a key comes from or has gone to another shard)."""
+    `evict` (a key comes from or has gone to another shard). A run may start with `given` entries, which
+    have only a term."""
     key: str | None
     value: str | None
     """The value that the key gets. For `members`: `+D` (joins), `✓D` (can vote) or `−D` (leaves)."""
@@ -103,7 +104,7 @@ class LogEntry(NamedTuple):
         """A few characters that fit a log cell: `x=1`, `x:1→2`, `del x`, `+D`, `–`."""
         if self.key is not None:
             return entry_label(self.kind, self.key, self.value, self.expected)
-        return self.value or "–"
+        return f"t{self.term}" if self.kind == "given" else self.value or "–"
 
 
 class TimedEntry(LogEntry):

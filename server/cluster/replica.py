@@ -9,7 +9,7 @@ A replica knows the rest of the world only through its `Node` and `Placement`, s
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from itertools import takewhile
 from typing import TYPE_CHECKING, TypeVarTuple
@@ -235,6 +235,10 @@ class Replica:
         """Open a run in which this replica already knows its leader."""
         if leader != self.machine.name:
             self.follow(leader, "")
+
+    def begin_with(self, terms: Sequence[int], term: int, had_leader: bool) -> None:
+        """Open a run in `term`, with an entry on disk for each of `terms`."""
+        raise NotImplementedError
 
     def join(self, leader: NodeId | None) -> None:
         """Begin to follow, as a new and empty replica."""

@@ -84,6 +84,9 @@ class Role:
     def on_follower_erased(self, follower: NodeId) -> None:
         """Forget what a follower had. Only a leader knows that."""
 
+    def time_out(self) -> None:
+        """Act as if the election timer had run out. A leader has none."""
+
     def on_election_lost(self) -> None:
         """React to a lost candidacy when there's still no leader and elections are automatic."""
 

@@ -22,6 +22,7 @@ from server.cluster.families import (
     chosen_families,
     wait_of,
 )
+from server.cluster.given_logs import HIGHEST, NO_LOGS, check_logs, check_terms, logs_of, stated_terms
 from server.cluster.limits import LIMITS as LIMITS
 from server.cluster.limits import MILLISECOND as MILLISECOND
 from server.cluster.limits import NODE_LETTERS as NODE_LETTERS
@@ -40,8 +41,8 @@ class Setting:
     attribute: str
     """The attribute of `Settings`: `election_timeout_min_us`."""
     kind: str
-    """`choice`, `switch`, `time`, `number`, `rate` (a number per second), `nodes` (`B,C`, or `all`) or `keys`
-    (`g,p`, or `even`)."""
+    """`choice`, `switch`, `time`, `number`, `rate` (a number per second), `nodes` (`B,C`, or `all`), `keys`
+    (`g,p`, or `even`), or `logs` and `terms` (see `given_logs.py`)."""
     says: str
     """One sentence on what the setting does."""
     choices: tuple[str, ...] = ()
@@ -195,6 +196,9 @@ class Settings:
     write_quorum: int = 2
     read_quorum: int = 2
     search_index: str = "off"
+    logs: str = NO_LOGS
+    terms: str = HIGHEST
+    elections: str = "automatic"
 
     @property
     def routing(self) -> Routing:
@@ -205,6 +209,11 @@ class Settings:
     def family(self) -> Family:
         """The kind of replication, with its capabilities."""
         return choose_family(self.protocol, self.value)
+
+    @property
+    def has_election_timers(self) -> bool:
+        """False if only a command starts an election."""
+        return self.failover == "automatic" == self.elections
 
     @property
     def failover_priority(self) -> int:
@@ -233,6 +242,10 @@ class Settings:
             check_value(name, value)
             changes[SETTINGS[name].attribute] = value
         after = replace(self, **changes) if changes else self
+        if after.logs != NO_LOGS and not SETTINGS["logs"].applies_to(after.protocol):
+            raise CommandRefused("Given logs need nodes that vote. Use the textbook cluster or etcd.")
+        if values.get("logs", NO_LOGS) != NO_LOGS and "nodes" not in values:
+            after = replace(after, nodes=len(logs_of(after.logs)))
         for name in values:
             if not SETTINGS[name].applies_to(after.protocol):
                 protocols = " or ".join(SETTINGS[name].protocols)
@@ -250,6 +263,7 @@ class Settings:
                 "change the other one first."
             )
         self._check_family(self.family)
+        self._check_given_logs()
         if self.replication_factor > self.nodes:
             raise CommandRefused(
                 f"A replication factor of {self.replication_factor} needs as many nodes, and there are only "
@@ -268,6 +282,16 @@ class Settings:
             )
         if self.reads not in READ_ROUTES and self.reads not in NODE_LETTERS[: LIMITS.nodes_max]:
             raise CommandRefused(f"Reads can't go to {self.reads}.")
+
+    def _check_given_logs(self) -> None:
+        logs = logs_of(self.logs)
+        check_terms(logs, stated_terms(self.terms))
+        if logs and len(logs) != self.nodes:
+            raise CommandRefused(
+                f"The given logs set the number of nodes to {len(logs)}. Add or remove a log instead."
+            )
+        if logs and (self.shards != 1 or self.replication_factor not in (0, self.nodes)):
+            raise CommandRefused("A run that starts from given logs has one shard, on all of its nodes.")
 
     def _check_family(self, family: Family) -> None:
         if not family.has_elections and (self.failover, self.leader_reads) != ("manual", "plain"):
@@ -331,6 +355,12 @@ _NEED_IDS = {
 
 ONE_ADDRESS = ("names", "proxy")
 """The values of `discovery` with which a client can't choose a node, so it can't follow a redirect."""
+
+EXAMPLES = {
+    "switch": ("on", "off"), "nodes": ("all", "B,C"), "keys": ("even", "g,p"),
+    "logs": (NO_LOGS, "1,1,2/1/-"), "terms": (HIGHEST, "3,3,2"),
+}  # fmt: skip
+"""Two values for each kind of setting that has neither choices nor a range."""
 
 READ_ROUTES = ("leader", "any", "round-robin", "least-busy", "best-of-two", "nearest", "sticky")
 """Ways to choose the node for a read, besides naming one."""
@@ -463,6 +493,16 @@ _TABLE = (
     Setting("failover", "failover", "choice",
             "How a dead leader is replaced: by an operator (manual) or by an election (automatic).",
             choices=("manual", "automatic")),
+    Setting("elections", "elections", "choice",
+            "When a node stands for election: once its timer runs out (automatic), or only when you use "
+            "timeout (by-hand).",
+            choices=("automatic", "by-hand"), protocols=("votes",)),
+    Setting("logs", "logs", "logs",
+            "The logs that the nodes start with, as one term for each entry. They set the number of nodes, "
+            "and nobody leads at first.", is_fixed=True, protocols=("votes",)),
+    Setting("terms", "terms", "terms",
+            "With logs, the term that each node starts in. By default, it's the highest in any log.",
+            is_fixed=True, protocols=("votes",)),
     Setting("wait-for", "wait_for", "choice",
             "Who must have a write before its client goes on: nobody, the leader, or all replicas in sync.",
             choices=tuple(FETCH_POLICIES), protocols=("fetch",)),
@@ -769,6 +809,10 @@ def check_value(name: str, value: str | int | bool) -> None:
         names = str(value).split(",")
         if value != "all" and (len(set(names)) < len(names) or not set(names) <= set(NODE_LETTERS)):
             raise CommandRefused(f"{name} must be all, or the letters of some nodes, such as B,C.")
+    elif row.kind in ("logs", "terms"):
+        if not isinstance(value, str):
+            raise CommandRefused(f"{name} must be text, such as {EXAMPLES[row.kind][1]}.")
+        check_logs(logs_of(value)) if row.kind == "logs" else stated_terms(value)
     elif row.kind == "keys":
         _check_splits(str(value).split(","))
     elif isinstance(value, bool) or not isinstance(value, int):

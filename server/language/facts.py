@@ -159,6 +159,10 @@ class Facts:
         log = self.replica(letter)["log"]
         return (log[-1]["term"], log[-1]["index"]) if log else (0, 0)
 
+    def kept_in(self, letter: str) -> int:
+        """Return how many of the entries that a node started with it has never discarded."""
+        return int(self.state["given"]["kept"].get(letter, 0)) if "given" in self.state else 0
+
     def lag(self, letter: str | None, shard: int | None = None) -> int | None:
         """Return how many entries of the live leader's log this node is missing; None without a leader.
 

@@ -207,6 +207,9 @@ ROWS = (
         "Make a node leader of a new term, even if it's missing writes. Unless writes wait for a majority, "
         "the old leader may still answer stale reads on its lease.",
         ("promote B", "promote freshest", "promote C for 2")),
+    Row("failover", commands.TimeOut, "timeout <node> [for <shard>]",
+        "Fire a node's election timer now, so that it asks for votes. Unlike a promoted node, it can lose.",
+        ("timeout B", "timeout stalest")),
     Row("failover", commands.Switchover, "switchover <node>",
         "Hand over leadership as planned, once the node has caught up. Nothing is lost.", ("switchover B",)),
     Row("failover", commands.ForceFailover, "sentinel failover [on <sentinel>]",

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 
 from server.cluster.phrases import capital
-from server.cluster.settings import SETTINGS, Setting, Settings
+from server.cluster.settings import EXAMPLES, SETTINGS, Setting, Settings
 from server.language.grammar import GROUPS, ROWS, Row
 from server.language.settings import print_value
 from server.language.spellings import PHRASES
@@ -59,8 +59,8 @@ def _group_lines(group: str) -> list[str]:
 
 
 def _setting_lines(row: Setting) -> list[str]:
-    if row.kind == "switch":
-        values = "on or off"
+    if row.kind in EXAMPLES:
+        values = " or ".join(EXAMPLES[row.kind])
     else:
         ends = (print_value(row.name, row.minimum), print_value(row.name, row.maximum))
         values = " | ".join(row.choices) or (f"{row.zero}, or " if row.zero else "") + " to ".join(ends)

@@ -6,9 +6,10 @@ import re
 
 from server.cluster.commands import CommandRefused
 from server.cluster.families import wait_of
-from server.cluster.settings import NODE_LETTERS, SETTINGS, Setting, check_value
+from server.cluster.settings import EXAMPLES, NODE_LETTERS, SETTINGS, Setting, check_value
 from server.language.amounts import per_second, take_amount, wrong_time
 from server.language.cursor import Cursor, Values, Word
+from server.language.given_logs import read_logs, read_terms
 from server.language.spellings import ROLES
 from server.language.typography import is_quoted, text_of
 from server.language.words import (
@@ -91,6 +92,8 @@ def read_setting(name: str, text: str, system: System = TEXTBOOK) -> tuple[str, 
     if _name_of(name) in _EXAMPLES:
         return system.current_name(_name_of(name)), _parameter_value(_name_of(name), Word(text, 0))
     row = _known_setting(Word(name, 0), system)
+    if row.kind in ("logs", "terms"):
+        return row.name, read_logs(text).stored if row.kind == "logs" else read_terms(text, read_logs(None))
     cursor = Cursor(text, (), ())
     value = read_value_of(row, cursor)
     extra = cursor.peek()
@@ -250,12 +253,8 @@ def read_change(cursor: Cursor) -> Values:
 
 
 def _fits_setting(row: Setting) -> tuple[str, ...]:
-    if row.kind == "switch":
-        return ("on", "off")
-    if row.kind == "nodes":
-        return ("all", "B,C")
-    if row.kind == "keys":
-        return ("even", "g,p")
+    if row.kind in EXAMPLES:
+        return EXAMPLES[row.kind]
     ends = (print_value(row.name, row.minimum), print_value(row.name, row.maximum))
     return row.choices or (*((row.zero,) if row.zero else ()), *ends)
 

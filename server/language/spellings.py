@@ -30,6 +30,7 @@ PHRASES: dict[str, str] = {
     "duplicate(?= [0-9])": "duplicate message", "cancel(?= [0-9])": "cancel operation",
     "deliver (?:now )?(?:message )?([0-9]+)(?: now)?": "deliver message {0}",
     "switch over|switch-over|hand over": "switchover", "even out the leaders": "rebalance",
+    "time out(?: now)?|time-out": "timeout",
     "add a(?: new)? node": "add",
     "write steadily": "load writes 2/s", "start (?:the )?load": "load", "stop (?:the )?load": "load stop",
     "(?:sleep|wait)(?: for)?(?= [0-9])|sleep": "wait", "wait for": "wait until", "assert": "expect",

@@ -58,6 +58,8 @@ _SETTING_KINDS = {
     "rate": NUMBER,
     "nodes": TEXT,
     "keys": TEXT,
+    "logs": TEXT,
+    "terms": TEXT,
 }
 SETTING_KINDS: dict[str, Kind] = {
     name: Kind(f"a value of {name}", choices=row.choices) if row.choices else _SETTING_KINDS[row.kind]
@@ -318,6 +320,8 @@ _ROWS: dict[Kind, tuple[Field, ...]] = {
         _also("last", _LAST_INDEX), _LAST_INDEX, _LAST_TERM,
         Field("writes", NUMBER, "How many writes it has. A new leader's empty entry isn't one.",
               Facts.writes_in),
+        Field("kept", NUMBER, "How many of the entries that it was given at the start it still has.",
+              Facts.kept_in),
         _also("flushed", _FLUSHED), _also("commit", _COMMIT), _also("applied", _APPLIED),
     ),
     LINK: (

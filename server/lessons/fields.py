@@ -22,7 +22,7 @@ from server.language.cursor import without_comment
 from server.language.expressions import compile_condition, compile_expression
 from server.language.words import TwoReadings
 from server.run.scenario import ScriptLine
-from server.run.scenario_reader import read_settings
+from server.run.scenario_reader import GIVEN, read_given, read_settings
 from server.work import finish
 
 T = TypeVar("T")
@@ -256,11 +256,16 @@ class Fields:
             raise self.error(name, f"{text!r} isn't a time such as 2s or 400ms.")
         return time_us
 
-    def settings(self, name: str = "set") -> dict[str, str | int | bool]:
-        """Return settings, converted to the values that a run stores; empty if they're missing."""
+    def settings(self, name: str = "set", beside: tuple[str, ...] = ()) -> dict[str, str | int | bool]:
+        """Return settings, converted to the values that a run stores; empty if they're missing.
+
+        Those named in `beside` may also be fields of their own."""
         mapping = self.mapping(name)
         try:
-            return {} if mapping is None else read_settings(mapping.plain(), system=None, is_saved=True)
+            given = read_given({each: _unwrapped(self.take(each)) for each in beside if each in self})
+            if mapping is None:
+                return {**given}
+            return read_settings(mapping.plain(), system=None, is_saved=True, given=given)
         except CommandRefused as problem:
             place = Place(self.place.file, getattr(problem, "line", None) or self.at(name).line)
             raise place.error(str(problem), f"{self.called}.{name}" if self.called else name) from None
@@ -270,9 +275,15 @@ class Fields:
         for name in self.values:
             self._read[name] = None
         entries = Entries(self.place.line)
-        entries.update(self.values)
+        entries.update(
+            {name: _unwrapped(each) if name in GIVEN else each for name, each in self.values.items()}
+        )
         entries.lines, entries.written = self.lines, self.written
         return entries
+
+
+def _unwrapped(value: Any) -> Any:
+    return value.plain() if isinstance(value, Fields) else value
 
 
 def _script_line(text: str) -> ScriptLine:

@@ -13,7 +13,7 @@ from server.lessons.blocks.questions import Show
 from server.lessons.blocks.scene import Setup
 from server.lessons.legacy import LEGACY_SETTINGS
 from server.lessons.records import Lesson, Step
-from server.run.scenario import Scenario, ScriptLine
+from server.run.scenario import Scenario, ScriptLine, overridden
 
 END = "end:"
 """With an act's stage, the place of a run that opens where that act ends."""
@@ -118,10 +118,10 @@ def _opening(scenes: Scenes, lesson: Lesson, setups: tuple[Setup, ...], seed: in
     scene = scenes.find(use)
     # A lesson's settings are made for its own system: a run of another one starts from that one's defaults.
     has_own_system = any("system" in setup.settings for setup in setups)
-    settings = {**scene.settings, **({} if has_own_system else lesson.settings)}
+    settings = overridden(scene.settings, {} if has_own_system else lesson.settings)
     lines = list(scene.script)
     for setup in setups:
-        settings |= setup.settings
+        settings = overridden(settings, setup.settings)
         if setup.at_us is not None:
             lines.append(ScriptLine("wait", Wait(0), len(lines) + 1, setup.at_us))
         lines += setup.script

@@ -145,6 +145,13 @@ _SENTENCES: dict[type[Event], _Sentence] = {
         "a leader first."
     ),
     events.PreVoteStarted: lambda event: f"{event.node} asks who would vote for it in term {event.term}.",
+    events.PreVoteAnswered: lambda event: (
+        f"{event.node} wouldn't vote for {event.candidate} ({event.reason})."
+        if event.reason
+        else f"{event.node} would vote for {event.candidate}."
+    ),
+    events.PreVoteEnded: lambda event: f"{event.node} stops asking who would vote for it.",
+    events.LogsGiven: lambda event: "The nodes start with the given logs.",
     events.ElectionStarted: lambda event: f"{event.node} stands for election in term {event.term}.",
     events.VoteGranted: lambda event: f"{event.node} votes for {event.candidate} in term {event.term}.",
     events.VoteRefused: lambda event: (
@@ -186,7 +193,10 @@ _SENTENCES: dict[type[Event], _Sentence] = {
         f"{event.node}, the leader, adds {entry_text(event.entry)} to its log at index {event.entry.index}."
     ),
     events.EntryReceived: lambda event: (
-        f"{event.node} receives {entry_text(event.entry)} at index {event.entry.index}."
+        f"{event.node} {'starts with' if event.cause is None else 'receives'} entry {event.entry.index}, "
+        f"of term {event.entry.term}."
+        if event.entry.kind == "given"
+        else f"{event.node} receives {entry_text(event.entry)} at index {event.entry.index}."
     ),
     events.LogFlushed: lambda event: f"{event.node} has its log on disk up to entry {event.index}.",
     events.CommitAdvanced: lambda event: (

@@ -15,6 +15,7 @@ from server.narration.replication import Teller
 from server.narration.words import (
     Telling,
     bad,
+    entry_text,
     good,
     info,
     labels,
@@ -55,6 +56,8 @@ _REPLICATION = {
 _PLAIN_SETTINGS: dict[tuple[str, str | int | bool], str] = {
     ("failover", "manual"): "Failover is now manual: only the operator can replace a dead leader.",
     ("failover", "automatic"): "Failover is now automatic: followers replace a leader that goes silent.",
+    ("elections", "by-hand"): "Elections now wait for you: a node only stands when you time it out.",
+    ("elections", "automatic"): "The election timers run again.",
     ("delivery", "by-hand"): "Time is paused. A message now arrives only when you deliver it.",
     ("delivery", "automatic"): "Messages arrive by themselves again.",
     ("discovery", "redirects"): "Clients now find the leader by asking the nodes.",
@@ -320,7 +323,7 @@ def _message(sent: events.MessageSent) -> str:
     kind, label = sent.message.kind, sent.message.label
     detail = f" {label}" if kind in ("append", "write", "cas", "delete") else ""
     if kind == "append" and (entries := entries_of(sent.message)) and entries[0].key is None:
-        alone = "an empty entry" if entries[0].kind == "noop" else "a change of members"
+        alone = "a change of members" if entries[0].members else entry_text(entries[0])
         detail = f" of {counted(len(entries), 'entry') if entries[1:] else alone}"
     detail = f" of {mention(getattr(sent.message, 'key', ''))}" if kind == "read" else detail
     name = {

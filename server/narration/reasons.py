@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from server.account.account import Account
 from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, Vacancy
+from server.cluster import events
 from server.cluster.messages import INDEX
 from server.cluster.phrases import EXACT, capital, counted, duration, mention, them
 from server.guarantees import Life
@@ -33,6 +34,8 @@ _VACANCIES = {
     "nobody runs": "no node [is|was] running",
     "manual": "{none} until you [promote|promoted] a follower",
     "election": "{none} until one is elected",
+    "by hand": "{none} until you time out a node that can win",
+    "candidate": "{none} yet: the vote on {needs} [isn't|wasn't] over",
     "elections fail": "{none} yet: one election after another [has|had] failed",
     "hand-over": "{none} yet: {needs} [hasn't|hadn't] taken over",
     "no majority": "{none}, and no node [can|could] reach the {needed} votes it takes to elect one",
@@ -66,8 +69,36 @@ def no_leader(vacancy: Vacancy, *, is_past: bool = False) -> str:
     return _tensed(template, is_past).format(none=none, needs=needs, needed=vacancy.needed)
 
 
+def defeat(account: Account) -> str:
+    """Say why the last node to be timed out lost; empty if it hasn't, or a leader has started since."""
+    if (asked := account.timed_out) is None:
+        return ""
+    node, shard = asked.node, asked.shard
+    ended = account.newest_of((events.LeaderStepped, events.PreVoteEnded), node, shard)
+    started = account.newest(events.LeaderStarted, None, shard)
+    if not ended or ended.sequence < asked.sequence or (started and started.sequence > asked.sequence):
+        return ""
+    answers = (
+        account.newest_of((events.VoteRefused, events.PreVoteAnswered), each, shard)
+        for each in account.placed[shard]
+    )
+    objectors = [
+        each.node
+        for each in answers
+        if isinstance(each, events.VoteRefused | events.PreVoteAnswered)
+        and each.sequence > asked.sequence
+        and (each.candidate, each.reason) == (node, "log is behind")
+    ]
+    why = f": {some(objectors, f'{len(objectors)} nodes')} found its log behind" if objectors else ""
+    return f"{node} didn't get enough votes{why}."
+
+
 def departure(account: Account, shard: int) -> str:
-    """Say how a shard's last leader stopped being one."""
+    """Say how a shard came to be without a leader."""
+    if account.timed_out and account.timed_out.shard == shard and (lost := defeat(account)):
+        return lost
+    if shard not in account.leadership.newest:
+        return "The run started from given logs, and no node has won an election since."
     node = account.leadership.newest[shard][0]
     if (stepped := account.step_downs.get((node, shard))) is not None:
         return f"{node} stepped down: {WHY_STEPPED.get(stepped.reason, 'it was replaced')}."
@@ -85,12 +116,15 @@ _TENURES = {
 
 def tenure(account: Account) -> str:
     """Say what it takes to replace a leader."""
+    if account.rules.chooser == "election" and not account.has_election_timers:
+        return "Elections wait for you, so no node stands against a leader by itself."
     return sentence(_TENURES[account.rules.chooser])
 
 
 _TAKEOVERS = {
     "initial": ("{node} has led from the start", ""),
     "silence": ("{node} heard nothing from a leader{waited}, so it called an election", ""),
+    "timed out": ("{node}'s election timer was fired, so it asked for votes", ""),
     "handed over": ("{old} stopped taking writes until {node} had caught up, and then handed over", ""),
     "promoted": ("A promotion takes no vote, so {node} leads with whatever data it has", ""),
     "resumed": ("No other node had replaced {node} for good, so it carried on as the leader", ""),

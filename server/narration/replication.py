@@ -11,6 +11,7 @@ from server.cluster.functions import Computed
 from server.cluster.messages import LogEntry, RequestVote, TimeoutNow
 from server.cluster.phrases import conjugated, counted, duration, mention, them
 from server.narration.agents import DEMOTIONS
+from server.narration.ballots import comparison
 from server.narration.memory import Memory
 from server.narration.waiting import awaited, out_of_reach, trouble
 from server.narration.words import (
@@ -43,6 +44,10 @@ def _election(memory: Memory, event: events.ElectionStarted) -> Telling:
         return vote(
             f"{cause.source} told {node} to take over, so {node} stands for election in term {term}.", precise
         )
+    if memory.caused_by_command(event, commands.TimeOut):
+        return vote(f"{node} times out, so it stands for election in term {term}.", precise)
+    if memory.was_timed_out(event):
+        return vote(f"Enough nodes would vote for {node}, so it stands for election in term {term}.", precise)
     if (node, event.shard) in memory.candidates:
         return vote(f"{node} didn't get a majority in time, so it tries again in term {term}.", precise)
     if (node, event.shard) not in memory.heard_us:
@@ -58,8 +63,9 @@ def _election(memory: Memory, event: events.ElectionStarted) -> Telling:
 
 def _trial(memory: Memory, event: events.PreVoteStarted) -> Telling:
     """Tell of a pre-vote."""
+    why = "times out" if memory.caused_by_command(event, commands.TimeOut) else "hasn't heard from a leader"
     plain = (
-        f"{event.node} hasn't heard from a leader. "
+        f"{event.node} {why}. "
         f"Before it stands for election, it asks who would vote for it in term {event.term}."
     )
     return vote(plain, f"{event.node} starts a pre-vote for term {event.term}; no term changes.")
@@ -80,6 +86,10 @@ def _granted(memory: Memory, event: events.VoteGranted) -> Telling:
         own_term, own_index = memory.replica(node, event.shard).last_id
         if (request.last_term, request.last_index) < (own_term, own_index):
             judgement = f"logs aren't compared, and {candidate}'s is missing entries"
+        elif memory.timed_out or memory.newest(events.LogsGiven):  # The election itself is the subject.
+            judgement = comparison(
+                candidate, (request.last_term, request.last_index), node, (own_term, own_index)
+            )
         precise += (
             f" {candidate}'s log ends at {request.last_index} (term {request.last_term}),"
             f" {node}'s at {own_index} (term {own_term})."
@@ -87,7 +97,7 @@ def _granted(memory: Memory, event: events.VoteGranted) -> Telling:
     return vote(f"{node} votes for {candidate} in term {term}: {judgement}.", precise)
 
 
-def _refused_vote(memory: Memory, event: events.VoteRefused) -> Telling:
+def _grounds(memory: Memory, event: events.VoteRefused | events.PreVoteAnswered) -> str:
     node, candidate = event.node, event.candidate
     own_term, own_index = memory.replica(node, event.shard).last_id
     request = _request(memory, event)
@@ -97,17 +107,36 @@ def _refused_vote(memory: Memory, event: events.VoteRefused) -> Telling:
         why = f"{node} is already in term {term}"
     elif event.reason == "has a leader":
         why = "it still has a leader"
+    elif event.reason == "too soon":
+        why = "it hasn't waited long enough for a leader"
     elif event.reason == "rebuilding":
         why = "it's being rebuilt, and hasn't caught up yet"
     elif event.reason == "already voted":
         whom = "itself" if voted_for == node else voted_for
         why = f"it has already voted{f' for {whom}' if whom else ''} in this term"
     elif request is not None:
-        if own_term != request.last_term:
-            why = f"{candidate}'s last entry is from term {request.last_term}, {node}'s from term {own_term}"
-        else:
-            why = f"{candidate}'s log ends at entry {request.last_index}, {node}'s at entry {own_index}"
-    plain = f"{node} won't vote for {candidate}: {why}."
+        why = comparison(candidate, (request.last_term, request.last_index), node, (own_term, own_index))
+    return why
+
+
+def _trial_answered(memory: Memory, event: events.PreVoteAnswered) -> Telling | None:
+    asked = memory.newest(events.PreVoteStarted, event.candidate, event.shard)
+    if asked is not memory.timed_out and memory.candidacy_counts[event.shard] > len(memory.voters):
+        return None  # Without a majority, the same answers come every second or two.
+    would = "wouldn't" if event.reason else "would"
+    return vote(f"{event.node} {would} vote for {event.candidate}: {_grounds(memory, event)}.")
+
+
+def _trial_ended(memory: Memory, event: events.PreVoteEnded) -> Telling:
+    return vote(f"Too few nodes have said yes to {event.node}, so it doesn't stand for election.")
+
+
+def _given(memory: Memory, event: events.LogsGiven) -> Telling:
+    return info("The nodes start with the given logs. Nobody leads, and no node knows what's committed.")
+
+
+def _refused_vote(memory: Memory, event: events.VoteRefused) -> Telling:
+    plain = f"{event.node} won't vote for {event.candidate}: {_grounds(memory, event)}."
     return vote(plain, f"{plain} (term {event.term}, {event.reason})")
 
 
@@ -357,6 +386,9 @@ def _they(entries: Sequence[Any]) -> str:
 
 TELLERS: dict[type[Event], Teller] = {
     events.PreVoteStarted: _trial,
+    events.PreVoteAnswered: _trial_answered,
+    events.PreVoteEnded: _trial_ended,
+    events.LogsGiven: _given,
     events.ElectionStarted: _election,
     events.VoteGranted: _granted,
     events.VoteRefused: _refused_vote,

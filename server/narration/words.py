@@ -87,6 +87,8 @@ def entry_text(entry: LogEntry) -> str:
     change of members`."""
     if entry.kind == "noop":
         return "an empty entry"
+    if entry.kind == "given":
+        return f"entry {entry.index}"
     if entry.kind == "members":
         return "the change of members"
     return f"the delete of {mention(entry.key or '')}" if entry.kind == "delete" else entry.label
@@ -94,13 +96,15 @@ def entry_text(entry: LogEntry) -> str:
 
 def opening(text: str) -> str:
     """Capitalise the start of a sentence, unless it's a key."""
-    return capital(text) if text.startswith(("an ", "the ")) else text
+    return capital(text) if text.startswith(("an ", "the ", "entry ", "entries ")) else text
 
 
 def labels(entries: Sequence[LogEntry]) -> str:
     """Return the names of up to three entries, and how many more there are."""
     if len(entries) > 1 and all(entry.kind == "noop" for entry in entries):
         return f"{len(entries):,} empty entries"
+    if len(entries) > 1 and entries[0].kind == "given":
+        return f"entries {entries[0].index} {'to' if entries[2:] else 'and'} {entries[-1].index}"
     shown = [entry_text(entry) for entry in entries[:3]]
     more = len(entries) - len(shown)
     return listed([*shown, f"{more:,} more"] if more else shown)

@@ -159,5 +159,5 @@ _ON_A_NODE: dict[type[c.Command], str] = {
     c.Pause: "pause {}", c.Resume: "resume {}", c.AddNode: "add {}", c.RemoveNode: "remove {}",
     c.Promote: "promote {}", c.Switchover: "switch over to {}", c.Rejoin: "let {} rejoin",
     c.Rebuild: "rebuild {}", c.ResetReplica: "reset {}", c.CreateSlot: "create a slot for {}",
-    c.DropSlot: "drop the slot of {}", c.Fence: "fence {}", c.Rewind: "rewind {}",
+    c.DropSlot: "drop the slot of {}", c.Fence: "fence {}", c.Rewind: "rewind {}", c.TimeOut: "time out {}",
 }  # fmt: skip

@@ -102,6 +102,10 @@ def _repairs(run: Run, result: Result) -> Iterator[list[str]]:
         best, *others = sorted(running, key=lambda node: account.replica(node, shard).last_id, reverse=True)
         promote = f"promote {best}{f' for {shard}' if shard else ''}"
         yield from ([promote, *(f"rejoin {node}" for node in others)], [promote])
+    if leader is None and account.setting("elections") == "by-hand":
+        freshest = sorted(stopped, key=lambda node: account.replica(node, shard).last_id, reverse=True)
+        for first in ([], heal + starts):
+            yield from ([*first, f"timeout {node}{f' for {shard}' if shard else ''}"] for node in freshest)
     yield from ([line] for line in (*heal, *starts))
     if len(heal + starts) > 1:
         yield heal + starts

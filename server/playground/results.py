@@ -116,7 +116,7 @@ class Results(PartOfRun):
     def observe(self, event: events.Event, findings: list[Finding]) -> None:
         """Update the result after the judges have seen an event."""
         run, account = self.run, self.run.account
-        if not account.family.has_log or not account.takeovers:
+        if not account.family.has_log or not (account.takeovers or account.newest(events.LogsGiven)):
             return  # The card's sentences and cures are all about one leader.
         if self.shown is not None and self._is_over(self.shown, event):
             self.shown = None
@@ -284,9 +284,15 @@ class Results(PartOfRun):
 
     def _vacancy(self, event: events.Event) -> Result | None:
         """Return a result if a failover that should come by itself can't."""
+        account = self.run.account
         for shard in range(count := self.run.judges.cluster.shard_count):
-            vacancy = self.run.account.vacancy(shard) if shard in self.run.account.leadership.newest else None
-            if vacancy is not None and vacancy.is_stuck and vacancy.reason not in ("manual", "nobody runs"):
+            has_begun = shard in account.leadership.newest or account.newest(events.LogsGiven)
+            vacancy = account.vacancy(shard) if has_begun else None
+            if (
+                vacancy is not None
+                and vacancy.is_stuck
+                and vacancy.reason not in ("manual", "by hand", "nobody runs")
+            ):
                 says = f"in shard {shard}, " * (count > 1) + reasons.no_leader(vacancy)
                 return self.make("no_leader", f"{capital(says)}.", event)
         return None

@@ -6,6 +6,7 @@ _SCENARIOS = {
     "Writes and reads": "happy-path stale-read sync-blocks quorum-survives unknown-outcome",
     "Lost writes": "async-loss power-failure stalest-promoted semi-sync-gives-up",
     "Elections and failover": "election contested-election split-vote no-majority name-cache",
+    "Given logs": "figure-7 figure-8 figure-8-committed",
     "Two leaders": "partition-heal old-leader-returns old-primary-returns",
     "Load": "more-followers one-slow-node overloaded-leader retries",
     "Shards": "machine-with-many-shards hot-key resharding half-a-transfer",

@@ -29,7 +29,7 @@ from server.run.calm import calm_scenario
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
 from server.run.sampling import Sampling
-from server.run.scenario import Scenario
+from server.run.scenario import Scenario, overridden
 from server.run.scenario_reader import check_seed
 from server.run.start import CALM, OWN, Start
 from server.run.twin import TWIN, Twin
@@ -78,7 +78,7 @@ class Catalogue:
         seed = scenario.seed if start.seed is None else check_seed(start.seed)
         version = min(scenario.version, start.version)  # A stored room can be older than its scenario's file.
         scenario = replace(
-            scenario, seed=seed, settings={**scenario.settings, **start.settings}, version=version
+            scenario, seed=seed, settings=overridden(scenario.settings, start.settings), version=version
         )
         variant = VARIANTS.get(name)
         run: Run

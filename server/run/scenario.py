@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from server.cluster.commands import Command
+from server.cluster.given_logs import NO_LOGS
 from server.cluster.settings import Settings
 from server.language import (
     Directive,
@@ -84,3 +86,12 @@ class Scenario:
     def printed_settings(self) -> dict[str, str]:
         """The settings as a file has them."""
         return {name: print_value(name, value) for name, value in self.settings.items() if name != "system"}
+
+
+def overridden(
+    settings: Mapping[str, str | int | bool], changes: Mapping[str, str | int | bool]
+) -> dict[str, str | int | bool]:
+    """Return settings with some changes. Other logs bring their own number of nodes, and their own terms."""
+    is_new = "logs" in changes and changes["logs"] != settings.get("logs", NO_LOGS)
+    kept = {name: value for name, value in settings.items() if not (is_new and name in ("nodes", "terms"))}
+    return {**kept, **changes}

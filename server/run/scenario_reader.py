@@ -31,6 +31,7 @@ from server.language import (
     read_time,
     script_text,
 )
+from server.language.given_logs import read_logs, read_terms
 from server.language.settings import StaticSetting
 from server.language.words import TwoReadings
 from server.run.scenario import Scenario, ScriptLine
@@ -40,6 +41,8 @@ from server.work import Work, finish
 
 Parser = Callable[[str], Command | Directive]
 
+GIVEN = ("logs", "terms")
+"""The settings that may be mappings, and may also stand beside `settings`."""
 LINES_MAX = 2_000
 """The most lines in a script."""
 WATCHED_MAX = 48
@@ -123,7 +126,9 @@ def building_scenario(
 ) -> Work[Scenario]:
     """Make a scenario of a file's fields. The caller reads those in `others`. Raises `CommandRefused`."""
     version = read_version(document.get("version", FIRST_VERSION))  # First: a newer file may have new fields.
-    known = dict.fromkeys(("title", "about", "system", "seed", "settings", "script", "version", *others))
+    known = dict.fromkeys(
+        ("title", "about", "system", "seed", "settings", "script", "version", *GIVEN, *others)
+    )
     for key in document:
         with at_line_of(document, key):
             if key not in known:
@@ -136,8 +141,11 @@ def building_scenario(
         )
     with at_line_of(document, "seed"):
         seed = check_seed(document.get("seed", 1))
-    with at_line_of(document, "settings"):
-        settings = read_settings(document.get("settings", {}), system.name, version, is_saved=is_saved)
+    given = read_given(document)
+    with at_line_of(document, "settings" if "settings" in document else next(iter(given), "settings")):
+        settings = read_settings(
+            document.get("settings", {}), system.name, version, is_saved=is_saved, given=given
+        )
     return Scenario(
         title=read_text(document, "title", "Untitled"),
         about=read_text(document, "about", ""),
@@ -165,19 +173,41 @@ def check_seed(seed: Any) -> int:
     return seed
 
 
+def read_given(mapping: Mapping[Any, Any]) -> dict[str, str]:
+    """Return the stored values of `logs` and `terms`, as far as a mapping has them."""
+    with at_line_of(mapping, "logs"):
+        sheet = read_logs(mapping.get("logs"))
+    with at_line_of(mapping, "terms"):
+        values = {"logs": sheet.stored, "terms": read_terms(mapping.get("terms"), sheet)}
+    return {name: value for name, value in values.items() if mapping.get(name) is not None}
+
+
 def read_settings(
-    mapping: Any, system: str | None = TEXTBOOK.name, version: int = VERSION, *, is_saved: bool = False
+    mapping: Any,
+    system: str | None = TEXTBOOK.name,
+    version: int = VERSION,
+    *,
+    is_saved: bool = False,
+    given: Mapping[str, str] | None = None,
 ) -> dict[str, str | int | bool]:
     """Convert settings as written (`flush: 50ms`, `idempotent-retries: off`) to stored values.
 
     If the system isn't known yet, pass None: the values are then checked together when their run starts.
-    With `is_saved`, a number with two readings has the one that earlier releases gave it."""
+    With `is_saved`, a number with two readings has the one that earlier releases gave it. `given` is
+    what `read_given` found beside the settings."""
     if not isinstance(mapping, Mapping):
         raise CommandRefused("settings: this must be a mapping from setting to value.")
     values: dict[str, str | int | bool] = {"system": system} if system and system != TEXTBOOK.name else {}
     lines: dict[str, int] = getattr(mapping, "lines", {})
     first_lines: dict[str, int] = {}
+    if given and any(name in mapping for name in GIVEN):
+        raise CommandRefused(
+            "logs and terms go either among the settings or beside them, not in both places."
+        )
+    values |= given or read_given(mapping)
     for name, value in mapping.items():
+        if name in GIVEN:
+            continue
         # A value such as 2.000 keeps its digits, so that the language can ask which number is meant.
         digits = as_written(mapping, name) if isinstance(value, float) else ""
         text = digits if re.fullmatch(r"\d+\.\d{3}", str(digits)) else value

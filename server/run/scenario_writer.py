@@ -7,6 +7,7 @@ from typing import Any
 
 import yaml
 
+from server.cluster.given_logs import HIGHEST, NO_LOGS, logs_of, stated_terms
 from server.files.yaml_repairs import ODD_SPACES
 from server.language import (
     print_time,
@@ -28,8 +29,13 @@ def scenario_pieces(scenario: Scenario, comment: str = "") -> Iterator[str]:
         document["about"] = scenario.about
     document["system"] = scenario.system
     document["seed"] = scenario.seed
-    if scenario.printed_settings:
-        document["settings"] = scenario.printed_settings
+    settings = scenario.printed_settings
+    if logs := logs_of(settings.pop("logs", NO_LOGS)):
+        document["logs"] = {node: list(log) for node, log in logs.items()}
+    if terms := stated_terms(settings.pop("terms", HIGHEST)):
+        document["terms"] = terms
+    if settings:
+        document["settings"] = settings
     entries: list[Any] = []
     for line in scenario.script:
         timed = {} if line.at_us is None else {"at": print_time(line.at_us)}

@@ -12,7 +12,9 @@ from server.language.facts import replicas_of
 from server.view.document import StateDocument
 from server.view.fold import Fold, on
 
-_END_ASKING = frozenset({events.ElectionStarted, events.LeaderStarted, events.NodeKilled, events.NodeRemoved})
+_END_ASKING = frozenset(
+    {events.PreVoteEnded, events.ElectionStarted, events.LeaderStarted, events.NodeKilled, events.NodeRemoved}
+)
 """Events that end a node's pre-vote."""
 _CHANGE_ROLES = frozenset(
     {
@@ -23,6 +25,7 @@ _CHANGE_ROLES = frozenset(
         events.NodeKilled,
         events.NodeRestarted,
         events.PreVoteStarted,
+        events.PreVoteEnded,
         events.ElectionStarted,
         events.LeaderStarted,
         events.LeaderStepped,

@@ -29,7 +29,7 @@ class EntryState(TypedDict):
 
     index: int
     term: int
-    kind: Literal["write", "cas", "delete", "noop", "members", "import", "evict"]
+    kind: Literal["write", "cas", "delete", "noop", "members", "import", "evict", "given"]
     key: str | None
     value: str | None
     expected: str | None
@@ -802,6 +802,29 @@ class RecipeState(TypedDict):
     """True if the cluster is no longer set up for this step."""
 
 
+class VoteState(TypedDict):
+    """One node's answer to a candidate."""
+
+    is_granted: bool
+    why: str
+    """A few words, with the candidate's side first: `last term 3 < 6`."""
+
+
+class GivenLogsState(TypedDict):
+    """The facts that stand beside whole logs."""
+
+    candidate: str | None
+    """The node that last asked for votes."""
+    is_trial: bool
+    """True if that was a pre-vote."""
+    votes: dict[str, VoteState]
+    """The answers to it so far, by voter."""
+    next: dict[str, int]
+    """The newest leader's next index for each follower."""
+    kept: dict[str, int]
+    """How many of its given entries each node has never discarded."""
+
+
 class ClusterState(TypedDict):
     """The visible state at one moment."""
 
@@ -815,6 +838,8 @@ class ClusterState(TypedDict):
     sentinels: NotRequired[dict[str, SentinelState]]
     computed: NotRequired[ComputedState]
     """The newest entry whose write had a function."""
+    given: NotRequired[GivenLogsState]
+    """Only in a run that starts from given logs."""
     quorums: NotRequired[QuorumGroups]
     search_index: NotRequired[SearchIndexState]
     rolling: NotRequired[bool]

@@ -15,6 +15,7 @@ from server.cluster.settings import LIMITS, NODE_LETTERS
 from server.systems import SYSTEMS
 from server.view.document import Document, Patch, StateDocument
 from server.view.fold import Fold, Handler
+from server.view.given_logs import GivenLogsFold
 from server.view.links import LinkFold
 from server.view.logs import LogFold
 from server.view.messages import MessageFold
@@ -106,6 +107,8 @@ class StateProjection:
             handler(event)
         if type(event) is SettingChanged:
             self._choose_folds()
+            if event.setting == "logs":
+                self._add_folds(GivenLogsFold(document))
         if len(self.state["leaders"]) > 1 and self._shards.observe(event):
             for name, value in (("shards", self._shards.shards()), ("resharding", self._shards.resharding)):
                 if value != self.state[name]:

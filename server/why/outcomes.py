@@ -129,6 +129,8 @@ def _of_takeover(run: Rerun, started: events.LeaderStarted) -> AskedOutcome:
         found = account.takeovers[newest.sequence]
         # A promotion in place of a dead leader is another outcome than a second leader.
         is_alike = takeover.reason != "promoted" or found.was_vacant == takeover.was_vacant
+        if takeover.reason == "timed out":
+            return (found.node, found.reason) == (takeover.node, takeover.reason)
         return is_alike and found.old == takeover.old
 
     at_us, is_first = started.at_us, takeover.reason == "initial"

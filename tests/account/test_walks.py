@@ -9,7 +9,7 @@ from server.narration import environment, reasons
 from server.narration.words import good
 from tests.support import tiers
 from tests.support.statements import Statement, falsehoods
-from tests.support.walks import CLUSTERS, played, walk
+from tests.support.walks import CLUSTERS, TIMEOUTS, played, walk
 
 pytestmark = pytest.mark.slow
 
@@ -21,8 +21,9 @@ def test_every_statement_is_true(cluster, seeds):
 
 
 @pytest.mark.parametrize(("cluster", "seed"), [("textbook", 16), ("etcd", 13), ("kafka", 30), ("index", 4)])
-def test_walks_to_rare_states(cluster, seed):
+def test_walks_to_rare_states(monkeypatch, cluster, seed):
     """A removal that can't finish, a leader that never heard of its election, and an empty setting."""
+    monkeypatch.setitem(TIMEOUTS, cluster, 0)  # Other moves would lead these seeds elsewhere.
     assert walk(cluster, seed) == []
 
 
@@ -35,6 +36,7 @@ def _in_the_wrong_order(how, noun, region=None):
     [
         ("kafka", Account, "having", lambda account, write: ["A"], "is_on"),
         ("textbook", Rules, "vacancy", lambda rules, shard: Vacancy("no majority", (), 2), "no_leader_comes"),
+        ("given logs", Account, "standing", lambda account, shard: ("A",), "asks_for_votes"),
         ("mysql", reasons, "loss", _in_the_wrong_order, "took_over_later"),
         ("redis", Account, "rivals", lambda account, shard=0: ["B"], "thinks_it_leads"),
         ("postgresql", environment, "good", lambda plain: good(f"{plain} It can vote."), "has_votes"),

@@ -88,6 +88,7 @@ MEANINGS = [
     ("duplicate message 17", commands.DuplicateMessage(17)),
     ("deliver message 17", commands.DeliverMessage(17)),
     ("promote freshest", commands.Promote("freshest")),
+    ("timeout B for 2", commands.TimeOut("B", 2)),
     ("switchover B", commands.Switchover("B")),
     ("promote C for 2", commands.Promote("C", 2)),
     ("move shard 2 to C", commands.MoveShard(2, "C")),
@@ -363,6 +364,7 @@ COMMANDS: st.SearchStrategy[Any] = st.one_of(
         st.builds(make, ONE)
         for make in (
             commands.Switchover,
+            commands.TimeOut,
             commands.Rejoin,
             commands.Rewind,
             commands.Fence,

@@ -28,6 +28,7 @@ CONTRACT = {
     "cluster.leadership",
     "cluster.messages",
     "cluster.functions",
+    "cluster.given_logs",
     "cluster.phrases",
     "cluster.acknowledge",
     "cluster.quoting",

@@ -34,6 +34,7 @@ FAULTS = st.one_of(
     st.builds(commands.DelayMessage, st.integers(1, 60), st.sampled_from([100_000, 3_000_000])),
     st.builds(commands.DeliverMessage, st.integers(1, 60)),
     st.builds(commands.Switchover, SELECTORS),
+    st.builds(commands.TimeOut, SELECTORS),
 )
 MEMBERSHIP = st.one_of(
     st.builds(commands.AddNode, NODES),

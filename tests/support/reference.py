@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from server.__main__ import parser
 from server.cluster.phrases import capital
-from server.cluster.settings import SETTINGS, Setting, Settings
+from server.cluster.settings import EXAMPLES, SETTINGS, Setting, Settings
 from server.language.grammar import GROUPS, ROWS
 from server.language.settings import print_value
 from server.language.vocabulary import CALLS, CALLS_SAY, FACTS, FIELDS, LINK, LOG, NODE, OPERATION
@@ -87,7 +87,7 @@ def settings() -> str:
 
 def _setting_item(row: Setting) -> str:
     ends = " to ".join(code(print_value(row.name, end)) for end in (row.minimum, row.maximum))
-    by_kind = {"switch": code("on", "off"), "nodes": code("all", "B,C"), "keys": code("even", "g,p")}
+    by_kind = {kind: code(*values) for kind, values in EXAMPLES.items()}
     values = code(*row.choices) or by_kind.get(row.kind) or (f"{ends}, or `{row.zero}`" if row.zero else ends)
     per_node = f"*Per node with `protocol: {row.per_node_in}`.*" if row.per_node_in else "*Per node.*"
     notes = [row.says, *["*Fixed.*"] * row.is_fixed, *[per_node] * row.per_node]

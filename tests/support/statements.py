@@ -8,9 +8,11 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from server.cluster import Simulation, events
+from server.cluster.candidacies import who_can_win
 from server.cluster.commands import SetSetting, Write
 from server.language import parse
 from server.run.run import Run
+from server.work import finish
 
 SECOND = 1_000_000
 NODE, NODES, WRITE = r"\b([A-I])\b", r"\b([A-I](?:(?:, | and | or )[A-I])*)\b", r"([xy]=\d+)"
@@ -229,6 +231,29 @@ def won(run, node, count):
     )
 
 
+@claim(rf"the vote on {NODES} isn't over", (*NOW, "why"))
+def asks_for_votes(run, nodes):
+    def asks(role) -> bool:
+        return role.name == "candidate" or getattr(role, "_trial_end", None) is not None
+
+    return all(
+        any(asks(each.role) for each in run.simulation.nodes[node].replicas.values())
+        for node in _names(nodes)
+    )
+
+
+@claim(r"until you time out", foretells=True)
+def a_node_can_win(run):
+    return any(each.wins for each in finish(who_can_win(run.simulation)).values())
+
+
+@claim(rf"{NODE} didn't get enough votes(?:: {NODES} found its log behind)?", (*NOW, "why"))
+def has_lost(run, node, objectors):
+    answers = _past(run, events.VoteRefused) + _past(run, events.PreVoteAnswered)
+    found = {each.node for each in answers if (each.candidate, each.reason) == (node, "log is behind")}
+    return getattr(run.simulation.leader(), "name", "") != node and _names(objectors) <= found
+
+
 # --- what a write waits for ---
 
 
@@ -267,7 +292,9 @@ def a_long_wait_has_its_reason(run, label):
 
 @claim(r"gives up, with no way", ("summary", "caption"))
 def has_waited(run):
-    return any(each.replication != "nobody" for each in _past(run, events.OperationStarted)[1:])
+    return any(
+        each.replication != "nobody" for each in _past(run, events.OperationStarted) if each.value != "1"
+    )
 
 
 @claim(rf"gave up on {WRITE} after [\d.]+ \w+\. |{WRITE} was refused\. It", None)

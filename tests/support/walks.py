@@ -23,11 +23,13 @@ from server.run.scenario_reader import read_settings
 from server.run.start import CALM, Start
 from server.why.explanation import WhyQuestion, explain
 from server.work import finish
+from tests.support.given_logs import random_logs
 from tests.support.statements import Statement, falsehoods
 
 PRESSES = 9
 _PEERS = {"protocol": "primary", "failover": "manual"}
 _STANDBYS = [f'synchronous_standby_names "{each}"' for each in ("ANY 1 (*)", "FIRST 1 (b)", "ANY 2 (*)", "")]
+_ELECTIONS = ["elections automatic", "elections by-hand"]
 CLUSTERS: dict[str, tuple[str, dict[str, str], list[str]]] = {
     "textbook": (
         "textbook",
@@ -60,6 +62,8 @@ CLUSTERS: dict[str, tuple[str, dict[str, str], list[str]]] = {
     ),
     "redis": ("redis", {}, ["min-replicas-to-write 1", "appendonly yes", "appendonly no", "numreplicas 1"]),
     "etcd": ("raft", {}, ["consistency s"]),
+    "given logs": ("textbook", {"elections": "by-hand"}, [*_ELECTIONS, "replication quorum", "pre-vote on"]),
+    "given etcd": ("raft", {"elections": "by-hand"}, _ELECTIONS),
     "many leaders": ("textbook", {**_PEERS, "program": "last-write-wins"}, ["latency 200ms"]),
     "no leader": ("textbook", {**_PEERS, "program": "quorums"}, ["latency 200ms"]),
 }
@@ -72,15 +76,21 @@ _MOVES = (
     "switchover {node}", "latency {node} {other} 1s", "kill S1,S2", "cut client 1 {node}", "shutdown {node}",
     "wipe {node}", "rebuild {node}", "partition {node} client 1", "cancel operation {last}",
 )  # fmt: skip
+TIMEOUTS = {"textbook": 3, "shards": 3, "etcd": 3, "given logs": 20, "given etcd": 20}
+"""The weight of `timeout` among the moves, where nodes vote."""
 _WAITS_US = (0, 300_000, 1_000_000, 2_000_000, 2_000_000, 6_000_000, 15_000_000, 40_000_000)
 
 
 def new_run(cluster: str, seed: int = 1, **more: object) -> PlaygroundRun:
     """Return a new playground."""
     system, settings, _ = CLUSTERS[cluster]
-    run = ours().start_run(new_playground(Start(seed, read_settings(settings | more, system), CALM)))
+    if is_given := cluster.startswith("given"):
+        more = {"logs": random_logs(Random(seed), more.get("nodes", 3))} | more
+    start = Start(seed, read_settings(settings | more, system), None if is_given else CALM)
+    run = ours().start_run(new_playground(start))
     assert isinstance(run, PlaygroundRun)
-    settle(run)
+    if not is_given:
+        settle(run)
     return run
 
 
@@ -96,7 +106,7 @@ def _press(run: PlaygroundRun, cluster: str, draw: Random, number: int) -> None:
     nodes = run.simulation.nodes
     for _ in range(20):
         node, other = draw.choices(list(nodes), k=2)
-        line = draw.choice(_MOVES).format(
+        line = draw.choice(_MOVES + ("timeout {node}",) * TIMEOUTS.get(cluster, 0)).format(
             n=number + 2,
             node=node,
             other=other,
@@ -169,7 +179,7 @@ def walk(cluster: str, seed: int, heard: set[tuple[str, str]] | None = None) -> 
         if heard is not None:
             heard.add((statement.source, statement.text))
         if found := falsehoods(run, statement):
-            given = "; ".join(f"{each.at_us / 1e6:.1f} {each.text}" for each in run.commands[1:])
+            given = "; ".join(f"{each.at_us / 1e6:.1f} {each.text}" for each in run.commands)
             where = f"{cluster} {seed}, {run.scenario.settings['nodes']} nodes, at {run.now_us / 1e6:.3f}"
             return [f"{found[0]}: {statement.source}: {statement.text} ({where}: {given})"]
     return []

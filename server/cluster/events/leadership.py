@@ -42,6 +42,30 @@ class PreVoteStarted(Event):
 
 
 @dataclass(slots=True)
+class PreVoteAnswered(Event):
+    """A node says how it would vote. `reason` is empty for a yes, as in `VoteRefused`, or `too soon` after it
+    started or last heard a leader.
+
+    Links count events, so only a run with given logs or a `timeout` has this one."""
+
+    name = "prevote.answered"
+    node: NodeId
+    shard: int
+    term: int
+    candidate: NodeId
+    reason: str
+
+
+@dataclass(slots=True)
+class PreVoteEnded(Event):
+    """A pre-vote has found no majority, and no timer will start another."""
+
+    name = "prevote.ended"
+    node: NodeId
+    shard: int
+
+
+@dataclass(slots=True)
 class ElectionStarted(Event):
     """A replica became a candidate in `term` and voted for itself."""
 

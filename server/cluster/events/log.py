@@ -29,6 +29,14 @@ class EntryReceived(Event):
 
 
 @dataclass(slots=True)
+class LogsGiven(Event):
+    """Every replica has received the log that the run starts with, and nobody leads."""
+
+    name = "logs.given"
+    shard: int
+
+
+@dataclass(slots=True)
 class LogFlushed(Event):
     """Everything up to `index` is on this replica's disk and survives a crash."""
 

@@ -61,6 +61,7 @@ HANDLERS: dict[type[Command], Callable[[Simulation, Any], None]] = {
     commands.DuplicateMessage: messages.duplicate_message,
     commands.DeliverMessage: messages.deliver_message,
     commands.Promote: failover.promote,
+    commands.TimeOut: failover.time_out,
     commands.Switchover: failover.switchover,
     commands.ForceFailover: failover.force_failover,
     commands.MoveShard: shards.move_shard,

@@ -16,6 +16,7 @@ from server.cluster.handlers.targets import (
 from server.cluster.protocols.leader import Leader
 from server.cluster.protocols.primary.binlog.replica import BinlogReplica
 from server.cluster.protocols.primary.replica import PrimaryReplica
+from server.cluster.protocols.votes.replica import RaftReplica
 from server.cluster.shards.routing import no_such_shard
 
 if TYPE_CHECKING:
@@ -31,6 +32,29 @@ def promote(simulation: Simulation, command: commands.Promote) -> None:
     _refuse_if_members_are_news(replica.placement)
     simulation.accept(command)
     replica.promote(replica.placement.issue_term())
+
+
+def check_votes(simulation: Simulation) -> None:
+    """Refuse anything about elections unless the nodes vote."""
+    if not isinstance(simulation.replicas()[0], RaftReplica):
+        refuse("The nodes of this cluster have no election timers. Try the textbook cluster or etcd.")
+
+
+def time_out(simulation: Simulation, command: commands.TimeOut) -> None:
+    """Fire a node's election timer."""
+    check_votes(simulation)
+    replica = find_successor(simulation, command.node, command.shard)
+    assert isinstance(replica, RaftReplica)
+    name = replica.machine.name
+    if replica.role.name == "leader":
+        refuse(f"{name} still thinks it leads, and a leader has no election timer.")
+    if replica.is_rebuilding or not replica.is_voter:
+        refuse(f"{name} hasn't caught up yet: wait until it has.")
+    if replica.promised_until_us > simulation.now_us:
+        refuse(f"{name} has promised not to stand for election while the leader's lease lasts.")
+    simulation.accept(command)
+    replica.placement.records_pre_votes = True
+    replica.role.time_out()
 
 
 def find_successor(simulation: Simulation, selector: str, shard: int) -> Replica:

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import NodeAdmitted, NodeDismissed
+from server.cluster.events import LogsGiven, NodeAdmitted, NodeDismissed
+from server.cluster.given_logs import Logs, logs_of, stated_terms, terms_of
 from server.cluster.messages import Members, NodeId, Seen
 
 if TYPE_CHECKING:
@@ -38,6 +39,8 @@ class Placement:
         """The last entry that brought keys from another shard. A replica without it answers no reads."""
         self.asked_term = 0
         """The term of the leader that the operator last asked for other members."""
+        self.records_pre_votes = False
+        """See `PreVoteAnswered`."""
         self._issued_terms: dict[int, None] = {}
 
     def replicas(self) -> list[Replica]:
@@ -57,11 +60,24 @@ class Placement:
 
     def begin(self) -> None:
         """Open the shard as if everyone had voted for its first leader in term 1 and knew the result."""
+        if logs := logs_of(self.simulation.settings.logs):
+            self._begin_with(logs)
+            return
         for replica in self.replicas():
             replica.begin(self.first_leader)
         self.simulation.nodes[self.first_leader].replicas[self.shard].lead(1, "initial", ())
         for client in self.simulation.clients.values():
             client.discovery.add_shard(self.first_leader)
+
+    def _begin_with(self, logs: Logs) -> None:
+        """Open the shard with given logs, and without a leader."""
+        simulation, self.records_pre_votes = self.simulation, True
+        for name, term in terms_of(logs, stated_terms(simulation.settings.terms)).items():
+            had_leader = any(term in log for log in logs.values())
+            simulation.nodes[name].replicas[self.shard].begin_with(logs[name], term, had_leader)
+        simulation.record(LogsGiven(self.shard))
+        for client in simulation.clients.values():
+            client.discovery.add_shard(None)
 
     # --- keys -----------------------------------------------------------------------------------------
 

@@ -30,7 +30,7 @@ class Experiment(Block):
     def read(cls, fields: Fields, step: str, number: int) -> Self:
         """Read an experiment."""
         name, text = fields.identifier("id", step), fields.optional_text("text")
-        setup = Setup(*opening(fields)) if "use" in fields or "set" in fields else None
+        setup = Setup(*opening(fields)) if any(name in fields for name in ("use", "set", "logs")) else None
         script = fields.commands("do")
         if not script:
             raise fields.error("do", "an experiment needs at least one command.")

@@ -9,6 +9,7 @@ from server.lessons.blocks.block import Reading
 from server.lessons.blocks.declarations import Wall
 from server.lessons.fields import Commands, Fields
 from server.run.frames import SPEED_MAX, SPEED_MIN
+from server.run.scenario_reader import GIVEN
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,5 +73,5 @@ class Setup(Reading):
 
 
 def opening(fields: Fields) -> tuple[str | None, dict[str, str | int | bool]]:
-    """Read `use` and `set`, the first two fields of a `Setup`."""
-    return fields.identifier("use") if "use" in fields else None, fields.settings()
+    """Read `use`, and `set` with any given logs: the first two fields of a `Setup`."""
+    return fields.identifier("use") if "use" in fields else None, fields.settings(beside=GIVEN)

@@ -16,7 +16,7 @@ interface ComputedState {
 interface Entry {
   index: number;
   term: number;
-  kind: "write" | "cas" | "delete" | "noop" | "members" | "import" | "evict";
+  kind: "write" | "cas" | "delete" | "noop" | "members" | "import" | "evict" | "given";
   key: string | null;
   value: string | null;
   expected: string | null;
@@ -29,7 +29,7 @@ interface Entry {
 interface DiscardedEntry {
   index: number;
   term: number;
-  kind: "write" | "cas" | "delete" | "noop" | "members" | "import" | "evict";
+  kind: "write" | "cas" | "delete" | "noop" | "members" | "import" | "evict" | "given";
   key: string | null;
   value: string | null;
   expected: string | null;
@@ -713,6 +713,27 @@ interface RecipeState {
   is_missed: boolean;
 }
 
+/** One node's answer to a candidate. */
+interface VoteState {
+  is_granted: boolean;
+  /** A few words, with the candidate's side first: `last term 3 < 6`. */
+  why: string;
+}
+
+/** The facts that stand beside whole logs. */
+interface GivenLogsState {
+  /** The node that last asked for votes. */
+  candidate: string | null;
+  /** True if that was a pre-vote. */
+  is_trial: boolean;
+  /** The answers to it so far, by voter. */
+  votes: Record<string, VoteState>;
+  /** The newest leader's next index for each follower. */
+  next: Record<string, number>;
+  /** How many of its given entries each node has never discarded. */
+  kept: Record<string, number>;
+}
+
 /** The visible state at one moment. */
 interface ClusterState {
   run: RunFacts;
@@ -725,6 +746,8 @@ interface ClusterState {
   sentinels?: Record<string, SentinelState>;
   /** The newest entry whose write had a function. */
   computed?: ComputedState;
+  /** Only in a run that starts from given logs. */
+  given?: GivenLogsState;
   quorums?: QuorumGroups;
   search_index?: SearchIndexState;
   /** True during a rolling restart. */

@@ -33,11 +33,13 @@ class Candidate(Role):
 
     def on_vote(self, source: NodeId, message: RequestVoteReply) -> None:
         """Count a vote. Winning takes a majority of all voters, dead ones included."""
-        if not message.granted or source in self.votes:
-            return
-        self.votes.append(source)
-        self.replica.record(VoteCounted, self.replica.term, tuple(self.votes))
-        self._lead_if_elected()
+        replica = self.replica
+        if message.granted and source not in self.votes:
+            self.votes.append(source)
+            replica.record(VoteCounted, replica.term, tuple(self.votes))
+            self._lead_if_elected()
+        if replica.role is self and self.machine.settings.elections == "by-hand" and not self._awaits_votes():
+            replica.follow(None, "lost election")  # It won't try again, so there's nothing to wait for.
 
     def on_append_entries(self, source: NodeId, message: AppendEntries) -> None:
         """Follow the node that won this term, and take its entries."""
@@ -68,14 +70,22 @@ class Candidate(Role):
         self._retry_at_us = change.moved_us(self._retry_at_us)
         self._retry_cause = self.replica.record(ElectionTimerSet, self._retry_at_us)
 
+    def time_out(self) -> None:
+        """Give up this term, and try again."""
+        if self.machine.settings.pre_vote:
+            self.replica.follow(None, "lost election")
+            self.replica.role.time_out()
+        else:
+            self.replica.start_election()
+
     def _on_no_majority(self) -> None:
-        """Handle a split vote or unreachable voters: try again. Under pre-vote or manual failover, step
+        """Handle a split vote or unreachable voters: try again. Under pre-vote or without timers, step
         back."""
         self._retry = None
         self.machine.blame(self._retry_cause)
         settings = self.machine.settings
         # A node that's leaving only tries again if it's asked for its vote again.
-        tries_again = settings.failover == "automatic" and not self.replica.leaves_one_voter
+        tries_again = settings.has_election_timers and not self.replica.leaves_one_voter
         if tries_again and not settings.pre_vote:
             self.replica.start_election()
             return
@@ -93,6 +103,14 @@ class Candidate(Role):
         """Cancel the next attempt."""
         if self._retry is not None:
             self._retry.cancel()
+
+    def _awaits_votes(self) -> bool:
+        """Return whether a request or a vote is on its way. A real node can't tell."""
+        return any(
+            isinstance(each.message, RequestVote | RequestVoteReply)
+            and self.machine.name in (each.link.source, each.link.target)
+            for each in self.machine.simulation.network.in_flight.values()
+        )
 
     def _lead_if_elected(self) -> None:
         needed = self.replica.majority if self.machine.settings.majority else 1

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.events import ElectionTimerSet, PreVoteStarted
+from server.cluster.events import ElectionTimerSet, PreVoteEnded, PreVoteStarted
 from server.cluster.messages import NodeId, RequestVote, RequestVoteReply
 from server.cluster.protocols.follower import Follower
 
@@ -30,6 +30,7 @@ class RaftFollower(Follower):
         """When it last heard from a leader."""
         self.trial_votes: list[NodeId] = []
         """During a pre-vote: the nodes that would vote for this follower, itself first."""
+        self._trial_end: Timer | None = None
 
     # --- messages ---------------------------------------------------------------------------------
 
@@ -72,7 +73,7 @@ class RaftFollower(Follower):
         """Restart the election timer with a new random length, so that two followers rarely time out
         together."""
         machine = self.machine
-        if machine.settings.failover != "automatic" or not self.replica.is_voter:
+        if not machine.settings.has_election_timers or not self.replica.is_voter:
             return
         timeout_at_us = machine.now_us + machine.draw_election_timeout_us()
         promised_us = self.replica.promised_until_us
@@ -101,10 +102,14 @@ class RaftFollower(Follower):
             self.set_election_timer()
         else:
             self.machine.blame(self._election_cause)
-            if self.machine.settings.pre_vote:
-                self.start_trial()
-            else:
-                self.replica.start_election()
+            self.time_out()
+
+    def time_out(self) -> None:
+        """Stand for election, or first ask whether it could win."""
+        if self.machine.settings.pre_vote:
+            self.start_trial()
+        else:
+            self.replica.start_election()
 
     def on_clock_changed(self, change: SpeedChange) -> None:
         """Move the next election."""
@@ -115,12 +120,14 @@ class RaftFollower(Follower):
 
     def on_settings_changed(self) -> None:
         """Start or stop the election timer, depending on the failover setting and the right to vote."""
-        if self.machine.settings.failover == "automatic" and self.replica.is_voter:
+        if self.machine.settings.has_election_timers and self.replica.is_voter:
             if self.election_at_us is None:
                 self.set_election_timer()
         elif self.election_at_us is not None:
-            self.stop()
+            self._stop_election_timer()
             self.replica.record(ElectionTimerSet, None)
+            if self.trial_votes and self.machine.settings.elections == "by-hand":
+                self._end_trial()
 
     # --- pre-vote (Raft thesis §9.6) ----------------------------------------------------------------
 
@@ -131,10 +138,23 @@ class RaftFollower(Follower):
         term = replica.term + 1
         replica.record(PreVoteStarted, term)
         self.set_election_timer()
+        self._cancel_trial_end()
+        if not machine.settings.has_election_timers:
+            self._trial_end = machine.set_timer(machine.settings.election_timeout_min_us, self._end_trial)
         last_term, last_index = replica.log.last_id
         for peer in replica.voting_peers:
             replica.send(peer, RequestVote(term, last_index, last_term, is_trial=True))
         self._start_election_if_it_would_win()
+
+    def _end_trial(self) -> None:
+        self._cancel_trial_end()
+        self.trial_votes = []
+        self.replica.record(PreVoteEnded)
+
+    def _cancel_trial_end(self) -> None:
+        if self._trial_end is not None:
+            self._trial_end.cancel()
+            self._trial_end = None
 
     def on_trial_vote(self, source: NodeId, message: RequestVoteReply) -> None:
         """Count a node that would vote for this follower; start an election once a majority would."""
@@ -155,7 +175,11 @@ class RaftFollower(Follower):
         return silence_us < self.machine.settings.election_timeout_min_us
 
     def stop(self) -> None:
-        """Cancel the election timer."""
+        """Cancel the timers."""
+        self._cancel_trial_end()
+        self._stop_election_timer()
+
+    def _stop_election_timer(self) -> None:
         if self._election is not None:
             self._election.cancel()
             self._election = None

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.events import PromotionDeferred, VoteGranted, VoteRefused
+from server.cluster.events import EntryReceived, PreVoteAnswered, PromotionDeferred, VoteGranted, VoteRefused
 from server.cluster.messages import (
     Address,
     AppendEntries,
     AppendEntriesReply,
     ClientRequest,
     InstallSnapshot,
+    LogEntry,
     Message,
     NodeId,
     NodeMessage,
@@ -31,6 +33,8 @@ if TYPE_CHECKING:
     from server.cluster.machine import Node
 
 VoteMessage = RequestVote | RequestVoteReply
+SOMEBODY = "?"
+"""The vote of a term from before the run."""
 
 
 class RaftReplica(Replica):
@@ -125,14 +129,21 @@ class RaftReplica(Replica):
             elif not message.granted and message.term > self.term:
                 self.adopt_term(message.term)
             return
-        would = (
-            message.term > self.term
-            and not self.is_rebuilding
-            and not self.role.trusts_leader()
-            and (not self.machine.settings.vote_check or self._is_complete(message))
-        )
+        reason = self._why_not_in_trial(message)
+        if self.placement.records_pre_votes:
+            self.record(PreVoteAnswered, message.term, source, reason)
+        would = not reason
         self.send(source, RequestVoteReply(message.term if would else self.term, would, is_trial=True))
         self._campaign_if_needed(message)
+
+    def _why_not_in_trial(self, message: RequestVote) -> str:
+        if message.term <= self.term:
+            return "older term"
+        if self.is_rebuilding:
+            return "rebuilding"
+        if self.role.trusts_leader():
+            return "has a leader" if self.leader else "too soon"
+        return "log is behind" if self.machine.settings.vote_check and not self._is_complete(message) else ""
 
     def _ignores(self, message: NodeMessage) -> bool:
         """Return whether to ignore a candidate, or a leader that an operator has promoted, because another
@@ -219,6 +230,18 @@ class RaftReplica(Replica):
         """Open a run in which everybody has already voted for this leader."""
         self.voted_for = leader
         super().begin(leader)
+
+    def begin_with(self, terms: Sequence[int], term: int, had_leader: bool) -> None:
+        """Open a run with a given log. If `term` had a leader, this replica's vote in it is spent."""
+        if term > self.term:
+            self.advance_term(term)
+        self.voted_for = SOMEBODY if had_leader else None
+        for index, entry_term in enumerate(terms, 1):
+            entry = LogEntry(index, entry_term, "given", None, None, None, None)
+            self.log.append(entry)
+            self.record(EntryReceived, entry)
+        self.flush_at_once()
+        self.follow(None, "")
 
     def join(self, leader: NodeId | None) -> None:
         """Follow whoever is heard first."""
