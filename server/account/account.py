@@ -10,7 +10,7 @@ from server.account.history import History
 from server.account.rules import Rules
 from server.cluster import commands, events
 from server.cluster.families import load_part
-from server.cluster.messages import INDEX, Address, ClientReply, ClientRequest, LogEntry, NodeId
+from server.cluster.messages import Address, ClientReply, ClientRequest, LogEntry, NodeId
 from server.guarantees import Judges, Life
 from server.guarantees.observed import Record
 from server.work import BoundedCache
@@ -23,7 +23,7 @@ CHANGES_WAITS = frozenset({
     events.NodeResumed, events.NodeAdmitted, events.NodeDismissed, events.LinkCut, events.LinkHealed,
     events.LeaderStarted, events.LeaderStepped, events.LeaderRecognised, events.StandbyDiverged,
     events.ReplicationStopped, events.ReplicationStarted, events.LogTruncated, events.SnapshotInstalled,
-    events.AssignmentChanged, events.KeyDeclined, events.SyncStandbyNoted, events.SentinelChanged,
+    events.AssignmentChanged, events.KeyDeclined, events.SyncStandbyNoted, *events.ACTOR_STEPS,
     events.PreVoteStarted, events.ElectionStarted, events.AgentDecided, events.PreVoteEnded, events.LogsGiven,
 })  # fmt: skip
 """The rare events after which a write or a shard may wait for something else than before."""
@@ -90,7 +90,7 @@ class Account(History):
         copies = record.copies if record and record.entry == entry else {}
         missing = {}
         for node in condition.nodes:
-            if node == INDEX and copies and self.indexed.get(leader, 0) >= entry.index:
+            if node in self.actors and copies and self.indexed.get(leader, 0) >= entry.index:
                 continue
             trouble, since_us = (
                 rules.trouble(leader, node, shard),
@@ -199,7 +199,7 @@ class Account(History):
 
     def is_healthy(self) -> bool:
         """Return whether everything runs, and every follower copies the one leader of its shard."""
-        if self.cuts or any(self.state(each) != "up" for each in self.sentinels):
+        if self.cuts or "dead" in self.actors.values():
             return False
         for shard in range(self.cluster.shard_count):
             leader, rules = self.leader(shard), self.rules

@@ -12,7 +12,7 @@ from server.cluster.commands import Command, TimeOut
 from server.cluster.events import Event, MessageDelivered, MessageSent
 from server.cluster.families import family_of
 from server.cluster.leadership import DECISIVE, Leadership
-from server.cluster.messages import INDEX, Address, AppendEntries, InstallSnapshot, NodeId
+from server.cluster.messages import Address, AppendEntries, InstallSnapshot, NodeId
 from server.cluster.settings import Settings
 from server.guarantees import Judges
 from server.guarantees.observed import ObservedReplica
@@ -55,8 +55,8 @@ class History:
         """The controller's last decision about each shard; empty if there's no controller."""
         self.in_sync: dict[tuple[NodeId, int], events.InSyncLearned] = {}
         """Each leader's view of the in-sync set, by node and shard."""
-        self.sentinels: dict[Address, events.SentinelChanged] = {}
-        """The last step of each Sentinel."""
+        self.actors: dict[Address, str] = {}
+        """`up` or `dead`, for each actor besides nodes and clients."""
         self.appointments: dict[int, tuple[events.AssignmentChanged, events.AssignmentChanged]] = {}
         """The controller's record of each shard before and after it last chose a leader."""
         self.candidacies_us: dict[tuple[NodeId, int], int] = {}
@@ -84,10 +84,10 @@ class History:
     # --- facts ---
 
     def state(self, node: Address) -> str:
-        """Return whether a node or a Sentinel is `up`, `paused`, `dead` or `removed`."""
+        """Return whether a node or another actor is `up`, `paused`, `dead` or `removed`."""
         if (machine := self.cluster.machines.get(node)) is not None:
             return machine.state
-        return "dead" if node in self.sentinels and self.sentinels[node].step == "killed" else "up"
+        return self.actors.get(node, "up")
 
     def replica(self, node: NodeId, shard: int = 0) -> ObservedReplica:
         """Return a node's replica of a shard."""
@@ -122,7 +122,7 @@ class History:
         return "cut off" if is_cut else None
 
     def newest(self, kind: type[Kind], node: str | None = None, shard: int = 0) -> Kind | None:
-        """Return the last event of a rare kind: at one node, or anywhere. A Sentinel's goes by its step."""
+        """Return the last event of a rare kind: at one node, or anywhere. An actor's goes by its step."""
         return cast("Kind | None", self._newest.get((kind, node, shard)))
 
     def newest_of(self, kinds: tuple[type[Event], ...], node: NodeId, shard: int = 0) -> Event | None:
@@ -190,7 +190,7 @@ class History:
                 return
             if type(sent.message) in _FROM_LEADERS:
                 self.heard_us[event.target, sent.shard] = event.at_us
-            elif event.source == INDEX and sent.message.kind == "position":
+            elif event.source in self.actors and sent.message.kind == "position":
                 self.indexed[event.target] = cast("Any", sent.message).position
             else:
                 self._reported_us[event.source, event.target, sent.shard] = sent.at_us
@@ -249,8 +249,10 @@ class History:
                 self.has_key_expired = event.reason == "expired"
             case events.InSyncLearned():
                 self.in_sync[event.node, shard] = event
-            case events.SentinelChanged():
-                self.sentinels[event.sentinel] = event
+            case events.ActorAdded():
+                self.actors[event.address] = "up"
+            case events.ActorStep(new_state=str() as state):
+                self.actors[event.actor] = state
 
     def _note_members(self, event: Event) -> None:
         match event:

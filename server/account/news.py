@@ -118,7 +118,7 @@ class News:
         self.awaits_effect &= command is not None and event.at_us == command.at_us
         if kind is events.RegionSwitched:
             self._set_action([event])
-        elif kind in _OF_MACHINE or getattr(event, "step", "") in ("killed", "restarted"):
+        elif kind in _OF_MACHINE or (isinstance(event, events.ActorStep) and event.new_state):
             since = (each for each in self.action if command and each.sequence > command.sequence)
             self._set_action([*(each for each in since if each.at_us == event.at_us), event])
         elif kind in _OF_LEADERS:

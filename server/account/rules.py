@@ -6,6 +6,7 @@ from server.account.answers import Takeover, TakeoverReason, Trouble, Vacancy, V
 from server.account.history import History
 from server.cluster import events
 from server.cluster.acknowledge import Condition, SemiSync, condition_of, policy_and_level, wait_of
+from server.cluster.actor_profiles import sentinel_votes_needed
 from server.cluster.messages import Address, NodeId
 from server.guarantees import Life
 
@@ -263,13 +264,13 @@ class BacklogRules(UpstreamRules):
 
     @property
     def chooser(self) -> VacancyReason:
-        return "sentinels" if self.history.sentinels else "manual"
+        return "sentinels" if self.history.actors else "manual"
 
     def vacancy(self, shard: int) -> Vacancy:
-        history, sentinels = self.history, tuple(self.history.sentinels)
+        history, sentinels = self.history, tuple(self.history.actors)
         if not sentinels:
             return Vacancy("manual")
-        needed = max(len(sentinels) // 2 + 1, history.setting("watcher-quorum"))
+        needed = sentinel_votes_needed(history.setting("watcher-quorum"))
         running = [each for each in sentinels if history.state(each) == "up"]
         if len(running) < needed:
             return Vacancy("too few sentinels", sentinels, needed)

@@ -9,8 +9,9 @@ from server.captions.base import CRASH_US, Topic
 from server.captions.moments import Moments
 from server.captions.operations import ANSWERING
 from server.cluster import events
+from server.cluster.actor_profiles import INDEX
 from server.cluster.events import Event
-from server.cluster.messages import INDEX, AppendEntriesReply, CancelRequest, ClientReply
+from server.cluster.messages import AppendEntriesReply, CancelRequest, ClientReply
 from server.cluster.phrases import mention
 from server.guarantees import Finding
 from server.narration.agents import DEMOTIONS, decision, key_sentence

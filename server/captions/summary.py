@@ -10,6 +10,7 @@ from server.account.news import NEWSWORTHY, News
 from server.captions.status import Status, of_cluster, of_losses, of_operation
 from server.cluster import commands, events
 from server.cluster.events import Event
+from server.cluster.phrases import capital
 from server.guarantees import Finding, Judges
 from server.narration import Telling, reasons
 from server.narration.client_names import Naming, Sentence, spellings
@@ -76,8 +77,10 @@ class Summarizer:
             return reasons.defeat(self._account) or f"{action[-1].node} has timed out."
         if not isinstance(last := action[-1], events.CommandAccepted):
             alike = (each for each in action if _condition(each) == _condition(last))
-            names = sorted({getattr(each, "node", None) or each.sentinel for each in alike})
-            return f"{some(names, f'{len(names)} nodes')} {verb_for('are', names)} {_condition(last)}."
+            names = sorted({getattr(each, "node", None) or named(each.actor) for each in alike})
+            return (
+                f"{capital(some(names, f'{len(names)} nodes'))} {verb_for('are', names)} {_condition(last)}."
+            )
         if not isinstance(last.command, commands.Cut | commands.Heal):
             regions = [each["name"] for each in self._state.get("regions", ())]
             return f"{cut_off(last.command, regions) or 'The network is split'}."
@@ -101,8 +104,8 @@ class Summarizer:
 
 
 def _condition(event: Any) -> str:
-    """Return the word for a node or a Sentinel after an event."""
-    if isinstance(event, events.SentinelChanged):
+    """Return the word for a node or another actor after an event."""
+    if isinstance(event, events.ActorStep):
         return "dead" if event.step == "killed" else "back"
     return _PLANNED.get(getattr(event, "reason", ""), _CONDITIONS[type(event)])
 

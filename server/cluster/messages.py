@@ -19,12 +19,7 @@ ClientId = str
 """A client's number as text, `1` to `5`. It can't be mistaken for a node's letter, so either is an
 address."""
 Address = str
-"""A `NodeId`, a `ClientId` or one of `ACTORS`."""
-INDEX = "index"
-"""The address of the search index."""
-SENTINELS = ("S1", "S2", "S3")
-ACTORS = ("controller", "store", INDEX, *SENTINELS)
-"""The addresses of actors that are neither nodes nor clients."""
+"""A `NodeId`, a `ClientId`, or an actor's address in `actor_profiles.py`."""
 
 
 class Members(NamedTuple):

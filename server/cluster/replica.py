@@ -56,7 +56,7 @@ from server.cluster.role import LeaderRole, Retired, Role
 from server.cluster.settings import LIMITS, Settings
 
 if TYPE_CHECKING:
-    from server.cluster.actors import Actor
+    from server.cluster.actors import ActorFactory
     from server.cluster.clock import SpeedChange
     from server.cluster.machine import Node
     from server.cluster.simulation import Timer
@@ -132,7 +132,7 @@ class Replica:
         """Reads waiting until this replica has applied enough, or can prove that it's fresh enough."""
 
     @staticmethod
-    def actors(settings: Settings) -> tuple[type[Actor], ...]:
+    def actors(settings: Settings) -> tuple[ActorFactory, ...]:
         """Return the actors that this protocol needs besides nodes and clients."""
         return ()
 

@@ -28,11 +28,10 @@ from server.cluster.events import (
 from server.cluster.handlers import CommandExecutor
 from server.cluster.machine import Node
 from server.cluster.maintenance import RollingRestart
-from server.cluster.messages import INDEX, Address, ClientId, NodeId
+from server.cluster.messages import Address, ClientId, NodeId
 from server.cluster.network import Network
 from server.cluster.protocols import replica_class
 from server.cluster.replica import Replica
-from server.cluster.search_index.actor import SearchIndex
 from server.cluster.search_index.dual_writer import DualWriter
 from server.cluster.settings import NODE_LETTERS, Settings
 from server.cluster.shards.placement import Placement
@@ -141,10 +140,10 @@ class Simulation(EventLog):
         client = DualWriter if settings.search_index == "dual-writes" else Client
         for number in range(1, settings.clients + 1):
             self.clients[str(number)] = client(self, str(number))
-        index = () if settings.search_index == "off" else (SearchIndex,)
-        for kind in (*index, *replica_class(settings).actors(settings)):
-            self.actors[kind.address] = kind(self)
-            self.record(ActorAdded(kind.address))
+        for make in replica_class(settings).actors(settings):
+            actor = make(self)
+            self.actors[actor.address] = actor
+            self.record(ActorAdded(actor.address))
         for placement in self.placements:
             placement.begin()
         for actor in self.actors.values():
@@ -291,8 +290,8 @@ class Simulation(EventLog):
 
     @property
     def is_managed(self) -> bool:
-        """True if a controller or a store chooses the leaders."""
-        return any(address != INDEX for address in self.actors)
+        """True if one of the `actors` chooses the leaders."""
+        return any(actor.profile.chooses_leaders for actor in self.actors.values())
 
     def use_settings(self, settings: Settings) -> None:
         """Apply changed settings everywhere."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from server.cluster import actor_profiles
 from server.cluster.commands import CommandRefused
 from server.cluster.families import FAMILIES
 from server.language import compile_condition
@@ -22,3 +23,6 @@ def holds_now(text: str, facts: Facts) -> bool:
 
 class Skipped(Exception):
     """The real server doesn't read a line of its file. The readers now list such lines instead."""
+
+
+ACTORS = tuple(actor_profiles.ACTORS)

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
-from server.cluster.messages import ACTORS
+from server.cluster.actor_profiles import ACTORS
 from server.language.typography import ARROW, IN_QUOTES, SPACE, plain
 from server.language.words import LanguageError, shown, suggestion
 from server.systems import TEXTBOOK, System

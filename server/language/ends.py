@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from server.cluster.actor_profiles import ACTORS, find_actor, members_of
 from server.cluster.commands import REGION, region_named
-from server.cluster.messages import ACTORS, SENTINELS
 from server.cluster.phrases import capital
 from server.cluster.quoting import quoted
 from server.cluster.settings import LIMITS, NODE_LETTERS
@@ -28,12 +28,15 @@ def _take_node(cursor: Cursor, noun: str, fits: tuple[str, ...]) -> tuple[Word, 
     word = cursor.take(noun, fits)
     if word.text.upper() in tuple(NODE_LETTERS):
         return word, word.text.upper()
-    if word.text.lower() == "sentinel" and cursor.peek(SENTINELS) is not None:
+    if (members := members_of(word.text)) and cursor.peek(members) is not None:
         cursor.split(",-")
-        word = cursor.take(noun, SENTINELS)
-        return word, f"S{word.text.upper().removeprefix('S')}"
-    if word.text.upper() in SENTINELS:
-        return word, word.text.upper()
+        word = cursor.take(noun, members)
+        by_number = {str(number): each for number, each in enumerate(members, 1)}
+        if (member := by_number.get(word.text) or find_actor(word.text)) not in members:
+            raise wrong(word, noun, members)
+        return word, str(member)
+    if actor := find_actor(word.text):
+        return word, actor
     role = ROLES.get(word.text.lower(), word.text.lower())
     if role in ("freshest", "stalest"):
         cursor.skip(*(each for each, meaning in ROLES.items() if meaning == "follower"))
@@ -48,12 +51,13 @@ def read_letter(cursor: Cursor) -> str:
     return name
 
 
-def read_sentinel(cursor: Cursor) -> str:
-    """Read a Sentinel's name."""
-    noun = "a Sentinel: S1, S2 or S3"
-    word, name = _take_node(cursor, noun, SENTINELS)
-    if name not in SENTINELS:
-        raise wrong(word, noun, SENTINELS)
+def read_member(group: str, cursor: Cursor) -> str:
+    """Read the address of an actor in a group."""
+    members = members_of(group)
+    noun = f"a {group}: {', '.join(members[:-1])} or {members[-1]}"
+    word, name = _take_node(cursor, noun, members)
+    if name not in members:
+        raise wrong(word, noun, members)
     return name
 
 
@@ -62,7 +66,11 @@ def selector_reader(roles: tuple[str, ...], actors: tuple[str, ...] = ()) -> Cal
     noun = f"a node: A to {NODE_LETTERS[-1]}, {', '.join(roles[:-1])} or {roles[-1]}"
 
     def read(cursor: Cursor) -> str:
-        fits = (*cursor.nodes, *roles, *(each for each in actors if each in cursor.ends))
+        fits = (
+            *cursor.nodes,
+            *roles,
+            *(each for each in actors if each in cursor.ends and ACTORS[each].is_mortal),
+        )
         cursor.skip("to", "the")
         ahead = cursor.words[cursor.next : cursor.next + 2]
         if len(ahead) == 2 and ahead[0].text == "a" and ROLES.get(ahead[1].text.lower()) == "follower":
@@ -90,19 +98,19 @@ def read_nodes(cursor: Cursor) -> str:
     """Read a region, a selector or a list, `A, B and C`, and return it as the cluster takes it: `A,B,C`."""
     if region := _take_region(cursor):
         return region
-    read = selector_reader(SEVERAL, SENTINELS)
+    read = selector_reader(SEVERAL, tuple(ACTORS))  # The cluster says why one can't be meant.
     names = [read(cursor)]
     while True:
         cursor.split(",")
         if not cursor.skip(",", "and") and not (
-            names[-1] in (*NODE_LETTERS, *SENTINELS) and _is_letter(cursor.peek())
+            names[-1] in (*NODE_LETTERS, *ACTORS) and _is_letter(cursor.peek())
         ):
             return ",".join(dict.fromkeys(names))
         names.append(read(cursor))
 
 
 def _is_letter(word: Word | None) -> bool:
-    return word is not None and word.text.upper().partition(",")[0] in (*NODE_LETTERS, *SENTINELS)
+    return word is not None and word.text.upper().partition(",")[0] in (*NODE_LETTERS, *ACTORS)
 
 
 def read_client(cursor: Cursor) -> str:

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from operator import methodcaller
 from typing import Any, NamedTuple
 
-from server.cluster.messages import ACTORS
+from server.cluster.actor_profiles import find_actor
 from server.cluster.settings import NODE_LETTERS, SETTINGS
 from server.language import evaluation
 from server.language.evaluation import COMPARISONS, Expression, Part, Run, Watch, constant
@@ -71,7 +71,6 @@ _CONSTANTS: dict[str, tuple[Kind, Any]] = {
 _QUOTE_HINT = ' If that\'s part of a key or value, use quotes: store(A)."my-key".'
 _SYNONYMS = {**ROLES, "null": "none", "nil": "none"}
 _LETTERS = tuple(NODE_LETTERS)
-_ACTORS = {name.lower(): name for name in ACTORS}
 _ROLES = tuple(name for name, row in FACTS.items() if row.kind is NODE and not row.takes)
 _LISTS = tuple(name for name, row in FACTS.items() if row.kind in (NODES, OPERATIONS))
 _ASKED = tuple(name for name, row in FACTS.items() if row.takes)
@@ -460,7 +459,7 @@ class ExpressionReader(TokenReader):
     def _argument(self, token: Token, kind: Kind) -> Part:
         if kind in (NODE, END):
             self._peek(*NODE_LETTERS[:3], *_ROLES)
-        if kind is END and (name := _ACTORS.get(self._peek().text.lower())):
+        if kind is END and (name := find_actor(self._peek().text)):
             actor = self._take()
             return Part(END, constant(name), actor.at, actor.text, True)
         part = self._settled(self._sum(), NODE if kind is END else kind)

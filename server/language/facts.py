@@ -13,8 +13,8 @@ from collections.abc import Callable, Iterator, Mapping
 from operator import itemgetter
 from typing import Any
 
+from server.cluster.actor_profiles import ACTORS
 from server.cluster.commands import CommandRefused
-from server.cluster.messages import ACTORS
 from server.cluster.phrases import no_such_region
 from server.cluster.settings import SECOND, SETTINGS
 from server.cluster.shards.routing import Routing, no_such_shard

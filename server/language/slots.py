@@ -9,11 +9,13 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
+from server.cluster.actor_profiles import INDEX
 from server.cluster.commands import Command
 from server.cluster.functions import INPUTS
-from server.cluster.messages import INDEX, MESSAGE_KINDS
+from server.cluster.messages import MESSAGE_KINDS
 from server.cluster.phrases import plural
 from server.cluster.quoting import quoted
 from server.cluster.settings import LIMITS, SETTINGS
@@ -26,10 +28,10 @@ from server.language.ends import (
     read_groups,
     read_letter,
     read_links,
+    read_member,
     read_nodes,
     read_pair,
     read_placed,
-    read_sentinel,
     selector_reader,
     show_end,
     show_groups,
@@ -202,7 +204,7 @@ SLOTS: dict[str, Slot] = {
     "node": Slot("<node>", only(selector_reader(ONE)), _WORD),
     "copy": Slot("(<node> | index)", only(selector_reader((*ONE, INDEX))), _WORD),
     "nodes": Slot("<node>", only(read_nodes), one(show_end)),
-    "sentinel": Slot("<sentinel>", only(read_sentinel), _WORD),
+    "sentinel": Slot("<sentinel>", only(partial(read_member, "Sentinel")), _WORD),
     "placed": Slot("<ends>", read_placed, show_placed),
     "region": Slot("<region>", only(_read_region), one(quoted)),
     "source": Slot("<node>", only(selector_reader((*ONE, "any"))), _WORD),

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 
-from server.cluster.messages import ACTORS
+from server.cluster.actor_profiles import ACTORS
 from server.cluster.settings import MILLISECOND, NODE_LETTERS
 from server.language.cursor import Cursor, Word
 from server.language.words import LanguageError, print_time

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from server.cluster import events
 from server.cluster.acknowledge import wait_of
+from server.cluster.actor_profiles import SENTINELS
 from server.cluster.events import Event, SentinelChanged
-from server.cluster.messages import SENTINELS
 from server.cluster.phrases import EXACT, counted, duration
 from server.narration import environment, operations
 from server.narration.memory import Memory

@@ -87,6 +87,7 @@ _SENTENCES: dict[type[Event], _Sentence] = {
     ),
     events.LimitReached: lambda event: event.says,
     events.NodeAdded: lambda event: f"{event.node} joins the cluster.",
+    events.ActorChanged: lambda event: f"{capital(named(event.address))} is {event.step}.",
     events.ActorAdded: lambda event: f"{capital(named(event.address))} starts.",
     events.ReplicaRemoved: lambda event: f"{event.node} gives up its replica of shard {event.shard}.",
     events.ReplicaAdded: lambda event: f"{event.node} gets an empty replica of shard {event.shard}.",

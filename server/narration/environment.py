@@ -176,6 +176,11 @@ def _removed(memory: Memory, event: events.NodeRemoved) -> Telling:
     return info(f"{event.node} has left the cluster. A majority is now {count // 2 + 1} of {count}.")
 
 
+def _actor_changed(memory: Memory, event: events.ActorChanged) -> Telling:
+    name = capital(named(event.address))
+    return bad(f"{name} is dead.") if event.new_state == "dead" else info(f"{name} is back.")
+
+
 def _killed(memory: Memory, event: events.NodeKilled) -> Telling | None:
     if memory.has_left(event.node):
         return None
@@ -387,6 +392,7 @@ TELLERS: dict[type[Event], Teller] = {
     events.NodeAdmitted: _admitted,
     events.NodeDismissed: _dismissed,
     events.NodeRemoved: _removed,
+    events.ActorChanged: _actor_changed,
     events.NodeKilled: _killed,
     events.NodeRestarted: _restarted,
     events.NodeFenced: _fenced,

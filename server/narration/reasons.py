@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from server.account.account import Account
 from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, Vacancy
 from server.cluster import events
-from server.cluster.messages import INDEX
+from server.cluster.actor_profiles import ACTORS
 from server.cluster.phrases import EXACT, capital, counted, duration, mention, them
 from server.guarantees import Life
 from server.guarantees.losses import Loss
@@ -258,7 +258,7 @@ def confirmed(grounds: Grounds, noun: str) -> str:
         case "alone":
             return f"No follower counted as in sync, so {node} {ok} by itself."
     if grounds.followers:
-        star = ": * matches any consumer of the log" if grounds.followers == (INDEX,) else ""
+        star = ": * matches any consumer of the log" if ACTORS.keys() >= {*grounds.followers} else ""
         return f"{node} {ok} once {all_named(grounds.followers)} had confirmed it{star}."
     return f"{node} {ok} without waiting for any other node."
 

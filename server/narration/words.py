@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from server.cluster.actor_profiles import ACTORS
 from server.cluster.commands import region_named
-from server.cluster.messages import ACTORS, SENTINELS, Address, LogEntry
+from server.cluster.messages import Address, LogEntry
 from server.cluster.phrases import EXACT, capital, counted, duration, mention
 from server.cluster.settings import SETTINGS
 
@@ -72,8 +73,8 @@ def named(address: Address) -> str:
     """Return a node's letter, `client 1`, `the controller` or a region's name."""
     if (region := region_named(address)) is not None:
         return mention(region)
-    if address in ACTORS and address not in SENTINELS:
-        return f"the {address}"
+    if address in ACTORS:
+        return ACTORS[address].name
     return f"client {address}" if address.isdigit() else address
 
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from itertools import groupby
 
 from server.cluster import commands as c
+from server.cluster.actor_profiles import ACTORS
 from server.cluster.functions import FunctionCall
 from server.cluster.phrases import EXACT, assignment, capital, duration, mention
 from server.language import parse_saved, print_command, print_value
@@ -18,7 +19,7 @@ PHRASES_MAX = 2
 _ROLES = {
     "leader": "the leader", "followers": "the followers", "freshest": "the freshest follower",
     "stalest": "the stalest follower", "all": "all nodes", "others": "the others", "any": "any node",
-    "clients": "the clients", "index": "the index",
+    "clients": "the clients", **{each.address: each.name for each in ACTORS.values()},
 }  # fmt: skip
 
 

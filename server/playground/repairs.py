@@ -90,7 +90,7 @@ def _repairs(run: Run, result: Result) -> Iterator[list[str]]:
     account, shard = run.account, result.operations[-1].shard if result.operations else 0
     leader, running = account.leader(shard), account.running(shard)
     heal = ["heal"] if account.cuts else []
-    stopped = {node: account.state(node) for node in (*account.placed[shard], *account.sentinels)}
+    stopped = {node: account.state(node) for node in (*account.placed[shard], *account.actors)}
     verbs = {"dead": "restart", "paused": "resume"}
     starts = [f"{verbs[state]} {node}" for node, state in stopped.items() if state in verbs]
     if (

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from server.account.answers import Obstacle
-from server.cluster.messages import INDEX
+from server.cluster.actor_profiles import ACTORS
 from server.cluster.phrases import EXACT, counted, duration
 from server.guarantees import Judges, Life
 from server.guarantees.findings import value_text
@@ -58,7 +58,7 @@ def survived(
     """Say why a write outlived its leader, and return whether that was luck."""
     old, received_us = write.confirmed_by, record.copies[new].received_us
     earlier = (node for node, copy in record.copies.items() if copy.received_us <= (write.confirmed_us or 0))
-    if holders := sorted({*(earlier if confirmed_by is None else confirmed_by)} - {old or "", INDEX}):
+    if holders := sorted({*(earlier if confirmed_by is None else confirmed_by)} - {old or "", *ACTORS}):
         return (
             f"{old} said OK once {listed(holders)} had {write.noun}, and {new} took over with it.",
             False,

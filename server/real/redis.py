@@ -19,8 +19,9 @@ import redis
 
 from server.cluster import commands
 from server.cluster.acknowledge import wait_of
+from server.cluster.actor_profiles import SENTINELS
 from server.cluster.commands import Command, refuse
-from server.cluster.messages import SENTINELS, Address, NodeId
+from server.cluster.messages import Address, NodeId
 from server.real.clients import RealOperation
 from server.real.cluster import RealCluster
 from server.real.links import LOOPBACK, Streams

@@ -14,8 +14,9 @@ import psycopg
 from psycopg import pq, sql
 
 from server.cluster import commands
+from server.cluster.actor_profiles import INDEX
 from server.cluster.commands import OPERATIONS, Command, refuse
-from server.cluster.messages import INDEX, NodeId
+from server.cluster.messages import NodeId
 from server.real.postgresql import PostgresqlCluster, Row
 from server.real.problems import NotInstalled, Rejected
 

@@ -5,8 +5,10 @@ from __future__ import annotations
 from server.cluster import events
 from server.cluster.acknowledge import Awaited
 from server.cluster.protocols.fetch.messages import Fetch, Records
+from server.view.actors import show_statuses
 from server.view.document import Document, StateDocument
 from server.view.fold import on
+from server.view.schema import ActorStatus, ClusterState
 from server.view.waiting import WaitingFold
 
 
@@ -50,6 +52,7 @@ class FetchFold(WaitingFold):
         assignments = list(self.state["assignments"])
         assignments[event.shard : event.shard + 1] = [{"leader": event.leader, "term": event.term, **shown}]
         self.document.set(["assignments"], assignments)
+        show_statuses(self.document)
 
     @on(events.InSyncLearned)
     def _on_in_sync(self, event: events.InSyncLearned) -> None:
@@ -86,6 +89,17 @@ class FetchFold(WaitingFold):
             return Awaited(max(1, needed - len(view.in_sync)), tuple(sorted({*replicas} - {*view.in_sync})))
         holders = [node for node, known in replica["progress"].items() if known["held"] >= operation["index"]]
         return view.condition.awaited(holders)
+
+
+def controller_status(state: ClusterState, address: str) -> ActorStatus:
+    """Say which replicas the controller counts as in sync. The lab's controller keeps no such list."""
+    statuses: list[ActorStatus] = [
+        {"says": "in sync", "is_needed": each["leader"] is None, "marked": list(each["in_sync"])}
+        for each in state["assignments"]
+    ]
+    if not statuses:
+        return {"says": "picks leaders", "is_needed": state["leaders"][0] is None}
+    return {**statuses[0], "by_shard": statuses} if len(statuses) > 1 else statuses[0]
 
 
 FOLDS = (FetchFold,)

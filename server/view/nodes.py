@@ -4,21 +4,18 @@ from __future__ import annotations
 
 from server.cluster import events
 from server.cluster.settings import NODE_LETTERS
+from server.language.facts import replicas_of
 from server.view.document import Document, StateDocument
 from server.view.fold import Fold, on
 
 
 class NodeFold(Fold):
-    """Keeps `nodes` and `others` up to date, apart from roles and logs."""
+    """Keeps `nodes` and `majorities` up to date, apart from roles and logs."""
 
     def __init__(self, document: StateDocument) -> None:
         super().__init__(document)
         self._retired: dict[tuple[str, int], Document] = {}
         """The replicas that have moved away, by node and shard. They keep their logs in case they return."""
-
-    @on(events.ActorAdded)
-    def _on_actor_added(self, event: events.ActorAdded) -> None:
-        self.document.append(["others"], event.address)
 
     @on(events.NodeAdded)
     def _on_node_added(self, event: events.NodeAdded) -> None:
@@ -86,6 +83,15 @@ class NodeFold(Fold):
     @on(events.NodeRemoved)
     def _on_node_removed(self, event: events.NodeRemoved) -> None:
         self.document.delete(["nodes", event.node])
+
+    @on(events.NodeAdded, events.NodeRemoved, events.ReplicaAdded, events.ReplicaRemoved, events.NodeAdmitted,
+        events.NodeDismissed)  # fmt: skip
+    def _count_voters(self, event: events.Event) -> None:
+        shards = (replicas_of(self.state, shard) for shard in range(len(self.state["leaders"])))
+        counts = (sum(each["voter"] for each in replicas.values()) for replicas in shards)
+        majorities = [{"voters": count, "needed": count // 2 + 1} for count in counts]
+        if majorities != self.state["majorities"]:
+            self.document.set(["majorities"], majorities)
 
     @on(events.NodeKilled)
     def _on_node_killed(self, event: events.NodeKilled) -> None:

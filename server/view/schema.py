@@ -243,6 +243,52 @@ class InfoState(TypedDict):
     sync_partial_ok: int
 
 
+class ActorStatus(TypedDict):
+    """What an actor knows or does right now."""
+
+    says: str
+    is_needed: bool
+    """True if the cluster is waiting for it to act."""
+    brief: NotRequired[str]
+    """For a box that `says` doesn't fit."""
+    marked: NotRequired[list[str]]
+    """The nodes of which `says` is true."""
+    ends: NotRequired[list[str]]
+    """The nodes or clients that it talks to, unless that's every node."""
+    by_shard: NotRequired[list[ActorStatus]]
+    """Its status in each shard, if it has one for each. The fields above are the first's."""
+
+
+class ActorMenuItem(TypedDict):
+    """A command that only some actors take."""
+
+    label: str
+    commands: list[str]
+    about: str
+
+
+class ActorState(TypedDict):
+    """An actor that is neither a node nor a client. `ActorProfile` explains all but the last two fields."""
+
+    name: str
+    title: str
+    group: str
+    is_mortal: bool
+    chooses_leaders: bool
+    has_card: bool
+    menu: list[ActorMenuItem]
+    kill_about: str
+    state: Literal["up", "dead"]
+    status: ActorStatus
+
+
+class MajorityState(TypedDict):
+    """The number of a shard's voters, and how many of them are a majority."""
+
+    voters: int
+    needed: int
+
+
 class SentinelState(TypedDict):
     """One Sentinel."""
 
@@ -844,8 +890,12 @@ class ClusterState(TypedDict):
     search_index: NotRequired[SearchIndexState]
     rolling: NotRequired[bool]
     """True during a rolling restart."""
+    actors: dict[str, ActorState]
+    """By address."""
     others: list[str]
-    """The addresses of actors that are neither nodes nor clients, such as `controller`."""
+    """The addresses of `actors`."""
+    majorities: list[MajorityState]
+    """By shard."""
     assignments: list[AssignmentState]
     """By shard; empty if there's no controller."""
     next_node: str | None

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from server.cluster import events
-from server.cluster.messages import INDEX
+from server.cluster.actor_profiles import INDEX
+from server.view.actors import show_statuses
 from server.view.fold import Fold, on
+from server.view.schema import ActorStatus, ClusterState
 
 CHANGES_KEPT = 8
 """As many as a row of the diagram can show."""
@@ -45,3 +47,16 @@ class SearchIndexFold(Fold):
     def _on_connected(self, event: events.IndexConnected) -> None:
         self.document.set(["search_index", "source"], event.source)
         self.document.set(["search_index", "problem"], event.problem)
+        show_statuses(self.document)
+
+
+def index_status(state: ClusterState, address: str) -> ActorStatus:
+    """Say how the index gets its changes, and from whom."""
+    source, problem = state["search_index"]["source"], state["search_index"]["problem"]
+    says = (
+        f"{problem} on {source}" if problem else f"reads {source}’s log" if source else "clients write to it"
+    )
+    if state["settings"]["search-index"] != "log":
+        return {"says": says, "is_needed": False, "ends": list(state["clients"])}
+    ends = [node for node in state["nodes"] if node == (state["leaders"][0] or source)]
+    return {"says": says, "is_needed": False, "ends": ends}

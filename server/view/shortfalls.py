@@ -10,7 +10,6 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from server.cluster.families import family_of
-from server.cluster.messages import INDEX
 from server.cluster.phrases import conjugated, counted, duration, mention, to_two_digits
 from server.language.facts import replicas_of
 from server.narration.words import listed
@@ -78,7 +77,7 @@ def no_leader(state: Mapping[str, Any]) -> Shortfall | None:
 
 def _repair(state: Mapping[str, Any], nodes: Sequence[str]) -> OfferState | None:
     """Return the button that brings back one of these nodes, or else the network."""
-    for name in (each for each in nodes if each != INDEX):
+    for name in (each for each in nodes if each in state["nodes"]):
         verb = {"dead": "Restart", "paused": "Resume"}.get(state["nodes"][name]["state"])
         if verb is not None:
             return offer(f"{verb} {name}", f"{verb.lower()} {name}")
@@ -183,7 +182,8 @@ def _waits_for_follower(measures: Measures) -> Shortfall | None:
 
 def _is_reachable(state: Mapping[str, Any], source: str, node: str) -> bool:
     links = (state["links"].get(name, {}) for name in (f"{source}>{node}", f"{node}>{source}"))
-    is_up = node == INDEX or (node in state["nodes"] and state["nodes"][node]["state"] == "up")
+    target = state["nodes"].get(node) or state["actors"].get(node)
+    is_up = target is not None and target["state"] == "up"
     return is_up and not any(link.get("cut") for link in links)
 
 

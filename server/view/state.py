@@ -13,6 +13,7 @@ from server.cluster.events import EntryApplied, Event, SettingChanged
 from server.cluster.families import family_of, load_part
 from server.cluster.settings import LIMITS, NODE_LETTERS
 from server.systems import SYSTEMS
+from server.view.actors import ActorFold
 from server.view.document import Document, Patch, StateDocument
 from server.view.fold import Fold, Handler
 from server.view.given_logs import GivenLogsFold
@@ -43,6 +44,8 @@ def blank_state(seed: int, system: str) -> Document:
         "settings": {},
         "nodes": {},
         "others": [],
+        "actors": {},
+        "majorities": [{"voters": 0, "needed": 1}],
         "assignments": [],
         "links": {},
         "groups": None,
@@ -135,7 +138,7 @@ class StateProjection:
         if view != self._view:
             self._view, self._recycles = view, False
             self._handlers: dict[type[Event], list[Handler]] = {}
-            self._add_folds(*self._folds, *(each(self._document) for each in load_part(view)))
+            self._add_folds(*self._folds, *(each(self._document) for each in (*load_part(view), ActorFold)))
         # Under the default, a log is longer than the part that's shown, so other runs are spared this work.
         if not self._recycles and settings.get("keep-log", _KEEP_LOG) < _KEEP_LOG:
             self._recycles = True

@@ -9,9 +9,11 @@ from server.cluster.messages import AppendEntries, AppendEntriesReply
 from server.cluster.protocols.primary.agents.watchdog import watchdog_timeout_us
 from server.cluster.search_index.signals import ConfirmPosition, DecodedChanges
 from server.cluster.versions import implied_settings
+from server.view.actors import show_statuses
 from server.view.document import StateDocument
 from server.view.fold import Fold, on
 from server.view.messages import SignalFold
+from server.view.schema import ActorStatus, ClusterState
 from server.view.search_index import SearchIndexFold
 from server.view.waiting import WaitingFold
 
@@ -61,15 +63,18 @@ class SenderFold(Fold):
         if holder:
             key.pop("failsafe", None)
         self.document.set(["leader_key"], key)
+        show_statuses(self.document)
 
     @on(events.SyncStandbyNoted)
     def _on_noted(self, event: events.SyncStandbyNoted) -> None:
         self.document.set(["leader_key", "sync_standby"], event.standby)
+        show_statuses(self.document)
 
     @on(events.AgentDecided)
     def _on_decided(self, event: events.AgentDecided) -> None:
         if event.reason == "failsafe":
             self.document.set(["leader_key", "failsafe"], event.node)
+            show_statuses(self.document)
 
     @on(events.SendersChanged)
     def _on_senders(self, event: events.SendersChanged) -> None:
@@ -80,6 +85,7 @@ class SenderFold(Fold):
     def _on_primary_gone(self, event: events.NodeKilled | events.LeaderStepped) -> None:
         if self.state.get("leader_key", {}).get("failsafe") == event.node:
             self.document.delete(["leader_key", "failsafe"])
+            show_statuses(self.document)
         if self._rows(event.node):
             self.document.set(_path(event.node), {})
 
@@ -184,6 +190,17 @@ class WatchdogFold(Fold):
 
 def _path(primary: str) -> list[Any]:
     return ["nodes", primary, "replicas", 0, "senders"]
+
+
+def store_status(state: ClusterState, address: str) -> ActorStatus:
+    """Say who holds the leader key, and which standby the store names as synchronous."""
+    key = state.get("leader_key")
+    if key and "failsafe" in key:
+        return {"says": f"failsafe: {key['failsafe']} leads", "is_needed": False}
+    holder, standby = (key["holder"], key.get("sync_standby")) if key else (None, None)
+    if state["settings"].get("agent-sync"):
+        return {"says": f"key: {holder or 'free'}, sync: {standby or 'none'}", "is_needed": not holder}
+    return {"says": f"{holder} holds the key" if holder else "the key is free", "is_needed": not holder}
 
 
 FOLDS = (WaitingFold, SignalFold, SenderFold, RetentionFold, WatchdogFold, SearchIndexFold)

@@ -8,7 +8,6 @@ from typing import Any
 from server.cluster import events
 from server.cluster.acknowledge import Awaited, Condition, SemiSync, condition_of, policy_and_level
 from server.cluster.events import Event
-from server.cluster.messages import INDEX
 from server.language.facts import replicas_of
 from server.view.document import Document
 from server.view.fold import Fold, on
@@ -67,8 +66,8 @@ def awaited_by(
     mark = {"flushed": "flushed_index", "applied": "applied_index"}.get(level)
 
     def holds(node: str, mark: str | None = mark) -> bool:
-        if node == INDEX:  # It has no log, so its reports have to tell.
-            row = nodes[leader]["replicas"][shard].get("senders", {}).get(INDEX)
+        if node in state["actors"]:  # It has no log, so its reports have to tell.
+            row = nodes[leader]["replicas"][shard].get("senders", {}).get(node)
             return row is not None and row["flush"] >= operation["index"]
         replica = nodes[node]["replicas"][shard]
         log, index = replica["log"], operation["index"]
@@ -85,7 +84,7 @@ def awaited_by(
     shown = nodes[leader]["replicas"][shard]["semi_sync"]
     adjusted = None if shown is None else Condition(shown["needed"], tuple(shown["nodes"]))
     condition = condition_of(replication, followers, rule, adjusted)
-    known = (name for name in condition.nodes if name in followers or name == INDEX)
+    known = (name for name in condition.nodes if name in followers or name in state["actors"])
     return condition.awaited([name for name in known if (counts or holds)(name)])
 
 

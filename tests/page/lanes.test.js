@@ -6,6 +6,8 @@ import { sharedCutX, speakersOf, tallyOf, troubleBetween } from "../../static/js
 
 const ENTRY = { index: 1, term: 1, kind: "write", label: "x=1", operation: 1 };
 
+const MAJORITIES = [1, 1, 2, 2, 3, 3].map((needed, voters) => ({ voters, needed }));
+
 /** A node with one replica. */
 const node = (state, replica) => ({
   state,
@@ -29,6 +31,7 @@ const node = (state, replica) => ({
 /** A cluster with these nodes, in which client 1 has written x=1. */
 const cluster = (nodes, operation = {}) => ({
   settings: { level: "flushed" },
+  majorities: [MAJORITIES[Object.values(nodes).filter(({ replicas }) => replicas[0].voter).length]],
   nodes,
   clients: { 1: { load: { write: null, read: null } } },
   operations: { 1: { client: "1", acknowledged_us: null, ...operation } },

@@ -74,6 +74,7 @@ const indexed = (store, more = {}) => ({
   settings: { "search-index": "log" },
   operations: {},
   messages: {},
+  actors: { index: { status: { says: "reads A’s log" } } },
   search_index: { store, source: "A", problem: null },
   ...more,
 });

@@ -22,6 +22,7 @@ SERVER = ROOT / "server"
 FUNCTION_LINES_MAX = 70
 
 CONTRACT = {
+    "cluster.actor_profiles",
     "cluster.commands",
     "cluster.events",
     "cluster.families",

@@ -10,7 +10,7 @@ command), or `None` for what the run started with.
 The modules here group events by subject. Import them all from the package: `events.NodeKilled`.
 """
 
-# ruff: noqa: F403, I001
+# ruff: noqa: F403, F405, I001
 from __future__ import annotations
 
 from server.cluster.events.base import Event as Event
@@ -27,3 +27,7 @@ from server.cluster.events.search_index import *
 
 EVENT_TYPES: dict[str, type[Event]] = {kind.name: kind for kind in Event.__subclasses__()}
 """Every kind of event by name, for readers, tests and documentation."""
+ACTOR_STEPS: tuple[type[Event], ...] = tuple(
+    kind for kind in EVENT_TYPES.values() if issubclass(kind, ActorStep)
+)
+"""The kinds of event in which an actor may die or start again."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from server.cluster.events.base import Event
+from server.cluster.events.machines import ActorStep
 from server.cluster.messages import Address, NodeId
 
 
@@ -50,7 +51,7 @@ class ReplicasCounted(Event):
 
 
 @dataclass(slots=True)
-class SentinelChanged(Event):
+class SentinelChanged(Event, ActorStep):
     """A Sentinel takes a step.
 
     Its process is `started`, `killed` or `restarted`. Its master is `silent` until it has `answered`, or is
@@ -70,3 +71,8 @@ class SentinelChanged(Event):
     has passed over a replica with more data."""
     needed: int
     """For `odown`, the quorum; in an election, the votes that it takes."""
+
+    @property
+    def actor(self) -> Address:
+        """The same as `sentinel`."""
+        return self.sentinel

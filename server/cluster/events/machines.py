@@ -27,6 +27,37 @@ class ActorAdded(Event):
     address: Address
 
 
+class ActorStep:
+    """The part that's common to all events in which such an actor may die or start again."""
+
+    __slots__ = ()
+    step: str
+
+    @property
+    def actor(self) -> Address:
+        """The actor that takes the step."""
+        raise NotImplementedError
+
+    @property
+    def new_state(self) -> str | None:
+        """`dead` or `up`, or None if the step changes neither."""
+        return {"killed": "dead", "restarted": "up"}.get(self.step)
+
+
+@dataclass(slots=True)
+class ActorChanged(Event, ActorStep):
+    """An actor without events of its own is `killed` or `restarted`."""
+
+    name = "actor.changed"
+    address: Address
+    step: str
+
+    @property
+    def actor(self) -> Address:
+        """The same as `address`."""
+        return self.address
+
+
 @dataclass(slots=True)
 class ReplicaAdded(Event):
     """A machine got an empty replica: of a new shard or, without a vote at first, in place of another

@@ -6,10 +6,11 @@ from collections.abc import Iterable, Sequence
 from itertools import permutations
 from typing import TYPE_CHECKING
 
-from server.cluster.actors import MortalActor
+from server.cluster.actor_profiles import ACTORS
+from server.cluster.actors import Actor
 from server.cluster.commands import refuse, region_named
-from server.cluster.messages import ACTORS, INDEX, Address
-from server.cluster.phrases import conjugated, mention, no_such_region
+from server.cluster.messages import Address
+from server.cluster.phrases import capital, conjugated, mention, no_such_region
 
 if TYPE_CHECKING:
     from server.cluster.client import Client
@@ -20,7 +21,6 @@ if TYPE_CHECKING:
 
 ROLE_WORDS = ("leader", "followers", "freshest", "stalest")
 """Selectors that name nodes by their current role or state."""
-NO_INDEX = "This cluster has no index. Start a PostgreSQL run with the setting search-index to get one."
 
 
 def find_nodes(simulation: Simulation, selector: str, shard: int = 0) -> list[Node]:
@@ -28,8 +28,12 @@ def find_nodes(simulation: Simulation, selector: str, shard: int = 0) -> list[No
     nodes = simulation.nodes
     if selector in nodes:
         return [nodes[selector]]
-    if selector == INDEX:
-        refuse(NO_INDEX)
+    if selector in ACTORS:
+        profile = find_side_actor(simulation, selector).profile
+        subject = capital(profile.name)
+        if profile.is_mortal:
+            refuse(f"{subject} holds no data. You can only kill it, restart it, or change its links.")
+        refuse(f"{subject} isn't a node, and never fails here. You can cut it off: partition {selector}.")
     if (name := region_named(selector)) is not None:
         region = find_region(simulation, name)
         placed = [nodes[each] for each in simulation.network.regions.members(region) if each in nodes]
@@ -51,18 +55,22 @@ def find_nodes(simulation: Simulation, selector: str, shard: int = 0) -> list[No
             refuse(f"No follower is running, so none is the {selector}.")
         choose = max if selector == "freshest" else min
         return [choose(running, key=lambda node: node.replicas[shard].log.last_id)]
-    if selector in simulation.actors:
-        refuse(f"{selector} holds no data. You can only kill it, restart it, or change its links.")
     refuse(f"There is no node {selector} here. Nodes: {', '.join(nodes)}; or {', '.join(ROLE_WORDS)}.")
 
 
-def find_mortals(simulation: Simulation, selector: str) -> tuple[list[Node], list[MortalActor]]:
+def find_side_actor(simulation: Simulation, address: Address) -> Actor:
+    """Return the actor with this address."""
+    says = f"This cluster has no {address}. {ACTORS[address].how_to_add}"
+    return simulation.actors.get(address) or refuse(says.strip())
+
+
+def find_mortals(simulation: Simulation, selector: str) -> tuple[list[Node], list[Actor]]:
     """Return the nodes and the other processes that `selector` names; at least one of either."""
     region = region_named(selector)
     names = (
         simulation.network.regions.members(find_region(simulation, region)) if region else selector.split(",")
     )
-    actors = [actor for name in names if isinstance(actor := simulation.actors.get(name), MortalActor)]
+    actors = [actor for name in names if (actor := simulation.actors.get(name)) and actor.profile.is_mortal]
     if not actors:
         return find_nodes(simulation, selector), []
     rest = [name for name in names if name not in simulation.actors and name not in simulation.clients]
@@ -70,12 +78,11 @@ def find_mortals(simulation: Simulation, selector: str) -> tuple[list[Node], lis
 
 
 def has_link(simulation: Simulation, one: Address, other: Address) -> bool:
-    """Return whether two ends talk to each other: everybody does with a node, and other actors do, too."""
+    """Return whether two ends talk to each other: everybody does with a node."""
     if one in simulation.nodes or other in simulation.nodes:
         return True
-    if INDEX in (one, other):  # Besides nodes, only clients that write to it talk to it.
-        return simulation.settings.search_index == "dual-writes" and (one.isdigit() or other.isdigit())
-    return {one, other} <= simulation.actors.keys()
+    ways = (one, other), (other, one)
+    return any(end in simulation.actors and simulation.actors[end].talks_to(peer) for end, peer in ways)
 
 
 def find_node(simulation: Simulation, selector: str, shard: int = 0) -> Node:
@@ -119,10 +126,8 @@ def find_ends(simulation: Simulation, end: Address) -> list[Address]:
     if (name := region_named(end)) is not None:
         region = find_region(simulation, name)
         return simulation.network.regions.members(region) or refuse(f"{mention(region)} is empty.")
-    if end == INDEX and end not in simulation.actors:
-        refuse(NO_INDEX)
     if end in ACTORS:
-        return [end] if end in simulation.actors else refuse(f"This cluster has no {end}.")
+        return [find_side_actor(simulation, end).address]
     if end.isdigit():
         find_client(simulation, end)
         return [end]
@@ -174,17 +179,19 @@ def in_shard(simulation: Simulation, shard: int) -> str:
     return f" in shard {shard}" if len(simulation.placements) > 1 else ""
 
 
-def listed(nodes: Iterable[Node | MortalActor]) -> str:
+def listed(nodes: Iterable[Node | Actor]) -> str:
     """Return the nodes' letters for a sentence: `A, B and C`."""
-    names = [node.address if isinstance(node, MortalActor) else node.name for node in nodes]
+    names = [node.address if isinstance(node, Actor) else node.name for node in nodes]
     return " and ".join(filter(None, [", ".join(names[:-1]), names[-1]]))
 
 
-def listed_with_verb(nodes: Sequence[Node | MortalActor]) -> str:
+def listed_with_verb(nodes: Sequence[Node | Actor]) -> str:
     """Return the start of a sentence about nodes: `A is` or `A and B are`."""
     return f"{listed(nodes)} {conjugated(len(nodes), 'are')}"
 
 
 def describe_address(address: Address) -> str:
     """Return an address as a sentence names it."""
-    return f"client {address}" if address.isdigit() else "the index" if address == INDEX else address
+    return (
+        f"client {address}" if address.isdigit() else ACTORS[address].name if address in ACTORS else address
+    )

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from server.cluster import commands
+from server.cluster.actor_profiles import INDEX
 from server.cluster.actors import Actor
 from server.cluster.commands import Command, refuse
 from server.cluster.events import IndexChanged, IndexConnected, IndexRebuilt
-from server.cluster.messages import INDEX, Address, LogEntry, NodeId, Signal
-from server.cluster.protocols.primary.streaming.replica import StreamingReplica
+from server.cluster.messages import Address, LogEntry, NodeId, Signal
 from server.cluster.search_index.decoding import DecodingPrimary
 from server.cluster.search_index.signals import (
     ConfirmPosition,
@@ -21,6 +21,7 @@ from server.cluster.search_index.signals import (
 )
 
 if TYPE_CHECKING:
+    from server.cluster.protocols.primary.streaming.replica import StreamingReplica
     from server.cluster.simulation import Simulation
 
 
@@ -108,6 +109,10 @@ class SearchIndex(Actor):
         if isinstance(command, commands.Compute) and not self._reads_log:
             refuse("The client wouldn't know which value to send to the index. Use write instead.")
 
+    def talks_to(self, other: Address) -> bool:
+        """Return whether the other end is a client that writes to it."""
+        return not self._reads_log and other.isdigit()
+
     def carry_out(self, command: Command) -> bool:
         """Carry out `create slot index` and `rebuild index`."""
         if not isinstance(command, commands.CreateSlot | commands.Rebuild) or command.node != INDEX:
@@ -115,8 +120,7 @@ class SearchIndex(Actor):
         leader = self.simulation.leader()
         if leader is None or leader.state != "up":
             refuse("The index needs a running leader for that.")
-        replica = leader.replicas[0]
-        assert isinstance(replica, StreamingReplica)
+        replica = cast("StreamingReplica", leader.replicas[0])
         if isinstance(command, commands.Rebuild):
             self.simulation.accept(command)
             self._position = None

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.messages import INDEX, LogEntry, NodeId, Signal
+from server.cluster.actor_profiles import INDEX
+from server.cluster.messages import LogEntry, NodeId, Signal
 from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
 from server.cluster.search_index.senders import IndexSenders
 from server.cluster.search_index.signals import (

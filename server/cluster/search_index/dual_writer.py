@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from server.cluster.actor_profiles import INDEX
 from server.cluster.client import Client, Pending
-from server.cluster.messages import INDEX, LogEntry, NodeId
+from server.cluster.messages import LogEntry, NodeId
 from server.cluster.search_index.signals import DualWrite
 
 

@@ -6,7 +6,8 @@
 from __future__ import annotations
 
 from server.cluster.acknowledge import Condition
-from server.cluster.messages import INDEX, NodeId
+from server.cluster.actor_profiles import INDEX
+from server.cluster.messages import NodeId
 from server.cluster.protocols.leader import Leader, Progress
 from server.cluster.protocols.primary.streaming.senders import Senders
 

@@ -10,8 +10,8 @@ from __future__ import annotations
 from random import Random
 
 from server.cluster import commands
+from server.cluster.actor_profiles import SENTINELS
 from server.cluster.families import FAMILIES
-from server.cluster.messages import SENTINELS
 from server.cluster.settings import SECOND
 from server.explore.profile import Profile
 from server.explore.promises import ALWAYS, PromiseRow

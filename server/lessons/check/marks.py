@@ -6,16 +6,9 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from server.cluster.actor_profiles import profile_of
 from server.lessons.marks import MARKS, named_in, told_by_step
 from server.lessons.records import Lesson, Step
-
-_PARTIES = {
-    "controller": ("a controller", "controller"),
-    "store": ("Patroni's store", "store|etcd"),
-    "index": ("a search index", "index|cache"),
-    "proxy": ("a proxy", "proxy"),
-}
-"""The name of each party besides nodes and clients, and the words that introduce it."""
 
 
 def unintroduced_marks(lesson: Lesson) -> Iterator[tuple[int, str]]:
@@ -38,7 +31,12 @@ def unintroduced_marks(lesson: Lesson) -> Iterator[tuple[int, str]]:
 
 def strangers(lesson: Lesson, step: Step, state: Mapping[str, Any]) -> Iterator[str]:
     """Find the parties in a step's run that aren't in its story yet."""
-    parties = [*state["others"], state["settings"].get("discovery")]
-    for called, pattern in (_PARTIES[each] for each in parties if each in _PARTIES and lesson.is_plain):
-        if not re.search(rf"\b(?:{pattern})\b", "\n".join(told_by_step(lesson)[step.id]), re.I):
+    parties = {
+        f"a {each.group}" if each.group else each.name: (each.group or each.address, *each.synonyms)
+        for each in map(profile_of, state["actors"])
+    }
+    if state["settings"].get("discovery") == "proxy":
+        parties["a proxy"] = ("proxy",)
+    for called, words in parties.items() if lesson.is_plain else ():
+        if not re.search(rf"\b(?:{'|'.join(words)})s?\b", "\n".join(told_by_step(lesson)[step.id]), re.I):
             yield f"{step.id}: the diagram shows {called}, but no text has introduced it yet."

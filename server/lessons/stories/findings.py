@@ -9,9 +9,9 @@ from server.cluster import events
 from server.cluster.commands import Rewind
 from server.cluster.phrases import assignment, duration, spelled
 from server.lessons.stories.film import FilmLabel, Mood
-from server.narration.words import listed, named
+from server.narration.words import listed
 from server.run.run import Run
-from server.view.schema import ClusterState, EntryState, Operation, ReplicaState
+from server.view.schema import ActorState, ClusterState, EntryState, Operation, ReplicaState
 
 FIRST = "A"
 """The node that leads at the start of every run."""
@@ -69,6 +69,11 @@ class RunObserver:
     def errant(self, node: str) -> list[EntryState]:
         """Return the writes that a follower keeps although its leader doesn't have them."""
         return self.replica(node).get("errant", [])
+
+    @property
+    def chooser(self) -> ActorState | None:
+        """The first actor that chooses leaders, if any does."""
+        return next((each for each in self.state["actors"].values() if each["chooses_leaders"]), None)
 
     def holders(self, write: Operation) -> list[str]:
         """Return the nodes that have a write, dead or alive."""
@@ -234,8 +239,8 @@ def _whereabouts(seen: RunObserver, write: Operation) -> FilmLabel:
 def _remover(seen: RunObserver, write: Operation) -> FilmLabel:
     if FIRST in seen.holders(write):
         return label("nobody")
-    if "sentinels" in seen.state:
-        return label("a Sentinel's order")
+    if (chooser := seen.chooser) and chooser["group"]:
+        return label(f"a {chooser['group']}'s order")
     return label("you" if seen.rewound else f"{FIRST}, by itself")
 
 
@@ -244,9 +249,9 @@ def _chooser(seen: RunObserver, _: Operation) -> FilmLabel | None:
         return None
     if seen.successor.votes:
         return label("a majority")
-    if seen.successor.how == "chosen":
-        return label("a Sentinel")
-    return label(named(seen.state["others"][0]) if seen.state["others"] else "you")
+    if (chooser := seen.chooser) is None:
+        return label("you")
+    return label(f"a {chooser['group']}" if chooser["group"] else chooser["name"])
 
 
 def _freshness(_: RunObserver, read: Operation) -> FilmLabel:

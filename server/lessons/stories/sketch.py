@@ -80,16 +80,18 @@ def _boxes(seen: RunObserver) -> Iterator[FilmBox]:
         name = f"Client {address}" if len(state["clients"]) > 1 else "Client"
         says = summary(seen, last) if last else label("")
         yield {"address": address, "name": name, "says": says, "node": seen.asked.get(address)}
-    for address, assignment in zip(state["others"], state.get("assignments", []), strict=False):
-        chosen = f"appoints {seen.successor.node}" if seen.successor else ""
-        says = label(chosen or f"in sync: {', '.join(assignment['in_sync']) or 'nobody'}", "odd")
-        yield {"address": address, "name": capital(address), "says": says, "node": None}
-    if sentinels := state.get("sentinels"):
-        count = sum(each["opinion"] in ("sdown", "odown") for each in sentinels.values())
-        opinion = f"{count} of {len(sentinels)}: down" if count else f"watch {FIRST}"
+    chooser = seen.chooser
+    if chooser and chooser["group"]:
+        count = sum(each["status"]["is_needed"] for each in state["actors"].values())
+        opinion = f"{count} of {len(state['actors'])}: down" if count else f"watch {FIRST}"
         says = label(f"promote {seen.successor.node}" if seen.successor else opinion, "odd")
-        yield {"address": "sentinels", "name": "Sentinels", "says": says, "node": None}
-    if seen.successor and not seen.successor.votes and not state["others"]:
+        name = f"{chooser['group']}s"
+        yield {"address": name.lower(), "name": name, "says": says, "node": None}
+    elif chooser and "marked" in (status := chooser["status"]):
+        chosen = f"appoints {seen.successor.node}" if seen.successor else ""
+        says = label(chosen or f"{status['says']}: {', '.join(status['marked']) or 'nobody'}", "odd")
+        yield {"address": state["others"][0], "name": chooser["title"], "says": says, "node": None}
+    elif seen.successor and not seen.successor.votes and not chooser:
         says = label(f"promote {seen.successor.node}", "odd")
         yield {"address": "you", "name": "You", "says": says, "node": None}
 

@@ -9,9 +9,10 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, NoReturn, cast
 
 from server.cluster import Simulation
+from server.cluster.actor_profiles import INDEX
 from server.cluster.commands import CommandRefused
 from server.cluster.functions import FunctionCall
-from server.cluster.messages import INDEX, Address, NodeId
+from server.cluster.messages import Address, NodeId
 from server.cluster.phrases import assignment
 from server.cluster.protocols.fetch.messages import CONTROLLER
 from server.cluster.protocols.votes.replica import RaftReplica

@@ -36,6 +36,11 @@ export function ofShard(state, shard) {
   return (known[shard] ??= {
     ...state,
     leaders: [state.leaders[shard] ?? null],
+    majorities: state.majorities?.slice(shard, shard + 1),
+    actors: keep(state.actors ?? {}, (each) => ({
+      ...each,
+      status: each.status.by_shard?.[shard] ?? each.status,
+    })),
     assignments: state.assignments?.slice(shard, shard + 1),
     nodes: keep(state.nodes, (node) => node.replicas[shard] && { ...node, replicas: [node.replicas[shard]] }),
     clients: keep(state.clients, (client) => ({
@@ -99,16 +104,17 @@ export const hasMixedElections = (state) =>
   ).size > 1;
 
 /** Return how many votes elect a leader, and how many voters there are. @param {ClusterState} state */
-export function majority(state) {
-  const voters = Object.values(state.nodes).filter((node) => node.replicas[0]?.voter).length;
-  return { voters, needed: Math.floor(voters / 2) + 1 };
-}
+export const majority = (state) => state.majorities[0];
 
 /** Return whether an idle cluster sends such a message, too. @param {MessageState} message */
 export const isIdle = ({ kind, routine }) => routine ?? kind === "heartbeat";
 
-/** Return whether a controller or a store chooses the leaders. @param {ClusterState} state */
-export const isManaged = ({ others }) => others.some((actor) => actor !== "index");
+/** Return whether one of the actors chooses the leaders. @param {ClusterState} state */
+export const isManaged = ({ actors }) => Object.values(actors).some((actor) => actor.chooses_leaders);
+
+/** Return the actors in an address's group, itself included; none if it has no group. @param {ClusterState} state @param {string} address */
+export const groupOf = ({ actors }, address) =>
+  Object.keys(actors).filter((each) => actors[each].group && actors[each].group === actors[address]?.group);
 
 /** An eye can follow requests that are at least this far apart, on average. */
 const FOLLOWED_FROM_US = 50_000;

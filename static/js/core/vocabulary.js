@@ -12,7 +12,8 @@ export const offerSkins = (find) => void (findSkin = find);
 const FIRST_DIALECT = { name: "votes", needsMajority: true };
 
 /** Return whether a run can't be drawn until `diagram/skin/skin.js` has loaded. @param {ClusterState} state */
-export const needsSkins = ({ run }) => Boolean(run.words) || run.dialect !== FIRST_DIALECT.name;
+export const needsSkins = ({ run, others }) =>
+  Boolean(run.words) || others?.length > 0 || run.dialect !== FIRST_DIALECT.name;
 
 /** Return how a run's family is drawn, under a preset or in the textbook. @param {ClusterState} state @returns {Capabilities} */
 export const dialectOf = (state) => findSkin?.(state) ?? FIRST_DIALECT;

@@ -219,6 +219,48 @@ interface InfoState {
   sync_partial_ok: number;
 }
 
+/** What an actor knows or does right now. */
+interface ActorStatus {
+  says: string;
+  /** True if the cluster is waiting for it to act. */
+  is_needed: boolean;
+  /** For a box that `says` doesn't fit. */
+  brief?: string;
+  /** The nodes of which `says` is true. */
+  marked?: string[];
+  /** The nodes or clients that it talks to, unless that's every node. */
+  ends?: string[];
+  /** Its status in each shard, if it has one for each. The fields above are the first's. */
+  by_shard?: ActorStatus[];
+}
+
+/** A command that only some actors take. */
+interface ActorMenuItem {
+  label: string;
+  commands: string[];
+  about: string;
+}
+
+/** An actor that is neither a node nor a client. `ActorProfile` explains all but the last two fields. */
+interface ActorState {
+  name: string;
+  title: string;
+  group: string;
+  is_mortal: boolean;
+  chooses_leaders: boolean;
+  has_card: boolean;
+  menu: ActorMenuItem[];
+  kill_about: string;
+  state: "up" | "dead";
+  status: ActorStatus;
+}
+
+/** The number of a shard's voters, and how many of them are a majority. */
+interface MajorityState {
+  voters: number;
+  needed: number;
+}
+
 /** One Sentinel. */
 interface SentinelState {
   state: "up" | "dead";
@@ -752,8 +794,12 @@ interface ClusterState {
   search_index?: SearchIndexState;
   /** True during a rolling restart. */
   rolling?: boolean;
-  /** The addresses of actors that are neither nodes nor clients, such as `controller`. */
+  /** By address. */
+  actors: Record<string, ActorState>;
+  /** The addresses of `actors`. */
   others: string[];
+  /** By shard. */
+  majorities: MajorityState[];
   /** By shard; empty if there's no controller. */
   assignments: AssignmentState[];
   /** The name of the next new node; `None` when all names are taken. No name is ever used twice. */

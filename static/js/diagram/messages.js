@@ -297,7 +297,7 @@ function laneOf(state, message) {
 function outsidePath(state, layout, { source, target }) {
   const [actor, node] = source in layout.others ? [source, target] : [target, source];
   if (actor in layout.others) {
-    const path = dialectOf(state).actorPath?.(layout, actor, node) ?? null;
+    const path = dialectOf(state).actorPath?.(state, layout, actor, node) ?? null;
     return actor === source ? path : (path?.reverse() ?? null);
   }
   if (isClient(source)) return layout.nodes[target] ? clientPath(layout, source, target) : null;

@@ -94,7 +94,7 @@ export function standInRegions(layout, row) {
       lineUp(block.clients, start, end, y - height / 2 + 3, height, start, clientWidth(layout)),
     );
     const actor = place < blocks.length - 1 ? others[block.others[0]] : undefined;
-    // An actor's box keeps its width, because it lists the nodes. Only Sentinels share a region.
+    // An actor's box keeps its width, because it lists the nodes. Only a group shares a region.
     if (actor && block.others.length > 1)
       Object.assign(others, lineUp(block.others, start, end, actor.y - height / 2, height, start));
     else if (actor)

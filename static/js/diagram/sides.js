@@ -62,7 +62,9 @@ function boxesOf(state, layout) {
         ...state.others
           .filter((actor) => groups[group]?.includes(actor))
           .map((actor) =>
-            state.sentinels?.[actor] ? actor : (state.run.labels?.[actor] ?? `with the ${actor}`),
+            state.actors[actor].group
+              ? actor
+              : (state.run.labels?.[actor] ?? `with ${state.actors[actor].name}`),
           ),
         ...clients.map((client) => clientName(state, look, client)),
       ];

@@ -4,7 +4,7 @@
  */
 import { loadStyles, LOCKED, make } from "../core/dom.js";
 import { capital, counted, duration, EXACT } from "../core/phrases.js";
-import { programOf, slowed } from "../core/state.js";
+import { groupOf, programOf, slowed } from "../core/state.js";
 import {
   dialectOf,
   isMistaken,
@@ -55,8 +55,11 @@ export function openTargetMenu(page, target, at, element) {
       return open(`Region ${target.id}`, actions);
     }
     case "link":
-      if (state.sentinels?.[target.target])
-        return open(`Links between ${target.source} and the Sentinels`, linkActions(target, state));
+      if (state.actors[target.target]?.group)
+        return open(
+          `Links between ${target.source} and the ${state.actors[target.target].group}s`,
+          linkActions(target, state),
+        );
       return open(linkTitle(target), linkActions(target, state));
     case "message": {
       const message = state.messages[target.id];
@@ -147,9 +150,9 @@ const linkTitle = ({ source, target }) => `Link between ${addressOf(source)} and
 
 /** @param {{ source: string, target: string }} link @param {ClusterState} state @returns {Action[]} */
 export function linkActions({ source, target }, state) {
-  if (!state.sentinels?.[target]) return actionsOfLink(source, target, state);
-  // One line stands for a node's links to all Sentinels.
-  const all = Object.keys(state.sentinels).flatMap((each) => actionsOfLink(source, each, state));
+  if (!state.actors[target]?.group) return actionsOfLink(source, target, state);
+  // One line stands for a node's links to the whole group.
+  const all = groupOf(state, target).flatMap((each) => actionsOfLink(source, each, state));
   return ["Cut", "Heal", "Slow", "Lose one in five"].flatMap((label) => {
     const same = all.filter((action) => action.label === label);
     return same.length > 0 ? { ...same[0], commands: same.flatMap(({ commands = [] }) => commands) } : [];

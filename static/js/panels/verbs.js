@@ -181,10 +181,10 @@ function repairs(page, state) {
   // In a healthy cluster, a write waits too briefly for a button.
   const isBroken = needed.length > 0 || isCut(state);
   const cancels = isBroken ? (skinOf(state)?.cancelActions(state) ?? []) : [];
-  const ofIndex = dialectOf(state).indexRepairs?.(state) ?? [];
+  const ofActors = dialectOf(state).actorRepairs?.(state) ?? [];
   return [
     ...needed,
-    ...ofIndex.map((action) => ({ ...action, verb: "reindex" })),
+    ...ofActors.map((action) => ({ ...action, verb: "reindex" })),
     ...cancels.map((action) => ({ ...action, verb: "cancel" })),
   ];
 }

@@ -28,7 +28,9 @@ export class Still {
   /** Return the picture that was kept, as a recording. @returns {PreludePart[] | null} */
   recall() {
     const keyframe = stills.parsed(this.#page);
-    return keyframe?.state ? [{ request: null, events: [[0, "keyframe", keyframe]] }] : null;
+    // An earlier release's picture lacks fields that the stage needs.
+    const [state] = Object.values(keyframe?.state?.lanes ?? [keyframe?.state]);
+    return state?.actors ? [{ request: null, events: [[0, "keyframe", keyframe]] }] : null;
   }
 
   /** @param {string} name @param {any} payload */

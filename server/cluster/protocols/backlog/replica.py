@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
-from server.cluster.actors import Actor
+from server.cluster.actor_profiles import SENTINELS
+from server.cluster.actors import ActorFactory
 from server.cluster.events import LeaderStarted, LogTruncated
 from server.cluster.limits import BACKLOG_ENTRY_BYTES, LIMITS, MILLISECOND, NODE_LETTERS, SECOND
 from server.cluster.log import recyclable_index
@@ -22,7 +24,7 @@ from server.cluster.protocols.backlog.messages import (
     StreamedWrites,
 )
 from server.cluster.protocols.backlog.roles import Copier, Master
-from server.cluster.protocols.backlog.sentinel import SENTINEL_CLASSES
+from server.cluster.protocols.backlog.sentinel import Sentinel
 from server.cluster.replica import Replica
 from server.cluster.role import Role
 from server.cluster.settings import Settings
@@ -76,9 +78,9 @@ class BacklogReplica(Replica):
         """The setting when it last ran."""
 
     @staticmethod
-    def actors(settings: Settings) -> tuple[type[Actor], ...]:
+    def actors(settings: Settings) -> tuple[ActorFactory, ...]:
         """Return the Sentinels."""
-        return SENTINEL_CLASSES if settings.watchers else ()
+        return tuple(partial(Sentinel, address=each) for each in SENTINELS) if settings.watchers else ()
 
     def peer(self, name: NodeId) -> BacklogReplica:
         """Return another server, for what TCP would know about it."""

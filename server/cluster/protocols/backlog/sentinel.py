@@ -11,11 +11,12 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import TYPE_CHECKING, cast
 
-from server.cluster.actors import MortalActor
+from server.cluster.actor_profiles import SENTINELS, sentinel_votes_needed
+from server.cluster.actors import Actor
 from server.cluster.commands import Command, ForceFailover, refuse
 from server.cluster.events import SentinelChanged
 from server.cluster.limits import MILLISECOND, SECOND
-from server.cluster.messages import SENTINELS, Address, NodeId, Signal
+from server.cluster.messages import Address, NodeId, Signal
 from server.cluster.protocols.backlog.messages import DownAnswer, DownQuestion, Hello, Pong, ReplicaOf
 
 if TYPE_CHECKING:
@@ -60,11 +61,12 @@ class Failover:
     chosen: NodeId | None = None
 
 
-class Sentinel(MortalActor):
+class Sentinel(Actor):
     """One Sentinel. Its master, epochs and vote are in its configuration file, and survive a crash."""
 
-    def __init__(self, simulation: Simulation) -> None:
+    def __init__(self, simulation: Simulation, address: Address) -> None:
         super().__init__(simulation)
+        self.address = address
         self.hello = Hello(0, simulation.placements[0].first_leader)
         self._epoch = 0
         self._vote = (0, "")
@@ -98,7 +100,9 @@ class Sentinel(MortalActor):
     def _watched(self, node: NodeId) -> Watched:
         return self._nodes.get(node) or self._nodes.setdefault(node, Watched())
 
-    def _note(self, step: str, subject: Address | None = None, count: int = 0, needed: int = 0) -> None:
+    def _record_step(
+        self, step: str, subject: Address | None = None, count: int = 0, needed: int = 0
+    ) -> None:
         event = SentinelChanged(self.address, step, self.master, self.opinion, subject, count, needed)
         self.simulation.cause = self.simulation.record(event)
 
@@ -115,14 +119,12 @@ class Sentinel(MortalActor):
 
     def kill(self) -> None:
         """Lose every opinion."""
-        super().kill()
         self._forget()
-        self._note("killed")
+        super().kill()
 
     def restart(self) -> None:
         """Watch the master in the configuration file."""
         super().restart()
-        self._note("restarted")
         self._keep_pinging()
 
     def carry_out(self, command: Command) -> bool:
@@ -139,7 +141,7 @@ class Sentinel(MortalActor):
             refuse(f"NOGOODSLAVE: {self.address} has no recent INFO from a replica with a priority above 0.")
         self.simulation.accept(command)
         self._begin_failover("selection")
-        self._note("forced")
+        self._record_step("forced")
         self._keep_stepping()
         return True
 
@@ -157,7 +159,7 @@ class Sentinel(MortalActor):
                 node.unanswered_since_us = simulation.now_us
             elif name == self.master and self.opinion == "ok":
                 self.opinion = "silent"
-                self._note("silent")
+                self._record_step("silent")
             if name in simulation.nodes:
                 self.send(name, 0, self.hello)
             left_us = node.unanswered_since_us + simulation.settings.down_after_us - simulation.now_us
@@ -180,11 +182,11 @@ class Sentinel(MortalActor):
         is_down = node.is_down or (is_replica and now_us - node.steady_since_us > patience_us)
         if is_down and not self._is_master_down:
             self.opinion, self._down_since_us, self._asked_us = "sdown", now_us, now_us - SECOND
-            self._note("sdown")
+            self._record_step("sdown")
             self._keep_stepping()
         elif not is_down and self.opinion != "ok":
             step, self.opinion = "up" if self._is_master_down else "answered", "ok"
-            self._note(step)
+            self._record_step(step)
 
     def receive(self, source: Address, shard: int, message: Signal) -> None:
         """Handle a node's answer, or another Sentinel's message."""
@@ -230,7 +232,7 @@ class Sentinel(MortalActor):
         is_sane = not self._is_master_down and master.pong is not None and master.pong.upstream is None
         wait_us = DEMOTION_WAIT_US if is_master else self.simulation.settings.failover_limit_us
         if is_sane and steady_us > wait_us:
-            self._note("demotes" if is_master else "repoints", name)
+            self._record_step("demotes" if is_master else "repoints", name)
             self.send(name, 0, ReplicaOf(self.master))
 
     def _reclaim(self) -> None:
@@ -254,7 +256,7 @@ class Sentinel(MortalActor):
         old, self.hello = self.master, hello
         self._nodes = {}
         self._forget_master()
-        self._note(step, old)
+        self._record_step(step, old)
 
     # --- agreeing and voting ------------------------------------------------------------------------
 
@@ -278,7 +280,7 @@ class Sentinel(MortalActor):
             failover = self._begin_failover("election")
             self._vote, self._asked_us = (self._epoch, self.address), now_us - SECOND
             failover.votes.add(self.address)
-            self._note("asks", None, 1, self._votes_needed)
+            self._record_step("asks", None, 1, self._votes_needed)
         if self._is_master_down and now_us - self._asked_us >= SECOND:
             self._asked_us = now_us
             for other in self._others:
@@ -290,7 +292,7 @@ class Sentinel(MortalActor):
         quorum = self.simulation.settings.watcher_quorum
         if (opinion := "odown" if count >= quorum else "sdown") != self.opinion:
             self.opinion = opinion
-            self._note(opinion, None, count, quorum)
+            self._record_step(opinion, None, count, quorum)
 
     def _on_question(self, asker: Address, question: DownQuestion) -> None:
         """Say whether the master is down, and vote for the first to ask in an epoch."""
@@ -298,7 +300,7 @@ class Sentinel(MortalActor):
         if is_known and question.epoch > self._vote[0] and question.epoch >= self._epoch:
             self._epoch, self._vote = question.epoch, (question.epoch, asker)
             self._hold_back()
-            self._note("votes", asker)
+            self._record_step("votes", asker)
         vote = self._vote if is_known and question.epoch else None
         self.send(asker, 0, DownAnswer(question.master, is_known and self._is_master_down, vote))
 
@@ -308,7 +310,7 @@ class Sentinel(MortalActor):
 
     @property
     def _votes_needed(self) -> int:
-        return max(len(SENTINELS) // 2 + 1, self.simulation.settings.watcher_quorum)
+        return sentinel_votes_needed(self.simulation.settings.watcher_quorum)
 
     # --- the failover -------------------------------------------------------------------------------
 
@@ -323,12 +325,12 @@ class Sentinel(MortalActor):
         now_us, count = self.simulation.now_us, len(failover.votes)
         if count >= self._votes_needed:
             failover.step = "selection"
-            self._note("elected", None, count, self._votes_needed)
+            self._record_step("elected", None, count, self._votes_needed)
         elif now_us - failover.since_us > min(
             ELECTION_TIMEOUT_US, self.simulation.settings.failover_limit_us
         ):
             self._failover = None
-            self._note("not elected", None, count, self._votes_needed)
+            self._record_step("not elected", None, count, self._votes_needed)
 
     def _candidates(self) -> list[tuple[int, int, NodeId]]:
         """Return the replicas that may be promoted, best first: by priority, then by offset
@@ -351,18 +353,18 @@ class Sentinel(MortalActor):
     def _select(self, failover: Failover) -> None:
         if not (candidates := self._candidates()):
             self._failover = None
-            self._note("no replica")
+            self._record_step("no replica")
             return
         _, lack, chosen = candidates[0]
         failover.step, failover.since_us, failover.chosen = "promotion", self.simulation.now_us, chosen
-        self._note("selects", chosen, int(any(other < lack for _, other, _ in candidates)))
+        self._record_step("selects", chosen, int(any(other < lack for _, other, _ in candidates)))
         self.send(chosen, 0, ReplicaOf(None))
         self.send(chosen, 0, self.hello)
 
     def _await_promotion(self, failover: Failover) -> None:
         if self.simulation.now_us - failover.since_us > self.simulation.settings.failover_limit_us:
             self._failover = None
-            self._note("times out", failover.chosen)
+            self._record_step("times out", failover.chosen)
 
     def _finish(self, epoch: int, chosen: NodeId) -> None:
         """Announce the new master, and point the replicas at it. The old master waits for `_correct`."""
@@ -374,24 +376,3 @@ class Sentinel(MortalActor):
             self.send(other, 0, self.hello)
         for name in replicas:
             self.send(name, 0, ReplicaOf(chosen))
-
-
-class FirstSentinel(Sentinel):
-    """The Sentinel S1."""
-
-    address = SENTINELS[0]
-
-
-class SecondSentinel(Sentinel):
-    """The Sentinel S2."""
-
-    address = SENTINELS[1]
-
-
-class ThirdSentinel(Sentinel):
-    """The Sentinel S3."""
-
-    address = SENTINELS[2]
-
-
-SENTINEL_CLASSES = FirstSentinel, SecondSentinel, ThirdSentinel

@@ -1,9 +1,9 @@
 /** The actions that a real system has, under its own names. */
-import { apart, isManaged, replicaOf } from "../../core/state.js";
+import { apart, groupOf, isManaged, replicaOf } from "../../core/state.js";
 import { operationWords, skinOf } from "../../core/vocabulary.js";
 import { endsOf } from "./actors.js";
-import { indexActions } from "./search-index.js";
-import { isSentinel, sentinelActions } from "./sentinels.js";
+import { CARDS } from "./cards.js";
+import { isCut } from "./groups.js";
 
 /**
  * Return what an action does, in the preset's words or else in its dialect's.
@@ -87,22 +87,29 @@ function repairs(state, node) {
 }
 
 /**
- * Return the actions for a controller, a store, the search index, or the person who promotes.
+ * Return the actions for an actor, or for the person who promotes.
  * @param {ClusterState} state @param {string} actor @returns {Action[]}
  */
 export function actorActions(state, actor) {
-  if (isSentinel(actor)) return sentinelActions(state, actor);
-  const ofLinks = endsOf(state, actor).flatMap((node) => {
-    if (!state.others.includes(actor)) {
-      const isReady = state.nodes[node].state === "up" && replicaOf(state, node).role !== "leader";
-      return isReady ? { label: `Promote ${node}`, commands: [`promote ${node}`] } : [];
-    }
-    const end = node in state.clients ? `client ${node}` : node;
-    return state.links[`${node}>${actor}`]?.cut || state.links[`${actor}>${node}`]?.cut
-      ? { label: `Reconnect ${end}`, commands: [`heal ${end} ${actor}`] }
-      : { label: `Cut the link to ${end}`, commands: [`cut ${end} ${actor}`] };
-  });
-  return actor === "index" ? [...indexActions(state), ...ofLinks] : ofLinks;
+  const own = state.actors[actor];
+  if (own === undefined) {
+    return Object.keys(state.nodes)
+      .filter((node) => state.nodes[node].state === "up" && replicaOf(state, node).role !== "leader")
+      .map((node) => ({ label: `Promote ${node}`, commands: [`promote ${node}`] }));
+  }
+  if (own.state === "dead") return [{ label: "Restart", commands: [`restart ${actor}`] }];
+  const ends = [...endsOf(state, actor), ...groupOf(state, actor)].filter((end) => end !== actor);
+  return [
+    ...(own.is_mortal ? [{ label: "Kill", commands: [`kill ${actor}`], about: own.kill_about }] : []),
+    ...own.menu,
+    ...(CARDS[actor]?.actions(state) ?? []),
+    ...ends.map((address) => {
+      const end = address in state.clients ? `client ${address}` : address;
+      return isCut(state, actor, address)
+        ? { label: `Reconnect ${end}`, commands: [`heal ${end} ${actor}`] }
+        : { label: `Cut the link to ${end}`, commands: [`cut ${end} ${actor}`] };
+    }),
+  ];
 }
 
 /**

@@ -1,16 +1,16 @@
-/** Whoever picks the leader in a real system: a controller, a coordination store, Sentinels, or you. Also the search index's links. */
+/** Draws the actors besides nodes and clients, as the state describes them, and the person who promotes. */
 import { drawCut, makeLink, troubleBetween } from "../lanes.js";
 import { laneY, pathOf } from "../layout.js";
 import { fit, Keyed, makeGrip, SANS, set, shape, textWidth, write } from "../svg.js";
 import { clientName } from "../wording.js";
-import { capital, withArticle } from "../../core/phrases.js";
+import { withArticle } from "../../core/phrases.js";
+import { groupOf } from "../../core/state.js";
 import { wordsOf } from "../../core/vocabulary.js";
 import { label } from "../dialects/neutral.js";
-import { indexWords } from "./search-index.js";
-import { isSentinel, railPath, sentinelReport, sentinelsOf, sharedTrouble } from "./sentinels.js";
+import { CARDS } from "./cards.js";
+import { railPath, sharedTrouble } from "./groups.js";
 
 /** @import { Layout } from "../layout.js" */
-/** @typedef {{ says: string, brief?: string, isNeeded: boolean, isDead?: boolean, marked?: string[] }} Report */
 
 /** The most nodes that get a chip each in an actor's box. */
 const CHIPS_MAX = 3;
@@ -39,51 +39,46 @@ export class Actors {
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
-    const sentinels = sentinelsOf(state).filter((name) => name in layout.others);
-    this.rails.update(sentinels, String, ({ line }, name) =>
-      set(line, { d: pathOf(railPath(layout, name, trunkX(layout, name))) }),
+    const grouped = state.others.filter((actor) => state.actors[actor].group && actor in layout.others);
+    this.rails.update(grouped, String, ({ line }, name) =>
+      set(line, { d: pathOf(railPath(layout, name, trunkX(state, layout, name))) }),
     );
     this.links.update(
-      // The Sentinels share the last one's links.
+      // A group shares its last member's links.
       state.others
-        .filter((actor) => !sentinels.slice(0, -1).includes(actor))
+        .filter((actor) => !groupOf(state, actor).slice(0, -1).includes(actor))
         .flatMap((actor) => endsOf(state, actor).map((end) => [end, actor]))
         .filter(([end]) => end in layout.nodes || end in layout.clients),
       String,
       (figure, [node, actor]) => drawLink(figure, node, actor, state, layout),
     );
-    const boxed = Object.keys(layout.others).filter((actor) => actor !== "index"); // That has a card.
+    const boxed = Object.keys(layout.others).filter((actor) => !state.actors[actor]?.has_card);
     this.boxes.update(boxed, String, (figure, actor) => drawActor(figure, actor, state, layout));
   }
 }
 
-/** Return where an actor's links go down. The Sentinels' all go down from the last one. @param {Layout} layout @param {string} actor */
-function trunkX({ others, clients }, actor) {
-  const from = isSentinel(actor) ? Object.values(others)[Object.keys(others).length - 1] : others[actor];
+/** Return where an actor's links go down. A group's go down from its last member. @param {ClusterState} state @param {Layout} layout @param {string} actor */
+function trunkX(state, { others, clients }, actor) {
+  const from = others[groupOf(state, actor).at(-1) ?? actor];
   // From a row of its own, the link passes the clients at the picture's edge.
   return from.y < clients[1].y ? from.x + from.width / 2 - 6 : from.x;
 }
 
 /** Return the nodes or clients that an actor talks to. @param {ClusterState} state @param {string} actor */
-export function endsOf(state, actor) {
-  const nodes = Object.keys(state.nodes);
-  if (actor !== "index") return nodes;
-  if (state.settings["search-index"] !== "log") return Object.keys(state.clients);
-  return nodes.filter((node) => node === (state.leaders[0] ?? state.search_index?.source));
-}
+export const endsOf = (state, actor) => state.actors[actor].status.ends ?? Object.keys(state.nodes);
 
 /**
- * Return the path from the search index to a client. Each client's passes below those of the nearer ones.
- * @param {Layout} layout @param {string} client @returns {Point[]}
+ * Return the path from an actor to a client. Each client's passes below those of the nearer ones.
+ * @param {Layout} layout @param {string} actor @param {string} client @returns {Point[]}
  */
-function writerPath({ others: { index }, clients, busY, busPitch }, client) {
-  const to = clients[client];
+function writerPath({ others, clients, busY, busPitch }, actor, client) {
+  const [from, to] = [others[actor], clients[client]];
   const depth = Object.keys(clients).length - Object.keys(clients).indexOf(client);
   const y = busY + (Object.keys(clients).length + depth - 1) * busPitch;
-  const x = index.y < to.y ? index.x + index.width / 2 - 12 + depth * 4 : index.x + (depth - 1) * 12;
+  const x = from.y < to.y ? from.x + from.width / 2 - 12 + depth * 4 : from.x + (depth - 1) * 12;
   const port = to.x + to.width * 0.2;
   return [
-    { x, y: index.y + index.height / 2 + 3 },
+    { x, y: from.y + from.height / 2 + 3 },
     { x, y },
     { x: port, y },
     { x: port, y: to.y + to.height / 2 + 3 },
@@ -92,20 +87,21 @@ function writerPath({ others: { index }, clients, busY, busPitch }, client) {
 
 /**
  * Return the path from an actor to a node: down, across below the clients' links, and past the hub on its right.
- * @param {Layout} layout @param {string} actor @param {string} node @returns {Point[] | null} null if that isn't drawn
+ * @param {ClusterState} state @param {Layout} layout @param {string} actor @param {string} node
+ * @returns {Point[] | null} null if that isn't drawn
  */
-export function actorPath(layout, actor, node) {
+export function actorPath(state, layout, actor, node) {
   const from = layout.others[actor];
   if (node in layout.others)
     return [...railPath(layout, actor, layout.others[node].x), railPath(layout, node, 0)[0]];
-  if (!layout.nodes[node]) return layout.clients[node] ? writerPath(layout, node) : null;
+  if (!layout.nodes[node]) return layout.clients[node] ? writerPath(layout, actor, node) : null;
   const { x: centre, y } = layout.nodes[node];
   const reach = layout.radius + 7;
   const port = Math.min(reach * 0.85, layout.column / 2 - 2);
   const busY = layout.busY + Object.keys(layout.clients).length * layout.busPitch;
-  const x = trunkX(layout, actor);
+  const x = trunkX(state, layout, actor);
   return [
-    ...(isSentinel(actor) ? railPath(layout, actor, x) : [{ x, y: from.y + from.height / 2 + 3 }]),
+    ...(state.actors[actor].group ? railPath(layout, actor, x) : [{ x, y: from.y + from.height / 2 + 3 }]),
     { x, y: busY },
     { x: centre + port, y: busY },
     { x: centre + port, y: y - Math.sqrt(reach ** 2 - port ** 2) },
@@ -117,14 +113,15 @@ export function actorPath(layout, actor, node) {
  * @param {ClusterState} state @param {Layout} layout
  */
 function drawLink(figure, node, actor, state, layout) {
-  const path = /** @type {Point[]} */ (actorPath(layout, actor, node)).slice(-4);
-  const { isCut, tag } = isSentinel(actor)
-    ? sharedTrouble(state, layout.look, node)
+  const path = /** @type {Point[]} */ (actorPath(state, layout, actor, node)).slice(-4);
+  const { group, has_card } = state.actors[actor];
+  const { isCut, tag } = group
+    ? sharedTrouble(state, layout.look, node, groupOf(state, actor))
     : troubleBetween(state, layout.look, node, actor, 0);
-  const name = isSentinel(actor) ? "the Sentinels" : actor;
+  const name = group ? `the ${group}s` : actor;
   const isWriter = node in layout.clients;
   set(figure.root, {
-    class: `link control ${actor === "index" ? "feed" : ""}${isCut ? " broken" : ""}`,
+    class: `link control ${has_card ? "feed" : ""}${isCut ? " broken" : ""}`,
     "data-id": `${node}-${actor}`,
     "aria-label": `Link ${isWriter ? clientName(state, layout.look, node) : node} and ${name}${tag && `, ${tag}`}`,
   });
@@ -146,40 +143,22 @@ function drawLink(figure, node, actor, state, layout) {
 }
 
 /** @param {ClusterState} state @param {string} actor */
-export const actorName = (state, actor) =>
-  label(state, actor, { you: "Operator", index: "Search index" }[actor] ?? capital(actor));
+export const actorName = (state, actor) => label(state, actor, state.actors[actor]?.title ?? "Operator");
 
-/** Return what an actor knows. @param {ClusterState} state @param {string} actor @returns {Report} */
-function reportOf(state, actor) {
-  if (isSentinel(actor)) return sentinelReport(state, actor);
-  if (actor === "controller") {
-    if (state.assignments.length === 0) return { says: "picks leaders", isNeeded: state.leaders[0] === null };
-    const { in_sync, leader } = state.assignments[0];
-    return { says: "in sync", isNeeded: leader === null, marked: in_sync };
-  }
-  if (actor === "index") return { says: indexWords(state), isNeeded: false };
-  if (actor === "store") {
-    const { holder, sync_standby, failsafe } = state.leader_key ?? {};
-    if (failsafe) return { says: `failsafe: ${failsafe} leads`, isNeeded: false };
-    if (state.settings["agent-sync"]) {
-      return { says: `key: ${holder ?? "free"}, sync: ${sync_standby ?? "none"}`, isNeeded: !holder };
-    }
-    return {
-      says: holder ? `${holder} holds the key` : "the key is free",
-      isNeeded: !holder,
-    };
-  }
+/** Return an actor's status, or that of the person who promotes. @param {ClusterState} state @param {string} actor @returns {ActorStatus} */
+function statusOf(state, actor) {
+  if (actor in state.actors) return state.actors[actor].status;
   const isNeeded = state.leaders[0] === null;
   return {
     says: isNeeded ? `promote ${withArticle(wordsOf(state).follower)}` : "handles failover",
-    isNeeded,
+    is_needed: isNeeded,
   };
 }
 
 /** Say what an actor knows: `in sync: A B`. @param {ClusterState} state @param {string} actor */
 export function reportWords(state, actor) {
-  const { says, marked } = reportOf(state, actor);
-  return marked ? `${says}: ${marked.join(" ") || "none"}` : says;
+  const { says, marked } = statusOf(state, actor);
+  return marked ? `${says}: ${marked.join(" ") || "none"}` : (CARDS[actor]?.words(state) ?? says);
 }
 
 /** @param {Element} layer */
@@ -204,7 +183,8 @@ function makeActor(layer) {
 /** @param {ReturnType<typeof makeActor>} figure @param {string} actor @param {ClusterState} state @param {Layout} layout */
 function drawActor(figure, actor, state, layout) {
   const { x, y, width, height } = layout.others[actor];
-  const { says, brief, isNeeded, isDead, marked } = reportOf(state, actor);
+  const { says, brief, is_needed: isNeeded, marked } = statusOf(state, actor);
+  const isDead = state.actors[actor]?.state === "dead";
   const name = actorName(state, actor);
   const nodes = Object.keys(state.nodes);
   const chips = marked && nodes.length <= CHIPS_MAX ? nodes : [];

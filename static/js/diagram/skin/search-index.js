@@ -28,9 +28,7 @@ export function indexWords(state) {
     return differs ? `${words} unlike ${state.leaders[0]}` : words;
   });
   if (rows.length > TOLD_MAX) told.push(`${rows.length - TOLD_MAX} more`);
-  const { source, problem } = state.search_index ?? {};
-  const feed = problem ? `${problem} on ${source}` : source ? `reads ${source}’s log` : "clients write to it";
-  return `${told.join(", ") || "empty"}; ${feed}`;
+  return `${told.join(", ") || "empty"}; ${state.actors.index.status.says}`;
 }
 
 /** Return the actions that the index's menu has besides those for its links. @param {ClusterState} state @returns {Action[]} */

@@ -3,7 +3,7 @@ import * as dialects from "../dialects/index.js";
 import { neutral } from "../dialects/neutral.js";
 import { actorActions, cancelActions, nodeActions } from "./actions.js";
 import { actorPath } from "./actors.js";
-import { indexRepairs } from "./search-index.js";
+import { actorRepairs } from "./cards.js";
 
 /** @param {Dialect} dialect @returns {Skin} */
 const makeSkin = (dialect) => ({
@@ -12,7 +12,7 @@ const makeSkin = (dialect) => ({
   cancelActions,
   actorActions,
   actorPath,
-  indexRepairs,
+  actorRepairs,
 });
 
 const SKINS = new Map(Object.entries(dialects).map(([name, dialect]) => [name, makeSkin(dialect)]));

@@ -48,9 +48,14 @@ interface Capabilities {
   disk?(state: ClusterState, node: string): DiskUse | null;
   actorActions?(state: ClusterState, actor: string): Action[];
   /** Return the path from an actor that's neither node nor client to one that is; null if that isn't drawn. */
-  actorPath?(layout: import("../layout.js").Layout, actor: string, end: string): Point[] | null;
+  actorPath?(
+    state: ClusterState,
+    layout: import("../layout.js").Layout,
+    actor: string,
+    end: string,
+  ): Point[] | null;
   /** Return the actions that the search index needs. */
-  indexRepairs?(state: ClusterState): Action[];
+  actorRepairs?(state: ClusterState): Action[];
 }
 
 /** How the page draws and labels a family. All but its capabilities apply only under a preset. */

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from server.cluster.actors import Actor
+from server.cluster.actors import ActorFactory
 from server.cluster.events import AgentDecided
 from server.cluster.messages import Address, Message, NodeId, NodeMessage, Signal, TimeoutNow
 from server.cluster.protocols.primary.agents.agent import Agent
@@ -35,9 +35,9 @@ class ManagedReplica(StreamingReplica):
         self.agent.sleep()
 
     @staticmethod
-    def actors(settings: Settings) -> tuple[type[Actor], ...]:
-        """Return the coordination store."""
-        return (CoordinationStore,)
+    def actors(settings: Settings) -> tuple[ActorFactory, ...]:
+        """Add the coordination store."""
+        return (*StreamingReplica.actors(settings), CoordinationStore)
 
     def on_signal(self, source: Address, message: Signal) -> None:
         """Pass a message to the server or to its agent. Each ignores the other's."""

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from server.cluster.actor_profiles import INDEX
+from server.cluster.actors import ActorFactory
 from server.cluster.commands import refuse
 from server.cluster.events import EntryApplied, EntryRevealed
 from server.cluster.log import ReplicatedLog
 from server.cluster.messages import (
-    INDEX,
     Address,
     AppendEntriesReply,
     ClientRequest,
@@ -22,7 +23,9 @@ from server.cluster.protocols.primary.streaming.primary import StreamingPrimary
 from server.cluster.protocols.primary.streaming.retention import Retention
 from server.cluster.protocols.primary.streaming.signals import CloseConnection, LogRecycled, StartReplication
 from server.cluster.protocols.primary.streaming.standby import StreamingStandby
+from server.cluster.search_index.actor import SearchIndex
 from server.cluster.search_index.decoding import DecodingPrimary
+from server.cluster.settings import Settings
 
 if TYPE_CHECKING:
     from server.cluster.machine import Node
@@ -67,6 +70,11 @@ class StreamingReplica(PrimaryReplica):
             sender.on_append_entries_reply(source, message)
         else:
             self.send(source, CloseConnection())
+
+    @staticmethod
+    def actors(settings: Settings) -> tuple[ActorFactory, ...]:
+        """Return the search index, if the run has one."""
+        return () if settings.search_index == "off" else (SearchIndex,)
 
     def on_signal(self, source: Address, message: Signal) -> None:
         """Open or close a connection."""
