@@ -52,6 +52,8 @@ class StartRequest:
     address: str | None = None
     framed: bool = False
     """True for a vote in the speaker's own slides."""
+    asks_first: bool = False
+    """True if a hall that this would change is to be returned as it is, with the `change` in words."""
 
 
 def open_halls(service: Service) -> Halls:
@@ -73,13 +75,17 @@ def start(service: Service, call: Call) -> Work[Reply]:
         check_sent(len(call.body))
         request = read_message({"halls": StartRequest}, "halls", call.json())
         asked = yield from _asked_for(service, request)
-        hall = yield from begin(service, call.visitor, asked, is_framed=request.framed)
+        disturbed = find_disturbed(service, call.visitor, asked) if request.asks_first else None
+        if disturbed is None:
+            hall = yield from begin(service, call.visitor, asked, is_framed=request.framed)
+        else:
+            hall = disturbed[0]
     except (CommandRefused, NoSuchPage) as problem:
         return refusal(str(problem))
     except BrokenFile as problem:
         return refusal(problem.fault)
     wall = f"{call.base}hall/{hall.code}"
-    links = {"wall": wall, "console": f"{wall}/console"}
+    links = {"wall": wall, "console": f"{wall}/console"} | ({"change": disturbed[1]} if disturbed else {})
     return data_reply({"ok": True, "code": hall.code, "title": hall.order.title, **links})
 
 

@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from tests.support.browser.hall import BET, PHONE, Console, Phone
+from tests.support.browser.outside_links import keep_a_task
 from tests.support.browser.pacing import new_context
 from tests.support.browser.visitor import PATIENCE_MS, Visitor
 from tests.support.serving import Server
@@ -86,6 +87,12 @@ def test_a_link_asks_before_it_replaces_a_run_with_the_visitor_s_commands(campus
     visitor.say("write mine 1")
     assert "write mine 1" in opens(43, "Keep my run")
     assert "seed: 43" in opens(43, "Open the link")
+
+
+@pytest.mark.night
+def test_a_link_asks_before_it_replaces_a_task_in_progress(campus: Campus) -> None:
+    page = campus.device().new_page()
+    keep_a_task(page, lambda path: campus.follow(page, path, rel="noreferrer"))
 
 
 @pytest.mark.night

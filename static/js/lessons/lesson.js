@@ -12,6 +12,7 @@ import { drawExplains } from "./explains.js";
 import { drawItems } from "./items.js";
 import { followFilms, setPlain } from "./plain-mode.js";
 import { markAll, offerPointing } from "../core/word-marks.js";
+import { mayLeave, wouldReplaceWork } from "./own-run.js";
 import { forgetOwnWords } from "./own-words.js";
 import { followPath } from "./path.js";
 import { NEWER_VERSION, fromNewerVersion } from "../learner/progress.js";
@@ -42,6 +43,8 @@ export class LessonPanel {
   /** @type {LessonState | null} */
   #drawn = null;
   #isAsked = false;
+  /** Whether the address may replace the room's run. @type {"unknown" | "asking" | "yes"} */
+  #consent = isFramed ? "yes" : "unknown";
   /** Set if this page asked for the next step, so that the focus moves with it. */
   #follows = false;
   /** @type {Map<string, Question>} */
@@ -261,6 +264,8 @@ export class LessonPanel {
     this.controls.change();
     const { store } = this.page;
     if (store.newest === null) return;
+    if (this.#consent === "unknown" && isConnected()) void this.#getConsent();
+    if (this.#consent === "asking") return;
     this.#proof?.change();
     const lesson = store.lesson?.id === this.id ? store.lesson : null;
     if (!this.#isAsked && isConnected()) this.#arrive(lesson);
@@ -270,6 +275,14 @@ export class LessonPanel {
     if (isElsewhere || lesson === this.#drawn) return;
     if (isOutdated(lesson, this.root)) return;
     this.#show(lesson);
+  }
+
+  async #getConsent() {
+    const [{ store }, wanted] = [this.page, this.root.dataset];
+    this.#consent = wouldReplaceWork(store, wanted) ? "asking" : "yes";
+    if (this.#consent === "yes" || store.lesson === null || !(await mayLeave(store.lesson, wanted))) return;
+    this.#consent = "yes";
+    this.change();
   }
 
   /** Draw again, after a change that the server knows nothing of. */

@@ -1,14 +1,17 @@
 /** Asks before a link from another site replaces the visitor's work. */
 import { make, makeButton, showDialog } from "../core/dom.js";
 
-/** A site of plain files has no server to tell it, and knows only the referrer. */
-export const isOutsideLink = () =>
-  "outsideLink" in document.body.dataset ||
-  (document.referrer !== "" && !document.referrer.startsWith(`${location.origin}/`));
+/** The server says so, or else `site/arrival.js`. */
+export const isOutsideLink = () => "outsideLink" in document.body.dataset;
 
-/** Resolve to whether the page's address may replace some work. @param {"run" | "draft"} noun @returns {Promise<boolean>} */
+/** Resolve to whether the page's address may replace some work. @param {"run" | "draft"} noun */
 export async function mayReplace(noun) {
-  if (!isOutsideLink()) return true;
+  const says = `This link opens another ${noun} in place of the one you’ve been working on.`;
+  return !isOutsideLink() || mayOpen(`Replace your ${noun}?`, says, `Keep my ${noun}`);
+}
+
+/** Ask, and resolve to whether the link is to open. @param {string} title @param {string} says @param {string} keep the other button */
+export async function mayOpen(title, says, keep) {
   const dialog = make("dialog.confirm", {
     "aria-labelledby": "confirm-title",
     "aria-describedby": "confirm-says",
@@ -16,19 +19,16 @@ export async function mayReplace(noun) {
   dialog.append(
     make(
       "div",
-      make("h2", { id: "confirm-title" }, `Replace your ${noun}?`),
-      make(
-        "p",
-        { id: "confirm-says" },
-        `This link opens another ${noun} in place of the one you’ve been working on.`,
-      ),
+      make("h2", { id: "confirm-title" }, title),
+      make("p", { id: "confirm-says" }, says),
       make(
         "div.row.wrap",
-        makeButton(`Keep my ${noun}`, () => dialog.close()),
+        makeButton(keep, () => dialog.close()),
         makeButton("Open the link", () => dialog.close("open"), { className: "button primary" }),
       ),
     ),
   );
+  dialog.addEventListener("keydown", (event) => event.stopPropagation()); // A wall would take it for a press.
   showDialog(dialog);
   await new Promise((resolve) => dialog.addEventListener("close", resolve));
   return dialog.returnValue === "open";

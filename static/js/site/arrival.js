@@ -9,6 +9,12 @@ const PRESENTED = /^(play|compare|systems(\/[^/]+)?|(lessons|interview|challenge
 /** The fields of a frame's address that set up the frame and not its run. */
 const FRAME_FIELD = /^(theme|start|size)=/;
 
+/** True unless one of the site's own pages led here. A link can hide its referrer, and so does a forwarder's folder. */
+export const isFromOutside = !(
+  document.referrer.startsWith(ROOT) &&
+  /^(index\.html|(?!.*\/index\.html).*\.html)?$/.test(document.referrer.slice(ROOT.length).split("?")[0])
+);
+
 /** The pages whose run has left its recording behind. */
 export const visited = new Kept(prefixOf("visited"));
 
@@ -69,6 +75,7 @@ export function arrive() {
   const asked = isEmbed ? new URLSearchParams(location.search).get("theme") : null;
   const theme = [asked, chosenTheme()].find((each) => each === "light" || each === "dark");
   if (theme) document.documentElement.dataset.theme = theme;
+  body.toggleAttribute("data-outside-link", isFromOutside);
   if ("room" in body.dataset) body.dataset.room = freshName();
   if ("hall" in body.dataset) body.dataset.hall = query.get("code") ?? "";
   if (body.dataset.page === "embed") readFrame();

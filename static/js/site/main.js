@@ -1,6 +1,6 @@
 /** Starts a page of the built site. It gives `core/connection.js` a stand-in for the server, then runs the page's own script. */
 import { make, saveFile } from "../core/dom.js";
-import { arrive, elsewhere, missingLecture } from "./arrival.js";
+import { arrive, elsewhere, isFromOutside, missingLecture } from "./arrival.js";
 import { attach, engine } from "./engine.js";
 import { ROOT, address, course, here, isEmbed } from "./here.js";
 import { findSlides, openSocket } from "./opening.js";
@@ -43,4 +43,8 @@ async function followLink(event) {
 document.documentElement.dataset.site = "";
 const other = elsewhere();
 if (other === null) void begin();
-else location.replace(other);
+else {
+  // The next page mustn't take this one for the visitor's own choice.
+  if (isFromOutside) document.head.append(make("meta", { name: "referrer", content: "no-referrer" }));
+  location.replace(other);
+}

@@ -1,5 +1,14 @@
 /** Opens a page's sockets: chooses what a room shows until the engine is ready, and starts a wall's hall. */
-import { elsewhere, isNewcomer, lessonTitle, namedStep, presented, visited } from "./arrival.js";
+import { mayOpen } from "../links/outside-link.js";
+import {
+  elsewhere,
+  isFromOutside,
+  isNewcomer,
+  lessonTitle,
+  namedStep,
+  presented,
+  visited,
+} from "./arrival.js";
 import { engine, start } from "./engine.js";
 import { course, here, isEmbed } from "./here.js";
 import { request } from "./requests.js";
@@ -26,6 +35,8 @@ async function download() {
   const isSentence =
     document.querySelector(`[data-sentence="${CSS.escape(query.get("at") ?? "")}"]`) !== null;
   const isAnother = isSentence || [...query.keys()].some((field) => RUN_FIELD.test(field));
+  // All lessons share one room, and a recording would hide the work in it from the question before replacing it.
+  if (isFromOutside && !isEmbed && visited.get(`room ${dataset.page}`) !== null) return null;
   const file = new Map(Object.entries(here.preludes)).get(namedStep ?? "");
   if (file === undefined || isAnother || !isNewcomer || elsewhere() !== null) return null;
   const response = await request(file).catch(() => null);
@@ -51,7 +62,7 @@ async function openRoom(auth) {
   const kept = parts === null ? still.recall() : null;
   const isStill = kept !== null && fits(kept[0].events[0][2]);
   const hear = (/** @type {string} */ name, /** @type {unknown} */ payload) => {
-    if (name === "keyframe") visited.set(here.path, "");
+    if (name === "keyframe") for (const each of [here.path, `room ${auth.page}`]) visited.set(each, "");
     still.follow(name, payload);
   };
   return open(auth, { parts: isStill ? kept : parts, isStill, hear });
@@ -91,11 +102,19 @@ async function openHall(auth) {
   const isReady = await start();
   if (isReady && auth.role === "console" && !engine.isShared) return closed(NO_SHARED_WORKER);
   if (auth.code || presented === null) return new EngineSocket("/hall", auth);
-  const response = await request("halls", { method: "POST", body: JSON.stringify({ address: presented }) });
-  const { ok, code, title, error } = await response.json();
+  const { ok, code, title, error } = await startHall(isFromOutside);
   if (!ok) return closed(error.says);
   dataset.hall = code;
   return new EngineSocket("/hall", { ...auth, code }).on("connect", () => name(title));
+}
+
+/** Start or resume the presented page's hall. @param {boolean} asksFirst @returns {Promise<any>} */
+async function startHall(asksFirst) {
+  const body = JSON.stringify({ address: presented, asks_first: asksFirst });
+  const answer = await (await request("halls", { method: "POST", body })).json();
+  if (!answer.ok || !answer.change) return answer;
+  const says = `You’re already giving “${answer.title}”. This link would ${answer.change}.`;
+  return (await mayOpen("Change your lecture?", says, "Back to my lecture")) ? startHall(false) : answer;
 }
 
 /** @param {string} title */
