@@ -44,6 +44,8 @@ HANDLERS = {
     "track": Route("GET", "/track.json", "runs:track"),
     "cure": Route("GET", "/cure.json", "runs:cure"),
     "why": Route("GET", "/why.json", "runs:why"),
+    "winners": Route("GET", "/winners.json", "runs:winners"),
+    "logs_read": Route("POST", "/logs/read.json", "runs:read_logs", FILE_BYTES_MAX + 1),
     "export": Route("GET", "/export/<name>", "runs:export"),
     "bring": Route("POST", "/scenario", "runs:open_scenario", FILE_BYTES_MAX + 1),
     "experiment_report": Route("GET", "/experiments/<name>/results.json", "experiments:report"),

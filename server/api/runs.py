@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from server.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
+from server.playground.elections import read_typed
 from server.rooms.downloads import REPLAY, make_file
 from server.rooms.room import Room, StillLoading
 from server.sharing import exchange
@@ -35,6 +37,26 @@ def why(service: Service, call: Call) -> Work[Reply]:
     numbers = (call.number(name, -1) for name in ("sequence", "operation", "at_us"))
     sequence, operation, at_us = (None if each < 0 else each for each in numbers)
     return _replayed(service, call, lambda key: service.rooms.why(key, sequence, operation, at_us))
+
+
+def winners(service: Service, call: Call) -> Work[Reply]:
+    """Return who can win an election, now or as of `?at_us=`."""
+    at_us = call.number("at_us", -1)
+    return _replayed(service, call, lambda key: service.rooms.winners(key, None if at_us < 0 else at_us))
+
+
+def read_logs(service: Service, call: Call) -> Work[Reply]:
+    """Return the settings for the logs and terms that a person has typed."""
+    yield from ()
+    try:
+        match json.loads(call.body):
+            case [str(logs), str(terms)]:
+                return data_reply(read_typed(logs, terms))
+    except CommandRefused as problem:
+        return refusal(str(problem), 200)  # The request itself was fine.
+    except (ValueError, RecursionError):
+        pass
+    return refusal("Send a JSON list of two texts: the logs and the terms.", 400)
 
 
 def _replayed(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from server.cluster.given_logs import NO_LOGS
 from server.cluster.phrases import counted
 from server.guarantees.judges import Judges
 
@@ -32,7 +33,10 @@ def label(promise: str) -> str:
 def headline(judges: Judges, promise: str) -> str:
     """Return a few words for a broken promise, such as `1 write lost`. Only `durable` has any otherwise."""
     if judges.verdicts()[promise].held is not False:
-        return _WORDS[promise][1] if promise == "durable" else ""
+        if promise != "durable":
+            return ""
+        is_given = judges.cluster.settings.get("logs", NO_LOGS) != NO_LOGS
+        return "No new write lost" if is_given else _WORDS[promise][1]
     if promise == "durable":
         return f"{counted(judges.lost_count, 'write')} lost"
     if promise == "available":

@@ -21,6 +21,7 @@ from typing import Any
 
 from server.cluster.events import OperationStarted
 from server.cluster.functions import FunctionCall, first_result
+from server.cluster.given_logs import NO_LOGS
 from server.cluster.messages import ClientId, LogEntry, NodeId
 from server.cluster.phrases import counted, entry_label, mention
 from server.guarantees.findings import Finding, Verdict, seconds
@@ -461,7 +462,10 @@ class Ledger:
     def verdict(self) -> Verdict:
         """Return `3 acknowledged, none lost`, or how many were lost and why the first one was."""
         if not self.lost_count:
-            return Verdict("Durable", True, f"{self.acknowledged:,} acknowledged, none lost")
+            says = f"{self.acknowledged:,} acknowledged, none lost"
+            if self.cluster.settings.get("logs", NO_LOGS) != NO_LOGS:
+                says += ". The given entries aren't judged: nothing says which of them got an OK."
+            return Verdict("Durable", True, says)
         brief = f"{self.lost_count:,} of {counted(self.acknowledged, 'acknowledged write')} lost"
         return Verdict("Durable", False, f"{brief}. {next(iter(self.lost.values()), '')}".rstrip(), brief)
 

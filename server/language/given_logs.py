@@ -111,8 +111,10 @@ def _stated(written: Any, sheet: Sheet) -> list[tuple[str, Any]]:
 def _plain(text: str) -> str:
     """Return a text without the subscripts, wide signs and invisible marks that come with a paste."""
     if len(text) > CHARACTERS_MAX:
-        refuse(f"That's {len(text):,} characters. The limit is {CHARACTERS_MAX:,}: paste only the logs.")
-    return "".join(each for each in unicodedata.normalize("NFKC", text) if unicodedata.category(each) != "Cf")
+        refuse(f"This text is too long. The limit is {CHARACTERS_MAX:,} characters: paste only the logs.")
+    return "".join(
+        each for each in unicodedata.normalize("NFKC", text) if unicodedata.category(each) not in ("Cf", "Cs")
+    )
 
 
 def _rows(written: Any) -> list[tuple[str, Any]]:

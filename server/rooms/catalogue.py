@@ -148,6 +148,7 @@ class Catalogue:
         return [
             system.describe()
             | {
+                "takes_logs": has_effect("logs", system.defaults.protocol),
                 "recordings": [
                     {"id": name, "title": f"{each.title}, recorded"}
                     for name, each in self.scenarios.items()

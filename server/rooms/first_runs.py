@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from server.cluster.families import PEERS
+from server.cluster.given_logs import NO_LOGS
 from server.playground.recipes import VARIANTS
 from server.run.start import CALM, Start
 from server.run.twin import TWIN
@@ -16,6 +17,8 @@ def new_playground(start: Start) -> Start:
 
     Otherwise the first write after a failover goes to the dead leader. The setting is part of the start, so
     stored rooms, links and lessons keep theirs."""
+    if start.scenario == CALM and start.settings.get("logs", NO_LOGS) != NO_LOGS:
+        start = replace(start, scenario=None)  # Nobody could take a calm start's first write.
     variant = VARIANTS.get(start.scenario or "")
     if start.scenario != CALM and (variant is None or variant.system != TEXTBOOK.name):
         return start

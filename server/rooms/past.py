@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from server.cluster.simulation import EVENTS_PER_STEP
 from server.lessons.play import LessonPlay
 from server.playground.cures import CureFrame, find_cure, find_result
+from server.playground.elections import Winners, find_winners
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.playground.repairs import find_repair
 from server.rooms.checkpoints import still_to_give
@@ -124,6 +125,22 @@ class Past:
         if (repair := (yield from self._replayer.sliced(room, find_repair(run, result)))) is not None:
             frame["repair"] = repair
         return frame
+
+    def winners(self, key: str, at_us: int | None) -> Work[Winners | None]:
+        """Return who can win at a moment of a room's run, or None if there's no such room.
+
+        Raises `CommandRefused` if its nodes don't vote."""
+        yield from self._own(self._table.find(key))
+        with self._table.lock:
+            if (room := self._table.find(key)) is None:
+                return None
+            run = room.simulated
+        if at_us is not None and at_us < run.now_us:
+            checkpoint = room.checkpoints.find(room.branches, room.branches.shown, at_us)
+            commands = [each for each in still_to_give(room.commands(), checkpoint) if each.at_us <= at_us]
+            run = yield from self._replayer.resumed(room, checkpoint)
+            yield from self._replayer.sliced(room, play_again(run, commands, at_us))
+        return (yield from self._replayer.sliced(room, find_winners(run)))
 
     def why(
         self, key: str, sequence: int | None, operation: int | None, at_us: int | None

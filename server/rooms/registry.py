@@ -84,6 +84,7 @@ class Rooms:
         self.own = actions.own
         self.branch, self.enter, self.undo = timelines.branch, timelines.enter, timelines.undo
         self.history, self.track, self.cure = past.history, past.track, past.cure
+        self.winners = past.winners
         self.why, self.without = past.why, partial(timelines.without, actions=actions)
 
     @property

@@ -10,6 +10,7 @@ from typing import Annotated, Literal
 
 from annotated_types import Interval, Len, MaxLen
 
+from server.cluster.given_logs import STORED_CHARACTERS_MAX
 from server.cluster.settings import LIMITS
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.requests import LessonRequest
@@ -29,8 +30,10 @@ Whole = Annotated[int, Interval(ge=0, le=INTEGER_MAX)]
 Moment = Annotated[int, Interval(ge=0, le=LIMITS.time_us_max)]
 
 
-Values = Annotated[dict[Word, Annotated[str, MaxLen(60)] | Whole | bool], MaxLen(SETTINGS_MAX)]
-"""Settings by name."""
+Values = Annotated[
+    dict[Word, Annotated[str, MaxLen(STORED_CHARACTERS_MAX)] | Whole | bool], MaxLen(SETTINGS_MAX)
+]
+"""Settings by name. Given logs are the longest value."""
 Press = Whole | None
 """Names the click or key press behind a request. *Undo* takes back the requests of one press together."""
 

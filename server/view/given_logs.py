@@ -77,7 +77,9 @@ class GivenLogsFold(Fold):
     @on(events.MessageSent)
     def _on_sent(self, event: events.MessageSent) -> None:
         if type(event.message) is AppendEntries and event.source == self.state["leaders"][0]:
-            self._set_next(event.target, event.message.previous_index + 1)
+            index = event.message.previous_index + 1
+            # The leader sends ahead of its answers, but the paper's next index only rises with one.
+            self._set_next(event.target, min(index, self.state["given"]["next"].get(event.target, index)))
 
     @on(events.MessageDelivered)
     def _on_delivered(self, event: events.MessageDelivered) -> None:

@@ -17,6 +17,7 @@ from server.web.site.command import site_files
 from server.web.site.folder import Files
 from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys
+from tests.support.browser.exercise import solve_figure_7
 from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
 from tests.support.browser.sharing import downloaded
 from tests.support.browser.site import (
@@ -576,3 +577,7 @@ def test_the_chosen_theme_stays_on_the_next_page(page: Page) -> None:
     )
     page.goto("/lessons")
     expect(page.locator("html")).to_have_attribute("data-theme", "dark")
+
+
+def test_an_exercise_with_given_logs(visitor: Visitor) -> None:
+    solve_figure_7(visitor)

@@ -87,6 +87,7 @@ def test_figure_7(system):
     assert [cluster.ask(f"log({node}).kept") for node in "ABCDEFG"] == [9, 4, 9, 9, 5, 3, 9]
     assert "A's election timer was fired" in cluster.why().says
     assert cluster.ask("lost") == 0
+    assert "given entries aren't judged" in cluster.verdicts()["durable"].says
 
 
 def test_the_next_index_backs_up_and_the_votes_have_reasons():

@@ -16,7 +16,7 @@ from server.lessons.cases.requests import CaseRequest
 from server.lessons.requests import LessonRequest
 from server.lessons.schema import LessonState
 from server.lessons.stories import film
-from server.playground import cures
+from server.playground import cures, elections
 from server.rooms import dispatcher
 from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
@@ -51,7 +51,7 @@ CALLED = {
 """Types with a different name in the page, because the browser already uses some of the names."""
 MODULES = (
     document, frames, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases, slides,
-    halls, homework, explanation,
+    halls, homework, explanation, elections,
 )  # fmt: skip
 KINDS = {
     CALLED.get(name, name): kind

@@ -10,6 +10,7 @@ import pytest
 
 from server.api.messages import read_request
 from server.cluster.commands import CommandRefused
+from server.language.given_logs import read_logs
 from server.rooms.catalogue import ours
 from server.rooms.dispatcher import Dispatcher
 from server.rooms.limits import RoomLimits
@@ -18,6 +19,8 @@ from server.rooms.room import Room
 from server.rooms.undo import IN_LESSON, NOTHING, POINTS_MAX
 from server.run.branches import BRANCHES_MAX, Branches, TimedCommand
 from server.web.stores.store import Store
+from server.work import finish
+from tests.support.given_logs import FIGURE_7
 from tests.support.rooms import FakeClock, Harness
 from tests.support.small_lesson import library
 
@@ -120,6 +123,31 @@ def test_a_restart_is_undone_with_all_its_branches() -> None:
     send(harness, "undo")
     assert (commands(harness), len(harness.last()["branches"])) == (["kill A"], 1)
     assert commands(opened(store)) == ["kill A"], "the store has gone back too"
+
+
+def test_given_logs_survive_a_restore_the_past_and_undo() -> None:
+    def winners(at_us: int | None = None) -> str:
+        return finish(harness.rooms.winners("key", at_us))["says"].partition(" can")[0]
+
+    store = Store(None)
+    harness = opened(store)
+    settings = {"logs": read_logs(FIGURE_7).stored, "elections": "by-hand"}
+    send(harness, "restart", scenario="calm-start", settings=settings)
+    harness.pass_time(1)
+    send(harness, "command", text="timeout G")
+    harness.pass_time(40)
+    harness.rooms.save()
+    harness = opened(store)
+    assert (winners(0), winners()) == ("A, C, D and G", "A, B, C, D, E, F and G")
+    assert finish(harness.rooms.why("key", None, None, None))["says"].startswith("You timed out G.")
+    send(harness, "branch", at_us=500_000, text="kill B,E", resumes=True)
+    assert winners() == "C and D"
+    send(harness, "undo")
+    send(harness, "undo")
+    assert (winners(), room(harness).run.commands) == ("A, C, D and G", [])
+    with pytest.raises(CommandRefused, match="need nodes that vote"):
+        send(harness, "restart", settings={**settings, "system": "kafka"})
+    assert winners() == "A, C, D and G"
 
 
 def test_a_restored_room_can_undo_its_commands() -> None:

@@ -46,6 +46,8 @@ class Setup(Reading):
         )
         if setup.at_us is not None and not setup.is_fresh:
             raise fields.error("at", "`at` works only in a new run: name its scene with `use`.")
+        if "logs" in setup.settings and not setup.is_fresh:
+            raise fields.error("logs", "`logs` works only in a new run: add `use: given-logs`.")
         return setup
 
     @property

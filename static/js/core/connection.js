@@ -217,6 +217,7 @@ export function connect(listener, page = document.body.dataset.page) {
     cure: (result) => replay(`cure.json?result=${result}&`),
     cause: (sequence, operation, atUs) =>
       replay(`why.json?sequence=${sequence ?? ""}&operation=${operation ?? ""}&at_us=${atUs}&`),
+    winners: (atUs) => replay(`winners.json?at_us=${atUs === null ? "" : whole(atUs)}&`),
     without: (omitted, until_us) => ask("without", { omitted, until_us }),
     retry: (result) => ask("retry", { result }),
     async track(operation) {

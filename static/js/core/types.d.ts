@@ -138,6 +138,8 @@ interface Connection {
   cure?(result: number): Promise<Cure | { error: Refusal } | null>;
   /** Play the run's commands again under that setting. */
   retry?(result: number): Promise<Answer>;
+  /** Find who can win an election: at a moment of the past, or now. */
+  winners?(atUs: number | null): Promise<Winners | { error: Refusal } | null>;
   /** Find what caused an event, or what became of an operation, as of a moment. */
   cause?(
     sequence: number | null,

@@ -2213,6 +2213,29 @@ interface Cause {
   until_us: number;
 }
 
+/** The settings for some rows that a person has typed. */
+interface TypedLogs {
+  logs: string;
+  terms: string;
+  /** The name of each node's row, unless that's its letter. */
+  names: Record<string, string>;
+}
+
+/** The outcome of one node's election. */
+interface Chance {
+  node: string;
+  wins: boolean;
+  says: string;
+  /** One line for each other node, or why this one can't stand. */
+  reasons: string[];
+}
+
+/** The answer to *Who can win?* */
+interface Winners {
+  says: string;
+  chances: Chance[];
+}
+
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
   action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";

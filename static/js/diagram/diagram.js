@@ -121,7 +121,10 @@ export class Diagram {
     // The first picture waits for its subjects, because they move everything else.
     const isEarly = hasSubjects(state, setup.look) && !parts.need("subjects") && this.layout === null;
     const isWaiting =
-      (needsSkins(state) && !parts.need("skins")) || (!!state.regions && !parts.need("regions")) || isEarly;
+      (!!state.given && !parts.need("rows")) ||
+      (needsSkins(state) && !parts.need("skins")) ||
+      (!!state.regions && !parts.need("regions")) ||
+      isEarly;
     this.host.classList.toggle("outdated", isWaiting && this.layout !== null);
     if (isWaiting) return false;
     keepLegible(this.host, this.layout?.scale ?? 1);
@@ -248,7 +251,8 @@ export class Diagram {
     const hasRows = logs === "rows" && replicas.some((each) => lastIndex(each) + each.discarded.length > 0);
     // Equal rows would hide what a function is about: the nodes' values.
     const part = look.part ?? (!isExcerpt ? "all" : hasRows && !state.computed ? "rows" : "nodes");
-    const cast = { ...this.#castOf(state, look, size.width, isExcerpt), part, logs, columns };
+    const given = state.given && logs === "rows" && this.parts.made.rows?.castOfWhole(state, size.width);
+    const cast = { ...this.#castOf(state, look, size.width, isExcerpt), part, logs, columns, ...given };
     const key = JSON.stringify(cast);
     if (this.layout && !isStale && key === this.#cast) return this.layout;
     this.#cast = key;
@@ -259,7 +263,7 @@ export class Diagram {
     askForHeight(
       this.host,
       leastHeight(size.width, whole),
-      leastHeight(size.width, { ...whole, part: "nodes" }),
+      leastHeight(size.width, { ...whole, part: given ? "rows" : "nodes" }),
     );
     this.host.classList.toggle("without-clients", fitting !== whole);
     this.#regionFrame = cast.row && this.parts.made.regions?.standInRegions(layout, cast.row);
@@ -289,7 +293,8 @@ export class Diagram {
 }
 
 /** Return how to draw the logs, if the nodes have any. @param {ClusterState} state @param {Look} look */
-const logsOf = (state, { logs }) => (dialectOf(state).hasEquals ? "none" : logs);
+const logsOf = (state, { logs }) =>
+  dialectOf(state).hasEquals ? "none" : state.given && logs !== "none" ? "rows" : logs;
 
 /** Return a state without the losses that a look holds back. @param {ClusterState} state @param {Look} look */
 function shownOf(state, look) {

@@ -38,6 +38,7 @@ import { clamp, SCALE_MIN, scaleToFit } from "./svg.js";
  * @property {number} logLines lines of text below each log; with none, its terms are left out too
  * @property {number} cellRows rows of cells in one log
  * @property {number} columns entries shown of each log, for logs drawn as rows
+ * @property {number} aside width beside rows that show whole logs; 0 for others
  * @property {number} rowPitch from one node's row to the next, for logs drawn as rows; 0 if they aren't
  * @property {number} [sidesY] top of a partition's sides, if each client stands on its own side
  * @property {number} foot height of the regions' names and round trips, below `bottom`; 0 without regions
@@ -109,7 +110,7 @@ export const LID_HEIGHT = 18;
 const SHARES_HEIGHT = 34;
 const RADIUS_MAX = 64;
 /** The radius and the widths that a picture needs before it's enlarged. */
-const ROOMY = { radius: 54, column: 124, width: 660 };
+const ROOMY = { radius: 54, column: 124, width: 660, cell: 32 };
 const COLUMN_MAX = 290;
 /** The least widths in large print: of a node's column, of one with a queue, and of a client with its gap. */
 const PRINT_MIN = { column: 42, tray: 64, client: 74 };
@@ -190,6 +191,7 @@ const BEND = 14;
  * @property {Part} [part]
  * @property {boolean} [lacksClients] true if the clients and other actors lie outside the box
  * @property {LogStyle} [logs]
+ * @property {number} [aside] as in the layout
  * @property {number} [columns] entries to show of each log, for logs drawn as rows
  */
 /** @typedef {{ meters: number, hasCards: boolean, hasStamps: boolean, hasInside: boolean, hasFaces: boolean, hasIndex: boolean, keyWidth: number }} SubjectCast the room that `subjects/` needs */
@@ -236,10 +238,12 @@ function roleHeightOf(width, { look, lanes, row, nodes }) {
   return look?.dropsDetails && lanes > 1 && column >= LABELS_BELOW_FROM ? ROLE_HEIGHT : 0;
 }
 
-/** Return as much of a picture as is readable in a box. The clients go first, and then the logs. @param {import("./svg.js").Extent} room @param {Cast} cast @returns {Cast} */
+/** Return as much of a picture as is readable in a box. The clients go first, and then the logs, unless they're given. @param {import("./svg.js").Extent} room @param {Cast} cast @returns {Cast} */
 export function fittingCast({ width, height }, cast) {
   const fits = (/** @type {Cast} */ each) => leastHeight(width, each) * SCALE_MIN <= height;
-  return [cast, { ...cast, lacksClients: true }].find(fits) ?? { ...cast, part: "nodes" };
+  return (
+    [cast, { ...cast, lacksClients: true }].find(fits) ?? { ...cast, part: cast.aside ? "rows" : "nodes" }
+  );
 }
 
 /** Return whether the actors need a row of their own, above the clients. @param {number} width @param {Cast} cast */
@@ -297,7 +301,12 @@ function measure(room, cast) {
       ? rowCount(cast) * (rowPitchFor(rowCount(cast)) - ROW_PITCH.least)
       : 0;
   const roomy = {
-    width: Math.max(ROOMY.width, circles && span * ROOMY.column, others.length && boxesWidth(cast)),
+    width: Math.max(
+      ROOMY.width,
+      circles && span * ROOMY.column,
+      others.length && boxesWidth(cast),
+      cast.aside ? cast.aside + Number(cast.columns) * ROOMY.cell : 0,
+    ),
     height: steadyHeightOf(SIZES[0]) + circles * ROOMY.radius + rowsGrowth,
   };
   const last = SIZES[SIZES.length - 1];
@@ -416,6 +425,7 @@ export function layOut(room, cast) {
     positions: hasLog && !size.isBrief && column >= LABELS_BELOW_FROM ? (cast.positions ?? 0) : 0,
     logLines: size.isBrief ? 0 : secondLine ? 2 : 1,
     columns,
+    aside: cast.aside ?? 0,
     nodes: Object.fromEntries(
       nodes.map((id, place) => [
         id,

@@ -33,7 +33,7 @@ import {
 /** @typedef {{ root: SVGElement, origin: Point, view: LogWindow | null, title: SVGElement, lag: SVGElement, note: SVGElement, store: SVGElement, trayTitle: SVGElement,
  *   terms: Keyed<{}>, cells: Keyed<CellFigure>, tray: Keyed<TrayFigure> }} LogFigure */
 
-const TERM_COLOURS = 6;
+export const TERM_COLOURS = 6;
 const CELL_GAP = 3;
 /** The most discarded entries to draw. */
 const TRAY_MAX = 5;
@@ -283,7 +283,8 @@ function logWords(state, replica, first, look) {
 }
 
 /** Return an entry's label as it's spoken. @param {Entry} entry */
-export const entryWords = ({ kind, label }) => (kind === "noop" ? "an empty entry" : label);
+export const entryWords = ({ kind, label }) =>
+  kind === "noop" ? "an empty entry" : kind === "given" ? "an entry" : label;
 
 /** @param {ClusterState} state @param {Entry} entry */
 function isLostEntry({ operations }, { operation, index, term }) {

@@ -23,7 +23,7 @@ export function needsOf(state) {
   return {
     term,
     timer: term || hasBadLink || leaders.some((leader) => nodes[leader ?? ""]?.state !== "up"),
-    commit: stuck.length > 0,
+    commit: stuck.length > 0 || "given" in state,
     told: operations.some(({ lost }) => lost),
     replay:
       operations.some(({ kind }) => kind === "read") ||

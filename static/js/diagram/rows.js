@@ -8,6 +8,9 @@ import { operationWords, skinOf } from "../core/vocabulary.js";
 import { ANSWERS_HEIGHT, COLUMNS, rowCount } from "./layout.js";
 import { entryWords, hasTicks, isReadable, isRecycled, makeTick, termColour } from "./logs.js";
 import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "./svg.js";
+import { Beside, drawTerm, WHOLE_PITCH_MAX } from "./whole-logs.js";
+
+export { castOfWhole } from "./whole-logs.js";
 
 /** @import { Layout } from "./layout.js" */
 /** @import { Box } from "./spots.js" */
@@ -22,6 +25,7 @@ import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textW
  * @property {Entry | null} entry
  * @property {string} leads the label for an empty entry that begins a term: `B leads`
  * @property {string | null} gone the entry that it had there and dropped
+ * @property {number} [goneTerm] that entry's term
  * @property {boolean} isLost whether `entry`, or else `gone`, was acknowledged and is lost
  * @property {boolean} isRecycled whether `entry` has left the log, and only its effect remains
  * @property {boolean} isStalled whether its node has stopped replicating before it
@@ -48,6 +52,8 @@ import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textW
 const PITCH_MAX = 130;
 /** From this width, a cell has room for a word such as “missing”. */
 const NAMED_FROM = 72;
+/** Below this width, only every fifth column has its index. */
+const INDEXED_FROM = 14;
 
 // --- what the logs hold ------------------------------------------------------------------------------
 
@@ -101,6 +107,7 @@ function cellOf(state, node, index) {
     entry,
     leads: author === undefined ? "new leader" : `${author} leads`,
     gone: gone?.label ?? null,
+    goneTerm: gone?.term,
     isLost: operation?.lost === true && operation.index === index && operation.term === shown?.term,
     isRecycled: entry !== null && isRecycled(replicaOf(state, node), index),
     isStalled: index >= stoppedAt(replicaOf(state, node)),
@@ -154,13 +161,14 @@ export function lossWords({ leaders: [leader] }, columns) {
 // --- where they stand --------------------------------------------------------------------------------
 
 /** Return the left edge of the first column, the distance between two, and a cell's size. @param {Layout} layout */
-export function gridOf({ width, isNarrow, rowPitch, columns, subjects }) {
-  const gap = isNarrow ? 3 : 6;
+export function gridOf({ width, isNarrow, rowPitch, columns, subjects, aside = 0 }) {
+  width -= aside;
+  const gap = aside && width < 20 * columns ? 1 : isNarrow || aside ? 3 : 6;
   const badge = isNarrow ? 34 : 46;
   const apart = isNarrow ? 8 : 16; // Extra space where entries are left out.
   const pitch = Math.min(
     (width - (isNarrow ? 12 : 24) - badge - apart + gap) / columns,
-    PITCH_MAX + (subjects?.keyWidth ?? 0),
+    (aside ? WHOLE_PITCH_MAX : PITCH_MAX) + (subjects?.keyWidth ?? 0),
   );
   const x = Math.round((width + badge - apart + gap - columns * pitch) / 2);
   return { x, pitch, apart, width: Math.floor(pitch - gap), height: rowPitch - (rowPitch < 32 ? 4 : 6) };
@@ -193,10 +201,11 @@ export class Rows {
     /** @type {Keyed<BadgeFigure>} */
     this.badges = new Keyed(() => makeBadge(this.root));
     /** @type {Keyed<ColumnFigure>} */
-    this.columns = new Keyed(() => makeColumn(this.root));
+    this.columns = new Keyed(() => makeColumn(this.beside.root));
     /** @type {Keyed<{ root: SVGElement }>} */
     this.frames = new Keyed(() => ({ root: shape("rect", { class: "loss", rx: 8 }, this.root) }));
     this.note = shape("text", { class: "note" }, this.root);
+    this.beside = new Beside(this.root);
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot what a text speaks of */
@@ -205,13 +214,16 @@ export class Rows {
     const nodes = Object.keys(state.nodes);
     const columns = columnsOf(state, layout.columns, spot);
     const xs = edgesOf(layout, columns);
-    const areMixed = hasTerms(columns) && state.run.has_terms !== false;
+    const areMixed = (layout.aside > 0 || hasTerms(columns)) && state.run.has_terms !== false;
     this.#drawn = { state, layout, columns, xs };
     const isBlank = nodes.every((node) => lastIndex(replicaOf(state, node)) === 0);
-    set(this.root, { class: isBlank ? "rows unwritten" : "rows", transform: `translate(0,${layout.logY})` });
+    set(this.root, {
+      class: layout.aside ? "rows whole" : isBlank ? "rows unwritten" : "rows",
+      transform: `translate(0,${layout.logY})`,
+    });
     const middle = grid.x - (layout.isNarrow ? 19 : 28);
-    write(this.title, "Logs");
-    set(this.title, { x: middle, y: ANSWER_Y + 4 });
+    write(this.title, layout.aside ? "index" : "Logs");
+    set(this.title, { x: middle, y: layout.aside ? ANSWERS_HEIGHT - 8 : ANSWER_Y + 4 });
     show(this.apart, isApart(columns));
     set(this.apart, {
       d: `M${xs[1] - grid.apart / 2 - (grid.pitch - grid.width) / 2},${ANSWERS_HEIGHT}V${rowY(layout, rowCount(layout))}`,
@@ -236,6 +248,7 @@ export class Rows {
       },
     );
     this.#drawLosses(this.#drawn);
+    this.beside.draw(this.#drawn, grid, lossesOf(columns).length > 0);
   }
 
   /** Frame the lost writes, and say below the longest frame what happened. @param {Drawn} drawn */
@@ -331,13 +344,14 @@ function drawBadge(figure, node, state, radius) {
 /** Centre of the answers; the index stands above them. */
 const ANSWER_Y = 25;
 
-/** @param {Element} layer @returns {ColumnFigure} */
-function makeColumn(layer) {
-  const root = shape("g", { class: "column" }, layer);
+/** @param {Element} above what lies on all columns @returns {ColumnFigure} */
+function makeColumn(above) {
+  const root = shape("g", { class: "column" });
+  above.before(root);
   return {
     root,
     focus: shape("rect", { class: "focus", rx: 8 }, root),
-    index: shape("text", { class: "index", y: 8, "aria-hidden": "true" }, root),
+    index: shape("text", { class: "index", "aria-hidden": "true" }, root),
     answers: new Keyed(() => makeAnswer(root)),
     cells: new Keyed(() => makeCell(root)),
   };
@@ -357,8 +371,10 @@ function drawColumn(figure, column, layout, areMixed) {
     tabindex: isEmpty ? -1 : 0,
   });
   set(figure.focus, { x: -3, y: 0, width: width + 6, height: rowY(layout, nodes.length - 1) + height + 3 });
-  write(figure.index, isEmpty ? "" : String(index));
-  set(figure.index, { x: width / 2 });
+  const isCrowded = width < INDEXED_FROM && index > 1 && index % 5 > 0;
+  write(figure.index, (isEmpty && !layout.aside) || isCrowded ? "" : String(index));
+  // Given entries have no answers between their index and their cells.
+  set(figure.index, { x: width / 2, y: layout.aside && writes.length === 0 ? ANSWERS_HEIGHT - 8 : 8 });
   const isPair = writes.length > 1;
   const size = (layout.isNarrow ? 12 : 14) - (isPair ? 2 : 0);
   figure.answers.update(
@@ -380,7 +396,8 @@ function drawColumn(figure, column, layout, areMixed) {
   );
   figure.cells.update(nodes, String, (cell, node) => {
     set(cell.root, { transform: `translate(0,${rowY(layout, nodes.indexOf(node))})` });
-    drawCell(cell, cells[node], layout, hasLoss(column), areMixed);
+    if (layout.aside) drawTerm(cell, cells[node], { width, height });
+    else drawCell(cell, cells[node], layout, hasLoss(column), areMixed);
   });
 }
 
@@ -418,7 +435,7 @@ function makeCell(layer) {
   const root = shape("g", { "aria-hidden": "true" }, layer);
   return {
     root,
-    box: shape("rect", { class: "box", rx: 6 }, root),
+    box: shape("rect", { class: "box" }, root),
     label: shape("text", { class: "label" }, root),
     term: shape("text", { class: "of-term", x: 4 }, root),
     gone: shape("text", { class: "gone" }, root),
@@ -448,7 +465,7 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
     class: cell.isStalled ? `${look} stalled` : look,
     "data-operation": entry?.operation ?? "",
   });
-  set(figure.box, { width, height });
+  set(figure.box, { width, height, rx: 6 });
   const isLow = height < 28;
   const size = layout.isNarrow || isLow ? 12 : 14;
   const hasTerm = !isEmpty && areMixed && !(layout.isNarrow && (isLow || gone !== null));

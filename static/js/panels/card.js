@@ -9,7 +9,9 @@ const CLOSED = "card-closed";
 const keyOf = (result) => (result ? `${result.id}@${result.at_us}` : "");
 
 export class Card {
-  #items = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("#tries [data-recipe], #overload")]);
+  #items = /** @type {HTMLElement[]} */ ([
+    ...document.querySelectorAll("#tries [data-recipe], #overload, #own-logs"),
+  ]);
   /** The parts that load on first use; null while they do. @type {Record<string, { root: HTMLElement, change(): void } | null>} */
   #parts = {};
   /** The newest result; null until the run has arrived. @type {string | null} */
@@ -25,7 +27,9 @@ export class Card {
     this.page = page;
     const press = (/** @type {string} */ id, /** @type {() => unknown} */ action) =>
       byId(id).addEventListener("click", action);
-    for (const item of this.#items) item.addEventListener("click", () => this.#start(item.dataset.recipe));
+    const edit = () => page.need(import("./given-logs.js"), ({ editLogs }) => editLogs(page));
+    for (const item of this.#items)
+      item.addEventListener("click", item.id === "own-logs" ? edit : () => this.#start(item.dataset.recipe));
     press("repeat-recipe", () => this.#start(page.store.whole?.recipe?.id));
     for (const id of ["end-recipe", "end-script"]) press(id, () => page.startOver());
     press("dismiss-result", () => {
@@ -84,6 +88,11 @@ export class Card {
       return new Result(this.page, (id) => this.#start(id));
     });
     this.#show("load", hasLoad, async () => new (await import("./overload.js")).LoadCard(this.page));
+    this.#show(
+      "given",
+      "given" in whole,
+      async () => new (await import("./given-logs.js")).GivenCard(this.page),
+    );
     this.#show(
       "script",
       isTelling,

@@ -46,6 +46,12 @@ export function nodeActions(store, node) {
   ];
   if (hasEquals) return actions;
   if (store.showsAll) return [...actions, remove];
+  const role = state.nodes[node].replicas[shard]?.role;
+  if (state.settings.elections && !("real" in state) && condition === "up" && role !== "leader") {
+    const command = `timeout ${node}${shard ? ` for ${shard}` : ""}`;
+    const place = state.settings.elections === "by-hand" ? 0 : actions.length;
+    actions.splice(place, 0, sends("timeout", "Time out", command, "asks for votes now"));
+  }
   if (node !== leader)
     actions.push(
       sends(
@@ -64,8 +70,7 @@ export function nodeActions(store, node) {
         "planned handover: it catches up first",
       ),
     );
-    if (state.nodes[node].replicas[shard]?.role === "leader")
-      actions.push(sends("rejoin", "Rejoin", `rejoin ${node}`));
+    if (role === "leader") actions.push(sends("rejoin", "Rejoin", `rejoin ${node}`));
   }
   return [...actions, remove];
 }

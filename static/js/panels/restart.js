@@ -39,3 +39,12 @@ export function restartWith(page, changes, seed) {
   }
   return page.restart({ ...first, settings, seed });
 }
+
+/** Start a cluster from given logs, with elections that wait. @param {Page} page @param {string} system @param {{ logs?: SettingValue, terms?: SettingValue }} given */
+export function startFromLogs(page, system, { logs = "none", terms = "highest" }) {
+  const settings = { logs, terms, elections: "by-hand", clients: 1 };
+  const asRaft = { replication: "quorum", discovery: "connections" };
+  return page.restart({
+    settings: system === "textbook" ? { ...settings, ...asRaft } : { system, ...settings },
+  });
+}

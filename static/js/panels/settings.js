@@ -122,6 +122,7 @@ function replicationHint(state) {
 function failoverHint({ settings }) {
   if (settings.failover === "manual")
     return "When the leader dies, nobody takes over until you promote a node.";
+  if (settings.elections === "by-hand") return "Elections wait until you time out a node.";
   const [shortest, longest] = ["min", "max"].map((end) =>
     duration(Number(settings[`election-timeout-${end}`]), EXACT),
   );

@@ -124,7 +124,21 @@ const destruction = (page) =>
     .map((node) => ({ verb: "wipe", label: `Destroy ${node}`, commands: [`wipe ${node}`] }));
 
 /** Return what a broken cluster needs next. @param {Acting} page @param {ClusterState} state */
-export const neededRepairs = (page, state) => [...firstPromotion(page, state), ...repairs(page, state)];
+export const neededRepairs = (page, state) => [
+  ...timeouts(page, state),
+  ...firstPromotion(page, state),
+  ...repairs(page, state),
+];
+
+/** Return the verb that starts an election, if those wait for a person. @param {Acting} page @param {ClusterState} state @returns {Repair[]} */
+function timeouts(page, { settings, nodes }) {
+  const more = Object.keys(settings.elections === "by-hand" ? nodes : {}).flatMap((node) =>
+    page
+      .nodeActions(node)
+      .flatMap(({ kind, commands }) => (kind === "timeout" ? { label: `Time out ${node}`, commands } : [])),
+  );
+  return more.length > 0 ? [{ verb: "timeout", label: "Time out…", more }] : [];
+}
 
 /** Return a promotion if only a person can give the cluster a working leader. @param {Acting} page @param {ClusterState} state one shard @param {number} shard @returns {Repair[]} */
 export function promotions(page, state, shard = page.store.shard) {

@@ -119,6 +119,8 @@ interface Preset {
   title: string;
   about: string;
   parameters: PresetParameter[];
+  /** True if a run can start from given logs. */
+  takes_logs: boolean;
   not_modelled: string[];
   sources: string[];
   compared: {

@@ -31,7 +31,10 @@ function cluster(state) {
   const nodes = Object.entries(state.nodes).map(([name, node]) => {
     const { log } = replicaOf(state, name);
     const entries = log.filter(({ kind }) => kind !== "noop").map(({ label }) => label);
-    const shown = (entries.length > ENTRIES_SHOWN ? "… " : "") + entries.slice(-ENTRIES_SHOWN).join(", ");
+    const terms = log.length > 0 ? `terms ${log.map(({ term }) => term).join(" ")}` : "";
+    const shown = state.given
+      ? terms
+      : (entries.length > ENTRIES_SHOWN ? "… " : "") + entries.slice(-ENTRIES_SHOWN).join(", ");
     return [name, labels[name] + (node.state === "paused" ? ", paused" : ""), shown || "empty"];
   });
   const requests = Object.values(state.operations)

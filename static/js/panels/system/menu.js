@@ -2,6 +2,7 @@
 import { address, request } from "../../core/connection.js";
 import { loadStyles, make } from "../../core/dom.js";
 import { openMenu } from "../menus.js";
+import { startFromLogs } from "../restart.js";
 import { capital } from "../../core/phrases.js";
 import { programOf } from "../../core/state.js";
 import { CALM } from "../../core/store.js";
@@ -62,14 +63,18 @@ export async function chooseSystem(page, button) {
     ({ name, tool }) =>
       name === system && !programOf(page.store.state) && configuration?.all.values[tool] !== "off",
   );
-  const actions = rows.map(({ name, title, about, parameters, tool }) => ({
+  /** @type {Action[]} */
+  const actions = rows.map(({ name, title, about, parameters, tool, takes_logs }) => ({
     label: title,
     about,
-    run: () =>
-      void page.restart({
-        scenario: CALM,
-        settings: parameters.length > 0 ? { system: name, ...(tool && { [tool]: "on" }) } : {},
-      }),
+    async run() {
+      const before = page.store.newest;
+      if (before?.given && takes_logs) return void (await startFromLogs(page, name, before.settings));
+      /** @type {Record<string, SettingValue>} */
+      const settings = parameters.length > 0 ? { system: name, ...(tool && { [tool]: "on" }) } : {};
+      if ((await page.restart({ scenario: CALM, settings })) && before?.given)
+        page.say(`${title} can’t start from given logs, so this is a new cluster. Undo brings yours back.`);
+    },
   }));
   if (!globalThis.site?.isCourse)
     actions.push(

@@ -74,8 +74,9 @@ export class Fitter {
   }
 
   /** Return whether the rows are too large to stand beside a slide's words, under their cluster. @param {ClusterState} state */
-  #hasWideRows({ nodes }) {
+  #hasWideRows({ nodes, given }) {
     const { logs, entries = COLUMNS } = this.look;
+    if (given) return logs !== "none";
     return logs === "rows" && (entries > NARROW_ENTRIES_MAX || Object.keys(nodes).length > NARROW_ROWS_MAX);
   }
 
@@ -89,6 +90,8 @@ export class Fitter {
       { logs: "none", part: "nodes" },
     ];
     if (logs === "none" || this.#hasChart) return [{ logs, part: "all" }, ...bare];
+    // Given logs are the subject, and their rows show the votes too.
+    if (state.given) return [{ logs, part: "all" }, { logs, part: "rows" }, ...bare];
     /** @type {Form[]} */
     const whole = [
       { logs, part: "all" },
@@ -127,6 +130,7 @@ export class Fitter {
   /** Return the forms that the evidence needs. @param {ClusterState[]} states @returns {Form[]} */
   #formsFor([last]) {
     const { logs } = this.look;
+    if (last.given && logs !== "none" && !this.#hasChart) return [{ logs, part: "rows" }];
     // These need the wall's width more than they need the clients.
     const isWide = this.stage.leastSize(this.#partOf(last), 0, { part: "nodes" }).width > NARROW_WIDTH;
     if (this.#hasChart || isWide) return [{ logs: "none", part: "nodes" }];

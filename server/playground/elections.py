@@ -1,0 +1,91 @@
+"""The card of a run with given logs: reads what a person has typed, and says who can win."""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+from server.cluster import Simulation
+from server.cluster.candidacies import Candidacy, who_can_win
+from server.cluster.commands import refuse
+from server.cluster.phrases import counted
+from server.language.given_logs import read_logs, read_terms
+from server.narration.ballots import briefly
+from server.narration.words import listed
+from server.run.run import Run
+from server.work import Work
+
+
+class TypedLogs(TypedDict):
+    """The settings for some rows that a person has typed."""
+
+    logs: str
+    terms: str
+    names: dict[str, str]
+    """The name of each node's row, unless that's its letter."""
+
+
+class Chance(TypedDict):
+    """The outcome of one node's election."""
+
+    node: str
+    wins: bool
+    says: str
+    reasons: list[str]
+    """One line for each other node, or why this one can't stand."""
+
+
+class Winners(TypedDict):
+    """The answer to *Who can win?*"""
+
+    says: str
+    chances: list[Chance]
+
+
+def read_typed(logs: str, terms: str) -> TypedLogs:
+    """Read the two fields of the dialog. Raises `CommandRefused`."""
+    sheet = read_logs(f"{logs}\n")  # Here, "none" isn't the setting's word for no logs.
+    names = {node: name for name, node in sheet.nodes.items() if name.strip("(). ").upper() != node}
+    return {"logs": sheet.stored, "terms": read_terms(terms, sheet), "names": names}
+
+
+def find_winners(run: object) -> Work[Winners]:
+    """Let each node of a run stand for election in a copy. Raises `CommandRefused`."""
+    if not isinstance(run, Run) or not isinstance(run.simulation, Simulation):
+        refuse("Only a single simulated cluster can try its elections.")
+    found, say = (yield from who_can_win(run.simulation)), run.system.wording.say
+    winners = [node for node, each in found.items() if each.wins]
+    needed = counted(max(each.needed for each in found.values()), "vote")
+    chances: list[Chance] = [
+        {
+            "node": node,
+            "wins": each.wins,
+            "says": _outcome(each),
+            "reasons": [*map(say, _reasons(each, list(found)))],
+        }
+        for node, each in found.items()
+    ]
+    return {"says": say(f"{listed(winners or ['No node'])} can win. It takes {needed}."), "chances": chances}
+
+
+def _outcome(candidacy: Candidacy) -> str:
+    if candidacy.obstacle:
+        return "already leads" if candidacy.wins else "can't stand"
+    count = 1 + sum(each.is_granted for each in candidacy.ballots)
+    if not candidacy.wins:
+        return (
+            f"loses with {counted(count, 'vote')}"
+            if count < candidacy.needed
+            else "doesn't get its votes in time"
+        )
+    return f"wins with {counted(count, 'vote')}{', on a later try' * (candidacy.rounds > 1)}"
+
+
+def _reasons(candidacy: Candidacy, nodes: list[str]) -> list[str]:
+    if candidacy.obstacle:
+        return [candidacy.obstacle]
+    answers = {candidacy.node: "votes for itself"} | {
+        each.voter: f"says {'yes' if each.is_granted else 'no'}: "
+        + briefly(each.reason, each.candidate_last, each.own_last)
+        for each in candidacy.ballots
+    }
+    return [f"{node} {answers.get(node, 'gives no answer')}" for node in nodes]

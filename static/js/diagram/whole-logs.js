@@ -1,0 +1,135 @@
+/**
+ * The rows of a run that starts from given logs, as an exercise prints them: whole, with a term in each cell.
+ * Beside each row stand its node's vote and the leader's next index for it.
+ */
+import { lastIndex, replicaOf } from "../core/state.js";
+import { ANSWERS_HEIGHT } from "./layout.js";
+import { entryWords, TERM_COLOURS, termColour } from "./logs.js";
+import { clamp, Keyed, MONO, offerWhole, set, shape, show, textWidth, write } from "./svg.js";
+
+/** @import { Layout } from "./layout.js" */
+/** @import { Cell, CellFigure, Drawn } from "./rows.js" */
+
+/** The widths beside the rows: for the next index, a vote with its reason, and a vote alone. */
+const ASIDE = { next: 38, reason: 128, sign: 20 };
+/** The badges, and the margins on both sides. */
+const AROUND = 52;
+/** The reasons give way if they'd leave a column less than this. */
+const PITCH_ROOMY = 19;
+export const WHOLE_PITCH_MAX = 64;
+/** Logs that grow stay whole up to this length, if there's room. */
+const GROWN_MAX = 24;
+
+/** Return how many columns to draw, and the width beside them. @param {ClusterState} state @param {number} width */
+export function castOfWhole(state, width) {
+  const logs = String(state.settings.logs)
+    .split("/")
+    .map((log) => log.split(","));
+  // A winner adds an entry of its own.
+  const given = 1 + Math.max(2, ...logs.map(({ length }) => length));
+  const hasRoom = (/** @type {number} */ aside) => width - AROUND - aside >= given * PITCH_ROOMY;
+  const aside = [ASIDE.next + ASIDE.reason, ASIDE.reason].find(hasRoom) ?? ASIDE.sign;
+  const fitting = (/** @type {number} */ pitch) => Math.floor((width - AROUND - aside) / pitch);
+  const digits = Math.max(...logs.flat().map(({ length }) => length));
+  const last = Math.max(...Object.keys(state.nodes).map((node) => lastIndex(replicaOf(state, node))));
+  const wanted = clamp(given, last, Math.min(GROWN_MAX, fitting(PITCH_ROOMY)));
+  return { columns: clamp(2, wanted, fitting(3 + 7 * digits)), aside };
+}
+
+/** @param {CellFigure} figure @param {Cell} cell @param {{ width: number, height: number }} size */
+export function drawTerm(figure, { entry, goneTerm, isLost, isFlushed, isCommitted }, { width, height }) {
+  const term = String(entry?.term ?? goneTerm ?? "");
+  // The colours repeat, so every other round of them is solid.
+  const isSolid = entry !== null && Math.ceil(entry.term / TERM_COLOURS) % 2 === 0;
+  const look = entry
+    ? `term-${termColour(entry.term)} ${isSolid ? "solid" : "tinted"} ${isFlushed ? "flushed" : "received"}`
+    : term
+      ? "dropped"
+      : "empty";
+  set(figure.root, {
+    class: `cell ${look}${isLost ? " lost" : ""}`,
+    "data-operation": entry?.operation ?? "",
+  });
+  set(figure.box, { width, height, rx: Math.min(5, width / 4) });
+  const full = entry?.key ? `${term} ${entry.label}` : term;
+  const label = textWidth(full, `11px ${MONO}`) <= width - 4 ? full : term;
+  const size = textWidth(label, `14px ${MONO}`) <= width - 4 ? 14 : 11;
+  write(figure.label, label);
+  set(figure.label, { x: width / 2, y: height / 2 + size * 0.36, "font-size": size });
+  offerWhole(figure.root, "", entry && entry.kind !== "given" ? `${entryWords(entry)}, of term ${term}` : "");
+  for (const unused of [figure.term, figure.gone, figure.applied]) show(unused, false);
+  show(figure.tick, isCommitted);
+  set(figure.tick, { transform: `translate(${width - 3},2) scale(${width < 30 ? 0.55 : 0.75})` });
+}
+
+/** Return a node's part in the last election: a sign, a few words, and a sentence. @param {GivenLogsState} given @param {string} node */
+function voteOf({ candidate, is_trial, votes }, node) {
+  if (node === candidate) return { tone: "yes", why: "its own vote", says: `${node} asked for votes.` };
+  if (!votes[node]) return { tone: "", why: "", says: "" };
+  const { is_granted, why } = votes[node];
+  const tone = is_granted ? "yes" : "no";
+  return {
+    tone,
+    why,
+    says: `${node} said ${tone} to ${candidate}${is_trial ? " in a pre-vote" : ""}: ${why}.`,
+  };
+}
+
+export class Beside {
+  /** @param {Element} layer */
+  constructor(layer) {
+    this.root = shape("g", { class: "beside" }, layer);
+    const heading = () => shape("text", { class: "heading", "aria-hidden": "true" }, this.root);
+    [this.nextTitle, this.voteTitle, this.key] = [heading(), heading(), heading()];
+    this.rows = new Keyed(() => {
+      const root = shape("g", { role: "img" }, this.root);
+      const [next, vote] = [shape("text", { class: "next" }, root), shape("text", {}, root)];
+      return { root, next, vote, caret: shape("path", { class: "caret" }, root) };
+    });
+  }
+
+  /** @param {Drawn} drawn @param {{ pitch: number, width: number, height: number }} grid @param {boolean} hasNote true if the line below the rows is taken */
+  draw({ state, layout, columns, xs }, { pitch, width, height }, hasNote) {
+    const {
+      given,
+      leaders: [leader],
+    } = state;
+    show(this.root, given !== undefined);
+    if (given === undefined) return;
+    const nodes = Object.keys(state.nodes);
+    const [hasNumbers, hasReasons] = [layout.aside > ASIDE.reason, layout.aside >= ASIDE.reason];
+    const end = xs[xs.length - 1] + pitch;
+    const voteX = end + (hasNumbers ? ASIDE.next : 0) + 6;
+    const edges = new Map(columns.map(({ index }, position) => [index, xs[position]]));
+    edges.set(columns[columns.length - 1].index + 1, end);
+    const hasNext = leader !== null && nodes.length > 1;
+    write(this.nextTitle, hasNext && hasNumbers ? "next" : "");
+    set(this.nextTitle, { x: end + 7, y: ANSWERS_HEIGHT - 8 });
+    const asks = hasReasons ? `${given.is_trial ? "pre-vote" : "vote"} for ` : "";
+    write(this.voteTitle, given.candidate ? `${asks}${given.candidate}?` : "");
+    set(this.voteTitle, { x: voteX, y: ANSWERS_HEIGHT - 8 });
+    write(
+      this.key,
+      hasNote ? "" : `Cells show terms.${hasNext ? ` Arrows show ${leader}’s next index.` : ""}`,
+    );
+    set(this.key, { x: xs[0], y: ANSWERS_HEIGHT + nodes.length * layout.rowPitch + 13 });
+    this.rows.update(nodes, String, (figure, node) => {
+      const next = hasNext ? (given.next[node] ?? 0) : 0;
+      const { tone, why, says } = voteOf(given, node);
+      const label = `${says}${next ? ` ${leader}’s next index for ${node} is ${next}.` : ""}`.trim();
+      set(figure.root, {
+        transform: `translate(0,${ANSWERS_HEIGHT + nodes.indexOf(node) * layout.rowPitch + height / 2})`,
+        "data-row": node,
+        "aria-label": label,
+        "aria-hidden": String(label === ""),
+      });
+      write(figure.next, next && hasNumbers ? String(next) : "");
+      set(figure.next, { x: end + ASIDE.next / 2, y: 4.5 });
+      write(figure.vote, tone && `${tone === "yes" ? "✓" : "✗"} ${hasReasons ? why : ""}`);
+      set(figure.vote, { class: `ballot ${tone}`, x: voteX, y: 4.5 });
+      show(figure.caret, edges.has(next));
+      const length = Math.min(10, width / 2.5);
+      set(figure.caret, { d: `M${(edges.get(next) ?? 0) - 3},-7l${length},7l${-length},7z` });
+    });
+  }
+}
