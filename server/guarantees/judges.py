@@ -180,6 +180,8 @@ class Judges:
                 own.pop(event.setting, None)
         else:
             self.cluster.own_settings.setdefault(event.node, {})[event.setting] = event.value
+        if event.setting == "logs":
+            self._verdicts = None
         if event.setting == "shards":
             self.cluster.shard_count = max(self.cluster.shard_count, int(event.value))
 

@@ -92,6 +92,7 @@ def test_figure_7(system):
 
 def test_the_next_index_backs_up_and_the_votes_have_reasons():
     run = Run(settings=read_settings({"logs": FIGURE_7, "elections": "by-hand"}))
+    assert run.state["verdicts"]["durable"]["headline"] == "No new write lost"
     run.command("timeout G")
     seen = {}
     while run.now_us < 5_000_000 and run.step():

@@ -105,13 +105,11 @@ export class Beside {
     const hasNext = leader !== null && nodes.length > 1;
     write(this.nextTitle, hasNext && hasNumbers ? "next" : "");
     set(this.nextTitle, { x: end + 7, y: ANSWERS_HEIGHT - 8 });
+    const cells = columns[1].index > 2 ? "Earlier entries don’t fit" : "Cells show terms";
     const asks = hasReasons ? `${given.is_trial ? "pre-vote" : "vote"} for ` : "";
     write(this.voteTitle, given.candidate ? `${asks}${given.candidate}?` : "");
     set(this.voteTitle, { x: voteX, y: ANSWERS_HEIGHT - 8 });
-    write(
-      this.key,
-      hasNote ? "" : `Cells show terms.${hasNext ? ` Arrows show ${leader}’s next index.` : ""}`,
-    );
+    write(this.key, hasNote ? "" : `${cells}.${hasNext ? ` Arrows show ${leader}’s next index.` : ""}`);
     set(this.key, { x: xs[0], y: ANSWERS_HEIGHT + nodes.length * layout.rowPitch + 13 });
     this.rows.update(nodes, String, (figure, node) => {
       const next = hasNext ? (given.next[node] ?? 0) : 0;

@@ -194,6 +194,7 @@ export class GivenCard {
     }
     const isHeld = whole.settings.elections === "by-hand";
     setText(this.#about, isHeld ? "Elections wait for you. Time out a node to let it ask for votes." : "");
+    this.#about.hidden = this.page.store.script?.lines.some(({ done }) => !done) ?? false;
     setText(this.#timers, isHeld ? "Let the timers run" : "Hold the timers");
     this.#timers.hidden = whole.settings.failover === "manual";
     if (run === this.#run) return;

@@ -135,7 +135,7 @@ function timeouts(page, { settings, nodes }) {
   const more = Object.keys(settings.elections === "by-hand" ? nodes : {}).flatMap((node) =>
     page
       .nodeActions(node)
-      .flatMap(({ kind, commands }) => (kind === "timeout" ? { label: `Time out ${node}`, commands } : [])),
+      .flatMap(({ kind, commands }) => (kind === "timeout" ? { label: node, commands } : [])),
   );
   return more.length > 0 ? [{ verb: "timeout", label: "Time out…", more }] : [];
 }
