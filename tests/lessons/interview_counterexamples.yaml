@@ -85,7 +85,7 @@ give-read-your-writes/leader:
 
 give-read-your-writes/token:
   refutes: With a token, you always read your own write.
-  condition: unless a failover loses
+  condition: failover loses
   set: {failover: "manual", session: "read-your-writes"}
   do: >-
     cut A followers; write x 1; wait until last_write.ok; kill A; promote B; wait 1s; write y 1 by 2 to B;
@@ -94,7 +94,7 @@ give-read-your-writes/token:
 
 comment-vanishes/leader:
   refutes: Reads from the leader never go backwards.
-  condition: until a failover
+  condition: or is replaced
   set: {failover: "manual"}
   do: >-
     cut A followers; write x 1 by 2; wait until last_write.ok; read x; wait until not last_read.pending within
@@ -242,7 +242,7 @@ semi-sync-loss/fix:
 
 how-many-leaders/one:
   refutes: With one leader, a seat can't be sold twice.
-  condition: unless a failover loses
+  condition: failover loses
   set: {failover: "manual"}
   do: >-
     cut A followers; cas seat none ann; wait until last_write.ok; kill A; promote B; wait 1s; cas seat none
@@ -273,3 +273,373 @@ redis-loses-writes/minimum:
   do: >-
     wait 12s; partition A B client 1 | C S1 S2 S3; load writes 1/s; wait 90s
   shows: "lost > 60"
+
+estimate-loss/can-discard:
+  refutes: Rejoining discards the extra writes.
+  condition: can discard
+  set: {system: "mysql"}
+  do: >-
+    cut A followers; write x 1; wait 1s; kill A; heal; promote B; wait 2s; restart A; rejoin A; write y 1 to
+    B; wait 5s
+  shows: "store(A).y == 1 and store(A).x == 1 and store(B).x == none"
+
+explain-leader-follower/deterministic:
+  refutes: The same writes in the same order give the same data.
+  condition: deterministic
+  set: {log_format: "statements"}
+  do: >-
+    compute id uuid(); wait 3s
+  shows: "log(A) == log(B) and store(A) != store(B)"
+
+explain-leader-follower/has-that-part:
+  refutes: A follower picks up where it left off.
+  condition: still has that part
+  set: {system: "postgresql", wal_keep_size: 2}
+  do: >-
+    kill C; load writes 5/s; wait 2s; restart C; wait 6s
+  shows: "node(C).wal_gone"
+
+explain-leader-follower/usually-takes:
+  refutes: Failover takes seconds.
+  condition: usually takes
+  set: {system: "raft", election_timeout: 150, heartbeat_interval: 30}
+  do: >-
+    kill A; wait 600ms
+  shows: "leader != none"
+
+keep-consistent/two-of-three:
+  refutes: With a majority, a dead follower holds nobody up.
+  condition: say two of three
+  set: {replication: "quorum", nodes: 2}
+  do: >-
+    kill B; write x 1; wait 9s
+  shows: "not op(1).ok"
+
+keep-consistent/you-have-two:
+  refutes: A dead replica doesn't hold up semi-sync.
+  condition: if you have two
+  set: {system: "mysql", rpl_semi_sync_source_enabled: "ON", nodes: 2}
+  do: >-
+    kill B; write x 1; wait 9s
+  shows: "op(1).pending"
+
+keep-consistent/its-own-changes:
+  refutes: A token makes reads fresh.
+  condition: its own changes
+  set: {session: "read-your-writes"}
+  do: >-
+    latency A C 2s; write x 1; wait until op(1).ok; read x from C by 2; wait 1s
+  shows: "op(2).stale"
+
+keep-consistent/each-write-to:
+  refutes: A write is durable on the replica that confirmed it.
+  condition: gets each write to
+  set: {system: "mariadb", rpl_semi_sync_master_enabled: "ON"}
+  do: >-
+    set apply 5s on B; cut A C; write x 1; wait until op(1).ok; kill A,B; restart B; wait 1s; promote
+    freshest; wait 9s
+  shows: "op(1).latency < 1s and lost == 1"
+
+handle-failover/can-carry-on:
+  refutes: A cut-off leader carries on unless somebody fences it.
+  condition: can carry on
+  set: {}
+  do: >-
+    partition A; wait 20s
+  shows: "node(A).up and node(A).role != leader"
+
+handle-failover/it-on-disk:
+  refutes: A write that a majority has received is never lost.
+  condition: has it on disk
+  set: {replication: "quorum", level: "received"}
+  do: >-
+    set flush 5s on B; cut A C; write x 1; wait until op(1).ok; kill A,B; restart B; wait 20s
+  shows: "lost == 1"
+
+estimate-loss/a-majoritys-disks:
+  refutes: Waiting for a majority loses nothing.
+  condition: a majority's disks
+  set: {replication: "quorum", level: "received"}
+  do: >-
+    set flush 5s on B; cut A C; write x 1; wait until op(1).ok; kill A,B; restart B; wait 20s
+  shows: "lost == 1"
+
+handle-failover/only-helps-if:
+  refutes: Refusing its term keeps an old leader from accepting writes.
+  condition: only helps if
+  set: {failover: "manual", fencing: "on"}
+  do: >-
+    partition A client 1 | B C client 2; promote B; wait 2s; write x 1 to A; wait 2s
+  shows: "op(1).ok and lost == 1"
+
+handle-failover/reach-each-other:
+  refutes: Patroni only promotes the standby that is furthest ahead.
+  condition: that can reach each other
+  set: {system: "postgresql", patroni: "on"}
+  do: >-
+    cut A B; write x 1; wait 1s; partition C; kill A; wait 60s
+  shows: "leader == B and log(C).writes > log(B).writes"
+
+handle-failover/successor-catch-up:
+  refutes: Stopping the old leader first loses nothing.
+  condition: lets its successor catch up
+  set: {system: "mysql"}
+  do: >-
+    cut A B; write x 1; wait 1s; shutdown A; wait 5s; promote B; wait 1s
+  shows: "lost == 1"
+
+real-system/as-in-sync:
+  refutes: With a minimum of two in sync, Kafka never hangs.
+  condition: Once only one replica counts as in sync
+  set: {system: "kafka", min_insync_replicas: 2}
+  do: >-
+    cut A followers; write x 1; wait 20s
+  shows: "op(1).pending"
+
+write-heavy/the-same-row:
+  refutes: Waiting for a follower never limits throughput.
+  condition: unless they lock the same row
+  set: {system: "postgresql", synchronous_standby_names: "b", latency: "50ms", outstanding: "none"}
+  do: >-
+    load writes 40/s on x; wait 3s
+  shows: "throughput(writes) < 12"
+
+replica-or-backup/can-survive:
+  refutes: A copied write survives a dead disk.
+  condition: can survive
+  set: {system: "redis"}
+  do: >-
+    write x 1; wait 3s; expect store(B).x == 1; wipe A; restart A; wait 20s
+  shows: "all n in nodes: store(n).x == none"
+
+replica-or-backup/some-replicas:
+  refutes: Replicas copy an empty leader.
+  condition: Some replicas
+  set: {system: "kafka"}
+  do: >-
+    write x 1; wait 3s; wipe A; restart A; wait 20s
+  shows: "store(B).x == 1"
+
+diagnose-lag/writes-come-in:
+  refutes: A flat lag means that every write is equally late.
+  condition: while writes come in
+  set: {system: "postgresql"}
+  do: >-
+    cut A C; write x 1; wait 30s
+  shows: "held(lag(C) == 1, 25s)"
+
+diagnose-lag/can-look:
+  refutes: Without writes, every follower looks up to date.
+  condition: can look
+  set: {system: "postgresql"}
+  do: >-
+    cut A C; write x 1; wait 30s
+  shows: "held(lag(C) == 1, 25s)"
+
+give-read-your-writes/crash-or-failover:
+  refutes: Only a failover can defeat a token.
+  condition: a crash or failover
+  set: {system: "postgresql", synchronous_commit: "off", session: "both"}
+  do: >-
+    set flush 1s on A; write x 1; wait until op(1).ok; kill A; restart A; wait 1s; write y 1 by 2; wait 9s;
+    read x from B; wait 2s
+  shows: "leader == A and op(3).ok and op(3).value == none"
+
+give-read-your-writes/write-is-lost:
+  refutes: A token for writes and reads keeps both promises.
+  condition: as long as no write is lost
+  set: {failover: "manual", session: "both"}
+  do: >-
+    cut A followers; write x 1; wait 1s; kill A; heal; promote B; wait 2s; write y 1 by 2 to B; wait 2s; read
+    x from B; wait 9s
+  shows: "not read_your_writes"
+
+give-read-your-writes/only-moves-forward:
+  refutes: Each follower moves forward.
+  condition: only moves forward
+  set: {system: "redis", sentinel: "off"}
+  do: >-
+    write x 1; wait 3s; read x from C; wait 1s; kill C; restart C; read x from C; wait 1s
+  shows: "always(leader == A) and not monotonic_reads"
+
+comment-vanishes/or-is-replaced:
+  refutes: A leader's answers only go backwards in a failover.
+  condition: until it crashes or is replaced
+  set: {system: "redis", sentinel: "off"}
+  do: >-
+    write x 1; wait 1s; read x from A; wait 1s; kill A; restart A; read x from A; wait 1s
+  shows: "leader == A and not monotonic_reads"
+
+comment-vanishes/a-node-fails:
+  refutes: A token or a sticky session keeps values from going backwards.
+  condition: until a node fails
+  set: {failover: "manual", session: "both"}
+  do: >-
+    cut A B; write x 1 by 2; wait 2s; read x from C; wait 1s; kill A; promote B; wait 3s; read x from C; wait
+    3s
+  shows: "not monotonic_reads"
+
+pick-a-timeout/writes-and-elections:
+  refutes: Majority writes and fencing lose no data.
+  condition: for writes and elections
+  set: {replication: "quorum"}
+  do: >-
+    cut A C; write x 1; wait until op(1).ok; kill A; promote C; wait 3s
+  shows: "lost == 1"
+
+pick-a-timeout/with-equal-timeouts:
+  refutes: Without random timeouts, all nodes run at once.
+  condition: With equal timeouts
+  set: {election_timeout_min: "3s", election_timeout_max: "3s"}
+  do: >-
+    set election-timeout-max 5s on C; set election-timeout-min 5s on C; wait 2s; kill A; wait 9s
+  shows: "leader == B and term == 2"
+
+retry-a-write/value-is-back:
+  refutes: Compare-and-set prevents a duplicate.
+  condition: unless the old value is back
+  set: {retries: 1, idempotent_retries: "off"}
+  do: >-
+    cut A -> client 1; cas x none 1; wait 2s; delete x by 2; wait 2s; expect store(A).x == none; heal; wait 9s
+  shows: "op(1).ok and store(A).x == 1"
+
+estimate-loss/all-of-them:
+  refutes: min-replicas-to-write limits the loss.
+  condition: cut off from all of them
+  set: {system: "redis", min_replicas_to_write: 1, min_replicas_max_lag: 2}
+  do: >-
+    wait 12s; partition A B client 1 | C S1 S2 S3; load writes 1/s; wait 90s
+  shows: "lost > 60"
+
+prevent-split-brain/on-its-own:
+  refutes: With two of three, an old leader can't confirm writes.
+  condition: a leader on its own
+  set: {system: "postgresql", synchronous_standby_names: "ANY 1 (b,c)"}
+  do: >-
+    partition A C | B; promote B; wait 1s; write x 1 to A; wait 2s
+  shows: "op(1).ok and leaders == 2"
+
+prevent-split-brain/checking-a-lease:
+  refutes: A lease stops stale reads, even if they don't check it.
+  condition: Checking a lease
+  set: {system: "postgresql", patroni: "on"}
+  do: >-
+    partition A | B C store; wait 50s; write x 1 by 2 to leader; wait 1s; read x from A; wait 1s
+  shows: "op(2).stale"
+
+prevent-split-brain/quorum-theres-no:
+  refutes: In an even split, no write is acknowledged.
+  condition: With a quorum, there's no
+  set: {system: "postgresql", nodes: 4}
+  do: >-
+    partition A B | C D; write x 1; wait 1s
+  shows: "op(1).ok"
+
+extra-entries/old-leader-first:
+  refutes: A planned switchover leaves no extra entries.
+  condition: if the old leader first
+  set: {system: "kafka", acks: 1}
+  do: >-
+    cut A B; write x 1; wait 1s; switchover B; wait 90s
+  shows: "lost == 1"
+
+leader-reads/this-leaders:
+  refutes: Without faults, every leader's reads are up to date.
+  condition: this leader's
+  set: {system: "kafka", acks: 1}
+  do: >-
+    latency A C 1s; write x 1; wait until op(1).ok; read x from A; wait 100ms
+  shows: "op(2).stale"
+
+explain-cap/writes-and-elections:
+  refutes: Majority writes and checked reads are linearizable.
+  condition: writes and elections
+  set: {replication: "quorum", leader_reads: "read-index"}
+  do: >-
+    cut A C; write x 1; wait until op(1).ok; kill A; promote C; wait 3s; read x from C; wait 3s
+  shows: "op(2).ok and not linearizable"
+
+explain-cap/and-the-controller:
+  refutes: A cut-off Kafka leader can't acknowledge acks=all.
+  condition: and the controller
+  set: {system: "kafka"}
+  do: >-
+    cut A followers; wait 50s; write x 1; wait 1s
+  shows: "op(1).ok"
+
+explain-cap/can-take-writes:
+  refutes: Redis takes writes on both sides of a split.
+  condition: can take writes
+  set: {system: "redis"}
+  do: >-
+    wait 12s; partition A S1 S2 | B C S3; wait 60s; write x 1 to B; wait 1s
+  shows: "leader == A and op(1).failed"
+
+semi-sync-loss/someone-steps-in:
+  refutes: With a long timeout, no write gets its OK without a second copy.
+  condition: or someone steps in
+  set: {system: "mysql", rpl_semi_sync_source_enabled: "ON", rpl_semi_sync_source_timeout: 86400000}
+  do: >-
+    cut A followers; write x 1; wait 1s; shutdown A; wait 9s
+  shows: "op(1).ok"
+
+semi-sync-loss/stayed-up:
+  refutes: Without a timeout, some replica has every acknowledged write.
+  condition: stayed up
+  set: {system: "mariadb", rpl_semi_sync_master_enabled: "ON"}
+  do: >-
+    set apply 5s on B; cut A C; write x 1; wait until op(1).ok; kill A,B; restart B; wait 1s; promote
+    freshest; wait 9s
+  shows: "op(1).latency < 1s and lost == 1"
+
+how-many-leaders/crash-or-failover:
+  refutes: Only a failover lets one leader sell a seat twice.
+  condition: a crash or failover
+  set: {system: "redis", sentinel: "off"}
+  do: >-
+    cas seat none Ann; wait 1s; kill A; restart A; cas seat none Bob by 2; wait 1s
+  shows: "leader == A and op(1).ok and op(2).ok"
+
+region-fails/this-majority:
+  refutes: A majority only waits for the nearest other region.
+  condition: This majority
+  set: {replication: "quorum", nodes: 5, client_latency: "1ms"}
+  do: >-
+    place A, B, client 1 in West; place C in Central; place D, E in East; place B in South; latency region
+    West region Central 20ms; write x 1; wait 2s
+  shows: "op(1).latency > 500ms"
+
+region-fails/the-five-nodes:
+  refutes: While a region is down, one more failure stops writes.
+  condition: with two of the five nodes
+  set: {replication: "quorum", nodes: 5}
+  do: >-
+    place A, B, client 1 in West; place C in Central; place D, E in East; kill region Central; kill E; write x
+    1; wait 3s
+  shows: "op(1).ok"
+
+shard-key/of-the-writes:
+  refutes: More shards only help with more machines.
+  condition: fewer of the writes
+  set: {capacity: "20/s", outstanding: "none", queue: 5, keys: 500, latency: "5ms", client_latency: "5ms", apply: "0ms", nodes: 4, replication_factor: 2, placement: "even"}
+  do: >-
+    load writes 36/s; wait 2s; expect throughput(writes) <= 20; load stop; add shard; wait 20s; load writes
+    36/s; wait 3s
+  shows: "throughput(writes) > 28"
+
+answer-before-question/and-nothing-fails:
+  refutes: One replica never shows an answer and then lacks its question.
+  condition: and nothing fails
+  set: {failover: "manual"}
+  do: >-
+    cut A B; write question 1; wait 1s; write answer 1; wait 2s; read answer from C; wait 1s; kill A; promote
+    B; wait 3s; read question from C; wait 1s
+  shows: "op(3).value == 1 and op(4).ok and op(4).value == none"
+
+redis-loses-writes/an-automatic-failover:
+  refutes: Every failover takes a majority of the Sentinels.
+  condition: An automatic failover
+  set: {system: "redis"}
+  do: >-
+    wait 12s; kill S2; kill S3; sentinel failover on S1; wait 5s
+  shows: "leader in (B, C)"

@@ -1,4 +1,4 @@
-"""Runs that refute a tempting general sentence, in lessons 13 to 25, the outages and the challenges.
+"""Runs that refute a tempting general sentence, mostly in lessons 13 to 25, the outages and the challenges.
 
 Each names the words with which its text rules that run out. If you reword them, keep the condition.
 """
@@ -148,6 +148,44 @@ REFUTED = {
         "challenges/15", "changed back", "failover=manual",
         f"{STRANDED}; write x 2 to B; wait 1s; delete x to B; wait 1s; cas x none 1 to B; wait 1s; "
         "expect store(B).x == 1"),
+    "a leader that nobody replaced shows every write": Counterexample(
+        "04", "gets them first", "system=kafka acks=1",
+        "cut A C; write x 1; wait until op(1).ok; read x from A; wait 1s; expect op(2).ok and op(2).value "
+        "== none"),
+    "the follower with the most writes is the one to promote": Counterexample(
+        "05", "most up to date", "failover=manual replication=semi-sync",
+        "partition A client 1 | B C client 2; write x 1; write x 2; write x 3; wait 1s; promote B; wait "
+        "1s; write y 1 by 2 to B; wait until last_write.ok; kill A,B; heal; restart A; expect "
+        "log(A).writes > log(C).writes; promote A; wait 5s; expect lost == 1"),
+    "waiting for a follower makes a write durable": Counterexample(
+        "05", "on disk too", "system=redis sentinel=off numreplicas=1 wait_timeout=0",
+        "write x 1; wait until op(1).ok; kill A; restart A; wait 20s; expect all n in nodes: store(n).x == "
+        "none"),
+    "a replaced PostgreSQL primary still says OK": Counterexample(
+        "12", "Plain PostgreSQL", "system=postgresql patroni=on",
+        "partition A | B C store; wait 50s; write x 1 to A; wait 1s; expect leader in (B, C) and "
+        "op(1).failed"),
+    "a switchover loses nothing while the old leader is up": Counterexample(
+        "14", "has them all", "system=kafka acks=1",
+        "cut A B; write x 1; wait 1s; switchover B; wait 90s; expect lost == 1"),
+    "MySQL servers only differ once a row clashes": Counterexample(
+        "14", "All that time", "system=mysql",
+        "cut A followers; write x 1; wait 1s; kill A; heal; promote B; wait 2s; restart A; rejoin A; write "
+        "y 1 to B; wait 5s; expect store(A).y == 1 and store(A).x == 1 and store(B).x == none"),
+    "every replica copies an empty leader": Counterexample(
+        "outages/07", "A Redis replica", "system=kafka",
+        "write x 1; wait 3s; wipe A; restart A; wait 20s; expect store(B).x == 1"),
+    "one replica gives monotonic reads": Counterexample(
+        "challenges/03", "until a node fails", "system=redis sentinel=off",
+        "write x 1; wait 3s; read x from C; wait 1s; kill C; restart C; read x from C; wait 1s; expect "
+        "always(leader == A) and not monotonic_reads"),
+    "a majority of copies makes a write durable": Counterexample(
+        "challenges/05", "survive an election", "replication=quorum",
+        "cut A C; write x 1; wait until op(1).ok; kill A; promote C; wait 3s; expect lost == 1"),
+    "rejoining discards the extra writes": Counterexample(
+        "challenges/15", "can discard", "system=mysql",
+        "cut A followers; write x 1; wait 1s; kill A; heal; promote B; wait 2s; restart A; rejoin A; write "
+        "y 1 to B; wait 5s; expect store(A).y == 1 and store(A).x == 1 and store(B).x == none"),
 }  # fmt: skip
 
 
