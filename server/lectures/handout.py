@@ -40,6 +40,8 @@ class Printed:
     """True if the students' sheet leaves out its words."""
     film: SlidePicture | None = None
     """The run that ends in its picture, or in its result's."""
+    heading: str = ""
+    """The question that it and the next parts answer."""
 
 
 @dataclass(slots=True)
@@ -111,6 +113,7 @@ def _sections(decks: Decks, entry: Entry, has_answers: bool) -> Work[list[Sectio
         section.id, told = step, {each["id"] for each in bare}
         for part in section.parts:
             part.is_answer = part.is_open or part.slide["id"] not in told
+            part.heading = deck.heading(part.slide["id"])
             part.film = films.get((part.result or part.slide)["id"])
         sections += [section] if section.parts else []
     return sections

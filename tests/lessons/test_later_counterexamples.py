@@ -58,7 +58,7 @@ REFUTED = {
         "16", "can still lose", "failover=manual retries=3 idempotent_retries=on",
         f"{STRANDED}; wait 20s; expect op(1).ok and log(B).writes == 0"),
     "PostgreSQL waits when its synchronous standby is gone": Counterexample(
-        "17", "unless it's strict", "system=postgresql nodes=2 patroni=on synchronous_mode=true",
+        "17", "except in strict mode", "system=postgresql nodes=2 patroni=on synchronous_mode=true",
         "wait 30s; expect sync_standby == B; kill B; write x 1; wait 1min; expect op(1).ok"),
     "every new replica needs a snapshot": Counterexample(
         "18", "Once the log's beginning is gone", "batch=1",

@@ -58,6 +58,15 @@ def test_an_article_has_the_whole_lesson_with_its_answers_folded(client: FlaskCl
         assert f'href="/lessons/{name}/read"' in client.get(page).text
 
 
+@pytest.mark.slow
+def test_an_article_asks_what_the_systems_answer_and_names_no_button(client: FlaskClient) -> None:
+    article = client.get("/lessons/split-brain/read").text
+    assert article.count("Does it still say") == 1
+    assert article.index("Does it still say") < article.index("PostgreSQL does")
+    assert "the arrow beside" not in article
+    assert "the arrow beside" in client.get("/lessons/split-brain").text
+
+
 def test_an_authors_text_stays_text_and_a_long_list_stays_one(tmp_path: Path) -> None:
     points = "".join(f"- point {number}\n" for number in range(30))
     text = SMALL.replace("you can break it.", 'you can "break" <b>it</b> & `x`.')

@@ -72,6 +72,8 @@ class Draft:
     notes: Sequence[SlideNote] = ()
     detours: dict[int, list[Draft]] = field(default_factory=dict)
     """The slides that follow it only if the hall chose an option, by the option's number."""
+    heading: str = ""
+    """A line above it on paper, where a result has no kicker."""
     has_own_scene: bool = False
     """True for the result of a run that doesn't start from its step's picture."""
 
@@ -144,6 +146,10 @@ class Deck:
     def has_own_scene(self, name: str) -> bool:
         """Return whether a slide is the result of a run that doesn't start from its step's picture."""
         return self._drafts[name].has_own_scene
+
+    def heading(self, name: str) -> str:
+        """Return the line that's printed above a slide, if it has one."""
+        return self._drafts[name].heading
 
     def paper(self, name: str) -> Paper:
         """Return how a slide is printed."""

@@ -226,13 +226,15 @@ class LessonLayout:
 
     # --- sentences ---
 
-    def sentence(self, item: Sentence, press: str, kicker: str, *, has_marks: bool) -> None:
+    def sentence(
+        self, item: Sentence, press: str, kicker: str, *, has_marks: bool, heading: str = ""
+    ) -> None:
         look = {**self._look, "marks": list(item.marks)} if has_marks else self._look
         look = {**look, "below": item.picture} if item.picture else look
         shot = Shot(self._runs.stage(item.act.stage), "playing", look)
         self._add(f"say/{item.id}/run", "run", press, shot, kicker=kicker, title=item.say)
         result = self._add(f"say/{item.id}", "result", SKIP, shot.at("after"), kicker=kicker, title=item.say)
-        result.measured = partial(_measured_sentence, shot.recipe)
+        result.measured, result.heading = partial(_measured_sentence, shot.recipe), heading
 
     def drag(self, drag: Drag) -> None:
         """Add a slider's slides."""

@@ -81,7 +81,9 @@ class Wall(Protocol):
     def play(self, stage: str, press: str, kicker: str) -> None:
         """Add an act's run and its result, then the answers that it gives."""
 
-    def sentence(self, item: Sentence, press: str, kicker: str, *, has_marks: bool) -> None:
+    def sentence(
+        self, item: Sentence, press: str, kicker: str, *, has_marks: bool, heading: str = ""
+    ) -> None:
         """Add a sentence's run, and what that measured."""
 
     def ask(self, question: Question) -> None:

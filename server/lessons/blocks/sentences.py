@@ -76,10 +76,11 @@ class Sentences(Block):
         """Play each sentence."""
         self._play(wall, wall.step.title, has_marks=True)
 
-    def _play(self, wall: Wall, title: str, *, has_marks: bool) -> None:
+    def _play(self, wall: Wall, title: str, *, has_marks: bool, heading: str = "") -> None:
         for number, item in enumerate(self.items, 1):
             count = f"{number} of {len(self.items)}"
-            wall.sentence(item, f"Play sentence {count}", f"{title} · {count}", has_marks=has_marks)
+            press, kicker = f"Play sentence {count}", f"{title} · {count}"
+            wall.sentence(item, press, kicker, has_marks=has_marks, heading=heading if number == 1 else "")
 
     def screen(self) -> list[ScreenPart]:
         """Give each sentence a screen."""

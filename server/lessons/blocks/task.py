@@ -56,6 +56,8 @@ class Task(Block):
     nudges: tuple[Nudge, ...]
     is_impossible: bool
     """True if no commands can reach the goal and the learner should find out why. Challenges only."""
+    controls: str | None = None
+    """How to use the page's controls. The wall, paper and the article have none, and leave it out."""
 
     paper = "question"
     once_per = "step"
@@ -88,6 +90,7 @@ class Task(Block):
             hints=hints,
             nudges=fields.records("nudges", read_nudge),
             is_impossible=is_impossible,
+            controls=fields.optional_text("controls"),
         )
         if task.id != step:
             raise fields.error("id", "a do block always has its step's id: leave `id` out.")
@@ -107,12 +110,13 @@ class Task(Block):
         return [ScreenPart("activity", "Try it", [self.id], {"kind": "step", "ids": [self.id]})]
 
     def translated(self, translate: Translate, key: str) -> Block:
-        """Replace the texts of the goal, the nudges and the hints."""
+        """Replace the texts of the goal, the nudges, the hints and the controls."""
         own = f"do.{self.id}"
         goal = (replace(each, text=translate(f"{own}.goal.{each.id}", each.text)) for each in self.goal)
         nudges = (replace(each, say=translate(f"{own}.nudge.{each.id}", each.say)) for each in self.nudges)
         hints = (translate(f"{own}.hint.{number}", hint) for number, hint in enumerate(self.hints, 1))
-        return replace(self, goal=tuple(goal), nudges=tuple(nudges), hints=tuple(hints))
+        controls = self.controls and translate(f"{own}.controls", self.controls)
+        return replace(self, goal=tuple(goal), nudges=tuple(nudges), hints=tuple(hints), controls=controls)
 
     def page(self) -> dict[str, Any]:
         """Return the task without its solution, and only the number of hints."""
@@ -122,6 +126,7 @@ class Task(Block):
             "goal": [{"id": clause.id, "text": clause.text} for clause in self.goal],
             "need": self.need,
             "fade": self.fade,
+            "controls": self.controls,
             "hints": len(self.hints),
             "within_ms": None if self.within_us is None else self.within_us // 1_000,
             "allow": None if self.allow is None else list(self.allow),

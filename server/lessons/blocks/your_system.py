@@ -29,7 +29,7 @@ class YourSystem(Answers):
 
     def slides(self, wall: Wall) -> None:
         """Play each system's answer."""
-        self._play(wall, self.ask, has_marks=False)
+        self._play(wall, self.ask, has_marks=False, heading=self.ask)
 
     def screen(self) -> list[ScreenPart]:
         """Join the screen before it."""
