@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from server.captions.base import CRASH_US
 from server.captions.cues import end_us
@@ -19,6 +18,7 @@ from server.narration import backlog
 from server.narration.client_names import Sentence
 from server.narration.operation_words import noun_of, some, verb_for
 from server.narration.words import Telling, info
+from server.schema import Operation
 
 _ONCE_PER_MASTER = ("sdown", "odown", "demotes")
 """Steps that every Sentinel takes. The first to do so stands for all."""
@@ -78,7 +78,7 @@ class BacklogMoments(Moments):
             self._announce(event, [event.sentinel], backlog.sentence(event))
 
     def _on_waited_for(
-        self, event: events.MessageSent, message: StreamedWrites | OffsetReport, operation: Mapping[str, Any]
+        self, event: events.MessageSent, message: StreamedWrites | OffsetReport, operation: Operation
     ) -> None:
         if isinstance(message, StreamedWrites):
             is_its_own = any(entry.operation == operation["id"] for entry in message.entries)
@@ -86,7 +86,11 @@ class BacklogMoments(Moments):
                 targets, self._phase = self._gather(("copies", operation["id"]), event.target), COPYING
                 text = f"{event.source} streams {noun_of(operation)} to {some(targets, 'every follower')}."
                 self._show(event, text, [event.source, *targets], event.arrives_at_us)
-        elif message.is_asked and message.applied_index >= operation["index"] and self._phase <= CONFIRMING:
+        elif (
+            message.is_asked
+            and message.applied_index >= (operation["index"] or 0)
+            and self._phase <= CONFIRMING
+        ):
             sources, self._phase = self._gather(("reports", operation["id"]), event.source), CONFIRMING
             text = f"{some(sources, 'The followers')} {verb_for('report', sources)} the new offset."
             self._show(event, text, [*sources, event.target], event.arrives_at_us)
@@ -99,7 +103,7 @@ class BacklogMoments(Moments):
             text = f"The Sentinels wait {duration(after_us)} before they call {node} down."
             self._then(text, watching, event.at_us + after_us, is_quiet=True)
 
-    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> Sentence:
+    def _answer(self, node: str, message: ClientReply, operation: Operation) -> Sentence:
         if message.outcome in backlog.ERRORS:
             error, why = backlog.ERRORS[message.outcome]
             return f"{node} answers {error}: {why}."

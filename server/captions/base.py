@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
 from server.account.account import Account, own_account
 from server.captions.cues import Cue, chained, end_us, make_cue, remaining
 from server.cluster.events import Event
 from server.narration.client_names import Sentence, spellings
+from server.schema import ClusterState, MessageState, ReplicaState, replica_of
 
 HOLD_US = 220_000
 """How long the last cue of a chain lasts, in virtual time."""
@@ -31,7 +32,7 @@ class CaptionBase:
     """Keeps the caption to show next."""
 
     def __init__(
-        self, state: Mapping[str, Any], is_real_time: bool = False, account: Account | None = None
+        self, state: ClusterState, is_real_time: bool = False, account: Account | None = None
     ) -> None:
         self._state = state
         self._account = account or own_account(self)
@@ -99,16 +100,15 @@ class CaptionBase:
 
     # --- what the state says ------------------------------------------------------------------------
 
-    def _replica(self, node: str) -> Mapping[str, Any]:
-        replica: Mapping[str, Any] = self._state["nodes"][node]["replicas"][self._shard or 0]
-        return replica
+    def _replica(self, node: str) -> ReplicaState:
+        return replica_of(self._state, node, self._shard or 0)
 
     def _flushed_us(self, event: Event, node: str) -> int:
         """Return when a flush that starts now is done."""
         own = self._state["nodes"][node]["settings"]
-        return event.at_us + int(own.get("flush", self._state["settings"]["flush"]))
+        return event.at_us + int((own if "flush" in own else self._state["settings"])["flush"])
 
-    def _arrival_us(self, event: Event, is_awaited: Callable[[Mapping[str, Any]], bool]) -> int:
+    def _arrival_us(self, event: Event, is_awaited: Callable[[MessageState], bool]) -> int:
         """Return when the first of certain messages in flight arrives, or a short while from now."""
         arrivals = [
             each["arrives_us"]

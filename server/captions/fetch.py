@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from functools import cached_property
-from typing import Any
 
+from server import schema
 from server.captions.base import CRASH_US
 from server.captions.moments import Moments
 from server.captions.operations import CONFIRMING, COPYING, SAVING
@@ -18,6 +18,7 @@ from server.guarantees import Finding
 from server.narration.client_names import Sentence
 from server.narration.fetch import ERRORS, decision, watermark_truncation
 from server.narration.words import entry_text, listed
+from server.schema import Operation
 
 
 class FetchMoments(Moments):
@@ -48,7 +49,7 @@ class FetchMoments(Moments):
             case events.EntryReceived():
                 if self._followed(event.entry.operation) and self._phase == COPYING:
                     self._phase = CONFIRMING
-            case events.OperationEnded() if (self._followed(event.operation) or {}).get(
+            case events.OperationEnded() if (followed := self._followed(event.operation)) and followed.get(
                 "replication"
             ) == "nobody":
                 super().observe(event, findings)
@@ -58,7 +59,7 @@ class FetchMoments(Moments):
 
     def _on_records_sent(self, event: events.MessageSent, records: Records) -> None:
         operation = self._followed(self._operation)
-        is_cut = self._state["links"].get(f"{event.source}>{event.target}", {}).get("cut")
+        is_cut = schema.is_cut(self._state, event.source, event.target)
         if is_cut or self._state["nodes"][event.target]["state"] != "up":
             return
         entry = next((each for each in records.entries if each.operation == self._operation), None)
@@ -73,7 +74,7 @@ class FetchMoments(Moments):
         operation = self._followed(self._operation)
         if operation is None or self._phase != CONFIRMING or event.shard != operation["shard"]:
             return
-        if fetch.last_index - fetch.new_count < operation["index"] <= fetch.last_index:
+        if fetch.last_index - fetch.new_count < (operation["index"] or 0) <= fetch.last_index:
             sources = self._gather(("confirmations", self._operation), event.source)
             text = f"The next fetch tells {event.target} that the record has reached {listed(sources)}."
             self._show(event, text, [*sources, event.target], event.arrives_at_us)
@@ -85,7 +86,7 @@ class FetchMoments(Moments):
             place, until_us = [event.leader or CONTROLLER], event.at_us + self._scaled(CRASH_US)
             self._show(event, telling.plain, place, until_us, tone=telling.tone, is_about_cluster=True)
 
-    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> Sentence:
+    def _answer(self, node: str, message: ClientReply, operation: Operation) -> Sentence:
         if message.outcome in ERRORS:
             return f"{node} answers {ERRORS[message.outcome]}."
         if message.outcome == "ok" and operation["kind"] == "read":

@@ -15,7 +15,7 @@ between captions.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from server.account.account import Account
@@ -41,6 +41,7 @@ from server.language.facts import replicas_of
 from server.narration import maintenance, reasons
 from server.narration.operation_words import noun_of, results_of, some, verb_for, writes_of
 from server.narration.regions import cut_off, switch
+from server.schema import ClusterState
 
 _ONLY_FOR_OPERATION = frozenset({ClientRequest, ClientReply, AppendEntriesReply})
 """Messages that get a caption only while an operation is being told."""
@@ -50,7 +51,7 @@ class Moments(OperationMoments):
     """Adds crashes, elections and losses. It must see every event after `StateProjection` has."""
 
     def __init__(
-        self, state: Mapping[str, Any], is_real_time: bool = False, account: Account | None = None
+        self, state: ClusterState, is_real_time: bool = False, account: Account | None = None
     ) -> None:
         super().__init__(state, is_real_time, account)
         self._trials: dict[tuple[str, int], int] = {}
@@ -186,7 +187,7 @@ class Moments(OperationMoments):
         if (ring_us := self._first_timeout_us(others)) is not None:
             self._waiting = f"No more heartbeats come from {node}, so the timers run down."
             self._then(self._waiting, others, ring_us, is_quiet=True)
-        elif (key := self._state.get("leader_key")) and key["holder"] == node:
+        elif (key := self._state.get("leader_key")) and key["holder"] == node and key["until_us"]:
             self._then(f"{node}'s leader key has to expire first.", [node], key["until_us"], is_quiet=True)
 
     def _first_timeout_us(self, nodes: list[str]) -> int | None:

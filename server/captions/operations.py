@@ -33,6 +33,7 @@ from server.narration.operation_words import (
 )
 from server.narration.standbys import ANSWERS
 from server.narration.words import named, opening
+from server.schema import ClusterState, Operation, is_asked
 
 BURST_US = 300_000
 """Operations of the same kind that start closer together than this pass at normal speed."""
@@ -65,7 +66,7 @@ class OperationMoments(CaptionBase):
     """Tells of the newest operation that a person or a script started."""
 
     def __init__(
-        self, state: Mapping[str, Any], is_real_time: bool = False, account: Account | None = None
+        self, state: ClusterState, is_real_time: bool = False, account: Account | None = None
     ) -> None:
         super().__init__(state, is_real_time, account)
         self._command = -1
@@ -95,28 +96,29 @@ class OperationMoments(CaptionBase):
         if is_about_cluster or not self._operation_topic.kind:
             return super()._topic_of(event, tone, is_about_cluster)
         kind, number = self._operation_topic
-        is_trouble = tone == "bad" or self._state["operations"].get(str(number), {}).get("stale")
+        shown = self._state["operations"].get(str(number))
+        is_trouble = tone == "bad" or (shown and shown["stale"])
         return Topic(f"{kind} in trouble" if is_trouble else kind, number)
 
-    def _keeps_retrying(self, operation: Mapping[str, Any]) -> bool:
+    def _keeps_retrying(self, operation: Operation) -> bool:
         return self._is_real_time and operation["attempts"] > ATTEMPTS_TOLD
 
-    def _lacking(self, operation: Mapping[str, Any]) -> list[str]:
+    def _lacking(self, operation: Operation) -> list[str]:
         """Return the running nodes that don't have a write yet.
 
         Those that are cut off only matter if no follower has it."""
         account = self._account
         missed = account.lacking(account.operations[operation["id"]])
         lacking = [name for name in missed if account.state(name) == "up" and name != operation["node"]]
-        reached = [name for name in self._voters if self._reaches(operation["node"], name)]
+        reached = [name for name in self._voters if self._reaches(operation["node"] or "", name)]
         has_copy = set(reached) - {operation["node"], *lacking}
         return [name for name in lacking if name in reached or not has_copy]
 
-    def _followed(self, number: int | None) -> Mapping[str, Any] | None:
+    def _followed(self, number: int | None) -> Operation | None:
         """Return the operation with this number if it's the one being told."""
         if number is None or number != self._operation:
             return None
-        found: Mapping[str, Any] | None = self._state["operations"].get(str(number))
+        found: Operation | None = self._state["operations"].get(str(number))
         return found
 
     # --- operations ---------------------------------------------------------------------------------
@@ -239,7 +241,7 @@ class OperationMoments(CaptionBase):
             case _:
                 pass
 
-    def _asking(self, node: str, operation: Mapping[str, Any]) -> Sentence:
+    def _asking(self, node: str, operation: Operation) -> Sentence:
         usual = ("{asks} {node} again", "{asks} {node} instead")
         same, other = _ASKS_AGAIN.get(self._state["settings"]["discovery"], usual)
         again = same if node == self._target else other
@@ -296,12 +298,7 @@ class OperationMoments(CaptionBase):
         entries = self._carried.pop(event.message_id, ())
         if event.reason == "dead" or (event.reason in ("cut", "dark") and entries):
             self._tell_stuck(event)
-        operations = self._state["operations"]
-        mine = {
-            each.operation: each.label
-            for each in entries
-            if operations.get(str(each.operation), {}).get("background") is False
-        }
+        mine = {each.operation: each.label for each in entries if is_asked(self._state, each.operation)}
         if mine and event.reason in ("cut", "dark") and event.cause == self._command:
             self._tell_missed(event, mine)
 
@@ -351,10 +348,10 @@ class OperationMoments(CaptionBase):
         self._show(event, text, place, until_us, tone="bad", is_quiet=True)
 
     def _policy(self, leader: str, operation: Mapping[str, Any]) -> tuple[str, str]:
-        own = self._state["nodes"].get(leader, {}).get("settings", {})
+        own = node["settings"] if (node := self._state["nodes"].get(leader)) else {}
         return policy_and_level({**self._state["settings"], **own}, operation["replication"])
 
-    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> Sentence:
+    def _answer(self, node: str, message: ClientReply, operation: Operation) -> Sentence:
         """Say what a node answers, and which rule allows it to."""
         if message.outcome == "refused":
             return self._answer_not_leader(node, message.leader, operation["client"])
@@ -373,7 +370,7 @@ class OperationMoments(CaptionBase):
             return f"{node} isn't the leader, so it refuses."
         return lambda name: f"{node} isn't the leader. It tells {name(client).name} to ask {leader}."
 
-    def _answer_read(self, node: str, value: str | None, read: Mapping[str, Any]) -> str:
+    def _answer_read(self, node: str, value: str | None, read: Operation) -> str:
         key, replica = read["key"], self._replica(node)
         unapplied = {each["key"] for each in replica["log"] if each["index"] > replica["applied_index"]}
         if read["stale"] and replica["role"] != "leader" and key in unapplied:
@@ -384,7 +381,7 @@ class OperationMoments(CaptionBase):
         late = " It hasn't seen the newest write." if read["stale"] else ""
         return f"{node} finds {assignment(key, value)} in its own copy.{late}"
 
-    def _answer_ok(self, node: str, operation: Mapping[str, Any]) -> str:
+    def _answer_ok(self, node: str, operation: Operation) -> str:
         noun = noun_of(operation)
         grounds = self._account.confirmations.get(operation["id"]) or Grounds(node, ())
         others = [named(each) for each in grounds.followers]

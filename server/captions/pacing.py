@@ -14,9 +14,10 @@ from server.captions.cues import Cue, cue_at, pace
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
+from server.schema import ClusterState, is_asked
 
 Pace = dict[str, Any]
-"""A stretch of time with one speed, and those that follow it: see `PaceState` in `view/schema.py`."""
+"""A stretch of time with one speed, and those that follow it: see `PaceState` in `schema.py`."""
 
 FLIGHT_SHOWN_US = 600_000
 """How long a message with news is on the screen, roughly."""
@@ -34,7 +35,7 @@ _RENEWING = frozenset({events.CommandAccepted, events.LeaderStarted})
 class Pacer:
     """Follows one run in real time. It must see every event after `StateProjection` has."""
 
-    def __init__(self, state: Mapping[str, Any]) -> None:
+    def __init__(self, state: ClusterState) -> None:
         self._state = state
         self.pace = slowest([], 0)
         """The pace that messages and waits ask for, without time to read captions."""
@@ -71,7 +72,7 @@ class Pacer:
 
     def _is_asked(self, operation: int | None) -> bool:
         """Return whether a person or a script asked for an operation."""
-        return self._state["operations"].get(str(operation), {}).get("background") is False
+        return is_asked(self._state, operation)
 
     def _is_news(self, event: events.MessageSent) -> bool:
         message = self._state["messages"].get(str(event.message_id))

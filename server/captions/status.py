@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from server.account.account import Account
 from server.account.news import News
@@ -21,8 +20,7 @@ from server.narration.operation_words import (
     verb_for,
 )
 from server.narration.words import listed, opening
-
-Record = Mapping[str, Any]
+from server.schema import ClusterState, Operation
 
 _ALL = ("both", *(f"all {count}" for count in ("three", "four", "five", "six", "seven", "eight", "nine")))
 """The words for all of two nodes, of three, and so on."""
@@ -37,7 +35,7 @@ class Status(NamedTuple):
     """The write that it's about."""
 
 
-def different_results(state: Record, write: Record) -> dict[str, str]:
+def different_results(state: ClusterState, write: Operation) -> dict[str, str]:
     """Return the value that a write gave each node which still has it, unless these are all the same."""
     replicas = replicas_of(state, write["shard"]) if "logged" in write else {}
     cells = {name: replica["store"].get(write["key"]) for name, replica in replicas.items()}
@@ -52,7 +50,7 @@ def different_results(state: Record, write: Record) -> dict[str, str]:
 # --- operations ----------------------------------------------------------------------------------
 
 
-def of_operation(account: Account, state: Record, number: int | None) -> Status | None:
+def of_operation(account: Account, state: ClusterState, number: int | None) -> Status | None:
     """Say how far an operation has come; None if it's forgotten, or its shard is gone."""
     operation, life = state["operations"].get(str(number)), account.operations.get(number or 0)
     if operation is None or life is None or life.shard >= len(state["leaders"]):
@@ -75,7 +73,9 @@ def of_operation(account: Account, state: Record, number: int | None) -> Status 
     return Status(lambda name: f"{name(life.client).does('ask')} {request}", "bad" if is_stuck else "info")
 
 
-def written_status(state: Record, operation: Record, having: list[str], lacking: list[str]) -> Status:
+def written_status(
+    state: ClusterState, operation: Operation, having: list[str], lacking: list[str]
+) -> Status:
     """Say which nodes have a write that got its OK."""
     client, noun = operation["client"], noun_of(operation)
     if results := different_results(state, operation):
@@ -95,7 +95,7 @@ def written_status(state: Record, operation: Record, having: list[str], lacking:
     return Status(sentence, "info", operation["id"])
 
 
-def read_status(state: Record, read: Record) -> Status:
+def read_status(state: ClusterState, read: Operation) -> Status:
     """Say what a read has returned."""
     key, value = read["key"], read["result"]
     found = f"no value for {mention(key)}" if value is None else assignment(key, value)
@@ -106,7 +106,7 @@ def read_status(state: Record, read: Record) -> Status:
     return Status(lambda name: f"{name(read['client']).does('get')} {text}", "bad" if late else "good")
 
 
-def _other_result(state: Record, read: Record) -> str:
+def _other_result(state: ClusterState, read: Operation) -> str:
     """Say which node got another value from the statement whose result a read returned; empty if none did."""
     replicas = replicas_of(state, read["shard"])
     own = replicas[read["node"]]["store"].get(read["key"]) if read["node"] in replicas else None
@@ -132,7 +132,7 @@ def of_losses(account: Account, news: News) -> Status:
     )
 
 
-def of_cluster(account: Account, state: Record, news: News, deed: Sentence) -> Status:
+def of_cluster(account: Account, state: ClusterState, news: News, deed: Sentence) -> Status:
     """Say who leads after a fault or a repair, which `deed` tells."""
     leader, rivals = account.leader(), account.rivals()
     thinks = "still thinks it leads" if len(rivals) == 1 else "still think they lead"
@@ -157,7 +157,7 @@ def of_cluster(account: Account, state: Record, news: News, deed: Sentence) -> S
     return Status(lambda name: f"{deed if isinstance(deed, str) else deed(name)} {text}".strip(), tone)
 
 
-def shards_clause(state: Record) -> tuple[str, str]:
+def shards_clause(state: ClusterState) -> tuple[str, str]:
     """Return the sentence about which shards have no leader, and its tone."""
     leaders = state["leaders"][: len(state["shards"])]
     shards = [str(shard) for shard, leader in enumerate(leaders) if leader is None]
@@ -171,7 +171,7 @@ def shards_clause(state: Record) -> tuple[str, str]:
     return f"{which} {verb_for('have', shards)} no leader.", "bad"
 
 
-def _new_leader(account: Account, state: Record, leader: str, number: int | None) -> Status:
+def _new_leader(account: Account, state: ClusterState, leader: str, number: int | None) -> Status:
     write, life = state["operations"].get(str(number)), account.operations.get(number or 0)
     is_leader = f"{leader} is the new leader"
     if write is not None and (own := different_results(state, write).get(leader)):

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from server.captions.base import CRASH_US, Topic
 from server.captions.moments import Moments
@@ -18,6 +17,7 @@ from server.narration.agents import DEMOTIONS, decision, key_sentence
 from server.narration.client_names import Sentence
 from server.narration.search_index import index_news
 from server.narration.words import labels
+from server.schema import Operation, replica_of
 
 
 class StreamingMoments(Moments):
@@ -80,19 +80,19 @@ class StreamingMoments(Moments):
                 event, text, [node], event.at_us + self._scaled(CRASH_US), tone=tone, is_about_cluster=True
             )
 
-    def _wait(self, event: Event, operation: Mapping[str, Any], text: str, place: list[str]) -> None:
+    def _wait(self, event: Event, operation: Operation, text: str, place: list[str]) -> None:
         until_us = operation["called_us"] + self._state["settings"]["operation-timeout"]
         self._show(event, text, place, until_us, tone="bad", is_quiet=True)
 
     def _on_confirmation_sent(self, event: events.MessageSent, message: AppendEntriesReply) -> None:
         """Tell only of reports that count: those of synchronous standbys."""
         operation, primary = self._followed(self._operation), self._state["nodes"].get(event.target)
-        row = primary and primary["replicas"][0].get("senders", {}).get(event.source)
+        row = primary and replica_of(self._state, event.target).get("senders", {}).get(event.source)
         if operation is None or not row or row["sync_state"] not in ("sync", "quorum"):
             return
         super()._on_confirmation_sent(event, message)
 
-    def _answer(self, node: str, message: ClientReply, operation: Mapping[str, Any]) -> Sentence:
+    def _answer(self, node: str, message: ClientReply, operation: Operation) -> Sentence:
         is_written = message.outcome == "ok" and operation["kind"] != "read"
         if is_written and message.version > self._replica(node)["flushed_index"]:
             return f"{node} says OK before the write is even on its own disk."

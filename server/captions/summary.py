@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from server.account.account import Account, own_account
@@ -17,6 +17,7 @@ from server.narration.client_names import Naming, Sentence, spellings
 from server.narration.operation_words import some, verb_for
 from server.narration.regions import cut_off, switch
 from server.narration.words import named
+from server.schema import ClusterState
 from server.systems.wording import Wording
 
 _CONDITIONS: dict[type[Event], str] = {
@@ -35,14 +36,14 @@ class Summarizer:
     """Keeps the summary of one run. It must see every event after `StateProjection` and the judges have."""
 
     def __init__(
-        self, state: Mapping[str, Any], judges: Judges, wording: Wording, account: Account | None = None
+        self, state: ClusterState, judges: Judges, wording: Wording, account: Account | None = None
     ) -> None:
         self._state = state
         self._wording = wording
         self._account = account or own_account(self)
         self.news = News(self._account)
         self.summary: dict[str, Any] | None = None
-        """As `SummaryState` in `view/schema.py` describes it. It's the same object until it changes."""
+        """As `SummaryState` in `schema.py` describes it. It's the same object until it changes."""
         self.changed_us = 0
         self._told = Status("")
         """The narration of the event that's the news."""

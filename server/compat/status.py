@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from operator import itemgetter
 
 from server.captions.status import (
-    Record,
     Status,
     different_results,
     read_status,
@@ -26,24 +25,25 @@ from server.narration.operation_words import (
     writes_of,
 )
 from server.narration.words import listed, opening
+from server.schema import ClusterState, EntryState, Operation, replica_of
 from server.view.waiting import awaited_by
 
 
-def reaches(state: Record, source: str, target: str) -> bool:
+def reaches(state: ClusterState, source: str, target: str) -> bool:
     """Return whether a node is running, and gets what `source` sends it."""
     link, node = state["links"].get(f"{source}>{target}"), state["nodes"].get(target)
     return bool((target == "index" or (node and node["state"] == "up")) and not (link and link["cut"]))
 
 
-def _are_connected(state: Record, one: str, other: str) -> bool:
+def _are_connected(state: ClusterState, one: str, other: str) -> bool:
     return reaches(state, one, other) and reaches(state, other, one)
 
 
-def holders(state: Record, write: Record) -> list[str]:
+def holders(state: ClusterState, write: Operation) -> list[str]:
     """Return the nodes that have a write in their logs."""
 
-    def holds(log: Sequence[Record]) -> bool:
-        position: int = write["index"] - log[0]["index"]
+    def holds(log: Sequence[EntryState]) -> bool:
+        position: int = (write["index"] or 0) - log[0]["index"]
         if position < 0:  # The state only has a log's newest entries.
             return not write["lost"]
         return position < len(log) and log[position]["term"] == write["term"]
@@ -55,7 +55,7 @@ def holders(state: Record, write: Record) -> list[str]:
 # --- operations ----------------------------------------------------------------------------------
 
 
-def operation_status(state: Record, operation: Record) -> Status | None:
+def operation_status(state: ClusterState, operation: Operation) -> Status | None:
     """Say how far an operation has come; None if its shard is gone."""
     client = operation["client"]
     if operation["shard"] >= len(state["leaders"]):
@@ -71,7 +71,7 @@ def operation_status(state: Record, operation: Record) -> Status | None:
     return written_status(state, operation, having, lacking)
 
 
-def hanging_write(state: Record, known: int | None) -> int | None:
+def hanging_write(state: ClusterState, known: int | None) -> int | None:
     """Return a write that the leader can't confirm: `known` if that still hangs, or a client's newest."""
     for number in (known, *map(itemgetter("last"), state["clients"].values())):
         write = state["operations"].get(str(number))
@@ -80,7 +80,7 @@ def hanging_write(state: Record, known: int | None) -> int | None:
     return None
 
 
-def _hangs(state: Record, write: Record) -> bool:
+def _hangs(state: ClusterState, write: Operation) -> bool:
     """Return whether the leader waits for more followers than have confirmed a write, or still can."""
     leader, shard, awaited = write["target"], write["shard"], write["waits_for"]
     is_healthy = not state["links"] and all(node["state"] == "up" for node in state["nodes"].values())
@@ -88,10 +88,10 @@ def _hangs(state: Record, write: Record) -> bool:
         return False
     if state["leaders"][shard : shard + 1] != [leader]:
         return False
-    progress = state["nodes"][leader]["replicas"][shard]["progress"]
+    progress = replica_of(state, leader, shard)["progress"]
 
     def may_confirm(name: str) -> bool:
-        has_confirmed = name in progress and progress[name]["held"] >= write["index"]
+        has_confirmed = name in progress and progress[name]["held"] >= (write["index"] or 0)
         if has_confirmed or _are_connected(state, leader, name):
             return True
         return name in holders(state, write) and any(
@@ -104,7 +104,7 @@ def _hangs(state: Record, write: Record) -> bool:
     return awaited_by(state, write, may_confirm) is not None
 
 
-def _pending(state: Record, operation: Record) -> Status:
+def _pending(state: ClusterState, operation: Operation) -> Status:
     client, target, awaited = operation["client"], operation["target"], operation["waits_for"]
     if awaited is not None:
         silent = [name for name in awaited["nodes"] if not _are_connected(state, target, name)]
@@ -125,7 +125,7 @@ def _pending(state: Record, operation: Record) -> Status:
 # --- the cluster ---------------------------------------------------------------------------------
 
 
-def loss_status(state: Record, lost: Sequence[str], total: int, before: Sequence[str | None]) -> Status:
+def loss_status(state: ClusterState, lost: Sequence[str], total: int, before: Sequence[str | None]) -> Status:
     """Say which acknowledged writes have just been lost, and the run's `total` if there were others.
 
     `before` has the leaders before the last fault."""
@@ -141,7 +141,7 @@ def loss_status(state: Record, lost: Sequence[str], total: int, before: Sequence
 
 
 def cluster_status(
-    state: Record, deed: Sentence, before: Sequence[str | None], write: Record | None
+    state: ClusterState, deed: Sentence, before: Sequence[str | None], write: Operation | None
 ) -> Status:
     """Say who leads after a fault or a repair, which `deed` tells. `before` has the leaders until then."""
     leader = state["leaders"][0]
@@ -156,7 +156,7 @@ def cluster_status(
     return Status(lambda name: f"{deed if isinstance(deed, str) else deed(name)} {text}".lstrip(), tone)
 
 
-def _without_leader(state: Record) -> str:
+def _without_leader(state: ClusterState) -> str:
     running = [name for name in replicas_of(state, 0) if state["nodes"][name]["state"] == "up"]
     if not running:
         return "No node is running."
@@ -180,7 +180,7 @@ def _without_leader(state: Record) -> str:
     return f"There's no leader, and no node can reach the {len(voters) // 2 + 1} votes it takes to elect one."
 
 
-def _rivals(state: Record, leader: str) -> str:
+def _rivals(state: ClusterState, leader: str) -> str:
     """Say which replaced leaders haven't noticed; empty if there are none."""
     old = [
         name
@@ -191,7 +191,7 @@ def _rivals(state: Record, leader: str) -> str:
     return f"{listed(old)} {thinks}" if old else ""
 
 
-def _new_leader(state: Record, leader: str, write: Record | None) -> Status:
+def _new_leader(state: ClusterState, leader: str, write: Operation | None) -> Status:
     if rivals := _rivals(state, leader):
         return Status(f"{leader} is the new leader, but {rivals}.", "bad")
     if write is not None and (own := different_results(state, write).get(leader)):
@@ -204,7 +204,7 @@ def _new_leader(state: Record, leader: str, write: Record | None) -> Status:
     return Status(f"{leader} is the new leader.", "good")
 
 
-def _same_leader(state: Record, leader: str) -> tuple[str, str]:
+def _same_leader(state: ClusterState, leader: str) -> tuple[str, str]:
     if rivals := _rivals(state, leader):
         return f"{leader} is the leader, but {rivals}.", "bad"
     if state["nodes"][leader]["state"] != "up":

@@ -9,7 +9,7 @@ isn't there (`node(H)` in a cluster of three, `op(99)`) raises `CommandRefused` 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from operator import itemgetter
 from typing import Any
 
@@ -19,20 +19,25 @@ from server.cluster.phrases import no_such_region
 from server.cluster.settings import SECOND, SETTINGS
 from server.cluster.shards.routing import Routing, no_such_shard
 from server.guarantees import Judges
-
-Record = dict[str, Any]
-"""One object of the state document."""
-
+from server.schema import (
+    ClientState,
+    ClusterState,
+    LinkState,
+    NodeState,
+    Operation,
+    RegionState,
+    ReplicaState,
+)
 
 _PROGRESS = itemgetter("term", "applied_index")
 
 
-def replicas_of(state: Mapping[str, Any], shard: int) -> dict[str, Record]:
+def replicas_of(state: ClusterState, shard: int) -> dict[str, ReplicaState]:
     """Return the replicas of one shard in the state document, by node."""
-    return {name: node["replicas"][shard] for name, node in state["nodes"].items() if node["replicas"][shard]}
+    return {name: replica for name, node in state["nodes"].items() if (replica := node["replicas"][shard])}
 
 
-def key_count(state: Mapping[str, Any], shard: int) -> int:
+def key_count(state: ClusterState, shard: int) -> int:
     """Return how many keys have a value in the most advanced replica of a shard."""
     newest = max(replicas_of(state, shard).values(), key=_PROGRESS)
     return len(newest["store"])
@@ -57,7 +62,7 @@ class Facts:
     It reads the live document, so you can keep the object and advance `now_us`.
     """
 
-    def __init__(self, state: Mapping[str, Any], judges: Judges, now_us: int) -> None:
+    def __init__(self, state: ClusterState, judges: Judges, now_us: int) -> None:
         self.state = state
         self.judges = judges
         self.now_us = now_us
@@ -137,19 +142,19 @@ class Facts:
         self.machine(letter)
         return letter if shard is None else _in_shard(letter, self._known(shard))
 
-    def machine(self, letter: str) -> Record:
+    def machine(self, letter: str) -> NodeState:
         """Return the node's record in the state document. Raises `CommandRefused` for an unknown letter."""
-        found: Record | None = self.state["nodes"].get(letter)
+        found = self.state["nodes"].get(letter)
         if found is None:
             letters = ", ".join(self.state["nodes"])
             raise CommandRefused(f"There is no node {letter} in this run. Nodes: {letters}.")
         return found
 
-    def replica(self, letter: str) -> Record:
+    def replica(self, letter: str) -> ReplicaState:
         """Return the node's replica of the shard it was named for, or of shard 0. Raises `CommandRefused` if
         it has none."""
         shard = getattr(letter, "shard", 0)
-        replica: Record | None = self.machine(letter)["replicas"][shard]
+        replica: ReplicaState | None = self.machine(letter)["replicas"][shard]
         if replica is None:
             raise CommandRefused(f"{letter} has no replica of shard {shard}.")
         return replica
@@ -230,8 +235,8 @@ class Facts:
             letter = _in_shard(letter, self.shard(key))
             if self.machine(letter)["replicas"][letter.shard] is None:
                 return None
-        value: str | None = self.replica(letter)["store"].get(key, {}).get("value")
-        return value
+        stored = self.replica(letter)["store"].get(key)
+        return stored["value"] if stored else None
 
     def link(self, source: str, target: str) -> tuple[str, str]:
         """Return one direction of a link. Raises `CommandRefused` if this run lacks one of the ends."""
@@ -245,7 +250,7 @@ class Facts:
                 self.machine(end)
         return source, target
 
-    def _region_of(self, end: str) -> Record | None:
+    def _region_of(self, end: str) -> RegionState | None:
         return next((each for each in self.state.get("regions", ()) if end in each["members"]), None)
 
     def region(self, end: str) -> str | None:
@@ -261,10 +266,10 @@ class Facts:
                 return sum(nodes[each]["state"] == "up" for each in region["members"] if each in nodes)
         raise CommandRefused(no_such_region(name, [each["name"] for each in regions]))
 
-    def link_facts(self, link: tuple[str, str]) -> Record:
+    def link_facts(self, link: tuple[str, str]) -> LinkState:
         """Return the settings that apply only to this direction of a link."""
-        found: Record = self.state["links"].get(f"{link[0]}>{link[1]}", {})
-        return found
+        usual: LinkState = {"cut": False, "latency_us": None, "loss_percent": 0}
+        return self.state["links"].get(f"{link[0]}>{link[1]}", usual)
 
     def delay(self, link: tuple[str, str]) -> int:
         """Return the one-way latency of a direction: its own, its regions' or the cluster's."""
@@ -343,7 +348,7 @@ class Facts:
             raise CommandRefused(no_such_shard(shard, len(self.state["shards"]) or 1))
         return int(shard)
 
-    def _replicas(self, shard: int) -> dict[str, Record]:
+    def _replicas(self, shard: int) -> dict[str, ReplicaState]:
         return replicas_of(self.state, self._known(shard))
 
     def shard(self, key: str) -> int:
@@ -388,15 +393,15 @@ class Facts:
         time_us: int | None = self._client(client)["noticed_us"][self._known(shard)]
         return time_us
 
-    def _client(self, number: int) -> Record:
-        clients: dict[str, Record] = self.state["clients"]
+    def _client(self, number: int) -> ClientState:
+        clients = self.state["clients"]
         if str(number) not in clients:
             raise CommandRefused(f"There is no client {number} here. Clients: {', '.join(clients)}.")
         return clients[str(number)]
 
-    def op(self, number: int) -> Record:
+    def op(self, number: int) -> Operation:
         """Return an operation by its number. Raises `CommandRefused` if the document doesn't have it."""
-        found: Record | None = self.state["operations"].get(str(number))
+        found = self.state["operations"].get(str(number))
         if found is None:
             numbers = list(self.state["operations"])
             if not numbers:
@@ -406,31 +411,31 @@ class Facts:
             )
         return found
 
-    def operations(self) -> list[Record]:
+    def operations(self) -> list[Operation]:
         """Return the operations in the document, oldest first."""
         return list(self.state["operations"].values())
 
-    def writes(self) -> list[Record]:
+    def writes(self) -> list[Operation]:
         """Return the writes, cas and deletes in the document."""
         return [item for item in self.state["operations"].values() if item["kind"] != "read"]
 
-    def reads(self) -> list[Record]:
+    def reads(self) -> list[Operation]:
         """Return the reads in the document."""
         return [item for item in self.state["operations"].values() if item["kind"] == "read"]
 
-    def last_write(self) -> Record | None:
+    def last_write(self) -> Operation | None:
         """Return the newest write, cas or delete, or None."""
         return next((item for item in self._newest_first() if item["kind"] != "read"), None)
 
-    def last_read(self) -> Record | None:
+    def last_read(self) -> Operation | None:
         """Return the newest read, or None."""
         return next((item for item in self._newest_first() if item["kind"] == "read"), None)
 
-    def _newest_first(self) -> Iterator[Record]:
-        operations: dict[str, Record] = self.state["operations"]
+    def _newest_first(self) -> Iterator[Operation]:
+        operations = self.state["operations"]
         return reversed(operations.values())
 
-    def is_stale(self, operation: Record) -> bool | None:
+    def is_stale(self, operation: Operation) -> bool | None:
         """Return whether a read missed a write acknowledged before it; None until it's judged."""
         judgement = self.judges.read(operation["id"])
         stale: bool | None = judgement.stale if judgement is not None else operation.get("stale")

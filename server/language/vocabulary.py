@@ -11,7 +11,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.cluster.settings import SETTINGS
-from server.language.facts import Facts, Record
+from server.language.facts import Facts
+from server.schema import Operation, by_name
 
 # --- kinds of values -----------------------------------------------------------------------------
 
@@ -210,12 +211,12 @@ FACTS: dict[str, Fact] = {
 
 
 def _replica(field: str) -> Callable[[Facts, Any], Any]:
-    return lambda facts, letter: facts.replica(letter)[field]
+    return lambda facts, letter: by_name(facts.replica(letter), field)
 
 
 def _operation(field: str) -> Callable[[Facts, Any], Any]:
-    def read(facts: Facts, operation: Record) -> Any:
-        return operation[field]
+    def read(facts: Facts, operation: Operation) -> Any:
+        return by_name(operation, field)
 
     return read
 
@@ -224,32 +225,32 @@ def _outcome(word: str) -> Callable[[Facts, Any], bool]:
     return lambda facts, operation: operation["outcome"] == word
 
 
-def _value(facts: Facts, operation: Record) -> Any:
+def _value(facts: Facts, operation: Operation) -> Any:
     return operation["result" if operation["kind"] == "read" else "value"]
 
 
-def _latency(facts: Facts, operation: Record) -> int | None:
+def _latency(facts: Facts, operation: Operation) -> int | None:
     returned = operation["returned_us"]
     return None if returned is None else returned - operation["called_us"]
 
 
 def _judged(field: str) -> Callable[[Facts, Any], int | None]:
-    def read(facts: Facts, operation: Record) -> int | None:
+    def read(facts: Facts, operation: Operation) -> int | None:
         judgement = facts.judges.read(operation["id"])
         return None if judgement is None else getattr(judgement, field)
 
     return read
 
 
-def _is_acknowledged(facts: Facts, operation: Record) -> bool:
+def _is_acknowledged(facts: Facts, operation: Operation) -> bool:
     return bool(operation["outcome"] == "ok")
 
 
-def _is_lost(facts: Facts, operation: Record) -> bool:
+def _is_lost(facts: Facts, operation: Operation) -> bool:
     return operation["id"] in facts.judges.lost
 
 
-def _has_survived(facts: Facts, operation: Record) -> bool:
+def _has_survived(facts: Facts, operation: Operation) -> bool:
     return _is_acknowledged(facts, operation) and not _is_lost(facts, operation)
 
 
@@ -326,12 +327,12 @@ _ROWS: dict[Kind, tuple[Field, ...]] = {
     ),
     LINK: (
         Field("up", TRUTH, "Whether this direction carries messages.",
-              lambda f, link: not f.link_facts(link).get("cut", False)),
+              lambda f, link: not f.link_facts(link)["cut"]),
         Field("cut", TRUTH, "Whether this direction is cut.",
-              lambda f, link: bool(f.link_facts(link).get("cut", False))),
+              lambda f, link: f.link_facts(link)["cut"]),
         _DELAY, _also("latency", _DELAY),
         Field("loss", NUMBER, "Percentage of messages lost.",
-              lambda f, link: f.link_facts(link).get("loss_percent") or 0),
+              lambda f, link: f.link_facts(link)["loss_percent"]),
     ),
     OPERATION: (
         Field("outcome", OUTCOME, "pending, ok, failed or unknown, as its client sees it.",

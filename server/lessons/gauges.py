@@ -2,22 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from functools import lru_cache
-from typing import Any
+from typing import Literal
 
 from server.cluster import Simulation, events
 from server.cluster.protocols.votes.leader import RaftLeader
 from server.cluster.shards.routing import Routing, ring_position
 from server.guarantees.traffic import Traffic
-from server.view.schema import (
+from server.lessons.records import Lesson
+from server.run.run import Run
+from server.schema import (
     AnsweredState,
+    ClusterState,
     GaugesState,
     LeaseState,
     LoadPointState,
     RingKeyState,
     RingPointState,
+    TrafficSample,
 )
+from server.view.document import Patch
 from server.view.traffic import SAMPLE_US
 
 RING_POINTS_MAX = 100
@@ -27,11 +31,33 @@ LOAD_POINTS_MAX = 120
 """A minute of samples."""
 
 
+class GaugeReader:
+    """Keeps `gauges` up to date in a run, if its lesson or its sentence's `picture` draws any."""
+
+    def __init__(self, lesson: Lesson, picture: str | None, *, is_sentence: bool) -> None:
+        self._drawn = {picture, *(each.focus.gauge for each in lesson.steps if each.focus)} - {None, "none"}
+        self._is_sentence = is_sentence
+
+    def patches(self, run: Run, event: events.Event) -> list[Patch]:
+        """Amend the run's state after an event, and return what changed."""
+        if not self._drawn or not isinstance(run.simulation, Simulation):
+            return []
+        before = run.state.get("gauges")
+        gauges = read_gauges(before, event, run.simulation, run.state, times_any_fault=self._is_sentence)
+        if before is not None and "answered" in before:
+            gauges["answered"] = before["answered"]
+        patches = [run.projection.amend(["gauges"], gauges)] if gauges != before else []
+        # It changes with each answer, so it's sent apart from the charts.
+        if "load" in self._drawn and (counts := answered(run.judges.traffic)) != gauges.get("answered"):
+            patches.append(run.projection.amend(["gauges", "answered"], counts))
+        return patches
+
+
 def read_gauges(
     before: GaugesState | None,
     event: events.Event,
     simulation: Simulation,
-    state: Mapping[str, Any],
+    state: ClusterState,
     *,
     times_any_fault: bool = False,
 ) -> GaugesState:
@@ -99,7 +125,7 @@ def _is_leaderless(event: events.Event, simulation: Simulation) -> bool:
     return 2 * sum(name in side for name in simulation.nodes) <= len(simulation.nodes)
 
 
-def _load(before: list[LoadPointState], at_us: int, state: Mapping[str, Any]) -> list[LoadPointState]:
+def _load(before: list[LoadPointState], at_us: int, state: ClusterState) -> list[LoadPointState]:
     """Add a point if the meter has taken a new sample of the traffic."""
     traffic = state["traffic"]
     if traffic is None or (before and at_us < before[-1]["at_us"] + SAMPLE_US):
@@ -118,7 +144,7 @@ def _load(before: list[LoadPointState], at_us: int, state: Mapping[str, Any]) ->
     return [*before, *added][-LOAD_POINTS_MAX:] if added else before
 
 
-def _total(sample: Mapping[str, Any], outcome: str) -> float:
+def _total(sample: TrafficSample, outcome: Literal["started", "answered"]) -> float:
     return float(round(sample["write"][outcome] + sample["read"][outcome], 1))
 
 

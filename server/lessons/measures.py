@@ -8,10 +8,11 @@ from typing import Any
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import duration, number
 from server.language import Expression, compile_condition, compile_expression
-from server.language.facts import Facts, Record
+from server.language.facts import Facts
 from server.language.vocabulary import NODE, TIME, TRUTH, Kind
 from server.lessons.blocks.questions import Excerpt, Option, Question
 from server.lessons.clauses import WatchedCondition
+from server.schema import Operation
 
 Value = str | int | float | bool | list[str] | None
 """A measured value as JSON: a time in microseconds, an order as the ids of its options."""
@@ -128,7 +129,7 @@ class Gauge:
         found.sort(key=lambda read: (read["returned_us"], read["id"]))
         return [_returned(read) for read in found if self._is_asked(read, facts)]
 
-    def _is_asked(self, read: Record, facts: Facts) -> bool:
+    def _is_asked(self, read: Operation, facts: Facts) -> bool:
         text = f"count(reads.where(id == {read['id']} and ({self.measure.text}))) == 1"
         return compile_condition(text).holds(facts)
 
@@ -153,7 +154,7 @@ class ReplayWatch:
             self.found_us.append(facts.now_us)
 
 
-def _returned(read: Record) -> str:
+def _returned(read: Operation) -> str:
     if read["outcome"] != "ok":
         return str(read["outcome"])
     return "none" if read["result"] is None else str(read["result"])

@@ -6,32 +6,29 @@ replayed like commands, so a restored room is at the same point in the same less
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
-from itertools import islice
 from typing import Any
 
 from server.captions.cues import Cue
-from server.cluster import Simulation
 from server.cluster.commands import CommandRefused, SetSetting
 from server.cluster.events import Event
 from server.guarantees import Finding
-from server.language import Wait, WaitUntil, parse_saved, print_command
+from server.language import parse_saved, print_command
+from server.lessons.act_captions import ActCaptions
 from server.lessons.blocks.declarations import Act
 from server.lessons.carry_over import carried_over
-from server.lessons.gauges import answered, read_gauges
+from server.lessons.gauges import GaugeReader
 from server.lessons.library import Library
 from server.lessons.limits import single_commands
 from server.lessons.opening import Opening, ended_act, open_place
 from server.lessons.position import LESSON_LINE, LessonPosition
 from server.lessons.records import Lesson, Step
 from server.lessons.session import Session
-from server.lessons.subtitles import Subtitles
-from server.lessons.timing import Rehearsal, Timing
-from server.narration import Telling
-from server.run.run import END_US, Run
-from server.run.sampling import Sampler, Sampling, is_heavy
+from server.lessons.timing import Timing
+from server.run.run import END_US
+from server.run.sampled_run import SampledRun
 from server.run.scenario import ScriptLine
 from server.run.script_player import Expectation, ScriptPlayer
 from server.run.start import Start
@@ -43,14 +40,11 @@ BUSY_EVENTS = 5_000
 """A sentence under load that has more events than this plays at one speed."""
 
 
-class LessonPlay(LessonPosition, Run):
+class LessonPlay(LessonPosition, SampledRun):
     """A run in a lesson."""
 
     plays_batches = False
     _added_to = None
-    sampling: Sampling | None = None
-    """Set if the run's page shows only the diagram, so that heavy traffic can be sent as samples."""
-    _sampler: Sampler | None = None
 
     def __init__(
         self, start: Start, lesson: Lesson, step: Step, library: Library, *, is_ready: bool = True
@@ -59,26 +53,22 @@ class LessonPlay(LessonPosition, Run):
 
         Raises `CommandRefused` if the lesson doesn't have what `start` names."""
         LessonPosition.__init__(self, start, lesson, library)
-        self._subtitles: Subtitles | None = None
-        self._rehearsal: Rehearsal | None = None
-        self._timing: Timing | None = None
         self.expectations: list[tuple[Act, Expectation]] = []
         """Results of all `expect` lines played in this run."""
         self._ended = ended_act(lesson, step, start.place)
         self._place = self._ended.place if self._ended else start.place
         self.opening: Opening = open_place(library.scenes, lesson, step, self._place, start.seed)
-        self._has_gauges = any(each.focus and each.focus.gauge != "none" for each in lesson.steps)
         kind, _, name = (start.place or "").partition(":")
         self.sentence = next((each for each in lesson.said if (kind, name) == ("item", each.id)), None)
         """The sentence of an interview answer that this run is for, if any."""
         self.digest = self._digests.get(start.place or "")
         """Changes with that sentence's scene and commands."""
-        self._has_gauges |= self.sentence is not None and self.sentence.picture is not None
-        self._draws_load = (self.sentence is not None and self.sentence.picture == "load") or any(
-            each.focus and each.focus.gauge == "load" for each in lesson.steps
+        self._gauges = GaugeReader(
+            lesson, self.sentence.picture if self.sentence else None, is_sentence=self.sentence is not None
         )
+        self._act_captions = ActCaptions(lesson.is_plain, is_sentence=self.sentence is not None)
         self._names = {str(number): name for number, name in enumerate(lesson.clients, 1)}
-        Run.__init__(self, scenario=self.opening.scenario, scenario_id=self.opening.scene)
+        SampledRun.__init__(self, scenario=self.opening.scenario, scenario_id=self.opening.scene)
         self.before = self._play_before(lesson, step)
         """Plays everything that leads up to the step, yielding after each event."""
         if is_ready:
@@ -89,89 +79,23 @@ class LessonPlay(LessonPosition, Run):
         """Return what a copy of the run needs to go on, once the step has begun."""
         return {**super().__getstate__(), "before": iter(())}
 
-    # --- sharing ---
-
-    def past(self) -> tuple[list[Event], dict[int, Telling]]:
-        """Return what a copy leaves out: all events and their captions. Copies can share them."""
-        return self.simulation.trace, self._tellings
-
-    def take_past(self, past: tuple[list[Event], dict[int, Telling]]) -> None:
-        """Give a copy the past of its original."""
-        self.simulation.trace.extend(past[0])
-        self.simulation.first_sequence, self._seen, self._tellings = 0, len(past[0]), dict(past[1])
-
     def take_over(self, shared: LessonPosition) -> None:
         """Go on for the learner of a shared run that's at the same point."""
         self.lesson_start, self._steps = shared.lesson_start, list(shared.take_steps())
         self.session.keep_learner_of(shared.session)
 
-    # --- sampling ---
-
-    @property
-    def is_sampled(self) -> bool:
-        """True if the run's steps are samples. Once there's been heavy traffic, they stay that way."""
-        return self._sampler is not None
-
-    def page_state(self) -> tuple[int, Mapping[str, Any]]:
-        """Return the sequence number of the last step, and the state that a page goes on from."""
-        if self._sampler is None:
-            return super().page_state()
-        return self._sampler.sequence, self._sampler.state
-
-    def sample_now(self) -> None:
-        """Bring the steps up to the newest event, if they're samples."""
-        if self._sampler is not None:
-            self._steps += self._sampler.sample(self.state, [])
-
-    def stop_sampling(self) -> None:
-        """Make a step of every event from now on. A page then needs a new picture."""
-        self.sampling = self._sampler = None
-
-    def _watch_new_events(self) -> None:
-        events, sampler = self.simulation.trace[self._seen :], self._sampler
-        if sampler is None:
-            super()._watch_new_events()
-            if self.sampling and events and is_heavy(self.state):
-                self._sampler = Sampler(self.state, events[-1], draws_logs=self.sampling == "with logs")
-            return
-        count = len(self._steps)
-        with self.fast_forward():
-            super()._watch_new_events()
-        sampler.observe(events)
-        is_due = self.is_ready and sampler.is_due(self.projection, self.simulation.next_at_us())
-        if is_due or len(self._steps) > count:  # Nobody watches the scene being set up.
-            self._steps[count:] = sampler.sample(self.state, self._steps[count:])
-
     # --- watching ---
 
     def _additions(self, event: Event, findings: list[Finding]) -> list[Patch]:
-        if self._has_gauges and isinstance(self.simulation, Simulation):
-            before = self.state.get("gauges")
-            gauges = read_gauges(
-                before, event, self.simulation, self.state, times_any_fault=self.sentence is not None
-            )
-            if before is not None and "answered" in before:
-                gauges["answered"] = before["answered"]
-            patches = [self.projection.amend(["gauges"], gauges)] if gauges != before else []
-            # It changes with each answer, so it's sent apart from the charts.
-            if self._draws_load and (counts := answered(self.judges.traffic)) != gauges.get("answered"):
-                patches.append(self.projection.amend(["gauges", "answered"], counts))
-            return patches
-        return []
+        return self._gauges.patches(self, event)
 
     def _first_names(self) -> dict[str, str]:
         return self._names
 
     def _captions(self, event: Event) -> Cue | None:
-        if self._rehearsal is not None and self.session.act is not None:
-            self._rehearsal.observe(event, self.moments.cue, self._next_wait())
-        if self.sentence is not None and self._timing is None:
-            return None
-        if self._timing is not None and event.at_us <= self._timing.end_us:
-            return self._timing.caption_at(event)
-        if self._subtitles is None or self.session.act is None:
-            return self.moments.cue
-        return self._subtitles.follow(event, self.moments.cue, self._next_wait())
+        return self._act_captions.caption(
+            self, event, is_playing=self.is_ready and self.session.act is not None
+        )
 
     def _reworded(self, cue: Cue | None) -> Cue | None:
         """Put the run's own captions into the system's words, and leave the author's as they are."""
@@ -179,18 +103,13 @@ class LessonPlay(LessonPosition, Run):
             return {**cue, "then": self._reworded(cue["then"])}
         return super()._reworded(cue)
 
-    def _next_wait(self) -> ScriptLine | None:
-        for line in islice(self.script.script, self.script.next_line, None):
-            if isinstance(line.action, (Wait, WaitUntil)):
-                return line
-        return None
-
     # --- the timing of a sentence ---
 
     @property
     def sentence_events(self) -> int:
         """How many events there have been since the sentence began, in a run that has no timing yet."""
-        return 0 if self._rehearsal is None else self.event_count - self._rehearsal.start_events
+        rehearsal = self._act_captions.rehearsal
+        return 0 if rehearsal is None else self.event_count - rehearsal.start_events
 
     @property
     def is_busy(self) -> bool:
@@ -200,17 +119,13 @@ class LessonPlay(LessonPosition, Run):
 
     def rehearsed(self, end_us: int) -> Timing:
         """Return the timing of the sentence that has been played here, and that ends at `end_us`."""
-        assert self._rehearsal is not None
-        return self._rehearsal.timing(end_us, is_steady=self.is_busy)
+        assert self._act_captions.rehearsal is not None
+        return self._act_captions.rehearsal.timing(end_us, is_steady=self.is_busy)
 
     def follow(self, timing: Timing) -> None:
         """Play the sentence with this timing. Call it before a page is sent the run's steps."""
-        self._timing = timing
-        self.state["timing"] = timing.pace
-        if self._sampler is not None:
-            self._sampler.state = {**self._sampler.state, "timing": timing.pace}
-        if self._steps:
-            self._steps[-1]["patches"].append(["=", ["timing"], timing.pace])
+        self._act_captions.timing = timing
+        self.amend_last_step("timing", timing.pace)
 
     # --- what the room asks ---
 
@@ -313,10 +228,7 @@ class LessonPlay(LessonPosition, Run):
         """Start playing something; it goes on as time passes."""
         self.session.begin(act, self.facts())
         self.script = ScriptPlayer(self, act.lines)
-        if act.kind == "sentence" and self.sentence is not None and self._timing is None:
-            self._rehearsal = Rehearsal(self.state, self.now_us, self.event_count)
-        is_film = self.session.lesson.is_plain and act.kind != "setup"
-        self._subtitles = Subtitles(self.pacer is not None, is_brief=act.is_brief) if is_film else None
+        self._act_captions.begin(self, act)
         self._play_script(self.now_us)
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:

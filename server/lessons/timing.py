@@ -8,17 +8,17 @@ later command. The run itself isn't affected.
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Mapping
 from dataclasses import dataclass
 from itertools import groupby, pairwise
 from math import log, log2
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from server.captions.cues import Cue, cue_at, reading_ms, remaining
 from server.captions.pacing import WAITING_RATE, Pace, Pacer
 from server.cluster import events
 from server.cluster.settings import SECOND
 from server.run.scenario import ScriptLine
+from server.schema import ClusterState
 
 SHOWN_SECONDS = 10.0
 """How long a sentence plays."""
@@ -65,7 +65,7 @@ class Timing:
 class Rehearsal:
     """Takes notes while a sentence is played. It must see every event after `StateProjection` has."""
 
-    def __init__(self, state: Mapping[str, Any], start_us: int, start_events: int) -> None:
+    def __init__(self, state: ClusterState, start_us: int, start_events: int) -> None:
         self.start_us = start_us
         self.start_events = start_events
         self._pacer = Pacer(state)

@@ -24,8 +24,8 @@ from server.run.rerun import Rerun
 from server.run.scenario import Scenario
 from server.run.scenario_reader import LINES_MAX
 from server.run.start import Start
+from server.schema import OfferState
 from server.view.document import Patch
-from server.view.schema import OfferState
 from server.work import Work
 
 EVENTS_MAX = 20_000

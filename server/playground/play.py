@@ -17,8 +17,8 @@ from server.run.calm import SETTLING_EVENTS_MAX
 from server.run.frames import ScriptFrame
 from server.run.run import Run
 from server.run.scenario import Scenario
+from server.schema import RecipeState
 from server.view.document import Patch
-from server.view.schema import RecipeState
 
 if TYPE_CHECKING:
     from server.playground.cures import Cure

@@ -15,7 +15,7 @@ from server.playground.imperatives import in_full_words
 from server.playground.promises import OUTAGES, candidates
 from server.playground.results import Result
 from server.run.run import Run
-from server.view.schema import OfferState
+from server.schema import OfferState
 from server.work import Work
 
 OPERATIONS_MAX = 200

@@ -15,7 +15,7 @@ from server.playground import sentences
 from server.playground.promises import LESSONS, OUTAGES, TITLES
 from server.run.part import PartOfRun
 from server.run.run import Run
-from server.view.schema import ResultState
+from server.schema import ResultState, demand_of
 from server.work import BoundedCache
 
 KEPT_MAX = 50
@@ -190,7 +190,7 @@ class Results(PartOfRun):
         """Return the same for background load, which would otherwise repeat itself many times a second."""
         is_loss, commands = result.kind in LOSSES, len(self.run.commands)
         kind = "outage" if result.kind in OUTAGES else result.kind
-        if not is_loss and (self.run.state["traffic"] or {}).get("demand"):
+        if not is_loss and demand_of(self.run.state):
             return False  # Under heavy load, the card is about the load.
         if self.shown is not None and self.shown.rank >= result.rank + is_loss:
             return False

@@ -154,7 +154,7 @@ class RunSection:
     def _note(self, run: LessonPlay) -> bool:
         """Add the run's position. Return whether the section goes on from there."""
         session, due_us, now_us = run.session, run.next_at_us(), run.now_us
-        paces = {"pace": run.state.get("pace"), "timing": run.state.get("timing")}
+        paces: dict[str, Any] = {"pace": run.state.get("pace"), "timing": run.state.get("timing")}
         # A room tells cues apart by identity. The newest mark keeps them alive, so their ids are unique.
         cues = id(run.moment), id(paces["pace"]), id(paces["timing"]), cue_at(paces["timing"], now_us) is None
         rest = run.awaits_delivery, run.notice, run.script_broken, run.entered_us, run.is_sampled

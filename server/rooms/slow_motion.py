@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from server.captions.cues import Cue, cue_at
 from server.captions.pacing import playback_cue, playback_rate
 from server.run.run import Run
+from server.schema import demand_of
 
 if TYPE_CHECKING:
     from server.rooms.room import Room
@@ -36,7 +37,7 @@ def is_hurried(room: Room) -> bool:
         return False
     if room.start.lesson is not None or run.feed is not None or room.replay is not None:
         return False
-    if (run.state["traffic"] or {}).get("demand") and run.state["summary"]["is_aside"]:
+    if demand_of(run.state) and run.state["summary"]["is_aside"]:
         return True  # The person is waiting to see what a change does to heavy load.
     return room.explained.is_skipping or (run.script.is_done and room.explained.hurries(run.moments.topic))
 

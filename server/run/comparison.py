@@ -91,7 +91,7 @@ class Lane:
 
     def _count_ended(self, step: StepFrame) -> None:
         number = next((path[1] for _, path, *_ in step["patches"] if path[:1] == ["operations"]), None)
-        operation = self.run.state["operations"].get(number)
+        operation = self.run.state["operations"].get(str(number))
         if operation is None:
             return
         self.ended += 1
@@ -105,7 +105,7 @@ class Lane:
         if is_read:
             self.stale_reads += operation["stale"] is True
         else:
-            self.latencies_us.append(operation["returned_us"] - operation["called_us"])
+            self.latencies_us.append((operation["returned_us"] or 0) - operation["called_us"])
             del self.latencies_us[:-LATENCIES_MAX]
 
     def _count_leaderless(self, at_us: int) -> None:

@@ -21,6 +21,7 @@ from server.run.recorded_source import RecordedSource
 from server.run.run import Run
 from server.run.run_files import load_scenario
 from server.run.streamed_run import OPERATIONS_KEPT, StreamedRun
+from server.schema import ClusterState, Operation, by_name, replica_of
 
 
 def outcome_of(run: Run, trace_sha256: str | None = None) -> dict[str, Any]:
@@ -68,7 +69,7 @@ def _shard_document(run: Run, simulation: Simulation, shard: int) -> dict[str, A
 
 
 def _discarded(run: Run, name: str, shard: int) -> list[dict[str, Any]]:
-    entries = run.state["nodes"][name]["replicas"][shard]["discarded"]
+    entries = replica_of(run.state, name, shard)["discarded"]
     return [_entry_document(entry) for entry in entries]
 
 
@@ -91,7 +92,7 @@ def _replica_document(replica: Replica) -> dict[str, Any]:
     }
 
 
-def _watched_document(state: Mapping[str, Any]) -> dict[str, Any]:
+def _watched_document(state: ClusterState) -> dict[str, Any]:
     """Return the shard of real servers. With no actors to ask, logs have only their newest entries."""
     nodes = {
         name: {
@@ -104,15 +105,15 @@ def _watched_document(state: Mapping[str, Any]) -> dict[str, Any]:
     }
     return {
         "leader": state["leaders"][0],
-        "term": max(each["term"] for each in nodes.values()),
+        "term": max(replica_of(state, name)["term"] for name in nodes),
         "nodes": nodes,
     }
 
 
-def _operation_document(operation: Mapping[str, Any]) -> dict[str, Any]:
+def _operation_document(operation: Operation) -> dict[str, Any]:
     names = ("id", "client", "kind", "key", "value")
     return {
-        **{name: operation[name] for name in names},
+        **{name: by_name(operation, name) for name in names},
         "client": int(operation["client"]),
         "node": operation["node"] or operation["target"],
         "called_ms": _milliseconds(operation["called_us"]),

@@ -226,6 +226,15 @@ class Pipeline:
         """Return what a copy of the run needs to go on. It has let go of all events so far."""
         return {**self.__dict__, "_steps": [], "_tellings": {}, "_seen": 0}
 
+    def past(self) -> tuple[list[Event], dict[int, Telling]]:
+        """Return what a copy leaves out: all events and their captions. Copies can share them."""
+        return self.simulation.trace, self._tellings
+
+    def take_past(self, past: tuple[list[Event], dict[int, Telling]]) -> None:
+        """Give a copy the past of its original."""
+        self.simulation.trace.extend(past[0])
+        self.simulation.first_sequence, self._seen, self._tellings = 0, len(past[0]), dict(past[1])
+
     def _watch_event(self, event: Event) -> None:
         """Show an event to every part of the run. This is the hot path, where each call counts."""
         kind, patches = type(event), self.projection.observe(event)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any, NoReturn
+from collections.abc import Iterator
+from typing import NoReturn
 
 from server.cluster import events
 from server.cluster.commands import Command, CommandRefused
@@ -12,6 +12,7 @@ from server.cluster.events import Event, Remark
 from server.cluster.leadership import DECISIVE
 from server.narration import Telling
 from server.run.recording import BeliefChanged, Recording, ServersStarted, ServersStopped
+from server.schema import ClusterState, is_cut
 from server.view.document import Patch
 from server.view.state import StateProjection
 
@@ -91,7 +92,7 @@ class RecordedSource(EventLog):
         return [projection.amend(["real", "beliefs"], beliefs)]
 
 
-def _corrections(belief: BeliefChanged, state: Mapping[str, Any]) -> Iterator[str]:
+def _corrections(belief: BeliefChanged, state: ClusterState) -> Iterator[str]:
     """Yield a sentence for each thing that a node hasn't noticed."""
     node, leader = belief.node, state["leaders"][0]
     if leader is not None and belief.leader not in (None, leader):
@@ -103,5 +104,5 @@ def _corrections(belief: BeliefChanged, state: Mapping[str, Any]) -> Iterator[st
             yield f"{peer} is {state['nodes'][peer]['state']}."
         elif state["nodes"][peer]["fenced"]:
             yield f"{peer} is fenced."
-        elif any(state["links"].get(way, {}).get("cut") for way in (f"{node}>{peer}", f"{peer}>{node}")):
+        elif is_cut(state, node, peer) or is_cut(state, peer, node):
             yield f"The link to {peer} is cut."

@@ -27,6 +27,7 @@ from server.run.frames import ScriptFrame, StartFrame
 from server.run.pipeline import Pipeline
 from server.run.scenario import Scenario
 from server.run.script_player import ScriptPlayer
+from server.schema import ClusterState
 from server.systems.versions import VERSION
 from server.view.abridged import abridged
 from server.view.state import blank_state
@@ -227,7 +228,7 @@ class Run(Pipeline):
         """Return the sequence number of the last step, and the state that a page goes on from."""
         return self.event_count - 1, abridged(self.state)
 
-    def blank_state(self) -> dict[str, Any]:
+    def blank_state(self) -> ClusterState:
         """Return the visible state before the first event."""
         return blank_state(self.scenario.seed, self.scenario.system)
 

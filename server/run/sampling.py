@@ -8,11 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from itertools import islice
-from typing import Any, Literal
+from typing import Any, Literal, cast
 
 from server.cluster.event_log import ROUTINE
 from server.cluster.events import Event, NodeMeasured
 from server.run.frames import StepFrame
+from server.schema import ClusterState
 from server.view.document import Document, Patch
 from server.view.state import StateProjection
 
@@ -38,17 +39,17 @@ Sampling = Literal["with logs", "without logs"]
 Flows = set[tuple[str, str]]
 
 
-def flows_of(state: Document) -> Flows:
+def flows_of(state: ClusterState) -> Flows:
     """Return the client and kind of each load that's drawn as a flow."""
     return {
         (name, kind)
         for name, client in state["clients"].items()
         for kind, interval_us in client["load"].items()
-        if interval_us is not None and interval_us < FLOW_INTERVAL_US
+        if isinstance(interval_us, int) and interval_us < FLOW_INTERVAL_US
     }
 
 
-def is_heavy(state: Document) -> bool:
+def is_heavy(state: ClusterState) -> bool:
     """Return whether a run has a flow, or moves more keys than are drawn."""
     if state["traffic"] and flows_of(state):
         return True
@@ -62,7 +63,7 @@ def is_heavy(state: Document) -> bool:
 class Sampler:
     """Turns a run's state into steps. They only depend on the run, so a replay has the same ones."""
 
-    def __init__(self, state: Document, newest: Event, *, draws_logs: bool) -> None:
+    def __init__(self, state: ClusterState, newest: Event, *, draws_logs: bool) -> None:
         """Begin with the state that the steps up to an event have led to."""
         self.state: Document = _copied(state)
         """The state that the steps lead to. It's replaced, never changed."""
@@ -86,14 +87,16 @@ class Sampler:
             interval_us = 1
         return next_us // interval_us != self._newest.at_us // interval_us
 
-    def sample(self, state: Document, told: list[StepFrame]) -> list[StepFrame]:
+    def sample(self, state: ClusterState, told: list[StepFrame]) -> list[StepFrame]:
         """Return the new steps: those that have a caption, and the change of the state at the last event."""
         event = self._newest
         if event.sequence == self.sequence:
             return []
         self._is_due, self._flows = False, flows_of(state)
         patches: list[Patch] = []
-        self.state = _changed(self.state, _drawn(state, self._flows, self._draws_logs), [], patches)
+        self.state = _changed(
+            self.state, _drawn(cast(Document, state), self._flows, self._draws_logs), [], patches
+        )
         if told and told[-1]["sequence"] == event.sequence:
             told[-1]["patches"] = patches
         elif patches:

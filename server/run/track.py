@@ -229,9 +229,8 @@ class _Trial:
             return False
         record = life.records[-1]
         leader = nodes.get(record.created_by)
-        if leader is None or leader["state"] != "up" or leader["replicas"][life.shard] is None:
+        if leader is None or leader["state"] != "up" or (replica := leader["replicas"][life.shard]) is None:
             return True
-        replica = leader["replicas"][life.shard]
         known = [name for name, each in replica["progress"].items() if each["held"] >= record.index]
         return replica["role"] != "leader" or set(running) <= {record.created_by, *known}
 

@@ -6,9 +6,9 @@ Background traffic is random, so its operations and keys are left out.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from server.cluster import commands, events
 from server.cluster.commands import CommandRefused
@@ -22,7 +22,8 @@ from server.language import parse, print_command, print_time
 from server.run.recording import Recording
 from server.run.run import Run
 from server.run.scenario import Scenario, ScriptLine
-from server.view.document import Document, Patch
+from server.schema import NodeState, Operation
+from server.view.document import Patch
 from server.view.state import StateProjection
 
 TWIN = "-twin"
@@ -72,9 +73,9 @@ class Twin(Run):
         self._read_count = self._given_count = 0
         """How many of the recording's events and commands it has taken in."""
         self._compare_at_us = COMPARE_US
-        self._asked: dict[int | None, tuple[str, Document]] = {}
+        self._asked: dict[int | None, tuple[str, Operation]] = {}
         """Each operation that a person asked the twin for, by the recording's event of that command."""
-        self._pairs: list[tuple[str, Document, Document]] = []
+        self._pairs: list[tuple[str, Operation, Operation]] = []
         """Its command, and the real and the simulated operation."""
         self._loaded_keys: set[str] = set()
         self._refused: list[Difference] = []
@@ -228,8 +229,9 @@ class Twin(Run):
         return replace(self.scenario, about=about, script=tuple(script))
 
 
-def _values(node: Mapping[str, Any]) -> dict[str, str]:
-    return {key: each["value"] for key, each in node["replicas"][0]["store"].items()}
+def _values(node: NodeState) -> dict[str, str]:
+    replica = node["replicas"][0]
+    return {key: each["value"] for key, each in replica["store"].items()} if replica else {}
 
 
 def _literal(text: str | None) -> str:

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 from server.guarantees import Finding, Judges, labels
+from server.schema import ClusterState, ConfigurationState
 from server.systems import System
 from server.systems.wording import Wording
-from server.view.schema import ConfigurationState
 
 
-def configuration_of(state: Mapping[str, Any], system: System) -> dict[str, ConfigurationState]:
+def configuration_of(state: ClusterState, system: System) -> dict[str, ConfigurationState]:
     """Return the system's parameters for `all` nodes, and for each node that has settings of its own."""
     own = {name: node["settings"] for name, node in state["nodes"].items() if node["settings"]}
     configuration: dict[str, ConfigurationState] = {}

@@ -6,9 +6,9 @@ from server.cluster import events
 from server.cluster.actor_profiles import profile_of
 from server.cluster.families import load_part
 from server.cluster.leadership import DECISIVE
+from server.schema import ActorState, ActorStatus
 from server.view.document import StateDocument
 from server.view.fold import Fold, on
-from server.view.schema import ActorState, ActorStatus
 
 
 class ActorFold(Fold):

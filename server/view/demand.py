@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import Counter, deque
-from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -14,8 +13,8 @@ from server.cluster.load import FIRST_KEYS
 from server.cluster.phrases import counted, number
 from server.cluster.settings import SECOND, Settings
 from server.language import print_command
+from server.schema import ClusterState, DemandState, OfferState, TrafficSample, by_name
 from server.systems import System
-from server.view.schema import DemandState, OfferState, TrafficSample
 from server.view.shortfalls import HOT_SHARE, Measures, Shortfall, explain, no_leader, offer
 
 SETTLING_US = AVERAGE_US + SECOND
@@ -46,7 +45,7 @@ NOTED = CHANGES | {events.CommandAccepted}
 class Demand:
     """Works out `traffic.demand` of the visible state."""
 
-    def __init__(self, state: Mapping[str, Any], simulation: Simulation | None, system: System) -> None:
+    def __init__(self, state: ClusterState, simulation: Simulation | None, system: System) -> None:
         self._state = state
         self._simulation = simulation
         """The simulation, or None if the nodes are real servers."""
@@ -106,7 +105,7 @@ class Demand:
         return demand
 
     def _is_running(self, client: str, kind: str) -> bool:
-        return self._state["clients"][client]["load"][kind] is not None
+        return by_name(self._state["clients"][client]["load"], kind) is not None
 
     @property
     def _is_moving(self) -> bool:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from server.cluster import events
 from server.cluster.acknowledge import Awaited
 from server.cluster.protocols.fetch.messages import Fetch, Records
+from server.schema import ActorStatus, ClusterState
 from server.view.actors import show_statuses
 from server.view.document import Document, StateDocument
 from server.view.fold import on
-from server.view.schema import ActorStatus, ClusterState
 from server.view.waiting import WaitingFold
 
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from server.cluster.events import Event
+from server.language.facts import replicas_of
+from server.schema import ClusterState, ReplicaState
 from server.view.document import StateDocument
 
 Method = TypeVar("Method", bound=Callable[..., None])
@@ -31,6 +33,10 @@ class Fold:
     def __init__(self, document: StateDocument) -> None:
         self.document = document
         self.state = document.state
+
+    def replicas(self, shard: int) -> dict[str, ReplicaState]:
+        """Return a shard's replicas, by node."""
+        return replicas_of(cast(ClusterState, self.state), shard)
 
     def handlers(self) -> list[tuple[type[Event], Handler]]:
         """Return each marked method with each kind of event that it handles."""

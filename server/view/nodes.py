@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from server.cluster import events
 from server.cluster.settings import NODE_LETTERS
-from server.language.facts import replicas_of
 from server.view.document import Document, StateDocument
 from server.view.fold import Fold, on
 
@@ -87,7 +86,7 @@ class NodeFold(Fold):
     @on(events.NodeAdded, events.NodeRemoved, events.ReplicaAdded, events.ReplicaRemoved, events.NodeAdmitted,
         events.NodeDismissed)  # fmt: skip
     def _count_voters(self, event: events.Event) -> None:
-        shards = (replicas_of(self.state, shard) for shard in range(len(self.state["leaders"])))
+        shards = (self.replicas(shard) for shard in range(len(self.state["leaders"])))
         counts = (sum(each["voter"] for each in replicas.values()) for replicas in shards)
         majorities = [{"voters": count, "needed": count // 2 + 1} for count in counts]
         if majorities != self.state["majorities"]:

@@ -8,7 +8,6 @@ from typing import Any
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.leadership import DECISIVE, Leadership
-from server.language.facts import replicas_of
 from server.view.document import StateDocument
 from server.view.fold import Fold, on
 
@@ -87,7 +86,7 @@ class RoleFold(Fold):
         self.document.set_replica(event.node, event.shard, "leader", event.node)
         self.document.set_replica(event.node, event.shard, "votes", list(event.votes))
         if event.votes:
-            voters = [name for name, each in replicas_of(self.state, event.shard).items() if each["voter"]]
+            voters = [name for name, each in self.replicas(event.shard).items() if each["voter"]]
             self.document.set_replica(event.node, event.shard, "electorate", voters)
         self.document.set_replica(event.node, event.shard, "progress", {})
         self.document.set_replica(event.node, event.shard, "semi_sync", None)
@@ -145,7 +144,7 @@ class RoleFold(Fold):
 
     def _number_followers(self, shard: int) -> None:
         """Give each new follower a number, once there's a leader. An old leader takes its successor's."""
-        leader, replicas = self.state["leaders"][shard], replicas_of(self.state, shard)
+        leader, replicas = self.state["leaders"][shard], self.replicas(shard)
         if leader is None:
             return
         for name, replica in replicas.items():
@@ -163,7 +162,7 @@ class RoleFold(Fold):
         """Give each leader and candidate a lane of its own, which it keeps while it speaks.
 
         A leader that's elected from another lane moves to the first once it's the only one to speak."""
-        nodes, replicas = self.state["nodes"], replicas_of(self.state, shard)
+        nodes, replicas = self.state["nodes"], self.replicas(shard)
         speaking = [
             name
             for name, replica in replicas.items()

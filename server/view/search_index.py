@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from server.cluster import events
 from server.cluster.actor_profiles import INDEX
+from server.schema import ActorStatus, ClusterState
 from server.view.actors import show_statuses
 from server.view.fold import Fold, on
-from server.view.schema import ActorStatus, ClusterState
 
 CHANGES_KEPT = 8
 """As many as a row of the diagram can show."""

@@ -6,7 +6,7 @@ import math
 
 from server.cluster.actor_profiles import sentinel_votes_needed
 from server.cluster.phrases import EXACT, duration
-from server.view.schema import ActorStatus, ClusterState
+from server.schema import ActorStatus, ClusterState
 
 
 def sentinel_status(state: ClusterState, address: str) -> ActorStatus:
@@ -40,7 +40,7 @@ def _cuts(state: ClusterState, address: str) -> str:
 def _preference(state: ClusterState, master: str) -> str:
     """Name the replica whose priority beats all others', if there is one."""
     ranks = sorted(
-        (int(node["settings"].get("promotion-rank", state["settings"]["promotion-rank"])) or math.inf, name)
+        ((state["settings"] | node["settings"])["promotion-rank"] or math.inf, name)
         for name, node in state["nodes"].items()
         if name != master
     )

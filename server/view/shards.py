@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict, deque
-from collections.abc import Mapping
 from math import inf
 from operator import itemgetter
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.settings import MILLISECOND, SECOND
 from server.cluster.shards.routing import Routing
 from server.language.facts import key_count, replicas_of
-from server.view.schema import ReshardingState, ShardState
+from server.schema import ClusterState, ReshardingState, ShardState
 
 MEASURE_US = 500 * MILLISECOND
 MEASURES = 5
@@ -35,7 +34,7 @@ class Requests(NamedTuple):
 class ShardSurvey:
     """Works out `shards` and `resharding` of the visible state. It must see each event after the rest has."""
 
-    def __init__(self, state: Mapping[str, Any]) -> None:
+    def __init__(self, state: ClusterState) -> None:
         self._state = state
         self.resharding: ReshardingState | None = None
         self._requests: deque[Counter[tuple[int, str]]] = deque(maxlen=MEASURES)

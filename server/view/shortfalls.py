@@ -5,15 +5,15 @@ Each function checks one cause against the measurements. The first one that appl
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from server.cluster.families import family_of
 from server.cluster.phrases import conjugated, counted, duration, mention, to_two_digits
 from server.language.facts import replicas_of
 from server.narration.words import listed
-from server.view.schema import OfferState, TrafficSample
+from server.schema import ClusterState, OfferState, TrafficSample, TrafficState, is_cut
 
 FULL_PERCENT = 95
 """A machine that's this busy is at capacity."""
@@ -28,7 +28,7 @@ SENT_SHARE = 0.97
 class Measures:
     """Everything that's known about the traffic at one moment."""
 
-    state: Mapping[str, Any]
+    state: ClusterState
     sample: TrafficSample
     offered: float
     """Requests a second that the clients were asked to send."""
@@ -64,7 +64,7 @@ def explain(measures: Measures) -> Shortfall:
     return next(found, Shortfall("no-answer", "the rest get no answer in time."))
 
 
-def no_leader(state: Mapping[str, Any]) -> Shortfall | None:
+def no_leader(state: ClusterState) -> Shortfall | None:
     """Explain that a shard has no running leader."""
     leaders = state["leaders"][: state["settings"]["shards"]]
     for shard, leader in enumerate(leaders):
@@ -75,7 +75,12 @@ def no_leader(state: Mapping[str, Any]) -> Shortfall | None:
     return None
 
 
-def _repair(state: Mapping[str, Any], nodes: Sequence[str]) -> OfferState | None:
+def _traffic(state: ClusterState) -> TrafficState:
+    assert state["traffic"] is not None  # A shortfall is only looked for in measured traffic.
+    return state["traffic"]
+
+
+def _repair(state: ClusterState, nodes: Iterable[str]) -> OfferState | None:
     """Return the button that brings back one of these nodes, or else the network."""
     for name in (each for each in nodes if each in state["nodes"]):
         verb = {"dead": "Restart", "paused": "Resume"}.get(state["nodes"][name]["state"])
@@ -94,7 +99,7 @@ def _at_capacity(measures: Measures) -> Shortfall | None:
         if node["state"] == "up" and (node["busy_percent"] >= FULL_PERCENT or _refuses(state, name))
     ]
     # Followers apply every write, so they're as busy as their leader. Name the nodes where requests wait.
-    asked = {flow["target"] for flow in state["traffic"]["flows"] if flow["source"] in state["clients"]}
+    asked = {flow["target"] for flow in _traffic(state)["flows"] if flow["source"] in state["clients"]}
     full = [name for name in full if name in asked] or full
     if not full:
         return None
@@ -124,11 +129,12 @@ def _at_capacity(measures: Measures) -> Shortfall | None:
     return Shortfall("capacity", because, None if measures.add_shard["refusal"] else measures.add_shard)
 
 
-def _refuses(state: Mapping[str, Any], node: str) -> bool:
-    return bool(state["traffic"]["refusals"].get(node, {}).get("reason") == "queue full")
+def _refuses(state: ClusterState, node: str) -> bool:
+    refusal = _traffic(state)["refusals"].get(node)
+    return refusal is not None and refusal["reason"] == "queue full"
 
 
-def _has_idle_followers(state: Mapping[str, Any], full: Sequence[str]) -> bool:
+def _has_idle_followers(state: ClusterState, full: Sequence[str]) -> bool:
     """Return whether the full nodes spend a good part of their time on reads that others could answer."""
     nodes = state["nodes"]
     is_reading = all(nodes[name]["busy_percent"] - nodes[name]["write_percent"] >= 25 for name in full)
@@ -150,7 +156,7 @@ def _hot_key(measures: Measures, because: str) -> Shortfall:
     return Shortfall("hot-key", because, measures.spread_keys)
 
 
-def _is_uneven(state: Mapping[str, Any]) -> bool:
+def _is_uneven(state: ClusterState) -> bool:
     """Return whether `rebalance` has something to even out."""
     count = state["settings"]["shards"]
     running = {name: node for name, node in state["nodes"].items() if node["state"] == "up"}
@@ -173,23 +179,22 @@ def _waits_for_follower(measures: Measures) -> Shortfall | None:
         if operation["outcome"] != "pending" or not (awaited := operation["waits_for"]):
             continue
         leader = state["leaders"][operation["shard"]]
-        gone = [name for name in awaited["nodes"] if not _is_reachable(state, leader, name)]
+        gone = [name for name in awaited["nodes"] if not _is_reachable(state, leader or "", name)]
         if gone and awaited["more"] > len(awaited["nodes"]) - len(gone):
             because = f"writes wait for {listed(gone)}, which the leader can't reach."
             return Shortfall("follower", because, _repair(state, gone))
     return None
 
 
-def _is_reachable(state: Mapping[str, Any], source: str, node: str) -> bool:
-    links = (state["links"].get(name, {}) for name in (f"{source}>{node}", f"{node}>{source}"))
+def _is_reachable(state: ClusterState, source: str, node: str) -> bool:
     target = state["nodes"].get(node) or state["actors"].get(node)
     is_up = target is not None and target["state"] == "up"
-    return is_up and not any(link.get("cut") for link in links)
+    return is_up and not (is_cut(state, source, node) or is_cut(state, node, source))
 
 
 def _cut_off(measures: Measures) -> Shortfall | None:
     state = measures.state
-    for flow in state["traffic"]["flows"]:
+    for flow in _traffic(state)["flows"]:
         client, node = flow["source"], flow["target"]
         if client in state["clients"] and node in state["nodes"] and not _is_reachable(state, client, node):
             return Shortfall("cut-off", f"client {client} can't reach {node}.", _repair(state, [node]))
@@ -198,7 +203,7 @@ def _cut_off(measures: Measures) -> Shortfall | None:
 
 def _refused(measures: Measures) -> Shortfall | None:
     state = measures.state
-    for node, refusal in state["traffic"]["refusals"].items():
+    for node, refusal in _traffic(state)["refusals"].items():
         if (why := _REFUSALS.get(refusal["reason"])) is not None:
             return Shortfall(
                 "refused", f"{node} refuses writes, because {why}.", _repair(state, state["nodes"])

@@ -7,11 +7,12 @@ patches in order holds the same document. A test compares it with the actors.
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, cast
 
 from server.cluster.events import EntryApplied, Event, SettingChanged
 from server.cluster.families import family_of, load_part
 from server.cluster.settings import LIMITS, NODE_LETTERS
+from server.schema import ClusterState, RunFacts
 from server.systems import SYSTEMS
 from server.view.actors import ActorFold
 from server.view.document import Document, Patch, StateDocument
@@ -31,7 +32,7 @@ from server.view.shards import ShardSurvey
 _KEEP_LOG = LIMITS.log_entries_kept_max
 
 
-def blank_state(seed: int, system: str) -> Document:
+def blank_state(seed: int, system: str) -> ClusterState:
     """Return the visible state before the first event."""
     return {
         "run": {
@@ -39,7 +40,7 @@ def blank_state(seed: int, system: str) -> Document:
             "seed": seed,
             "dialect": SYSTEMS[system].defaults.family.dialect,
             "modified": [],
-            **SYSTEMS[system].naming,
+            **cast(RunFacts, SYSTEMS[system].naming),
         },
         "settings": {},
         "nodes": {},
@@ -81,7 +82,8 @@ class StateProjection:
         is_drawn: bool = True,
     ) -> None:
         self.state = blank_state(seed, system)
-        self._document = document = StateDocument(self.state, operations_shown, entries_shown, is_drawn)
+        written = cast(Document, self.state)  # Folds change it by paths, which no type describes.
+        self._document = document = StateDocument(written, operations_shown, entries_shown, is_drawn)
         self._messages = MessageFold(document)
         self._folds = (
             SettingsFold(document), NodeFold(document), LinkFold(document), self._messages, LogFold(document),
@@ -114,7 +116,7 @@ class StateProjection:
                 self._add_folds(GivenLogsFold(document))
         if len(self.state["leaders"]) > 1 and self._shards.observe(event):
             for name, value in (("shards", self._shards.shards()), ("resharding", self._shards.resharding)):
-                if value != self.state[name]:
+                if value != document.state[name]:
                     document.set([name], value)
         elif type(event) is EntryApplied and (keys := self._shards.new_key_count(event.shard)) is not None:
             document.set(["shards", event.shard, "keys"], keys)

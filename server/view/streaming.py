@@ -9,11 +9,11 @@ from server.cluster.messages import AppendEntries, AppendEntriesReply
 from server.cluster.protocols.primary.agents.watchdog import watchdog_timeout_us
 from server.cluster.search_index.signals import ConfirmPosition, DecodedChanges
 from server.cluster.versions import implied_settings
+from server.schema import ActorStatus, ClusterState
 from server.view.actors import show_statuses
 from server.view.document import StateDocument
 from server.view.fold import Fold, on
 from server.view.messages import SignalFold
-from server.view.schema import ActorStatus, ClusterState
 from server.view.search_index import SearchIndexFold
 from server.view.waiting import WaitingFold
 

@@ -18,10 +18,18 @@ from server.cluster.inbox import AVERAGE_US
 from server.cluster.messages import ClientReply, ClientRequest, entries_of
 from server.cluster.settings import SECOND
 from server.guarantees import Judges
+from server.schema import (
+    FlowState,
+    OutcomeRates,
+    RefusalState,
+    TrafficSample,
+    TrafficState,
+    by_name,
+    demand_of,
+)
 from server.systems import TEXTBOOK
 from server.view.demand import NOTED, Demand
 from server.view.document import Patch
-from server.view.schema import FlowState, OutcomeRates, RefusalState, TrafficSample, TrafficState
 from server.view.state import StateProjection
 
 SAMPLE_US = SECOND // 2
@@ -89,10 +97,10 @@ class Meter:
 
     def _show_demand(self, sample: TrafficSample | None) -> list[Patch]:
         keys = _total(each.keys for each in self._recent)
-        shown, demand = self._projection.state["traffic"]["demand"], self._demand.describe(sample, keys)
+        shown, demand = demand_of(self._projection.state), self._demand.describe(sample, keys)
         if shown is None or demand is None:
             return [] if shown is demand else [self._projection.amend(["traffic", "demand"], demand)]
-        changed = ((name, value) for name, value in demand.items() if value != shown[name])
+        changed = ((name, value) for name, value in demand.items() if value != by_name(shown, name))
         return [self._projection.amend(["traffic", "demand", name], value) for name, value in changed]
 
     # --- counting -----------------------------------------------------------------------------------
@@ -135,7 +143,7 @@ class Meter:
             sample = self._sample(at_us)
             patches.append(amend(["traffic", "samples", place], sample))
             for name, value in (("flows", self._flows()), ("refusals", self._refusals())):
-                if value != self._projection.state["traffic"][name]:
+                if value != by_name(self._projection.state["traffic"] or {}, name):
                     patches.append(amend(["traffic", name], value))
             if at_us == times_us[-1]:
                 patches += self._show_demand(sample)

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any
+from typing import Any, cast
 
 from server.cluster import events
 from server.cluster.acknowledge import Awaited, Condition, SemiSync, condition_of, policy_and_level
 from server.cluster.events import Event
 from server.language.facts import replicas_of
+from server.schema import ClusterState
 from server.view.document import Document
 from server.view.fold import Fold, on
 
@@ -78,7 +79,9 @@ def awaited_by(
     if replication == "async" or not holds(leader, mark and "flushed_index"):
         return None
     followers = tuple(
-        name for name, each in replicas_of(state, shard).items() if each["voter"] and name != leader
+        name
+        for name, each in replicas_of(cast(ClusterState, state), shard).items()
+        if each["voter"] and name != leader
     )
     rule = SemiSync(settings["semi-sync-followers"], settings["semi-sync-nodes"])
     shown = nodes[leader]["replicas"][shard]["semi_sync"]

@@ -31,7 +31,9 @@ def pause_rooms() -> None:
 @pytest.fixture
 def follow(page, server):
     """Arrive without a referrer, and through a forwarder."""
-    return lambda path: page.goto(server.url + re.sub(r"^[^?]+", r"\g<0>/index.html", path), wait_until="commit")
+    return lambda path: page.goto(
+        server.url + re.sub(r"^[^?]+", r"\g<0>/index.html", path), wait_until="commit"
+    )
 
 
 def test_a_task_is_kept(page, follow):

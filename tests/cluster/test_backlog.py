@@ -12,8 +12,8 @@ from server.explore import POLICIES, play_seed
 from server.language.lines import parse
 from server.narration import describe
 from server.run.run import Run
+from server.schema import ClusterState
 from server.systems import SYSTEMS
-from server.view.schema import ClusterState
 from tests.support import tiers
 from tests.support.backlog import play
 from tests.support.wire_types import misfits

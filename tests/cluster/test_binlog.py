@@ -8,7 +8,7 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
 from server.run.run import Run
-from server.view.schema import ClusterState
+from server.schema import ClusterState
 from tests.support import tiers
 from tests.support.binlog import play, shown
 from tests.support.runs import told

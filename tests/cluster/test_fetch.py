@@ -20,9 +20,9 @@ from server.narration import describe
 from server.rooms.catalogue import ours
 from server.run.run import Run
 from server.run.scenario_reader import read_scenario
+from server.schema import ClusterState
 from server.sharing.exports import export
 from server.sharing.links import read_link, scenario_of
-from server.view.schema import ClusterState
 from tests.support import tiers
 from tests.support.runs import come_true
 from tests.support.wire_types import misfits

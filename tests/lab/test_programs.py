@@ -15,7 +15,7 @@ from server.rooms.copies import RunCopy
 from server.run.outcome import outcome_of
 from server.run.run import Run
 from server.run.scenario_reader import read_scenario
-from server.view.schema import ClusterState
+from server.schema import ClusterState
 from tests.support.wire_types import misfits
 
 LEADERS, QUORUMS = "program: last-write-wins", "program: quorums"

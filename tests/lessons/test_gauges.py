@@ -8,7 +8,7 @@ from server.lessons.blocks.declarations import Act
 from server.lessons.play import LessonPlay
 from server.lessons.requests import start_of
 from server.rooms.catalogue import ours
-from server.view.schema import ClusterState
+from server.schema import ClusterState
 from tests.support.wire_types import misfits
 
 

@@ -18,7 +18,7 @@ from server.lessons.requests import start_of
 from server.lessons.results import sentence_result
 from server.lessons.translation import texts_of
 from server.rooms.catalogue import Catalogue, ours
-from server.view.schema import ClusterState
+from server.schema import ClusterState
 from tests.support.lesson_rooms import say, shown
 from tests.support.real_rooms import real_harness
 from tests.support.small_lesson import INTERVIEW, folder, lesson

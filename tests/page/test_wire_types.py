@@ -6,6 +6,7 @@ from typing import is_typeddict
 
 import pytest
 
+from server import schema as document
 from server.homework import schema as homework
 from server.lectures import schema as halls
 from server.lectures.slides import schema as slides
@@ -22,8 +23,7 @@ from server.rooms.catalogue import ours
 from server.rooms.requests import RestartRequest
 from server.run import frames, stops, track, verdict
 from server.run.start import Start
-from server.view import schema as document
-from server.view.schema import ClusterState
+from server.schema import ClusterState
 from server.why import explanation
 from tests.support.serving import ROOT
 from tests.support.wire_types import declarations, misfits

@@ -9,8 +9,8 @@ import pytest
 from server.playground.recipes import RECIPES, VARIANTS
 from server.rooms.catalogue import ours
 from server.rooms.registry import Rooms
+from server.schema import ClusterState
 from server.systems import SYSTEMS
-from server.view.schema import ClusterState
 from server.work import finish
 from tests.support import tiers
 from tests.support.playground import Player

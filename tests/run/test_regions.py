@@ -7,9 +7,9 @@ import pytest
 from server.cluster import CommandRefused, Simulation, events
 from server.language import complete, parse, print_command
 from server.run.run import Run
+from server.schema import ClusterState
 from server.sharing.links import read_link, scenario_of, shared_run, write_link
 from server.systems import SYSTEMS
-from server.view.schema import ClusterState
 from tests.support.driving import happened
 from tests.support.runs import play, played_out, sentences
 from tests.support.wire_types import misfits

@@ -5,7 +5,7 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.run.run import Run
 from server.run.scenario_reader import read_scenario
-from server.view.schema import ClusterState
+from server.schema import ClusterState
 from tests.support.runs import play
 from tests.support.wire_types import misfits
 

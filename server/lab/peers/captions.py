@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from server.account.account import Account
@@ -25,8 +25,7 @@ from server.narration import Telling
 from server.narration.client_names import Naming, Sentence, spellings
 from server.narration.operation_words import ending, request_of
 from server.narration.words import listed
-
-Record = Mapping[str, Any]
+from server.schema import ClusterState, Operation
 
 HOLD_US = 10 * MILLISECOND
 """The virtual time of a caption that no message ends. It's over before the next tick of a program."""
@@ -78,20 +77,22 @@ def _sent(source: NodeId, targets: Sequence[NodeId], message: PeerMessage) -> st
     }[message.word]
 
 
-def _loss(write: Record) -> Sentence:
+def _loss(write: Operation) -> Sentence:
     return lambda name: f"{name(write['client']).does('have')} an OK, but that write is gone."
 
 
-def _lost_in(state: Record, findings: Sequence[Finding]) -> Record | None:
+def _lost_in(state: ClusterState, findings: Sequence[Finding]) -> Operation | None:
     lost = (each.operations[0] for each in findings if each.promise == "durable")
-    write: Record | None = state["operations"].get(str(next(lost, None)))
+    write: Operation | None = state["operations"].get(str(next(lost, None)))
     return write
 
 
 class PeerMoments(Moments):
     """Tells every step."""
 
-    def __init__(self, state: Record, is_real_time: bool = False, account: Account | None = None) -> None:
+    def __init__(
+        self, state: ClusterState, is_real_time: bool = False, account: Account | None = None
+    ) -> None:
         super().__init__(state, is_real_time, account)
         self._at_us = -1
         self._told: dict[object, _Caption] = {}

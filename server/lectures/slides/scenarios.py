@@ -21,6 +21,7 @@ from server.playground.imperatives import in_words
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
 from server.run.scenario import Scenario
+from server.schema import demand_of
 from server.work import Work
 
 STEP = "run"
@@ -140,8 +141,9 @@ def _outcome(run: AnyRun) -> dict[str, str]:
     if isinstance(run, Lanes):
         verdict = run.state["verdict"]
         return {"title": verdict["headline"], "html": prose.paragraph(verdict["detail"])}
-    summary, demand = run.state.get("summary") or {}, (run.state["traffic"] or {}).get("demand")
-    says = demand["says"] if demand and summary.get("is_aside", True) else summary.get("text", "")
+    summary, demand = run.state.get("summary"), demand_of(run.state)
+    is_aside, text = (summary["is_aside"], summary["text"]) if summary else (True, "")
+    says = demand["says"] if demand and is_aside else text
     return {"title": says} if 0 < len(says) <= TITLE_CHARACTERS_MAX else {"html": prose.paragraph(says)}
 
 

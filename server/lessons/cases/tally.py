@@ -13,6 +13,7 @@ from server.guarantees import Judges
 from server.guarantees.traffic import Waits
 from server.language.facts import Facts
 from server.language.vocabulary import NUMBER, TIME, Kind
+from server.schema import ClusterState
 
 KINDS = ("writes", "reads")
 
@@ -146,7 +147,7 @@ class CaseFacts(Facts):
 
     def __init__(
         self,
-        state: Mapping[str, Any],
+        state: ClusterState,
         judges: Judges,
         now_us: int,
         tally: StepTally,

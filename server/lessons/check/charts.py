@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from server.language.facts import Facts, replicas_of
 from server.lessons.records import Step
+from server.schema import by_name
 
 _LAG_CHARTS = ("chart:behind", "chart:lag")
 _LOAD_CHARTS = {
@@ -28,7 +29,9 @@ def has_curve(chart: str, facts: Facts) -> bool:
         nodes = replicas_of(facts.state, 0)
         return len(nodes) > 1 and any(facts.writes_in(node) for node in nodes)
     kind, traffic = _LOAD_CHARTS.get(chart), facts.state["traffic"]
-    return bool(kind and traffic) and any(each[kind]["started"] for each in traffic["samples"].values())
+    return bool(
+        kind and traffic and any(by_name(each, kind)["started"] for each in traffic["samples"].values())
+    )
 
 
 def remedy(chart: str) -> str:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
 from server.cluster.actor_profiles import profile_of
 from server.lessons.marks import MARKS, named_in, told_by_step
 from server.lessons.records import Lesson, Step
+from server.schema import ClusterState
 
 
 def unintroduced_marks(lesson: Lesson) -> Iterator[tuple[int, str]]:
@@ -29,7 +29,7 @@ def unintroduced_marks(lesson: Lesson) -> Iterator[tuple[int, str]]:
                 yield item.line, f"{item.id}: {says}"
 
 
-def strangers(lesson: Lesson, step: Step, state: Mapping[str, Any]) -> Iterator[str]:
+def strangers(lesson: Lesson, step: Step, state: ClusterState) -> Iterator[str]:
     """Find the parties in a step's run that aren't in its story yet."""
     parties = {
         f"a {each.group}" if each.group else each.name: (each.group or each.address, *each.synonyms)

@@ -11,7 +11,7 @@ from server.cluster.phrases import assignment, duration, spelled
 from server.lessons.stories.film import FilmLabel, Mood
 from server.narration.words import listed
 from server.run.run import Run
-from server.view.schema import ActorState, ClusterState, EntryState, Operation, ReplicaState
+from server.schema import ActorState, EntryState, Operation, ReplicaState
 
 FIRST = "A"
 """The node that leads at the start of every run."""
@@ -29,7 +29,7 @@ class RunObserver:
 
     def __init__(self, run: Run) -> None:
         self.run = run
-        self.state = cast(ClusterState, run.state)
+        self.state = run.state
         self.successor: events.LeaderStarted | None = None
         self.rewound = False
         self.diverged: set[str] = set()

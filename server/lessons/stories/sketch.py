@@ -9,7 +9,7 @@ from server.cluster.phrases import capital
 from server.lessons.stories.film import FilmBox, FilmCell, FilmLink, FilmNode, FilmSketch
 from server.lessons.stories.findings import FIRST, RunObserver, label, summary
 from server.narration.words import listed
-from server.view.schema import EntryState
+from server.schema import EntryState
 
 REMOVED_SHOWN_US = 1_400_000
 """How long a removed write stays in the picture, struck through."""

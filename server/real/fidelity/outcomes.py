@@ -23,6 +23,7 @@ from server.language.facts import Facts
 from server.real.cluster import RealCluster
 from server.real.problems import NotHere, Unanswered
 from server.run.run import Run
+from server.schema import ClusterState, by_name
 
 STORE = "store"
 SENTINEL = "a Sentinel"
@@ -114,7 +115,7 @@ class Outcomes:
         acknowledged = sum(each.kind != "read" and each.outcome == "ok" for each in self.operations)
         judges = _Visible(acknowledged=acknowledged, lost=self.lost, lost_count=len(self.lost))
         judges.hide(self.silent, "lost", "lost_count")  # A silent node may be the newest leader.
-        return condition.holds(Facts(self._state(), cast(Judges, judges), 0))
+        return condition.holds(Facts(cast(ClusterState, self._state()), cast(Judges, judges), 0))
 
     def _state(self) -> _Visible:
         """Return the visible part of a run's state document, so that the usual facts can read it."""
@@ -200,8 +201,11 @@ def simulated_outcomes(run: Run) -> Outcomes:
         and (each.is_closed or (isinstance(each, RaftReplica) and each.is_starting))
     )
     return Outcomes(
-        [OperationOutcome(*(each[name] for name in OperationOutcome._fields)) for each in facts.operations()],
-        states,
+        [
+            OperationOutcome(*(by_name(each, name) for name in OperationOutcome._fields))
+            for each in facts.operations()
+        ],
+        dict(states),
         {node: facts.values(node) for node in states if states[node] == "up" and node not in silent},
         [node for node in states if states[node] != "dead" and facts.replica(node)["role"] == "leader"],
         leader,
