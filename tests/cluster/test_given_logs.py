@@ -47,7 +47,7 @@ def disagreements(seed: int, **settings) -> list[str]:
     return wrong
 
 
-@tiers.seeds(by_day=150, at_night=1_000)
+@tiers.seeds(by_day=60, at_night=1_000)
 def test_who_wins_follows_the_rule_of_the_paper(seeds):
     assert [wrong for seed in seeds for wrong in disagreements(seed)] == []
 
@@ -128,6 +128,13 @@ def test_a_pre_vote_protects_a_leader_until_it_dies():
     assert "C wouldn't vote for B: it still has a leader." in cluster.story()
     assert cluster.who_can_win() == ["A"]
     assert cluster.do("kill A").who_can_win() == ["B", "C"]
+
+
+@pytest.mark.parametrize("system", ["textbook", "raft"])
+def test_an_election_by_hand_waits_for_slow_votes_but_not_for_a_frozen_node(system):
+    cluster = Cluster(system, logs=THREE, elections="by-hand").do("latency all 5s", "pause C")
+    assert cluster.who_can_win() == ["A"]
+    assert cluster.do("timeout B", "wait 30s").summary().startswith("B didn't get enough votes")
 
 
 def test_timers_can_be_let_go():

@@ -102,7 +102,8 @@ export class Beside {
     const voteX = end + (hasNumbers ? ASIDE.next : 0) + 6;
     const edges = new Map(columns.map(({ index }, position) => [index, xs[position]]));
     edges.set(columns[columns.length - 1].index + 1, end);
-    const hasNext = leader !== null && nodes.length > 1;
+    // A lesson that introduces marks one at a time hasn't explained the next index.
+    const hasNext = leader !== null && nodes.length > 1 && !layout.look.isGradual;
     write(this.nextTitle, hasNext && hasNumbers ? "next" : "");
     set(this.nextTitle, { x: end + 7, y: ANSWERS_HEIGHT - 8 });
     const cells = columns[1].index > 2 ? "Earlier entries don’t fit" : "Cells show terms";

@@ -38,7 +38,11 @@ class Candidate(Role):
             self.votes.append(source)
             replica.record(VoteCounted, replica.term, tuple(self.votes))
             self._lead_if_elected()
-        if replica.role is self and self.machine.settings.elections == "by-hand" and not self._awaits_votes():
+        if (
+            replica.role is self
+            and self.machine.settings.elections == "by-hand"
+            and not replica.awaits_votes()
+        ):
             replica.follow(None, "lost election")  # It won't try again, so there's nothing to wait for.
 
     def on_append_entries(self, source: NodeId, message: AppendEntries) -> None:
@@ -81,6 +85,9 @@ class Candidate(Role):
     def _on_no_majority(self) -> None:
         """Handle a split vote or unreachable voters: try again. Under pre-vote or without timers, step
         back."""
+        if self.replica.awaits_votes():
+            self._retry = self.machine.set_timer(self.machine.settings.heartbeat_us, self._on_no_majority)
+            return
         self._retry = None
         self.machine.blame(self._retry_cause)
         settings = self.machine.settings
@@ -103,14 +110,6 @@ class Candidate(Role):
         """Cancel the next attempt."""
         if self._retry is not None:
             self._retry.cancel()
-
-    def _awaits_votes(self) -> bool:
-        """Return whether a request or a vote is on its way. A real node can't tell."""
-        return any(
-            isinstance(each.message, RequestVote | RequestVoteReply)
-            and self.machine.name in (each.link.source, each.link.target)
-            for each in self.machine.simulation.network.in_flight.values()
-        )
 
     def _lead_if_elected(self) -> None:
         needed = self.replica.majority if self.machine.settings.majority else 1

@@ -140,11 +140,19 @@ class RaftFollower(Follower):
         self.set_election_timer()
         self._cancel_trial_end()
         if not machine.settings.has_election_timers:
-            self._trial_end = machine.set_timer(machine.settings.election_timeout_min_us, self._end_trial)
+            self._trial_end = machine.set_timer(
+                machine.settings.election_timeout_min_us, self._on_trial_timer
+            )
         last_term, last_index = replica.log.last_id
         for peer in replica.voting_peers:
             replica.send(peer, RequestVote(term, last_index, last_term, is_trial=True))
         self._start_election_if_it_would_win()
+
+    def _on_trial_timer(self) -> None:
+        if self.replica.awaits_votes():
+            self._trial_end = self.machine.set_timer(self.machine.settings.heartbeat_us, self._on_trial_timer)
+        else:
+            self._end_trial()
 
     def _end_trial(self) -> None:
         self._cancel_trial_end()

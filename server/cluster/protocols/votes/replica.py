@@ -277,6 +277,18 @@ class RaftReplica(Replica):
         self.become(candidate)
         candidate.start()
 
+    def awaits_votes(self) -> bool:
+        """Return whether elections are by hand, and a request or a vote is on its way to a running node.
+
+        A real node can't tell. This stands for the person who holds its timer."""
+        simulation = self.machine.simulation
+        return self.machine.settings.elections == "by-hand" and any(
+            isinstance(each.message, VoteMessage)
+            and self.machine.name in (each.link.source, each.link.target)
+            and getattr(simulation.nodes.get(each.link.target), "state", "") == "up"
+            for each in simulation.network.in_flight.values()
+        )
+
     def promote(self, term: int) -> None:
         """Lead a term that an operator has issued, once a promise to the old leader has ended."""
         if self.promised_until_us <= self.machine.now_us:
