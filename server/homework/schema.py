@@ -142,3 +142,51 @@ class HomeworkResults(TypedDict):
     check: HomeworkCheck | None
     opening: Any
     """The fields of a running order with the most missed questions; `None` if there are none."""
+
+
+class HomeworkLink(TypedDict):
+    """The address that students open."""
+
+    url: str
+    is_local: bool
+    """True if only this computer can open it."""
+
+
+class CreatedHomework(TypedDict):
+    """The answer to `create`."""
+
+    homework: HomeworkOutline
+    secret: str
+
+
+class TeacherAnswer(TypedDict):
+    """The answer to `results`."""
+
+    homework: HomeworkOutline
+    link: HomeworkLink
+    results: HomeworkResults
+
+
+class HomeworkCsv(TypedDict):
+    """The answer to `csv`."""
+
+    csv: str
+
+
+class StudentAnswer(TypedDict):
+    """The answer to `join` and `record`."""
+
+    homework: HomeworkOutline
+    record: HomeworkRecord
+    room: str
+    route: str
+
+
+ANSWERS: dict[str, type] = {
+    "create": CreatedHomework,
+    "results": TeacherAnswer,
+    "csv": HomeworkCsv,
+    "join": StudentAnswer,
+    "record": StudentAnswer,
+}
+"""By action. The others answer only `ok`."""

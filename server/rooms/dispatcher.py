@@ -18,6 +18,7 @@ from server.rooms.catalogue import complete
 from server.rooms.registry import Rooms
 from server.rooms.requests import Request
 from server.rooms.room import Room
+from server.run.frames import FindingFrame, Reason
 from server.sharing import exchange
 from server.systems import TEXTBOOK, system_named
 from server.work import Work
@@ -30,6 +31,8 @@ class Refusal(TypedDict):
     word: NotRequired[str | None]
     at: NotRequired[int | None]
     fits: NotRequired[list[str]]
+    line: NotRequired[int | None]
+    """In a file."""
 
 
 class Answer(TypedDict):
@@ -47,9 +50,9 @@ class Answer(TypedDict):
     """The query of a link to the run; absent if the run doesn't fit into one."""
     says: NotRequired[str]
     """A description of the link's contents, or the reason there's no link."""
-    findings: NotRequired[Annotated[list[dict[str, Any]], "Finding[]"]]
-    """Violations of one guarantee, each with `says` and `operations`."""
-    chain: NotRequired[Annotated[list[dict[str, Any]], "Reason[]"]]
+    findings: NotRequired[list[FindingFrame]]
+    """Violations of one guarantee."""
+    chain: NotRequired[list[Reason]]
     """The causes of an event, from the command or timer behind it. `asked` marks the event itself."""
 
 

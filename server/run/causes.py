@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from itertools import chain
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from server.account.answers import Grounds
 from server.cluster.commands import CommandRefused
@@ -14,6 +14,7 @@ from server.guarantees import Life
 from server.language import print_command
 from server.narration import Telling, course, describe, reasons
 from server.narration.words import opening
+from server.run.frames import Reason
 
 if TYPE_CHECKING:
     from server.run.run import Run
@@ -37,7 +38,7 @@ class Causes:
     lost_at: Mapping[int, int]
     """The event at which each lost write was lost, by operation."""
 
-    def why(self, sequence: int | None, operation: int | None) -> list[dict[str, Any]]:
+    def why(self, sequence: int | None, operation: int | None) -> list[Reason]:
         """Answer `Run.why`."""
         if sequence is not None:
             self._check_known(sequence)
@@ -46,18 +47,18 @@ class Causes:
         if operation is not None:
             return self._why_write(operation)
         asked = None if sequence is None else self.run.event(sequence)
-        story: list[dict[str, Any]] = []
+        story: list[Reason] = []
         if isinstance(asked, OperationEnded | WriteAcknowledged) and self._is_known(asked.operation):
             story = self._why_write(asked.operation)
             if isinstance(asked, OperationEnded) and asked.outcome == "unknown":
                 return story  # Its only cause is the client's timer. The reason is in what didn't happen.
-        links: list[dict[str, Any]] = []
+        links: list[Reason] = []
         each = sequence
         while each is not None and len(links) < CHAIN_MAX:
             event = self.run.event(each)
             if event is None:
                 break
-            links.append(self._link(event) | {"asked": each == sequence})
+            links.append(self._link(event, each == sequence))
             each = event.cause
         if answers := [link["answer"] for link in story if "answer" in link]:
             links[0]["answer"] = answers[0]
@@ -75,7 +76,7 @@ class Causes:
         if self.run.event(sequence) is None:
             raise CommandRefused(TOO_LONG_AGO)
 
-    def _why_write(self, operation: int) -> list[dict[str, Any]]:
+    def _why_write(self, operation: int) -> list[Reason]:
         lives = self.run.judges.ledger.lives
         if not 0 < operation <= next(reversed(lives), 0):
             raise CommandRefused(f"There is no operation {operation} yet.")
@@ -95,7 +96,7 @@ class Causes:
             event = self.run.event(each)
             if event is None:
                 continue
-            link: dict[str, Any] = self._link(event) | {"asked": each == asked}
+            link = self._link(event, each == asked)
             extra = [self.run.system.wording.say(text) for text in (more, because if each == lost_at else "")]
             for words in ("plain", "precise"):
                 fresh = [sentence for sentence in extra if sentence and sentence not in link[words]]
@@ -119,7 +120,7 @@ class Causes:
             grounds = grounds or Grounds(ok.node, ok.held_by[1:])  # Background traffic has only this.
         return reasons.confirmed(grounds, life.noun) if grounds and life.is_acknowledged else ""
 
-    def _link(self, event: Event) -> dict[str, Any]:
+    def _link(self, event: Event, is_asked: bool) -> Reason:
         """Return one event with its plain and its precise caption."""
         told = self.tellings.get(event.sequence) or describe(event)
         if self.run.feed is not None and event.sequence not in self.tellings:
@@ -129,5 +130,5 @@ class Causes:
             plain = precise = f"Command: {print_command(event.command)}."
         return {
             "sequence": event.sequence, "at_us": event.at_us, "name": event.name,
-            "plain": plain, "precise": precise,
+            "plain": plain, "precise": precise, "asked": is_asked,
         }  # fmt: skip

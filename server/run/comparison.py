@@ -20,7 +20,7 @@ from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital
 from server.language import parse_saved, print_command
 from server.narration import describe
-from server.run.frames import StartFrame, StepFrame
+from server.run.frames import FindingFrame, Reason, StartFrame, StepFrame
 from server.run.run import Run
 from server.run.start import Start
 from server.run.verdict import Figures, verdict
@@ -219,13 +219,13 @@ class Lanes:
         """Raise `CommandRefused`: each lane has its own ledger."""
         raise CommandRefused("The ledger shows one run. Open one of these in the playground.")
 
-    def evidence(self, promise: str) -> list[dict[str, Any]]:
+    def evidence(self, promise: str) -> list[FindingFrame]:
         """Raise `CommandRefused`: each lane is judged on its own."""
         raise CommandRefused(
             f"The evidence for {promise} shows one run. Open one of these in the playground."
         )
 
-    def why(self, sequence: int | None, operation: int | None = None) -> list[dict[str, Any]]:
+    def why(self, sequence: int | None, operation: int | None = None) -> list[Reason]:
         """Return what led to an event, in its own lane.
 
         Raises `CommandRefused` if there is no such event, or if you pass only an operation: each lane has

@@ -165,3 +165,32 @@ class Keyframe(TypedDict):
     notice: NotRequired[str]
     slowed: NotRequired[float]
     """Only while `notice` says that the run is slowed: the fraction of `rate` that it reaches."""
+
+
+class Reason(TypedDict):
+    """One link in the causal chain behind an event."""
+
+    sequence: int
+    at_us: int
+    name: str
+    plain: str
+    precise: str
+    asked: bool
+    """True for the event that was asked about."""
+    answer: NotRequired[str]
+    """On that event: the cause of an operation's outcome, in one sentence, if it has a single one."""
+
+
+class FindingFrame(TypedDict):
+    """A broken promise, and the operations that show it."""
+
+    says: str
+    operations: list[int]
+
+
+class RunHistory(TypedDict):
+    """The steps from before a page connected, and the state that they start from."""
+
+    run: int
+    state: State
+    steps: list[StepFrame]

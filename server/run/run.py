@@ -23,7 +23,7 @@ from server.language import (
 )
 from server.run.branches import TimedCommand
 from server.run.causes import Causes
-from server.run.frames import ScriptFrame, StartFrame
+from server.run.frames import FindingFrame, Reason, ScriptFrame, StartFrame
 from server.run.pipeline import Pipeline
 from server.run.scenario import Scenario
 from server.run.script_player import ScriptPlayer
@@ -305,7 +305,7 @@ class Run(Pipeline):
         lines = (self.judges.ledger.line(int(number)) for number in reversed(writes[-LEDGER_LINES:]))
         return [line for line in lines if line is not None]
 
-    def evidence(self, promise: str) -> list[dict[str, Any]]:
+    def evidence(self, promise: str) -> list[FindingFrame]:
         """Return each breach of a promise: a sentence, and the operations involved, earliest first.
 
         Raises `CommandRefused` for an unknown promise.
@@ -318,7 +318,7 @@ class Run(Pipeline):
             for finding in self.judges.evidence(promise)
         ]
 
-    def why(self, sequence: int | None, operation: int | None = None) -> list[dict[str, Any]]:
+    def why(self, sequence: int | None, operation: int | None = None) -> list[Reason]:
         """Return the chain of causes of an event, from the command or timer that started it.
 
         If you pass an operation, or if a write was lost at this event, return the story of that write.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 import time
+from collections.abc import Mapping
 from typing import Any, cast
 
 import flask
@@ -16,6 +17,7 @@ from server.homework import items
 from server.homework.export import students_csv
 from server.homework.loaded import LoadedHomework
 from server.homework.requests import NewHomework, StudentRequest, TeacherRequest, WorkReport
+from server.homework.schema import CreatedHomework, HomeworkCsv, HomeworkLink, StudentAnswer, TeacherAnswer
 from server.homework.service import HomeworkClosed, HomeworkGone, HomeworkService, personal_code
 from server.lessons import documents, lookup
 from server.lessons.library import Library
@@ -119,11 +121,11 @@ class HomeworkViews:
         response.cache_control.no_store = True
         return response
 
-    def _carry_out(self, action: str, request: object) -> dict[str, Any]:
+    def _carry_out(self, action: str, request: object) -> Mapping[str, object]:
         match request:
             case NewHomework():
                 found, secret = self.service.create(self._visitor(), request)
-                return {"homework": found.outline(), "secret": secret}
+                return CreatedHomework(homework=found.outline(), secret=secret)
             case TeacherRequest():
                 return self._for_teacher(action, self.service.own(request), request)
             case StudentRequest():
@@ -132,13 +134,17 @@ class HomeworkViews:
                 self.service.report(request)
         return {}
 
-    def _for_teacher(self, action: str, found: LoadedHomework, request: TeacherRequest) -> dict[str, Any]:
+    def _for_teacher(
+        self, action: str, found: LoadedHomework, request: TeacherRequest
+    ) -> Mapping[str, object]:
         service = self.service
         match action:
             case "results":
-                return {"homework": found.outline(), "link": _link(found), "results": service.results(found)}
+                return TeacherAnswer(
+                    homework=found.outline(), link=_link(found), results=service.results(found)
+                )
             case "csv":
-                return {"csv": self._visitors.run_in_slices(students_csv(service.tally(found), _utc))}
+                return HomeworkCsv(csv=self._visitors.run_in_slices(students_csv(service.tally(found), _utc)))
             case "close" | "reopen":
                 service.set_closed(found, action == "close")
             case "delete":
@@ -147,7 +153,9 @@ class HomeworkViews:
                 service.remove_student(found, request.student)
         return {}
 
-    def _for_student(self, action: str, found: LoadedHomework, request: StudentRequest) -> dict[str, Any]:
+    def _for_student(
+        self, action: str, found: LoadedHomework, request: StudentRequest
+    ) -> Mapping[str, object]:
         service = self.service
         if action == "join":
             service.join(self._visitor(), found, request)
@@ -157,8 +165,8 @@ class HomeworkViews:
             return {}
         # A record has a room of its own: no earlier answers are in it, and it's the same on every device.
         room = self._visitors.token_for(f"homework {found.code} {personal_code(request.key)}")
-        place = {"room": room, "route": routing.key_of(room)}
-        return {"homework": found.outline(), "record": service.record(found, student), **place}
+        record = service.record(found, student)
+        return StudentAnswer(homework=found.outline(), record=record, room=room, route=routing.key_of(room))
 
     def _visitor(self) -> str:
         key = self._visitors.key(self._visitors.present_token())
@@ -167,7 +175,7 @@ class HomeworkViews:
         return key
 
 
-def _link(found: LoadedHomework) -> dict[str, Any]:
+def _link(found: LoadedHomework) -> HomeworkLink:
     """Return the students' link, and whether only this computer can open it."""
     roots, _ = reach.addresses()
     return {"url": f"{(roots or [reach.root_url()])[0]}homework/{found.code}", "is_local": not roots}

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from typing import is_typeddict
 
 import pytest
 
 from server import schema as document
+from server.configurations import schema as configurations
+from server.explore.sweeps import results
 from server.homework import schema as homework
 from server.lectures import schema as halls
 from server.lectures.slides import schema as slides
@@ -24,9 +27,12 @@ from server.rooms.requests import RestartRequest
 from server.run import frames, stops, track, verdict
 from server.run.start import Start
 from server.schema import ClusterState
+from server.web import schema as answers
+from server.web import search_index
+from server.web.homework_views import ACTIONS
 from server.why import explanation
 from tests.support.serving import ROOT
-from tests.support.wire_types import declarations, misfits
+from tests.support.wire_types import declarations, lookup, misfits
 
 WIRE = ROOT / "static/js/core/wire.d.ts"
 CALLED = {
@@ -45,11 +51,13 @@ CALLED = {
     "PolicyFrame": "PolicyTrack",
     "TrackFrame": "WriteTrack",
     "CureFrame": "Cure",
+    "FindingFrame": "Finding",
     "WhyFrame": "Cause",
     "RestartRequest": "StartOptions",
 }
 """Types with a different name in the page, because the browser already uses some of the names."""
 MODULES = (
+    answers, configurations, results, search_index,
     document, frames, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases, slides,
     halls, homework, explanation, elections,
 )  # fmt: skip
@@ -59,17 +67,22 @@ KINDS = {
     for name, kind in vars(module).items()
     if is_typeddict(kind) and kind.__module__ == module.__name__ and not name.startswith("_")
 } | {"LessonRequest": LessonRequest, "StartOptions": RestartRequest, "CaseRequest": CaseRequest}
+KINDS |= {kind.__name__: kind for kind in ACTIONS.values()}
 
 
 def test_the_pages_types_are_made_from_the_servers(pytestconfig: pytest.Config) -> None:
     """The page's types match the server's.
 
     To update them, run `python3 -m tests tests/page/test_wire_types.py --rewrite`."""
-    text = (
-        "/** Made from the server's types by `tests/support/wire_types.py`. */\n\n"
-        + declarations(KINDS)
-        + "\n"
+    parts = (
+        "/** Made from the server's types by `tests/support/wire_types.py`. */",
+        lookup("AnswerTo", "The JSON at a path.", answers.ANSWERS, KINDS),
+        f"type HomeworkAction = {' | '.join(map(json.dumps, ACTIONS))};",
+        lookup("HomeworkRequestFor", "The fields that an action takes.", ACTIONS, KINDS),
+        lookup("HomeworkAnswerTo", "The answer to an action.", homework.ANSWERS, KINDS),
+        declarations(KINDS),
     )
+    text = "\n\n".join(parts) + "\n"
     if pytestconfig.getoption("--rewrite"):
         WIRE.write_text(text, encoding="utf-8")
     assert WIRE.read_text("utf-8") == text

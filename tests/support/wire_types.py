@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import ast
 import inspect
+import json
 import types
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import MISSING, fields, is_dataclass
+from functools import partial
 from textwrap import dedent, indent
 from typing import (
     Annotated,
@@ -38,6 +40,16 @@ def declarations(kinds: dict[str, type]) -> str:
     names."""
     named = {kind: name for name, kind in kinds.items()}
     return "\n\n".join(_interface(name, kind, named) for name, kind in kinds.items())
+
+
+def lookup(name: str, about: str, table: dict[str, Any], kinds: dict[str, type]) -> str:
+    """Return a type that finds a text in a table of patterns. Any other text gives `unknown`."""
+    named = {kind: name for name, kind in kinds.items()}
+    rows = (
+        f"  T extends `{text.replace('*', '${string}')}` ? {_type(hint, named)} :\n"
+        for text, hint in table.items()
+    )
+    return f"/** {about} */\ntype {name}<T extends string> =\n{''.join(rows)}  unknown;"
 
 
 def _interface(name: str, kind: type, named: dict[type, str]) -> str:
@@ -86,7 +98,7 @@ def _type(hint: Any, named: dict[type, str]) -> str:
     if origin is Annotated:
         return arguments[1] if isinstance(arguments[1], str) else _type(arguments[0], named)
     if origin is Literal:
-        return " | ".join(f'"{value}"' for value in arguments)
+        return " | ".join(json.dumps(value) for value in arguments)
     if origin in (Union, types.UnionType):
         return " | ".join(dict.fromkeys(_type(each, named) for each in arguments))
     if origin is list:
@@ -97,9 +109,12 @@ def _type(hint: Any, named: dict[type, str]) -> str:
     raise TypeError(f"No TypeScript type for {hint}")
 
 
-def misfits(value: Any, hint: Any, path: str = "") -> list[str]:
+def misfits(value: Any, hint: Any, path: str = "", *, allows_more: bool = False) -> list[str]:
     """Return the places where a document doesn't match its type."""
     origin, arguments = get_origin(hint), get_args(hint)
+    inner = partial(misfits, allows_more=allows_more)
+    if origin is Annotated:
+        return inner(value, arguments[0], path)
     if is_typeddict(hint):
         if not isinstance(value, dict):
             return [path]
@@ -109,22 +124,23 @@ def misfits(value: Any, hint: Any, path: str = "") -> list[str]:
             for name, each in get_type_hints(hint, include_extras=True).items()
             if get_origin(each) is NotRequired
         }
+        optional |= value.keys() - hints.keys() if allows_more else set()
         found = [f"{path}.{name}" for name in hints.keys() ^ value.keys() if name not in optional]
         return found + [
             each
             for name in hints.keys() & value.keys()
-            for each in misfits(value[name], hints[name], f"{path}.{name}")
+            for each in inner(value[name], hints[name], f"{path}.{name}")
         ]
     if origin in (Union, types.UnionType):
-        return [] if any(not misfits(value, each) for each in arguments) else [path]
+        return min((inner(value, each, path) for each in arguments), key=bool)
     if origin is Literal:
         return [] if value in arguments else [path]
     if origin in (list, dict) and type(value) is not origin:
         return [path]
     if origin is list:
-        return [each for item in value for each in misfits(item, arguments[0], f"{path}[]")]
+        return [each for item in value for each in inner(item, arguments[0], f"{path}[]")]
     if origin is dict:
-        return [
-            each for name, item in value.items() for each in misfits(item, arguments[1], f"{path}.{name}")
-        ]
-    return [] if hint is Any or type(value) is hint else [path]
+        return [each for name, item in value.items() for each in inner(item, arguments[1], f"{path}.{name}")]
+    if origin is Mapping:
+        return [] if isinstance(value, dict) else [path]
+    return [] if hint in (Any, type(value)) or (hint, type(value)) == (float, int) else [path]

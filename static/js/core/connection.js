@@ -21,7 +21,10 @@ export function routeBy(key) {
   if (routing().route !== undefined) document.body.dataset.route = key;
 }
 
-/** Request data or a file from the server. @param {string} path @param {RequestInit} [options] */
+/**
+ * Request data or a file from the server.
+ * @template {string} P @param {P} path @param {RequestInit} [options] @returns {Promise<ResponseTo<P>>}
+ */
 export async function request(path, options) {
   if (globalThis.site) return globalThis.site.request(path, options);
   const ask = () => {
@@ -169,7 +172,10 @@ export function connect(listener, page = document.body.dataset.page) {
     }
   }
 
-  /** Request data that the server has to replay the run for. Return null if it doesn't answer. @param {string} path */
+  /**
+   * Request data that the server has to replay the run for. Return null if it doesn't answer.
+   * @template {string} P @param {P} path
+   */
   async function replay(path) {
     try {
       const ask = () =>
@@ -212,7 +218,7 @@ export function connect(listener, page = document.body.dataset.page) {
     enter: (branch) => ask("enter", { branch }),
     async history() {
       const history = await replay("history.json?");
-      return history?.ok === false ? null : history;
+      return history && "error" in history ? null : history;
     },
     cure: (result) => replay(`cure.json?result=${result}&`),
     cause: (sequence, operation, atUs) =>
@@ -227,7 +233,7 @@ export function connect(listener, page = document.body.dataset.page) {
           ok: false,
           error: { says: "The server is too busy to replay this write. Try again later." },
         };
-      return track.ok === false ? track : { ok: true, track };
+      return "error" in track ? track : { ok: true, track };
     },
   };
 }

@@ -23,11 +23,9 @@ type Path = (string | number)[];
 type Patch =
   ["=", Path, unknown] | ["-", Path] | ["+", Path, unknown] | ["<", Path, number] | [">", Path, number];
 
-/** The events from before this page connected, and the document they start from. */
-interface RunHistory {
-  run: number;
-  state: ClusterState;
-  steps: Step[];
+/** A response whose JSON has the type that the server declares for its path. */
+interface ResponseTo<P extends string> extends Response {
+  json(): Promise<AnswerTo<P>>;
 }
 
 type MarkKind = "election" | "leader" | "crash" | "ok" | "loss" | "stale" | "violation";
@@ -37,25 +35,6 @@ interface Mark {
   kind: MarkKind;
   at_us: number;
   sequence: number;
-}
-
-/** One link in the causal chain behind an event. */
-interface Reason {
-  sequence: number;
-  at_us: number;
-  name: string;
-  plain: string;
-  precise: string;
-  /** True for the event that the user asked about. */
-  asked: boolean;
-  /** On that event: the cause of an operation's outcome, in one sentence, if it has a single one. */
-  answer?: string;
-}
-
-/** A broken guarantee, and the operations that show it. */
-interface Finding {
-  says: string;
-  operations: number[];
 }
 
 /** One node's copy of an entry. */
@@ -242,18 +221,6 @@ interface Page {
   nodeActions(node: string): Action[];
   /** Open a menu at an element or at a point in the window. */
   menu(title: string, actions: Action[], at: Element | Point): void;
-}
-
-interface Scenario {
-  id: string;
-  title: string;
-  about: string;
-  /** Its heading in the menu. */
-  topic: string | null;
-  /** How many checks its script contains. */
-  expects: number;
-  /** The safety switches that are off in it. */
-  off: string[];
 }
 
 /** An action for a menu or a button. */

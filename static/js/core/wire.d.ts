@@ -1,5 +1,514 @@
 /** Made from the server's types by `tests/support/wire_types.py`. */
 
+/** The JSON at a path. */
+type AnswerTo<T extends string> =
+  T extends `scenarios.json` ? Scenario[] :
+  T extends `systems.json` ? Preset[] :
+  T extends `language.json` ? LanguageTables :
+  T extends `search.json` ? SearchEntries :
+  T extends `quizzes.json${string}` ? Quizzes :
+  T extends `interview/${string}.json${string}` ? DrilledQuestion :
+  T extends `drags/${string}` ? DragRuns | Refused :
+  T extends `recordings/${string}` ? SlideRecording & Film :
+  T extends `history.json${string}` ? RunHistory | Refused :
+  T extends `track.json${string}` ? WriteTrack | Refused :
+  T extends `cure.json${string}` ? Cure | Refused :
+  T extends `why.json${string}` ? Cause | Refused :
+  T extends `winners.json${string}` ? Winners | Refused :
+  T extends `logs/read.json` ? TypedLogs | Refused :
+  T extends `scenario?${string}` ? Answer :
+  T extends `experiments/${string}/results.json${string}` ? SweepReport | Refused :
+  T extends `experiments/${string}/given.json` ? SweepGiven | Refused :
+  T extends `configuration/read.json${string}` ? Setup | Refused :
+  T extends `configuration/row.json${string}` ? FaultRow | Refused :
+  T extends `configuration/change.json${string}` ? SetupAdvice | Refused :
+  T extends `halls` ? StartedHall | Refused :
+  T extends `embed/slides.json${string}` ? FramedSlides | Refused :
+  T extends `teach/order.json` ? OpenedOrder | Refused :
+  T extends `teach/preview.json` ? PreviewedSlides | Refused :
+  T extends `teach/new/print${string}` ? PrintedOrder | Refused :
+  T extends `progress` ? TransferCode | Refused :
+  T extends `progress/fetch` ? TransferredProgress | Refused :
+  T extends `real/${string}` ? RealAnswer :
+  unknown;
+
+type HomeworkAction = "create" | "results" | "csv" | "close" | "reopen" | "delete" | "remove" | "join" | "record" | "withdraw" | "report";
+
+/** The fields that an action takes. */
+type HomeworkRequestFor<T extends string> =
+  T extends `create` ? NewHomework :
+  T extends `results` ? TeacherRequest :
+  T extends `csv` ? TeacherRequest :
+  T extends `close` ? TeacherRequest :
+  T extends `reopen` ? TeacherRequest :
+  T extends `delete` ? TeacherRequest :
+  T extends `remove` ? TeacherRequest :
+  T extends `join` ? StudentRequest :
+  T extends `record` ? StudentRequest :
+  T extends `withdraw` ? StudentRequest :
+  T extends `report` ? WorkReport :
+  unknown;
+
+/** The answer to an action. */
+type HomeworkAnswerTo<T extends string> =
+  T extends `create` ? CreatedHomework :
+  T extends `results` ? TeacherAnswer :
+  T extends `csv` ? HomeworkCsv :
+  T extends `join` ? StudentAnswer :
+  T extends `record` ? StudentAnswer :
+  unknown;
+
+/** The answer to any request that can't be carried out. */
+interface Refused {
+  ok: false;
+  error: Refusal;
+}
+
+/** Something that a menu lists. */
+interface Titled {
+  id: string;
+  title: string;
+}
+
+/** A scenario in the playground's menu. */
+interface Scenario {
+  id: string;
+  title: string;
+  about: string;
+  /** Its heading in the menu. */
+  topic: string | null;
+  /** How many checks its script contains. */
+  expects: number;
+  /** The safety switches that are off in it. */
+  off: string[];
+}
+
+/** A real system's setting. */
+interface PresetParameter {
+  name: string;
+  kind: string;
+  default: string;
+  /** The value that a run starts with. It's almost always the default. */
+  initial: string;
+  unit: string;
+  says: string;
+  source: string;
+  examples: string[];
+  /** A word for each value that doesn't explain itself. */
+  meanings: Record<string, string>;
+  /** The parameter that switches on the tool that this one belongs to, or empty if it's the system's own. */
+  needs: string;
+  per_node: boolean;
+  is_fixed: boolean;
+  is_main: boolean;
+}
+
+/** A real program, and how many cases were played on it. */
+interface ComparedTool {
+  version: string;
+  cases: number;
+}
+
+/** The last comparison of a preset with its real server. */
+interface ComparedServer {
+  version: string;
+  cases: number;
+  date: string;
+  not_driven?: number;
+  defaults?: number;
+  second_tries?: string[];
+  tools?: Record<string, ComparedTool>;
+}
+
+/** A system. */
+interface Preset {
+  name: string;
+  title: string;
+  about: string;
+  /** True if a run can start from given logs. */
+  takes_logs: boolean;
+  parameters: PresetParameter[];
+  not_modelled: string[];
+  sources: string[];
+  compared: ComparedServer | null;
+  /** Runs of real servers that play without them. */
+  recordings: Titled[];
+  cases: Titled[];
+}
+
+/** A command in the help. */
+interface CommandRow {
+  form: string;
+  says: string;
+  examples: string[];
+}
+
+/** A setting of the simulator. */
+interface SettingRow {
+  name: string;
+  kind: string;
+  says: string;
+  defends: string;
+  protocols: string[];
+  default: string | number | boolean;
+}
+
+/** All commands and settings. */
+interface LanguageTables {
+  commands: CommandRow[];
+  settings: SettingRow[];
+}
+
+/** Everything that the search box can find. */
+interface SearchEntries {
+  entries: SearchEntry[];
+}
+
+/** An answer to choose. */
+interface QuizOption {
+  id: string;
+  text: string;
+  why: string | null;
+}
+
+/** A question for a review. */
+interface Quiz {
+  ask: string;
+  options: QuizOption[];
+  correct: string;
+  language: string;
+  english: string[];
+}
+
+/** The step that replaced a former question. */
+interface QuizSuccessor {
+  title: string;
+  path: string;
+}
+
+/** All quizzes, by `lesson#question`. */
+interface Quizzes {
+  quizzes: Record<string, Quiz>;
+  successors: Record<string, QuizSuccessor>;
+  /** The lessons whose files have errors right now. */
+  unreadable: string[];
+}
+
+/** A sentence of a model answer, with the points that it covers. */
+interface ModelSentence {
+  id: string;
+  say: string;
+  covers: string[];
+}
+
+/** A point of an answer's checklist. */
+interface RubricPoint {
+  id: string;
+  text: string;
+}
+
+/** What a candidate's answer is compared with. */
+interface ModelAnswer {
+  id: string;
+  sentences: ModelSentence[];
+  rubric: RubricPoint[];
+  language: string | null;
+  english: string[];
+}
+
+/** A further question, with its answer. */
+interface FollowUp {
+  ask: string;
+  answer: string;
+}
+
+/** A block of a step. */
+interface OutlinedBlock {
+  kind: string;
+}
+
+/** A step of an interview question. */
+interface OutlinedStep {
+  id: string;
+  blocks: OutlinedBlock[];
+}
+
+/** An interview question. */
+interface DrilledQuestion {
+  id: string;
+  sentences: ModelSentence[];
+  rubric: RubricPoint[];
+  language: string | null;
+  english: string[];
+  title: string;
+  question: string | null;
+  follow_ups: FollowUp[];
+  steps: OutlinedStep[];
+}
+
+/** How the run of each of a slider's values ends. */
+interface DragRuns {
+  track: DragTrack;
+  why: string;
+  stills: SlideRecording[];
+}
+
+/** One value of an experiment, by metric. */
+interface SweepPoint {
+  measured: Record<string, Spread | null>;
+  theory: Record<string, number>;
+}
+
+/** The first runs of an experiment. */
+interface SweepReport {
+  ok: true;
+  runs: number;
+  points: SweepPoint[];
+  links: (string | null)[];
+}
+
+/** The point that a learner is given, or `None` until all its seeds have been played. */
+interface SweepGiven {
+  ok: true;
+  given: Record<string, Spread | null> | null;
+}
+
+/** A hall that was started or resumed. */
+interface StartedHall {
+  ok: true;
+  code: string;
+  title: string;
+  /** What the request would have done to it, had it not asked first. */
+  change?: string;
+}
+
+/** The slides of a vote in a frame. */
+interface FramedVote {
+  address: string;
+  skipped: string[];
+  slides: string[];
+}
+
+/** A frame's title and vote. */
+interface FramedSlides {
+  title: string;
+  vote: FramedVote;
+}
+
+/** What the server knows about an item of a running order. */
+interface DescribedItem {
+  title: string;
+  minutes: number;
+  problem: string | null;
+  warnings?: string[];
+}
+
+/** A running order for the editor. */
+interface OpenedOrder {
+  ok: true;
+  fields: Record<string, any>;
+  file: string;
+  items: DescribedItem[];
+}
+
+/** The wall's slides for one item. */
+interface PreviewedSlides {
+  ok: true;
+  slides: Slide[];
+}
+
+/** A draft's handout, on a site of plain files. */
+interface PrintedOrder {
+  ok: true;
+  html: string;
+}
+
+/** The code under which progress is kept, and for how long. */
+interface TransferCode {
+  ok: true;
+  code: string;
+  days: number;
+}
+
+/** The progress behind a code. */
+interface TransferredProgress {
+  ok: true;
+  progress: Record<string, unknown>;
+}
+
+/** The answer to a request about real servers, with the scenario that shows them. */
+interface RealAnswer {
+  ok: boolean;
+  error?: Refusal;
+  completions?: string[];
+  hint?: string;
+  fit?: "whole" | "begun" | "none";
+  lines?: LifeLine[];
+  link?: string;
+  says?: string;
+  findings?: Finding[];
+  chain?: Reason[];
+  scenario?: string;
+}
+
+/** The verdict on a whole file. */
+interface SetupHeadline {
+  mood: string;
+  says: string;
+  note: string;
+}
+
+/** A sentence about one line. */
+interface SetupRemark {
+  line: number;
+  name: string;
+  says: string;
+}
+
+/** A line that the simulator takes a setting from. */
+interface UsedLine {
+  line: number;
+  name: string;
+  value: string;
+  note: string;
+}
+
+/** A row of the table, before it has results. */
+interface TriedFault {
+  title: string;
+  tried: string;
+}
+
+/** One step of a procedure. */
+interface PrintedStep {
+  place: string;
+  says: string;
+  code: string;
+  shows: string[];
+  /** The numbers of the file's lines. */
+  replaces: number[];
+}
+
+/** A procedure, in this file's spelling. */
+interface PrintedProcedure {
+  name: string;
+  title: string;
+  promise: string;
+  warning: string;
+  source: string;
+  note: string;
+  steps: PrintedStep[];
+  costs: string[];
+}
+
+/** How a file was read. */
+interface Setup {
+  ok: true;
+  title: string;
+  system: string;
+  used: UsedLine[];
+  ignored: SetupRemark[];
+  problems: SetupRemark[];
+  cautions: SetupRemark[];
+  ignored_count: number;
+  assumed: string[];
+  /** `None` if it takes a table. */
+  headline: SetupHeadline | null;
+  next: string | null;
+  /** Empty if the simulator can't judge the file. */
+  faults: TriedFault[];
+  variants: string[];
+  no_power_verdict: string;
+  /** Each edit's line in this kind of file, by its key. */
+  spellings: Record<string, string>;
+  /** Those that the file lacks, in order. */
+  procedures: PrintedProcedure[];
+}
+
+/** One thing that happens in a try. */
+interface FaultStep {
+  at_us: number;
+  says: string;
+  is_fault: boolean;
+}
+
+/** A run behind a cell. */
+interface FaultTry {
+  title: string;
+  steps: FaultStep[];
+  link: string;
+  end_us: number;
+}
+
+/** One result in the table. */
+interface FaultCell {
+  mood: string;
+  says: string;
+  detail: string;
+  run: FaultTry | null;
+}
+
+/** The results of one fault. The last row brings the headline. */
+interface FaultRow {
+  ok: true;
+  number: number;
+  cells: FaultCell[];
+  headline: SetupHeadline | null;
+  next: string | null;
+}
+
+/** A setting that a procedure changes. */
+interface SetupEdit {
+  key: string;
+  name: string;
+}
+
+/** What a procedure does to the table. */
+interface SetupChange {
+  procedure: string;
+  edits: SetupEdit[];
+  gains: string[];
+  costs: string[];
+  /** The request for the changed table's first row. */
+  table: string;
+}
+
+/** The next change, or why there's none. */
+interface SetupAdvice {
+  ok: true;
+  change: SetupChange | null;
+  says?: string;
+}
+
+/** One metric at one point, over the runs in which it could be measured. */
+interface Spread {
+  mean: number;
+  minimum: number;
+  maximum: number;
+  runs: number;
+}
+
+/** One possible result. */
+interface SearchEntry {
+  kind: string;
+  /** Its path, without a slash in front. */
+  address: string;
+  title: string;
+  /** The lesson, page or system that it belongs to. */
+  within?: string;
+  /** Its other names and its subjects. They count almost like the title, but aren't shown. */
+  names?: string;
+  /** Sentences that its excerpt is taken from. */
+  text?: string;
+  /** Further words, which aren't shown. */
+  words?: string;
+  /** The questions that it answers, in a beginner's words. They aren't shown. */
+  symptoms?: string;
+  /** The parts by which an error message is recognised in a pasted line. */
+  signs?: string[];
+  language?: string;
+}
+
 /** The inside of an entry whose write had a function. */
 interface ComputedState {
   operation: number;
@@ -975,6 +1484,32 @@ interface RunKeyframe {
   slowed?: number;
 }
 
+/** One link in the causal chain behind an event. */
+interface Reason {
+  sequence: number;
+  at_us: number;
+  name: string;
+  plain: string;
+  precise: string;
+  /** True for the event that was asked about. */
+  asked: boolean;
+  /** On that event: the cause of an operation's outcome, in one sentence, if it has a single one. */
+  answer?: string;
+}
+
+/** A broken promise, and the operations that show it. */
+interface Finding {
+  says: string;
+  operations: number[];
+}
+
+/** The steps from before a page connected, and the state that they start from. */
+interface RunHistory {
+  run: number;
+  state: ClusterState;
+  steps: Step[];
+}
+
 /** One moment of a write, at which its track stops. */
 interface TrackStop {
   /** The last event that has happened by then. */
@@ -1378,6 +1913,8 @@ interface Refusal {
   word?: string | null;
   at?: number | null;
   fits?: string[];
+  /** In a file. */
+  line?: number | null;
 }
 
 /** The acknowledgement of every request. */
@@ -1394,7 +1931,7 @@ interface Answer {
   link?: string;
   /** A description of the link's contents, or the reason there's no link. */
   says?: string;
-  /** Violations of one guarantee, each with `says` and `operations`. */
+  /** Violations of one guarantee. */
   findings?: Finding[];
   /** The causes of an event, from the command or timer behind it. `asked` marks the event itself. */
   chain?: Reason[];
@@ -2202,6 +2739,39 @@ interface HomeworkResults {
   opening: unknown;
 }
 
+/** The address that students open. */
+interface HomeworkLink {
+  url: string;
+  /** True if only this computer can open it. */
+  is_local: boolean;
+}
+
+/** The answer to `create`. */
+interface CreatedHomework {
+  homework: HomeworkOutline;
+  secret: string;
+}
+
+/** The answer to `results`. */
+interface TeacherAnswer {
+  homework: HomeworkOutline;
+  link: HomeworkLink;
+  results: HomeworkResults;
+}
+
+/** The answer to `csv`. */
+interface HomeworkCsv {
+  csv: string;
+}
+
+/** The answer to `join` and `record`. */
+interface StudentAnswer {
+  homework: HomeworkOutline;
+  record: HomeworkRecord;
+  room: string;
+  route: string;
+}
+
 /** The answer to *Why?*. */
 interface Cause {
   says: string;
@@ -2277,4 +2847,43 @@ interface CaseRequest {
   finish?: boolean;
   /** The number of one of the search's trials. */
   trial?: number | null;
+}
+
+/** A teacher's choices. */
+interface NewHomework {
+  items: string[];
+  title?: string;
+  asks_names?: boolean;
+  has_check?: boolean;
+}
+
+/** A request that needs the secret of the results' link. */
+interface TeacherRequest {
+  code: string;
+  secret: string;
+  /** The number of the student to remove. */
+  student?: number;
+}
+
+/** A request with a student's personal code, which their browser makes up before it joins. */
+interface StudentRequest {
+  code: string;
+  key: string;
+  name?: string;
+}
+
+/** News about one item, or a phase of the check. It's safe to send twice. */
+interface WorkReport {
+  code: string;
+  key: string;
+  item: string;
+  /** The revision of the item's file that the student saw. */
+  revision?: string;
+  done?: string[];
+  /** Answers by question. `None` is a prediction that was skipped. */
+  answers?: Record<string, string | string[] | number | null>;
+  /** The option of a `try` block that was played. */
+  tried?: string | null;
+  /** False for a prediction that can still be changed. */
+  is_final?: boolean;
 }

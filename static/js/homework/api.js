@@ -8,12 +8,13 @@ const NO_ANSWER = { says: "The server isn’t responding. Try again in a moment.
 
 /**
  * Send a request, and return its answer. Throws an error whose message is for the visitor, with a `reason`.
- * @param {string} action @param {object} fields @param {AbortSignal} [signal]
+ * @template {HomeworkAction} A @param {A} action @param {HomeworkRequestFor<A>} fields @param {AbortSignal} [signal]
+ * @returns {Promise<HomeworkAnswerTo<A>>}
  */
 export async function ask(action, fields, signal) {
   const options = { method: "POST", body: JSON.stringify(fields), signal };
   const answer = await request(`homework/${action}.json`, options)
-    .then((response) => response.json())
+    .then((/** @type {Response} */ response) => response.json())
     .catch(() => ({ error: NO_ANSWER }));
   if (answer.ok) return answer;
   const { says, reason } = answer.error ?? NO_ANSWER;

@@ -34,7 +34,7 @@ async function load() {
   for (const id of ["results", "sharing"]) byId(id).hidden = false;
 }
 
-/** @param {{ url: string, is_local: boolean }} link */
+/** @param {HomeworkLink} link */
 function drawLinks({ url, is_local: isLocal }) {
   document.title = `${homework.title} · Results · Follow the Leader`;
   setText(byId("homework-title"), homework.title);

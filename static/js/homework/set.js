@@ -47,7 +47,7 @@ form.onchange = drawTotal;
 form.onsubmit = saying("set-says", async () => {
   setText(byId("total"), "Running the simulator to measure the right answers…");
   const { homework, secret } = await ask("create", {
-    title: new FormData(form).get("title"),
+    title: String(new FormData(form).get("title")),
     items: chosen().map((each) => each.value),
     asks_names: isOn("asks_names"),
     has_check: isOn("has_check"),

@@ -24,7 +24,6 @@ const typed = (/** @type {string} */ id) => /** @type {HTMLInputElement | null} 
 
 /** Ask for a record, and show it. @param {"join" | "record"} action @param {string} key @param {string} [name] */
 async function enter(action, key, name) {
-  /** @type {{ homework: HomeworkOutline, record: HomeworkRecord, room: string, route: string }} */
   const { homework, record, room, route } = await ask(action, { code, key, name });
   const isSent = waiting().some(([, each]) => each.key === key && each.item === record.due?.phase);
   const due = isSent ? null : record.due;

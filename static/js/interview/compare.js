@@ -7,16 +7,6 @@ import { keepNote, keptNote } from "../learner/notes.js";
 import { sentencesOf, touching } from "./overlap.js";
 
 /**
- * The parts of a question's JSON that are needed here.
- * @typedef {object} ModelAnswer
- * @property {string} id
- * @property {{ id: string, say: string, covers: string[] }[]} sentences
- * @property {{ id: string, text: string }[]} rubric
- * @property {string | null} language
- * @property {string[]} english
- */
-
-/**
  * Build the comparison for one answer. Every tick is saved as progress.
  * @param {ModelAnswer} question @param {HTMLElement} own the person's answer
  * @param {string} [key] under which the ticks survive a reload

@@ -20,7 +20,6 @@ const STAGES = [
   { id: "follow-up", name: "Follow-up" },
 ];
 
-/** @typedef {import("./compare.js").ModelAnswer & { title: string, question: string | null, follow_ups: { ask: string, answer: string }[], steps: { id: string, blocks: { kind: string }[] }[] }} Asked */
 /**
  * @typedef {object} Sitting one visit to the drill. It's kept in the browser's history, so it survives a reload and Back.
  * @property {number} sinceMs
@@ -134,7 +133,7 @@ async function open(id) {
   say("Couldn’t load this question.", retry, makeButton("Another question", next));
 }
 
-/** @param {Asked} question */
+/** @param {DrilledQuestion} question */
 function drill(question) {
   clear();
   const key = `drill:${sitting.sinceMs}:${sitting.asked.length}`;
@@ -198,7 +197,7 @@ function drill(question) {
   stages = { compare, "follow-up": follow };
 }
 
-/** Return the address at which a question's paragraph is played. @param {Asked} question */
+/** Return the address at which a question's paragraph is played. @param {DrilledQuestion} question */
 function playAddress({ id, steps }) {
   const page = new URL(address(`interview/${id}${query}`));
   const step = steps.find(({ blocks }) => blocks.some(({ kind }) => kind === "short_answer"));

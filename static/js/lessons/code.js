@@ -7,7 +7,6 @@ import { NEWER_VERSION, fromNewerVersion, isEmpty, load } from "../learner/progr
 const NO_ANSWER = "The server didn’t answer. Nothing was changed.";
 const BYTES_MAX = 128 * 1024;
 const TOO_LARGE = `Your progress is larger than ${BYTES_MAX / 1024} KiB, too large for a code. Save it to a file instead.`;
-/** @typedef {{ ok: boolean, error?: { says: string }, code?: string, days?: number, progress?: object }} CodeAnswer */
 
 const find = (/** @type {string} */ id) => document.getElementById(id);
 
@@ -29,7 +28,7 @@ export function offerCode(whenAdded) {
     take.disabled = true;
     const answer = await ask("progress", text);
     take.disabled = false;
-    if (!answer.ok || !answer.code) return say(answer.error?.says ?? NO_ANSWER);
+    if (!answer?.ok) return say(answer?.error.says ?? NO_ANSWER);
     say(
       `Enter this code on this page on your other device. It works for ${answer.days} days and covers your progress up to now. Anyone who has the code can load that progress.`,
     );
@@ -38,8 +37,8 @@ export function offerCode(whenAdded) {
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
     const answer = await ask("progress/fetch", JSON.stringify({ code: field.value }));
-    if (!answer.ok || !answer.progress) {
-      says.textContent = answer.error?.says ?? NO_ANSWER;
+    if (!answer?.ok) {
+      says.textContent = answer?.error.says ?? NO_ANSWER;
       return;
     }
     says.textContent = imported(JSON.stringify(answer.progress), "This code");
@@ -48,8 +47,8 @@ export function offerCode(whenAdded) {
   });
 }
 
-/** @param {string} path @param {string} body @returns {Promise<CodeAnswer>} */
+/** @template {string} P @param {P} path @param {string} body */
 const ask = (path, body) =>
   request(path, { method: "POST", body, headers: { "Content-Type": "application/json" } })
     .then((response) => response.json())
-    .catch(() => ({ ok: false }));
+    .catch(() => null);

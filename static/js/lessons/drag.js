@@ -4,8 +4,6 @@ import { makeButton } from "../core/dom.js";
 import { makeTrack } from "../panels/drag-track.js";
 import { words } from "../core/word-marks.js";
 
-/** @typedef {{ track: DragTrack, why: string, stills: SlideRecording[] }} DragRuns */
-
 /** @param {HTMLElement} root @param {string} _lesson @param {Page} page */
 export function start(root, _lesson, page) {
   new Slider(root, page).follow();
@@ -53,10 +51,10 @@ class Slider {
     this.#isAsked = true;
     const says = this.#part(".drag-says");
     says.replaceChildren("Running every value once…");
-    const answer = await request(this.root.dataset.runs ?? "")
+    const answer = await request(/** @type {`drags/${string}`} */ (this.root.dataset.runs))
       .then((response) => response.json())
       .catch(() => null);
-    if (answer?.stills) {
+    if (answer && "stills" in answer) {
       this.#runs = answer;
       return this.#draw();
     }

@@ -1,14 +1,6 @@
 /** Works out which due quiz questions can be asked, and what the review box says about them. */
 import { counted } from "../core/phrases.js";
 
-/** @typedef {{ ask: string, options: { id: string, text: string, why: string | null }[], correct: string, language: string, english: string[] }} Quiz */
-/**
- * @typedef {object} Quizzes the answer of `/quizzes.json`; a question's name is `lesson#question`
- * @property {Record<string, Quiz>} quizzes
- * @property {Record<string, { title: string, path: string }>} successors the steps that replaced former questions
- * @property {string[]} unreadable lessons whose files have errors right now
- */
-
 /** Sort due questions into those that can be asked, those that have to wait, and those that no longer exist. @param {string[]} names @param {Quizzes | null} found null if the server didn't answer */
 export function sortDue(names, found) {
   const ready = names.filter((name) => found !== null && name in found.quizzes);

@@ -6,8 +6,6 @@ import { DAY_MS, due, forget, load, returning, review, update } from "../learner
 import { told } from "./questions.js";
 import { dueWords, goneWords, sortDue, waitingWords } from "./review-words.js";
 
-/** @import { Quiz, Quizzes } from "./review-words.js" */
-
 /** Show the review box if questions are due now or later. @param {boolean} [isAsking] whether to ask the first one right away */
 export async function offerReview(isAsking = false) {
   const box = document.getElementById("review");

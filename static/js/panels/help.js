@@ -5,8 +5,6 @@ import { MARKS, PLAIN_MARKS } from "../diagram/marks.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
 
-/** @typedef {{ form: string, examples: string[], says: string }} CommandRow */
-
 /** @param {Page} page @param {KeyHelp[]} keys @param {{ get(): boolean, set(isOn: boolean): void }} keysAreOn */
 export function openHelp(page, keys, keysAreOn) {
   const commands = make("div.help-commands", make("p.hint", "Loading the commands…"));
@@ -84,7 +82,7 @@ async function showCommands(page, host) {
   try {
     const response = await request("language.json");
     if (!response.ok) throw new Error(response.statusText);
-    const { commands } = /** @type {{ commands: CommandRow[] }} */ (await response.json());
+    const { commands } = await response.json();
     host.replaceChildren(
       ...commands.map(({ form, examples, says }) =>
         make(

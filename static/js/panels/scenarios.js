@@ -45,8 +45,8 @@ function showGroups(page, listed, button) {
 /** Return the scenarios as a menu: the present system's own, or else the textbook's. @param {Page} page @param {HTMLElement} button @returns {Promise<Listed[]>} */
 async function listScenarios(page, button) {
   const { system, words } = page.store.newest?.run ?? {};
-  const load = async (/** @type {string} */ path) => (await request(path)).json();
-  /** @type {[Scenario[], Preset[]]} */
+  /** @template {string} P @param {P} path */
+  const load = async (path) => (await request(path)).json();
   const [scenarios, presets] = await Promise.all([load("scenarios.json"), words ? load("systems.json") : []]);
   // A title is enough to choose by. The card has the description once a scenario plays.
   const start = (

@@ -7,8 +7,6 @@ import { byId, make, makeButton, setText } from "../core/dom.js";
 import { capital } from "../core/phrases.js";
 import { READ_ROUTES } from "./fields.js";
 
-/** @typedef {{ name: string, kind: string, says: string, defends: string, protocols: string[], default: SettingValue }} SettingRow */
-
 /** @type {Record<string, { title: string, list?: string, hints: Record<string, [string, string]> }>} */
 const RULES = {
   reads: {
@@ -96,7 +94,7 @@ async function fetchSwitches(page) {
   try {
     const response = await request("language.json");
     if (!response.ok) throw new Error(response.statusText);
-    const { settings } = /** @type {{ settings: SettingRow[] }} */ (await response.json());
+    const { settings } = await response.json();
     host.replaceChildren(
       ...settings.filter((row) => row.kind === "switch").map((row) => makeSwitch(page, row)),
     );
@@ -112,7 +110,7 @@ async function fetchSwitches(page) {
 async function offerDisasters(page, host) {
   const response = await request("scenarios.json");
   if (!response.ok) return;
-  const scenarios = /** @type {Scenario[]} */ (await response.json());
+  const scenarios = await response.json();
   for (const button of host.querySelectorAll("[role=switch]")) {
     const scenario = scenarios.find(({ off }) => off.includes(button.getAttribute("data-switch") ?? ""));
     if (scenario === undefined) continue;

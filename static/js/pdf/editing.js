@@ -6,14 +6,14 @@ import { rangeOf, splitAfter, withFile } from "./ranges.js";
 import { checkPdf, chooseFile, imageOf, sentenceOf } from "./reader.js";
 import { onPdfChange, removePdf, storePdf, storedPdfs } from "./stored.js";
 
-/** @import { Described, Entry, Fields } from "../teach/draft.js" */
+/** @import { Entry, Fields } from "../teach/draft.js" */
 /** @import { CheckedPdf } from "./reader.js" */
 
 /**
  * @typedef {object} OrderEditor
  * @property {() => Entry[]} entries
  * @property {number} entriesMax
- * @property {(fields: Fields) => Promise<Described>} described
+ * @property {(fields: Fields) => Promise<DescribedItem>} described
  * @property {(entries: Entry[], says: string) => void} change replace the items, keeping the old ones for Undo
  * @property {(text: string) => void} say
  */

@@ -1,14 +1,3 @@
-/** One possible result, as `server/web/search_index.py` describes it. */
-interface SearchEntry {
-  kind: string;
-  address: string;
-  title: string;
-  within?: string;
-  text?: string;
-  signs?: string[];
-  language?: string;
-}
-
 interface Findings {
   entries: SearchEntry[];
   /** True if there are more than these. */

@@ -40,7 +40,7 @@ async function download() {
   const file = new Map(Object.entries(here.preludes)).get(namedStep ?? "");
   if (file === undefined || isAnother || !isNewcomer || elsewhere() !== null) return null;
   const response = await request(file).catch(() => null);
-  return response?.ok ? response.json().catch(() => null) : null;
+  return /** @type {PreludePart[] | null} */ (response?.ok ? await response.json().catch(() => null) : null);
 }
 
 /** Fetched beside the page's scripts, not after them. */
@@ -102,13 +102,14 @@ async function openHall(auth) {
   const isReady = await start();
   if (isReady && auth.role === "console" && !engine.isShared) return closed(NO_SHARED_WORKER);
   if (auth.code || presented === null) return new EngineSocket("/hall", auth);
-  const { ok, code, title, error } = await startHall(isFromOutside);
-  if (!ok) return closed(error.says);
+  const answer = await startHall(isFromOutside);
+  if (!answer.ok) return closed(answer.error.says);
+  const { code, title } = answer;
   dataset.hall = code;
   return new EngineSocket("/hall", { ...auth, code }).on("connect", () => name(title));
 }
 
-/** Start or resume the presented page's hall. @param {boolean} asksFirst @returns {Promise<any>} */
+/** Start or resume the presented page's hall. @param {boolean} asksFirst @returns {Promise<StartedHall | Refused>} */
 async function startHall(asksFirst) {
   const body = JSON.stringify({ address: presented, asks_first: asksFirst });
   const answer = await (await request("halls", { method: "POST", body })).json();
@@ -136,8 +137,9 @@ export async function findSlides() {
   void start();
   const query = new URLSearchParams(location.search);
   query.set("name", /^\/embed\/([^/?]+)/.exec(presented ?? "")?.[1] ?? "");
-  const { vote, title, error } = await (await request(`embed/slides.json?${query}`)).json();
-  if (error) return String(error.says);
+  const answer = await (await request(`embed/slides.json?${query}`)).json();
+  if ("error" in answer) return answer.error.says;
+  const { vote, title } = answer;
   dataset.vote = JSON.stringify(vote);
   name(title);
   return null;

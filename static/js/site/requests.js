@@ -10,7 +10,7 @@ const isWritten = (/** @type {string} */ path) =>
 /** Return whether only the engine can answer this. @param {string} path */
 export const isHandled = (path) => HANDLED.test(path) && !isWritten(path);
 
-/** @param {string} path @param {RequestInit} [options] @returns {Promise<Response>} */
+/** @template {string} P @param {P} path @param {RequestInit} [options] @returns {Promise<ResponseTo<P>>} */
 export async function request(path, options = {}) {
   if (isWritten(path) || /^(preludes\/|drags\/|search\.json)/.test(path))
     return unzipped(path.replace(/json$/, "json.bin"), options);

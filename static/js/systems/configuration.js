@@ -10,14 +10,6 @@ import { Player } from "./configuration/player.js";
 import { showSetup } from "./configuration/setup.js";
 import { clearTable, fillRow } from "./configuration/table.js";
 
-/** @import { Setup } from "./configuration/setup.js" */
-/** @import { Change } from "./configuration/change.js" */
-/** @typedef {{ mood: string, says: string, note: string }} Headline */
-/** @typedef {{ ok: false, error: { says: string, line?: number | null } }} Refused */
-/** @import { Cell } from "./configuration/table.js" */
-/** @typedef {{ ok: true, number: number, cells: Cell[], headline: Headline | null, next: string | null }} Row */
-/** @typedef {{ ok: true, change: Change | null, says?: string }} Advice */
-
 /** @type {Refused} */
 const NO_ANSWER = { ok: false, error: { says: "The server didn’t answer. Try again in a moment." } };
 const SEARCHING = { mood: "waiting", says: "Trying five ordinary faults…", note: "" };
@@ -92,7 +84,6 @@ export class ConfigurationPanel {
     const { value: kind } = /** @type {HTMLSelectElement} */ (byId("kind"));
     const body = new Blob([field.value]).slice(0, bytesMax + 1);
     setText(byId("refusal"), "");
-    /** @type {Setup | Refused} */
     const setup = await ask(`configuration/read.json?kind=${kind}`, { method: "POST", body, signal });
     if (signal.aborted) return;
     field.ariaInvalid = setup.ok ? null : "true";
@@ -117,7 +108,7 @@ export class ConfigurationPanel {
     if (this.#setup !== null) this.#judge(this.#setup, this.#setup.next, this.#setup.headline);
   }
 
-  /** Show the table that the file would have with a change. @param {Setup} setup @param {Change} change */
+  /** Show the table that the file would have with a change. @param {Setup} setup @param {SetupChange} change */
   #judgeChanged(setup, { edits, table }) {
     for (const { name, key } of edits) this.#edits.set(name, setup.spellings[key]);
     this.#judge(setup, table, null);
@@ -125,7 +116,7 @@ export class ConfigurationPanel {
 
   /**
    * Start a verdict. If its headline is known already, it has no table.
-   * @param {Setup} setup @param {string | null} next the first request @param {Headline | null} headline
+   * @param {Setup} setup @param {string | null} next the first request @param {SetupHeadline | null} headline
    */
   #judge(setup, next, headline) {
     const signal = this.#begin();
@@ -145,15 +136,14 @@ export class ConfigurationPanel {
 
   /**
    * Ask for the remaining rows, until one brings the headline. Then ask for the change.
-   * @param {Setup} setup @param {string | null} next @param {Headline | null} headline @param {AbortSignal} signal
+   * @param {Setup} setup @param {string | null} next @param {SetupHeadline | null} headline @param {AbortSignal} signal
    */
   async #follow(setup, next, headline, signal) {
     byId("retry").hidden = true;
     showHeadline(headline ?? SEARCHING);
     if (next === null) return;
     if (headline !== null) showChangeNote("Measuring the next change…");
-    /** @type {Row | Advice | Refused} */
-    const answer = await ask(next, { signal });
+    const answer = await ask(/** @type {`configuration/${"row" | "change"}.json`} */ (next), { signal });
     if (signal.aborted) return;
     if (!answer.ok) {
       if (headline !== null) showChangeNote(answer.error.says);
@@ -183,14 +173,14 @@ function offer(text) {
   byId("look").focus();
 }
 
-/** @param {Headline} headline */
+/** @param {SetupHeadline} headline */
 function showHeadline({ mood, says, note }) {
   byId("verdict").dataset.mood = mood;
   setText(byId("verdict"), says);
   setText(byId("verdict-note"), note);
 }
 
-/** Return the server's answer, or a refusal if there's none. @param {string} path @param {RequestInit} options */
+/** Return the server's answer, or a refusal if there's none. @template {string} P @param {P} path @param {RequestInit} options */
 const ask = (path, options) =>
   request(path, options)
     .then((response) => response.json())

@@ -5,8 +5,7 @@ import { kept } from "../core/kept.js";
 /**
  * An item, as the fields of a file.
  * @typedef {{title?: string, minutes?: number, notes?: string, steps?: string[]} & Record<string, any>} Fields
- * @typedef {{title: string, minutes: number, problem: string | null, warnings?: string[]}} Described what the server says about an item
- * @typedef {{fields: Fields, own: Described}} Entry
+ * @typedef {{fields: Fields, own: DescribedItem}} Entry
  * @typedef {{head: Fields, entries: Entry[]}} Draft
  */
 
@@ -43,7 +42,7 @@ export const textOf = ({ head, entries }) =>
 
 /**
  * Send something to the server and return its answer. Throws an error whose message is for the visitor.
- * @param {string} path @param {BodyInit} body
+ * @template {string} P @param {P} path @param {BodyInit} body @returns {Promise<Exclude<AnswerTo<P>, Refused>>}
  */
 export async function post(path, body) {
   const answer = await request(path, {
@@ -51,7 +50,7 @@ export async function post(path, body) {
     body,
     headers: { "Content-Type": "application/json" },
   })
-    .then((response) => response.json())
+    .then((/** @type {Response} */ response) => response.json())
     .catch(() => ({ error: { says: "The server isn’t responding. Nothing has changed, so try again." } }));
   if (!answer.ok) throw new Error(answer.error.says);
   return answer;
@@ -72,7 +71,7 @@ export async function read(content, bytesMax) {
   if (body.size > bytesMax) throw new Error(`A running order can’t be larger than ${bytesMax / 1024} KiB.`);
   const { fields, items, file } = await post("teach/order.json", body);
   const { order, ...head } = fields;
-  const entries = items.map((/** @type {Described} */ own, /** @type {number} */ place) => ({
+  const entries = items.map((own, place) => ({
     fields: order[place],
     own,
   }));

@@ -16,6 +16,7 @@ def keep_a_task(page, follow):
     follow("lessons/sample?step=fix")
     expect(visitor.node("C")).to_be_visible(timeout=LONG_MS)
     expect(page.locator("body")).not_to_have_attribute("data-opening", "")
+    page.wait_for_function("() => !window.site || document.documentElement.dataset.engine", timeout=LONG_MS)
     visitor.say("kill C")
     expect(visitor.node("C")).to_have_class(re.compile("dead"), timeout=LONG_MS)
     for path in ("lessons/one-writer", "lessons/sample?step=bet"):

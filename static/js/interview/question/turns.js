@@ -28,7 +28,7 @@ export class Turns {
 
   /** @param {HTMLElement} root the question's element @param {(screen: Screen) => void} answered */
   constructor(root, answered) {
-    /** @type {import("../compare.js").ModelAnswer} */
+    /** @type {ModelAnswer} */
     this.model = JSON.parse(this.#host.dataset.model ?? "");
     this.prefix = `question:${root.dataset.lesson}:`;
     this.answered = answered;

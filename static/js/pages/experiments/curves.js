@@ -3,7 +3,6 @@ import { duration, number } from "../../core/phrases.js";
 
 /**
  * @typedef {{ name: string, title: string, unit: string, says: string }} Metric
- * @typedef {{ mean: number, minimum: number, maximum: number, runs: number }} Spread
  * @typedef {(number | null)[]} Curve a height for each varied value, or null where there's none yet
  */
 

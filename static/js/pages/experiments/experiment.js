@@ -5,11 +5,6 @@ import { offerPalette } from "../../header/palette-key.js";
 import { amount, isNumeric, widestGap } from "./curves.js";
 import { Plot } from "./plot.js";
 
-/**
- * @typedef {{ measured: Record<string, import("./curves.js").Spread | null>, theory: Record<string, number> }} SweepPoint
- * @typedef {{ runs: number, points: SweepPoint[], links: (string | null)[] }} SweepReport
- */
-
 /** A prediction is close if it never misses by more than this share of the chart's height. */
 const CLOSE_SHARE = 0.08;
 const NO_ANSWER = "The server isn’t responding. Try again in a moment.";
@@ -23,7 +18,7 @@ const [asked] = metrics;
 /** @type {keyof typeof ACTIONS} */
 let phase = "drawing";
 let metric = asked;
-/** @type {SweepReport} */
+/** @type {Omit<SweepReport, "ok">} */
 let report = { runs: 0, points: [], links: [] };
 /** The first point over all seeds. It's measured before the others, so it never moves. @type {SweepPoint["measured"] | null} */
 let given = null;
@@ -43,9 +38,9 @@ const hasDrawn = () => guesses.some((guess) => guess !== null);
 const spreads = ({ name }) =>
   values.map((_, index) => (index === 0 ? given : report.points[index]?.measured)?.[name] ?? null);
 const means = () => spreads(asked).map((spread) => spread?.mean ?? null);
-const folder = `experiments/${encodeURIComponent(name ?? "")}`;
-/** @param {string} ending @param {number} count */
-const resultsPath = (ending, count) => `${folder}/results.${ending}?runs=${count}`;
+const id = encodeURIComponent(name ?? "");
+/** @template {string} E @param {E} ending @param {number} count @returns {`experiments/${string}/results.${E}?runs=${number}`} */
+const resultsPath = (ending, count) => `experiments/${id}/results.${ending}?runs=${count}`;
 
 /** Enter a phase, and stop asking for the runs of the last one. @param {keyof typeof ACTIONS} next */
 function enter(next) {
@@ -60,16 +55,19 @@ function enter(next) {
 async function measure(count) {
   const { signal } = asking;
   while (given === null || report.runs < count) {
-    const path = given === null ? `${folder}/given.json` : resultsPath("json", report.runs + 1);
-    const answer = await request(path, { signal })
+    /** @type {SweepGiven | SweepReport | Refused | null} */
+    const answer = await request(
+      given === null ? `experiments/${id}/given.json` : resultsPath("json", report.runs + 1),
+      { signal },
+    )
       .then((response) => response.json())
-      .catch(() => ({ error: { says: NO_ANSWER } }));
+      .catch(() => null);
     if (signal.aborted) return;
-    if (!answer.ok) {
+    if (!answer?.ok) {
       if (phase === "running") phase = "stopped";
-      return complain(answer.error.says);
+      return complain(answer?.error.says ?? NO_ANSWER);
     }
-    if (given === null) given = answer.given;
+    if ("given" in answer) given = answer.given;
     else report = answer;
     render();
   }

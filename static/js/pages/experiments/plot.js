@@ -8,7 +8,7 @@ import { amount, isNumeric, positions, stroke, ticks } from "./curves.js";
  * @typedef {object} PlotView
  * @property {string} unit
  * @property {number} top the axis goes at least this high
- * @property {(import("./curves.js").Spread | null)[]} measured
+ * @property {(Spread | null)[]} measured
  * @property {Curve} theory
  * @property {Curve} expected
  * @property {boolean} isDrawing

@@ -51,7 +51,7 @@ export class RealPanel {
     return this.page.store.newest?.real?.is_live ?? false;
   }
 
-  /** @param {string} action @param {string} body @param {string} doing @returns {Promise<Answer & { scenario?: string }>} */
+  /** @param {string} action @param {string} body @param {string} doing @returns {Promise<RealAnswer>} */
   async #ask(action, body, doing) {
     this.#doing = doing;
     this.change();

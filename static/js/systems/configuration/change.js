@@ -1,10 +1,6 @@
 /** Shows the next procedure for a file: what it does, what it costs, and its steps. */
 import { byId, make, makeButton } from "../../core/dom.js";
 
-/** @typedef {{ procedure: string, edits: { key: string, name: string }[], gains: string[], costs: string[], table: string }} Change */
-/** @typedef {{ place: string, says: string, code: string, shows: string[], replaces: number[] }} ProcedureStep */
-/** @typedef {Record<"name" | "title" | "promise" | "warning" | "source" | "note", string> & { steps: ProcedureStep[], costs: string[] }} Procedure */
-
 /** @param {...HTMLElement} parts */
 function show(...parts) {
   byId("change").hidden = false;
@@ -14,11 +10,11 @@ function show(...parts) {
 /** Say why there's no change to show. @param {string} says */
 export const showChangeNote = (says) => show(make("p", says));
 
-/** @param {Change} change @param {import("./setup.js").Setup} setup @param {(change: Change) => void} tryIt */
+/** @param {SetupChange} change @param {Setup} setup @param {(change: SetupChange) => void} tryIt */
 export function showChange(change, { procedures }, tryIt) {
   const position = procedures.findIndex(({ name }) => name === change.procedure);
   const { title, promise, warning, steps, costs, source, note } = procedures[position];
-  /** @param {Procedure[]} some */
+  /** @param {PrintedProcedure[]} some */
   const titles = (some) => some.map((each) => each.title);
   show(
     make("h3", title),
@@ -40,7 +36,7 @@ export function showChange(change, { procedures }, tryIt) {
   );
 }
 
-/** @param {ProcedureStep} step */
+/** @param {PrintedStep} step */
 function step({ place, says, code, shows, replaces }) {
   const old = replaces.length > 1 ? "settings on lines" : "setting on line";
   const removal =

@@ -4,14 +4,12 @@ import { byId, make, setText } from "../../core/dom.js";
 import { timestamp } from "../../core/phrases.js";
 import { openLink, whenReady } from "../../links/opening.js";
 
-/** @typedef {{ title: string, steps: { at_us: number, says: string, is_fault: boolean }[], link: string, end_us: number }} Try */
-
 /** A try that would take longer to watch is played faster. */
 const WATCH_SECONDS = 15;
 const SPEEDS = [1, 2, 5, 10, 20];
 
 export class Player {
-  /** @type {Try | null} */
+  /** @type {FaultTry | null} */
   #run = null;
   /** The cell whose try it is. @type {HTMLElement | null} */
   #cell = null;
@@ -36,7 +34,7 @@ export class Player {
 
   /**
    * Play the try that somebody has chosen, and go to the stage unless it's beside the table.
-   * @param {HTMLElement} cell @param {string} title @param {Try} run
+   * @param {HTMLElement} cell @param {string} title @param {FaultTry} run
    */
   choose(cell, title, run) {
     this.open(cell, title, run);
@@ -45,7 +43,7 @@ export class Player {
     byId("run").scrollIntoView();
   }
 
-  /** @param {HTMLElement} cell @param {string} title @param {Try} run */
+  /** @param {HTMLElement} cell @param {string} title @param {FaultTry} run */
   open(cell, title, run) {
     this.#cell?.removeAttribute("aria-current");
     cell.setAttribute("aria-current", "true");

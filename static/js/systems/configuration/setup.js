@@ -2,27 +2,6 @@
 import { byId, make, setText } from "../../core/dom.js";
 import { counted } from "../../core/phrases.js";
 
-/** @typedef {{ line: number, name: string, says: string }} Remark */
-/**
- * @typedef {object} Setup
- * @property {true} ok
- * @property {string} title
- * @property {string} system
- * @property {{ line: number, name: string, value: string, note: string }[]} used
- * @property {Remark[]} ignored
- * @property {number} ignored_count
- * @property {Remark[]} problems
- * @property {Remark[]} cautions
- * @property {string[]} assumed
- * @property {import("../configuration.js").Headline | null} headline null if it takes a table
- * @property {string | null} next
- * @property {{ title: string, tried: string }[]} faults empty if the simulator can't judge the file
- * @property {string[]} variants
- * @property {string} no_power_verdict
- * @property {Record<string, string>} spellings each edit's line in this kind of file, by its key
- * @property {import("./change.js").Procedure[]} procedures those that the file lacks, in order
- */
-
 /** @param {number} line @param {string} code @param {string} [note] */
 const fileLine = (line, code, note = "") =>
   make(
@@ -32,7 +11,7 @@ const fileLine = (line, code, note = "") =>
     make("span", ...(code ? [make("code", code)] : []), ` ${note}`),
   );
 
-/** @param {Remark} remark */
+/** @param {SetupRemark} remark */
 const remark = ({ line, name, says }) => fileLine(line, name, says);
 
 /** List the file's problems, and what was used, assumed, tried and ignored. @param {Setup} setup */

@@ -1,8 +1,6 @@
 /** The table of faults. It fills row by row, and each result is a button that plays one of its tries. */
 import { byId, make } from "../../core/dom.js";
 
-/** @typedef {{ mood: string, says: string, detail: string, run: import("./player.js").Try | null }} Cell */
-
 const rows = /** @type {HTMLTableSectionElement} */ (byId("rows"));
 /** Plays the table's first try. @type {(() => void) | null} */
 let openFirst = null;
@@ -18,7 +16,7 @@ export function clearTable(faults) {
 
 /**
  * Show a row's results. Unless a try is playing, play the table's first loss, or in the end its first try.
- * @param {number} number @param {Cell[]} cells @param {import("./setup.js").Setup} setup
+ * @param {number} number @param {FaultCell[]} cells @param {Setup} setup
  * @param {import("./player.js").Player} player @param {boolean} isLast
  */
 export function fillRow(number, cells, setup, player, isLast) {

@@ -1,0 +1,364 @@
+"""The type of each address's JSON answer, as far as pages read it.
+
+`static/js/core/wire.d.ts` is generated from `ANSWERS`, and a test holds the real answers to it.
+"""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
+
+from server.configurations.schema import FaultRow, Setup, SetupAdvice
+from server.explore.sweeps.results import Spread
+from server.lectures.slides.schema import DragTrack, Slide, SlideRecording
+from server.lessons.stories.film import Film
+from server.playground.cures import CureFrame
+from server.playground.elections import TypedLogs, Winners
+from server.rooms.dispatcher import Answer, Refusal
+from server.run.frames import RunHistory
+from server.run.track import TrackFrame
+from server.schema import Setting
+from server.web.search_index import SearchEntry
+from server.why.explanation import WhyFrame
+
+
+class Refused(TypedDict):
+    """The answer to any request that can't be carried out."""
+
+    ok: Literal[False]
+    error: Refusal
+
+
+class Titled(TypedDict):
+    """Something that a menu lists."""
+
+    id: str
+    title: str
+
+
+class Scenario(Titled):
+    """A scenario in the playground's menu."""
+
+    about: str
+    topic: str | None
+    """Its heading in the menu."""
+    expects: int
+    """How many checks its script contains."""
+    off: list[str]
+    """The safety switches that are off in it."""
+
+
+class PresetParameter(TypedDict):
+    """A real system's setting."""
+
+    name: str
+    kind: str
+    default: str
+    initial: str
+    """The value that a run starts with. It's almost always the default."""
+    unit: str
+    says: str
+    source: str
+    examples: list[str]
+    meanings: dict[str, str]
+    """A word for each value that doesn't explain itself."""
+    needs: str
+    """The parameter that switches on the tool that this one belongs to, or empty if it's the system's own."""
+    per_node: bool
+    is_fixed: bool
+    is_main: bool
+
+
+class ComparedTool(TypedDict):
+    """A real program, and how many cases were played on it."""
+
+    version: str
+    cases: int
+
+
+class ComparedServer(ComparedTool):
+    """The last comparison of a preset with its real server."""
+
+    date: str
+    not_driven: NotRequired[int]
+    defaults: NotRequired[int]
+    second_tries: NotRequired[list[str]]
+    tools: NotRequired[dict[str, ComparedTool]]
+
+
+class Preset(TypedDict):
+    """A system."""
+
+    name: str
+    title: str
+    about: str
+    takes_logs: bool
+    """True if a run can start from given logs."""
+    parameters: list[PresetParameter]
+    not_modelled: list[str]
+    sources: list[str]
+    compared: ComparedServer | None
+    recordings: list[Titled]
+    """Runs of real servers that play without them."""
+    cases: list[Titled]
+
+
+class CommandRow(TypedDict):
+    """A command in the help."""
+
+    form: str
+    says: str
+    examples: list[str]
+
+
+class SettingRow(TypedDict):
+    """A setting of the simulator."""
+
+    name: str
+    kind: str
+    says: str
+    defends: str
+    protocols: list[str]
+    default: Setting
+
+
+class LanguageTables(TypedDict):
+    """All commands and settings."""
+
+    commands: list[CommandRow]
+    settings: list[SettingRow]
+
+
+class SearchEntries(TypedDict):
+    """Everything that the search box can find."""
+
+    entries: list[SearchEntry]
+
+
+class QuizOption(TypedDict):
+    """An answer to choose."""
+
+    id: str
+    text: str
+    why: str | None
+
+
+class Quiz(TypedDict):
+    """A question for a review."""
+
+    ask: str
+    options: list[QuizOption]
+    correct: str
+    language: str
+    english: list[str]
+
+
+class QuizSuccessor(TypedDict):
+    """The step that replaced a former question."""
+
+    title: str
+    path: str
+
+
+class Quizzes(TypedDict):
+    """All quizzes, by `lesson#question`."""
+
+    quizzes: dict[str, Quiz]
+    successors: dict[str, QuizSuccessor]
+    unreadable: list[str]
+    """The lessons whose files have errors right now."""
+
+
+class ModelSentence(TypedDict):
+    """A sentence of a model answer, with the points that it covers."""
+
+    id: str
+    say: str
+    covers: list[str]
+
+
+class RubricPoint(TypedDict):
+    """A point of an answer's checklist."""
+
+    id: str
+    text: str
+
+
+class ModelAnswer(TypedDict):
+    """What a candidate's answer is compared with."""
+
+    id: str
+    sentences: list[ModelSentence]
+    rubric: list[RubricPoint]
+    language: str | None
+    english: list[str]
+
+
+class FollowUp(TypedDict):
+    """A further question, with its answer."""
+
+    ask: str
+    answer: str
+
+
+class OutlinedBlock(TypedDict):
+    """A block of a step."""
+
+    kind: str
+
+
+class OutlinedStep(TypedDict):
+    """A step of an interview question."""
+
+    id: str
+    blocks: list[OutlinedBlock]
+
+
+class DrilledQuestion(ModelAnswer):
+    """An interview question."""
+
+    title: str
+    question: str | None
+    follow_ups: list[FollowUp]
+    steps: list[OutlinedStep]
+
+
+class DragRuns(TypedDict):
+    """How the run of each of a slider's values ends."""
+
+    track: DragTrack
+    why: str
+    stills: list[SlideRecording]
+
+
+class SweepPoint(TypedDict):
+    """One value of an experiment, by metric."""
+
+    measured: dict[str, Spread | None]
+    theory: dict[str, float]
+
+
+class SweepReport(TypedDict):
+    """The first runs of an experiment."""
+
+    ok: Literal[True]
+    runs: int
+    points: list[SweepPoint]
+    links: list[str | None]
+
+
+class SweepGiven(TypedDict):
+    """The point that a learner is given, or `None` until all its seeds have been played."""
+
+    ok: Literal[True]
+    given: dict[str, Spread | None] | None
+
+
+class StartedHall(TypedDict):
+    """A hall that was started or resumed."""
+
+    ok: Literal[True]
+    code: str
+    title: str
+    change: NotRequired[str]
+    """What the request would have done to it, had it not asked first."""
+
+
+class FramedVote(TypedDict):
+    """The slides of a vote in a frame."""
+
+    address: str
+    skipped: list[str]
+    slides: list[str]
+
+
+class FramedSlides(TypedDict):
+    """A frame's title and vote."""
+
+    title: str
+    vote: FramedVote
+
+
+class DescribedItem(TypedDict):
+    """What the server knows about an item of a running order."""
+
+    title: str
+    minutes: float
+    problem: str | None
+    warnings: NotRequired[list[str]]
+
+
+class OpenedOrder(TypedDict):
+    """A running order for the editor."""
+
+    ok: Literal[True]
+    fields: Annotated[dict[str, Any], "Record<string, any>"]
+    file: str
+    items: list[DescribedItem]
+
+
+class PreviewedSlides(TypedDict):
+    """The wall's slides for one item."""
+
+    ok: Literal[True]
+    slides: list[Slide]
+
+
+class PrintedOrder(TypedDict):
+    """A draft's handout, on a site of plain files."""
+
+    ok: Literal[True]
+    html: str
+
+
+class TransferCode(TypedDict):
+    """The code under which progress is kept, and for how long."""
+
+    ok: Literal[True]
+    code: str
+    days: int
+
+
+class TransferredProgress(TypedDict):
+    """The progress behind a code."""
+
+    ok: Literal[True]
+    progress: dict[str, Any]
+
+
+class RealAnswer(Answer):
+    """The answer to a request about real servers, with the scenario that shows them."""
+
+    scenario: NotRequired[str]
+
+
+ANSWERS: dict[str, object] = {
+    "scenarios.json": list[Scenario],
+    "systems.json": list[Preset],
+    "language.json": LanguageTables,
+    "search.json": SearchEntries,
+    "quizzes.json*": Quizzes,
+    "interview/*.json*": DrilledQuestion,
+    "drags/*": DragRuns | Refused,
+    "recordings/*": Annotated[SlideRecording | Film, "SlideRecording & Film"],
+    "history.json*": RunHistory | Refused,
+    "track.json*": TrackFrame | Refused,
+    "cure.json*": CureFrame | Refused,
+    "why.json*": WhyFrame | Refused,
+    "winners.json*": Winners | Refused,
+    "logs/read.json": TypedLogs | Refused,
+    "scenario?*": Answer,
+    "experiments/*/results.json*": SweepReport | Refused,
+    "experiments/*/given.json": SweepGiven | Refused,
+    "configuration/read.json*": Setup | Refused,
+    "configuration/row.json*": FaultRow | Refused,
+    "configuration/change.json*": SetupAdvice | Refused,
+    "halls": StartedHall | Refused,
+    "embed/slides.json*": FramedSlides | Refused,
+    "teach/order.json": OpenedOrder | Refused,
+    "teach/preview.json": PreviewedSlides | Refused,
+    "teach/new/print*": PrintedOrder | Refused,
+    "progress": TransferCode | Refused,
+    "progress/fetch": TransferredProgress | Refused,
+    "real/*": RealAnswer,
+}
+"""By path, where `*` stands for any text. Homework's are in `homework/schema.py`."""
