@@ -301,7 +301,7 @@ def _shard_rows(browser: Browser, ours: str, bare_rate: float) -> Iterator[Row]:
                 f"page: 2,000 operations/s, {view}",
                 f"{rate:.0f} fps median",
                 f"{bare_rate:.0f} fps, 100 bare groups",
-                rate / bare_rate,
+                bare_rate / rate,
                 f"≥ {FRAMES_PER_SECOND:g} fps",
                 rate >= FRAMES_PER_SECOND,
             )
@@ -326,7 +326,7 @@ def _frame_rows(browser: Browser, ours: str, bare: str) -> list[Row]:
             f"page: frames, 9 nodes, {median(crowds):.0f} messages",
             f"{rate:.0f} fps median",
             f"{bare_rate:.0f} fps, 100 bare groups",
-            rate / bare_rate,
+            bare_rate / rate,
             f"≥ {FRAMES_PER_SECOND:g} fps",
             rate >= FRAMES_PER_SECOND,
         ),

@@ -43,7 +43,7 @@ def check() -> list[Row]:
             "check: 10,000 operations, 10 keys",
             f"{seconds:.2f} s",
             f"{peer_seconds:.2f} s, Wing–Gong with memory",
-            peer_seconds / seconds,
+            seconds / peer_seconds,
             f"< {SECONDS:g} s",
             seconds < SECONDS,
         ),

@@ -70,8 +70,8 @@ def whole_class() -> list[Row]:
             "class: … speed of the slowest experiment",
             f"{seconds / speed:.2f} s",
             f"{seconds:.2f} s, one alone",
-            speed,
-            f"≥ {SPEED_MIN:g}×",
+            1 / speed,
+            f"≤ {1 / SPEED_MIN:.2f}×",
             speed >= SPEED_MIN,
         ),
         Row(

@@ -77,15 +77,15 @@ def core() -> list[Row]:
             CORE,
             f"{speed:,.0f} events/s",
             f"{peer_speed:,.0f} events/s, SimPy",
-            ratio,
-            f"≥ {CORE_RATIO}×",
+            1 / ratio,
+            f"≤ {1 / CORE_RATIO:.2f}×",
             ratio >= CORE_RATIO,
         ),
         Row(
             "core: time per committed write",
             f"{seconds / writes * 1e6:,.0f} µs",
             f"{peer_seconds / writes * 1e6:,.0f} µs, SimPy",
-            ratio,
+            1 / ratio,
         ),
         Row("core: queue events (timers, arrivals)", f"{queue_events / seconds:,.0f}/s"),
     ]

@@ -82,7 +82,8 @@ def engine() -> list[Row]:
                 ):
                     value, peer = there[field][0], here[field][0]
                     target = (f"≥ {SPEED_MIN:.0%}", value >= SPEED_MIN) if field == "speed" else ()
-                    cells = form.format(value), f"{form.format(peer)}, CPython", value / peer
+                    ratio = peer / value if field == "speed" else value / peer
+                    cells = form.format(value), f"{form.format(peer)}, CPython", ratio
                     rows.append(Row(f"engine: {what}", *cells, *target))
         return rows
 

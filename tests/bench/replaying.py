@@ -54,7 +54,9 @@ def _row(catalogue: Catalogue, what: str, path: Path) -> Row:
     )
     events, ratio = stored.branches[0].events, run_seconds / seconds
     speed, run_speed = (f"{events / each:,.0f} events/s" for each in (seconds, run_seconds))
-    return Row(f"replay: {what}", speed, f"{run_speed}, run", ratio, f"≥ {RATIO}×", ratio >= RATIO)
+    return Row(
+        f"replay: {what}", speed, f"{run_speed}, run", 1 / ratio, f"≤ {1 / RATIO:.2f}×", ratio >= RATIO
+    )
 
 
 def scenario_file(work: str, folder: Path) -> Path:

@@ -18,7 +18,7 @@ class Row:
     peer: str = NOTHING
     """The peer's figure and name."""
     ratio: float | None = None
-    """Measured over peer, or peer over measured, depending on the benchmark."""
+    """Our cost over the peer's, so less is better. For a rate, that's the peer's figure over ours."""
     target: str = NOTHING
     is_met: bool | None = None
     """`None` if there's no target or nothing could be measured."""

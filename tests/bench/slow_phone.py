@@ -88,7 +88,7 @@ def _rows(page: Page, what: str, playing: FrameRate, resting: str) -> list[Row]:
             f"phone: {what}, {SLOWDOWN} times slower",
             f"{rate:.0f} frames/s, {playing.processor_ms:.1f} ms each",
             f"{empty:.0f}, {resting}",
-            rate / empty,
+            empty / rate,
             f"≥ {FRAMES_PER_SECOND:.0f}",
             rate >= FRAMES_PER_SECOND,
         ),

@@ -59,13 +59,13 @@ def workers() -> list[Row]:
         return [Row(WHAT, f"not measured: {problem}")]
     allowed = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
     is_met: bool | None = two / one >= RATIO_MIN
-    target = f"≥ {RATIO_MIN:g}×"
+    target = f"≤ {1 / RATIO_MIN:.2f}×"
     if one > 0.9 * ROOMS:
         is_met, target = None, "none: one worker wasn't overloaded"
     elif not is_met and allowed < CORES_NEEDED:
         is_met, target = None, f"{target}, given {CORES_NEEDED} cores"
     measured = f"{two:.1f}, on {cores:.2f} of {allowed} cores"
-    return [Row(WHAT, measured, f"{one:.1f}, one worker", two / one, target, is_met)]
+    return [Row(WHAT, measured, f"{one:.1f}, one worker", one / two, target, is_met)]
 
 
 def _measure(school: School, clients: Clients) -> tuple[float, float, float]:

@@ -149,8 +149,9 @@ def test_links_lead_to_files_and_headings(page: Path) -> None:
     ] == []
 
 
-def test_the_readme_lists_every_page() -> None:
-    assert set(PAGES) - {target for target, _ in links(README)} == {README}
+def test_the_contents_list_every_page() -> None:
+    contents = ROOT / "docs/README.md"
+    assert set(PAGES) - {target for target, _ in links(contents)} <= {README, contents}
 
 
 def test_earlier_addresses_still_work() -> None:

@@ -18,7 +18,6 @@ from server.lessons.library import scenes_of
 from server.paths import data_folder
 from server.rooms.catalogue import ours
 from server.systems import SYSTEMS, TEXTBOOK, System
-from server.web import manual_pages
 from tests.support.serving import ROOT
 
 PRESETS = [system for system in SYSTEMS.values() if system is not TEXTBOOK]
@@ -182,12 +181,10 @@ def _preset(system: System) -> str:
 # --- the README's figures ------------------------------------------------------------------------
 
 HEADLINES = {
-    "core: 3 nodes": "Simulator, 3 nodes under write load",
-    "page: click to paint": "From a click to its first paint, p95",
-    "page: frames": "Diagram with 9 nodes and about 100 messages",
     "page: first load of /play": "First load of the playground",
-    "rooms: lateness": "Lateness of 300 playing rooms in one process, p99",
-    "class: … speed": "An experiment, while 100 learners do its lesson together",
+    "page: click to paint": "From a click to its picture, p95",
+    "class: 100 learners": "The wait for an answer while 100 learners share a server, p99",
+    "lecture: 1,000 phones": "1,000 phones vote at once",
 }
 """The benchmark's rows that the README shows: how each begins, and what the README calls it."""
 
@@ -205,10 +202,10 @@ def headlines() -> str:
     rows = []
     for start, title in HEADLINES.items():
         (cells,) = [cells for cells in benchmark_rows() if cells[0].startswith(start)]
-        rows.append((title, *cells[1:3]))
+        rows.append((title, cells[1]))
     cases = sum(int(system.compared["cases"]) for system in PRESETS if system.compared)
-    rows.append(("Scenarios that end the same on real servers", cases, f"{len(PRESETS)} systems"))
-    return table(("what", "measured", "compared with"), rows)
+    rows.append(("Scenarios that end the same on real servers", f"{cases}, in {len(PRESETS)} systems"))
+    return table(("what", "measured"), rows)
 
 
 def scenes() -> str:
@@ -225,17 +222,7 @@ def scenes() -> str:
     return sections((title, table(("id", "nodes", "title"), rows(each))) for title, each in parts.items())
 
 
-def contents() -> str:
-    """Return the README's table of pages, taken from the manual's own list."""
-    rows = [
-        (part * (at == 0), f"[{each.title}](docs/{each.name}.md)", each.about)
-        for part, listed in manual_pages.contents().items()
-        for at, each in enumerate(listed)
-    ]
-    return table(("part", "page", "topic"), rows)
-
-
 PARTS: dict[str, Callable[[], str]] = {
     part.__name__: part
-    for part in (commands, facts, settings, subcommands, comparisons, presets, headlines, scenes, contents)
+    for part in (commands, facts, settings, subcommands, comparisons, presets, headlines, scenes)
 }
