@@ -5,7 +5,7 @@ import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";
 import { byId, isConfirmed, makeButton, saveFile, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
-import { linkTo, post, textOf } from "../teach/draft.js";
+import { offerOpener } from "../teach/opener.js";
 import { ask } from "./api.js";
 import { forgetOwn, resultsLink } from "./own-list.js";
 import { checkParts, questionCard, studentTable } from "./tables.js";
@@ -77,21 +77,14 @@ function draw() {
   for (const id of ["csv", "removing", "students-part"]) byId(id).hidden = students.length === 0;
 }
 
-/** Return the opening as a draft of the lecture editor. */
-function openingDraft() {
-  const { order, ...head } = /** @type {{ order: object[] }} */ (results.opening);
-  return /** @type {any} */ ({ head, entries: order.map((fields) => ({ fields })) });
-}
-
 /** @param {string} id the button's @param {string} place where a refusal goes @param {() => Promise<unknown>} work */
 const offer = (id, place, work) => (byId(id).onclick = saying(place, work));
 
 offer("refresh", "news", () => load().then(() => announce("The results are up to date.")));
-offer("present", "opening-says", async () => {
-  const hall = await post("halls", JSON.stringify({ order: textOf(openingDraft()) }));
-  location.assign(address(`hall/${hall.code}`));
-});
-offer("edit", "opening-says", async () => location.assign(await linkTo(openingDraft())));
+offerOpener(
+  () => results.opening,
+  (id, work) => offer(id, "opening-says", work),
+);
 offer("csv", "news", async () => {
   const { csv } = await ask("csv", own);
   saveFile(`homework-${homework.code}.csv`, new Blob([csv], { type: "text/csv" }));
