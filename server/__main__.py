@@ -267,6 +267,13 @@ def add_lab_actions(lab: argparse.ArgumentParser) -> None:
         metavar="N",
         help="play stages 1 to N (default: 6)",
     )
+    action.add_argument(
+        "--seed",
+        type=int,
+        default=0,
+        metavar="N",
+        help="choose the random runs (default: 0, as in a browser)",
+    )
     action.add_argument("--json", action="store_true", help="print the verdict as JSON")
     action.add_argument("--out", metavar="FILE.html", type=Path, help="write the failing run as a page")
 

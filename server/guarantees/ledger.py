@@ -17,7 +17,6 @@ from __future__ import annotations
 
 from bisect import bisect_left, insort
 from dataclasses import dataclass, field
-from typing import Any
 
 from server.cluster.events import OperationStarted
 from server.cluster.functions import FunctionCall, first_result
@@ -33,6 +32,7 @@ from server.guarantees.observed import (
     Record,
 )
 from server.guarantees.scan import Scan
+from server.guarantees.schema import LifeEntry, LifeLine
 from server.guarantees.segments import ForgottenWrite, ForgottenWrites, LogSegment
 
 UNANSWERED_KEPT = 1_000
@@ -469,7 +469,7 @@ class Ledger:
         brief = f"{self.lost_count:,} of {counted(self.acknowledged, 'acknowledged write')} lost"
         return Verdict("Durable", False, f"{brief}. {next(iter(self.lost.values()), '')}".rstrip(), brief)
 
-    def line(self, operation: int) -> dict[str, Any] | None:
+    def line(self, operation: int) -> LifeLine | None:
         """Return an operation's history as plain JSON values, or `None` if it's unknown."""
         life = self.lives.get(operation)
         if life is None:
@@ -484,7 +484,7 @@ class Ledger:
         }  # fmt: skip
 
 
-def _entry_line(record: Record) -> dict[str, Any]:
+def _entry_line(record: Record) -> LifeEntry:
     return {
         "index": record.index, "term": record.term,
         "created_by": record.created_by, "created_us": record.created_us,

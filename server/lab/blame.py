@@ -1,16 +1,20 @@
-"""The sentences for a run that failed: what a client would notice, then where in the code it came from."""
+"""The sentences for a run that failed: what a client would notice, then what the code did.
+
+They state only what the run recorded. A solution may have any shape, so we can't know what it meant to do.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
 from server.cluster.messages import LogEntry, NodeId
-from server.cluster.phrases import counted
+from server.cluster.phrases import timestamp
 from server.guarantees import Life
 from server.guarantees.findings import value_text
 from server.lab import limits
+from server.lab.describing import shown
+from server.lab.exchanges import LastExchange, last_exchange
 from server.lab.harness import HandlerCall
-from server.lab.values import label_of, shown
 from server.narration.words import listed
 
 if TYPE_CHECKING:
@@ -34,6 +38,8 @@ class LabFailure(NamedTuple):
     cause: str
     node: NodeId | None
     line: int | None
+    exchange: LastExchange = ()
+    """For a stall, the last messages to and from the node that's stuck."""
 
 
 def _occasion(call: HandlerCall) -> str:
@@ -53,8 +59,17 @@ def _having(holders: tuple[NodeId, ...], what: str = "it") -> str:
     return f"{'only ' * (len(holders) == 1)}{listed(holders or ('no node',))} had {what}"
 
 
-def _told(life: Life) -> str:
-    return f"You told {CLIENT_NAMES[life.client]} OK for {life.label}"
+def _label(trial: LabTrial, life: Life) -> str:
+    """Name a write, so that it can't be taken for an equal one."""
+    equals = trial.harness.writes[life.key, life.value]
+    if len(equals) == 1:
+        return life.label
+    place = equals.index(life.operation)
+    return f"{('the first', 'the second', 'the third', 'a later')[min(place, 3)]} {life.label}"
+
+
+def _told(trial: LabTrial, life: Life) -> str:
+    return f"You told {CLIENT_NAMES[life.client]} OK for {_label(trial, life)}"
 
 
 def _entry(entry: LogEntry) -> str:
@@ -82,7 +97,7 @@ def mistake(call: HandlerCall) -> LabFailure:
 def unrepeatable(call: HandlerCall, line: int | None) -> LabFailure:
     """Tell that two runs of the same script differ, from this call on."""
     says = "Your code did something else when we played the same run again, so we can't judge it."
-    cause = f"The runs part in {call.handler} on {call.node}. Does it use id(), a file or a random number?"
+    cause = f"The runs first differ in {call.handler} on {call.node}."
     return LabFailure("code", call.at_us, says, cause, call.node, line or call.last_line)
 
 
@@ -94,18 +109,18 @@ def early_ok(trial: LabTrial, life: Life) -> LabFailure:
     if asked.epoch < call.epoch and not holders:
         cause = (
             f"{call.node} got that request in epoch {asked.epoch} and still answered it in epoch "
-            f"{call.epoch}, although {life.label} was no longer in its log."
+            f"{call.epoch}, although {_label(trial, life)} wasn't in its log."
         )
     elif call is asked:
         cause = f"{call.node} said OK in {call.handler}, before any other node could have it."
     elif message is not None and message.epoch >= call.epoch:
         cause = (
             f"{call.node} said OK in {call.handler}, but {call.sender}, which sent that message, didn't have "
-            f"{life.label}."
+            f"{_label(trial, life)}."
         )
         if (other := _other_entry(trial, call, life)) is not None:
             cause = f"{cause[:-1]}: it had {_entry(other)} from epoch {other.term} in that place."
-    says = f"{_told(life)} when {_having(holders)}, and now it's gone."
+    says = f"{_told(trial, life)} when {_having(holders)}, and now it's gone."
     return LabFailure("copies", call.at_us, says, cause, call.node, line)
 
 
@@ -119,7 +134,7 @@ def risky_cut(trial: LabTrial, life: Life) -> LabFailure:
     """Tell of an acknowledged write that a node has removed from its log."""
     assert trial.harness.risky_cut is not None
     call, _, holders = trial.harness.risky_cut
-    says = f"{_told(life)}, but later {_having(holders)}, and now it's gone."
+    says = f"{_told(trial, life)}, but later {_having(holders)}, and now it's gone."
     cause = f"{call.node} cut it from its log {_occasion(call)}."
     if call.message is not None and call.message.epoch == trial.controller.epoch == call.epoch:
         is_usurper = call.sender != trial.controller.leader and call.message.carried
@@ -134,27 +149,26 @@ def bad_choice(trial: LabTrial, life: Life) -> LeaderChoice | None:
     answer, choices = trial.harness.answers[life.operation], trial.controller.choices
     if not choices or life.operation in trial.leader.log.index_of_operation:
         return None
+    cut = trial.harness.cuts.get((trial.controller.leader, life.operation))
+    if cut is not None and cut.at_us >= choices[-1].call.at_us:
+        return None
     return choices[-1] if answer.call.at_us <= choices[-1].call.at_us else None
 
 
 def lost(trial: LabTrial, life: Life) -> LabFailure:
     """Tell of an acknowledged write that the leader doesn't have."""
     at_us = trial.lost_us.get(life.operation, trial.simulation.now_us)
-    says, cut = f"{_told(life)}, and it's gone.", trial.harness.risky_cut
+    says, leader = f"{_told(trial, life)}, and it's gone.", trial.controller.leader
     call, line, holders = trial.harness.answers[life.operation]
-    leader = trial.controller.leader
-    if cut is not None and cut.entry.operation == life.operation and cut.call.node == leader:
-        call, line, cause = (
-            cut.call,
-            cut.call.cut_line,
-            f"{leader} cut it from its log {_occasion(cut.call)}.",
-        )
+    cut = trial.harness.cuts.get((leader, life.operation))
+    if cut is not None and cut.at_us >= call.at_us:
+        call, line, cause = cut, cut.cut_line, f"{leader} cut it from its log {_occasion(cut)}."
     elif (choice := bad_choice(trial, life)) is not None:
         cause = f"From the reports {shown(choice.reports)}, choose picked {leader}, which doesn't have it."
-        says = f"{_told(life)}, but the new leader lacks it."  # Another node may still have it.
+        says = f"{_told(trial, life)}, but the new leader lacks it."  # Another node may still have it.
         return LabFailure("durable", at_us, says, cause, leader, choice.call.last_line)
     elif call.node != leader:
-        cause = f"{call.node} said OK in epoch {call.epoch}, but {leader} had been chosen to lead without it."
+        cause = f"{call.node} said OK in epoch {call.epoch}, but {leader} leads now, and doesn't have it."
     else:
         cause = f"{call.node} said OK {_occasion(call)}, when {_having(holders)} in its log."
     return LabFailure("durable", at_us, says, cause, call.node, line)
@@ -171,95 +185,100 @@ def no_leader(trial: LabTrial) -> LabFailure:
     )
 
 
+def _stalled(trial: LabTrial, failure: LabFailure, nodes: set[NodeId]) -> LabFailure:
+    """Add the last exchange between some nodes. Without a line, mark the last thing that its node did."""
+    from_us = failure.at_us - IDLE_SHOWN_US
+    if not (exchange := last_exchange(trial.harness, failure.node, nodes, from_us, trial.simulation.now_us)):
+        return failure
+    last = exchange[-1]
+    line = last.handled.last_line if last.handled and last.target == failure.node else last.line
+    end_us = last.handled.at_us if last.handled else last.call.at_us + limits.LATENCY_US
+    return failure._replace(at_us=max(failure.at_us, end_us), line=failure.line or line, exchange=exchange)
+
+
 def disagreement(trial: LabTrial, follower: LabReplica) -> LabFailure:
     """Tell that a follower's log never becomes the leader's."""
-    leader, name, at_us = trial.controller.leader, follower.machine.name, _idle_us(trial)
+    leader, name = trial.controller.leader, follower.machine.name
     ours, theirs = trial.leader.log.entries, follower.log.entries
     pairs = enumerate(zip(trial.leader.entries, follower.entries, strict=False))
     same = next((at for at, (one, other) in pairs if one != other), min(len(ours), len(theirs)))
     if same == len(theirs):
-        says = f"{name} never gets {_entry(ours[same])} into its log, however long we wait."
-        return LabFailure("agreement", at_us, says, *_why_missing(trial, follower, same))
-    call, wrong = follower.placed_by[same], theirs[same]
-    right = _entry(ours[same]) if same < len(ours) else "nothing"
-    line = call.entry_lines.get(same + 1)
-    cause = f"{name} put it there {_occasion(call)}."
-    if same < len(ours) and wrong.term != ours[same].term:
-        right += f" from epoch {ours[same].term}"
-        heard = _last_call(trial, name, leader)
-        cause = f"{name}'s entry is from epoch {wrong.term}, and {name} never cuts it from its log."
-        line = heard.line if heard is not None else line
-        brought = [each for each in _carried_to(trial, name, ours[same]) if each.sender == leader]
-        if heard is not None and not brought:
-            cause = (
-                f"{name}'s entry is from epoch {wrong.term}, but nobody notices that it differs, so {leader} "
-                f"never sends it {_entry(ours[same])}."
-            )
-    elif call.message is not None and not call.is_repeat and not call.is_late and same < len(ours):
-        cause = f"{name} put it there in {call.handler}, although it didn't have {right} yet."
-    says = (
-        f"The logs never agree: as entry {same + 1}, {name} has {_entry(wrong)} and the leader, {leader}, "
-        f"has {right}."
+        says, cause, line = _missing(trial, name, same)
+    else:
+        call, wrong = follower.placed_by[same], _entry(theirs[same])
+        right = _entry(ours[same]) if same < len(ours) else "nothing"
+        cause, line = f"{name} put it there {_occasion(call)}.", call.entry_lines.get(same + 1)
+        if same < len(ours) and theirs[same].term != ours[same].term:
+            wrong, right = f"{wrong} from epoch {theirs[same].term}", f"{right} from epoch {ours[same].term}"
+        if call.epoch < trial.controller.epoch:  # It may have been right then.
+            cause, line = "", None
+        says = f"The logs never agree: as entry {same + 1}, {name} has {wrong}"
+        says += f" and the leader, {leader}, has {right}."
+    failure = _stalled(
+        trial, LabFailure("agreement", _idle_us(trial), says, cause, name, line), {leader, name}
     )
-    return LabFailure("agreement", at_us, says, cause, name, line)
-
-
-def _last_call(trial: LabTrial, node: NodeId, sender: NodeId) -> HandlerCall | None:
-    return next(
-        (each for each in reversed(trial.harness.calls) if (each.node, each.sender) == (node, sender)), None
+    if failure.exchange or failure.cause:
+        return failure
+    line = trial.leader.placed_by[same].entry_lines.get(same + 1) if same < len(ours) else None
+    return failure._replace(
+        cause=f"{leader} and {name} never send each other a message.", node=leader, line=line
     )
 
 
-def _carried_to(trial: LabTrial, node: NodeId, entry: LogEntry) -> list[HandlerCall]:
-    """Return a node's calls for the messages that brought it an entry."""
-    return [
-        call
-        for call in trial.harness.calls
-        if call.node == node
-        and call.message is not None
-        and any((each.epoch, label_of(each)) == (entry.term, entry.label) for each in call.message.carried)
+def _missing(trial: LabTrial, name: NodeId, place: int) -> tuple[str, str, int | None]:
+    """Return two sentences and a line for an entry of the leader's that a follower's log ends before."""
+    logged, entry = trial.leader.log.entries[place], trial.leader.entries[place]
+    is_unique = [each[1:] for each in trial.leader.entries].count(entry[1:]) == 1
+    what = _entry(logged) if is_unique else f"entry {place + 1} ({_entry(logged)})"
+    if logged.operation and (cut := trial.harness.cuts.get((name, logged.operation))) is not None:
+        says = f"{name} ends up without {what}, however long we wait."
+        return says, f"{name} had it, but cut it from its log {_occasion(cut)}.", cut.cut_line
+    says = f"{name} never gets {what} into its log, however long we wait."
+    if logged.operation is None:
+        says = f"{name} ends up without {what}, however long we wait."
+    sent = [
+        each for each in trial.harness.sent.values() if each.target == name and entry in each.message.carried
     ]
-
-
-def _why_missing(trial: LabTrial, follower: LabReplica, place: int) -> tuple[str, NodeId, int | None]:
-    leader, name, entry = trial.controller.leader, follower.machine.name, trial.leader.log.entries[place]
-    if calls := _carried_to(trial, name, entry):
-        times = "once" if len(calls) == 1 else counted(len(calls), "time")
-        cause = f"It arrived {times}, and {calls[-1].handler} ended at this line without keeping it."
-        return cause, name, calls[-1].last_line
-    made, sends = trial.leader.placed_by[place], trial.harness.first_sends
-    if (sent := sends.get((name, trial.leader.entries[place]))) is None:
-        return f"No message to {name} ever had that entry in it.", leader, made.entry_lines.get(place + 1)
-    cause = f"{leader} sent it, but it didn't arrive, and nothing sends it again."
-    return cause, leader, trial.harness.send_lines.get(sent)
+    if not sent or not is_unique:
+        return says, "", None
+    if any(each.handled for each in sent):
+        return says, f"A message with that entry did reach {name}.", None
+    last = sent[-1]
+    return (
+        says,
+        f"{last.call.node} last sent that entry at {timestamp(last.call.at_us)}, and it didn't arrive.",
+        last.line,
+    )
 
 
 def stall(trial: LabTrial, life: Life) -> LabFailure:
-    """Tell which request waits for good, and the last handler that ran for it."""
+    """Tell which request waits for good."""
     harness, who = trial.harness, CLIENT_NAMES[life.client]
-    call = next((each for each in reversed(harness.calls) if each.operation == life.operation), None)
-    if call is None:
+    if (call := harness.requests.get(life.operation)) is None:
         return no_leader(trial)
+    dead = [name for name, node in trial.simulation.nodes.items() if node.state == "dead"]
     if life.is_mutation:
         replicas = map(trial.controller.replica, trial.simulation.nodes)
         holders = [each.machine.name for each in replicas if life.operation in each.log.index_of_operation]
-        dead = [name for name, node in trial.simulation.nodes.items() if node.state == "dead"]
-        says = f"{who} never gets an OK for {life.label}"
+        says = f"{who} never gets an OK for {_label(trial, life)}"
         says += f", although {listed(holders)} have it" if len(holders) > 1 else ""
         says += f" and only {listed(dead)} is dead." if dead and len(holders) > 1 else "."
     else:
         says = f"{who} never gets an answer to {life.noun}."
-    cause = f"The last handler that ran for it was {call.handler} on {call.node}."
+    cause = f"{call.node} got the request at {timestamp(call.at_us)}"
+    failure = LabFailure("progress", _idle_us(trial), says, f"{cause}.", call.node, None)
     if call.line is None and harness.is_traced:
-        cause = f"{call.node} got the request, but your class has no {call.handler}(self, request) yet."
-    return LabFailure("progress", _idle_us(trial), says, cause, call.node, call.last_line)
+        return failure._replace(cause=f"{cause}, but your class has no {call.handler}(self, request) yet.")
+    failure = _stalled(trial, failure, set(trial.simulation.nodes) - set(dead))
+    is_later = failure.exchange and failure.exchange[-1].call.at_us >= call.at_us
+    return failure if is_later else failure._replace(line=call.last_line)
 
 
 def _missed_write(trial: LabTrial, read: Life) -> Life | None:
     """Return a write that had its OK before a read began, and follows the read's value in the log."""
     places = trial.leader.log.index_of_operation
-    found = places.get(trial.harness.writes.get((read.key, read.result), 0))
-    for each in trial.lives.values() if found else ():
+    found = places.get(trial.harness.only_write(read.key, read.result) or 0)
+    for each in trial.update_lives().values() if found else ():
         is_told = each.is_acknowledged and (each.returned_us or 0) <= read.called_us
         if is_told and each.key == read.key and places.get(each.operation, 0) > (found or 0):
             return each
@@ -279,17 +298,17 @@ def bad_read(trial: LabTrial, lives: list[Life]) -> LabFailure:
     at_us, says = last.returned_us or 0, f"{CLIENT_NAMES[last.client]} found {_found(last)}"
     for read in earlier:
         call, line, holders = harness.answers[read.operation]
-        write = harness.writes.get((read.key, read.result))
-        if write is not None and (len(holders) < 2 or write not in trial.leader.log.index_of_operation):
+        write = harness.only_write(read.key, read.result)
+        if write is not None and write not in trial.leader.log.index_of_operation:
             who = CLIENT_NAMES[read.client]
             says = f"{who} found {_found(read)}, and later {_found(last)}: a write came and went."
             cause = f"{call.node} answered in {call.handler} when {_having(holders, 'that write')}."
-            if len(holders) > 1:
-                cause += " But it was from an older epoch, so a later leader could still replace it."
+            if len(holders) > 1 and harness.requests[write].epoch < call.epoch:
+                cause += f" It was from an older epoch, and {trial.controller.leader} now leads without it."
             return LabFailure("linearizable", at_us, says, cause, call.node, line)
     told = [each for each in lives if each.is_acknowledged and (each.returned_us or 0) <= last.called_us]
     if last.result is not None and (last.key, last.result) not in harness.writes:
-        says += ", which nobody has written."
+        says += f", but nobody has written that value to {last.key}."
     elif newer := [each for each in told if each.value != last.result]:
         says += f", although {CLIENT_NAMES[newer[-1].client]} already had the OK for {newer[-1].label}."
     else:
@@ -303,7 +322,7 @@ def bad_read(trial: LabTrial, lives: list[Life]) -> LabFailure:
                 f"{choice.leader} was leading epoch {choice.epoch} by then."
             )
             if call.message is not None and call.message.epoch < call.epoch:
-                cause += f" It trusted a message that {call.sender} had sent in epoch {call.message.epoch}."
+                cause += f" {call.sender} had sent that message in epoch {call.message.epoch}."
     return LabFailure("linearizable", at_us, says, cause, call.node, line)
 
 

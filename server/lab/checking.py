@@ -6,7 +6,6 @@ from collections.abc import Generator, Iterable, Iterator
 from dataclasses import dataclass, replace
 from itertools import count
 from statistics import median_low
-from typing import NamedTuple
 
 from server.cluster import Simulation, commands
 from server.cluster.commands import Command
@@ -16,9 +15,11 @@ from server.explore.shrink import Shrinker
 from server.explore.trial import Move
 from server.lab import blame, limits
 from server.lab.blame import LabFailure
-from server.lab.faults import random_script, write_line
+from server.lab.faults import write_line
 from server.lab.harness import Harness, MessageFault, settings_for
 from server.lab.program import LearnerProgram
+from server.lab.schema import LabProgress, WriteCost
+from server.lab.search import RandomScript, in_order
 from server.lab.stages import LabStage
 from server.lab.trial import LabTrial
 
@@ -28,23 +29,6 @@ SHRINK_EVENTS_MAX = 30_000
 COST_WRITES = 10
 COST_GAP_MS = 130
 """The time between the writes that are measured. They meet the ticks at every phase."""
-
-
-class CheckProgress(NamedTuple):
-    """How far a check is."""
-
-    phase: str
-    """`scenarios`, `search` or `shrinking`."""
-    stage: int
-    done: int
-    total: int
-
-
-class WriteCost(NamedTuple):
-    """The price of a write in a cluster without faults."""
-
-    messages_per_write: float
-    ok_ms: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,18 +55,22 @@ def play(
     return trial
 
 
-def play_seed(program: LearnerProgram, stage: LabStage, seed: int) -> LabTrial:
+def play_random(program: LearnerProgram, stage: LabStage, run: int, seed: int = 0) -> LabTrial:
     """Play and judge one run of a stage's search."""
     trial = LabTrial(stage, Simulation(settings_for(Harness(program))))
-    trial.play(random_script(stage, seed, lambda: trial.controller.leader))
+    trial.play(RandomScript(stage, seed, run, lambda: trial.controller.leader))
     return trial
 
 
-def check_stage(program: LearnerProgram, stage: LabStage) -> Generator[CheckProgress, None, StageResult]:
-    """Play a stage until a run fails, and yield after each run."""
+def check_stage(
+    program: LearnerProgram, stage: LabStage, seed: int = 0
+) -> Generator[LabProgress, None, StageResult]:
+    """Play a stage until a run fails, and yield after each run. The seed chooses the random runs."""
     total = len(stage.scenarios) + stage.runs
-    for done, (title, trial) in enumerate(_trials(program, stage), 1):
-        yield CheckProgress("scenarios" if title else "search", stage.number, done, total)
+    for done, (title, trial) in enumerate(_trials(program, stage, seed), 1):
+        yield LabProgress(
+            phase="scenarios" if title else "search", stage=stage.number, done=done, total=total
+        )
         if (done == 1 or trial.failure is not None) and (differing := _differing(program, trial)):
             return _result(differing, done, title)
         if trial.failure is not None:
@@ -92,11 +80,11 @@ def check_stage(program: LearnerProgram, stage: LabStage) -> Generator[CheckProg
     return StageResult(stage, total)
 
 
-def _trials(program: LearnerProgram, stage: LabStage) -> Iterator[tuple[str | None, LabTrial]]:
+def _trials(program: LearnerProgram, stage: LabStage, seed: int) -> Iterator[tuple[str | None, LabTrial]]:
     for title, script in stage.scenarios.items():
         yield title, play(program, stage, script)
-    for seed in range(stage.runs):
-        yield None, play_seed(program, stage, seed)
+    for run in in_order(stage):
+        yield None, play_random(program, stage, run, seed)
 
 
 def _result(trial: LabTrial, runs: int, scenario: str | None) -> StageResult:
@@ -163,8 +151,8 @@ class _LabShrinker(Shrinker):
                 return
 
 
-def _shortest(program: LearnerProgram, first: LabTrial) -> Generator[CheckProgress, None, Case]:
-    """Return the fewest moves that fail in the same way, with the values 1, 2, 3."""
+def _shortest(program: LearnerProgram, first: LabTrial) -> Generator[LabProgress, None, Case]:
+    """Return the fewest moves that fail in the same way, with the values 1, 2, 3 if those do."""
     script, stage, events = first.script, first.stage, 0
     outcomes: _Outcomes = {(script.entries, script.end_us): script}
 
@@ -182,7 +170,8 @@ def _shortest(program: LearnerProgram, first: LabTrial) -> Generator[CheckProgre
         except _Unplayed as unplayed:
             [case] = unplayed.args
         outcomes[case.entries, case.end_us] = fails(case)
-        yield CheckProgress("shrinking", stage.number, min(events, SHRINK_EVENTS_MAX), SHRINK_EVENTS_MAX)
+        done = min(events, SHRINK_EVENTS_MAX)
+        yield LabProgress(phase="shrinking", stage=stage.number, done=done, total=SHRINK_EVENTS_MAX)
     values = count(1)
     moves = tuple(
         each._replace(command=replace(each.command, value=str(next(values))))
@@ -197,10 +186,10 @@ def cost(program: LearnerProgram, stage: LabStage) -> WriteCost | None:
     """Measure some writes: the messages between nodes meanwhile, and the median time to an OK."""
     pairs = ((f"write x {value} to A", f"wait {COST_GAP_MS}ms") for value in range(COST_WRITES))
     trial = play(program, stage, (line for pair in pairs for line in pair))
-    lives = [life for life in list(trial.lives.values())[:COST_WRITES] if life.is_acknowledged]
+    lives = [life for life in list(trial.update_lives().values())[:COST_WRITES] if life.is_acknowledged]
     if not lives:
         return None
     end_us = COST_WRITES * COST_GAP_MS * MILLISECOND
     messages = sum(each.message is not None and each.message.sent_us < end_us for each in trial.harness.calls)
     times_ms = [((life.returned_us or 0) - life.called_us) // MILLISECOND for life in lives]
-    return WriteCost(round(messages / COST_WRITES, 1), median_low(times_ms))
+    return WriteCost(messages_per_write=round(messages / COST_WRITES, 1), ok_ms=median_low(times_ms))

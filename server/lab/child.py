@@ -10,10 +10,19 @@ from __future__ import annotations
 import faulthandler
 import json
 import os
+import signal
 import sys
 
 from server.lab.stages import STAGES
-from server.lab.verdicts import checking
+from server.lab.verdicts import LabCheck
+
+
+def _allow(processor_s: float, real_s: float) -> None:
+    """End this process with a traceback once either time is up. Windows has no timer for the first."""
+    faulthandler.dump_traceback_later(real_s, exit=True, file=2)
+    if hasattr(signal, "SIGPROF"):
+        faulthandler.register(signal.SIGPROF, file=2, chain=True)
+        signal.setitimer(signal.ITIMER_PROF, processor_s)
 
 
 def main() -> None:
@@ -23,10 +32,10 @@ def main() -> None:
         os.dup2(nowhere.fileno(), 1)
         sys.stderr = nowhere
         try:
-            faulthandler.dump_traceback_later(request["stuck_s"], exit=True, file=2)
-            for line in checking(request["source"], STAGES[: request["stage"]]):
+            _allow(request["stuck_s"], request["silent_s"])
+            for line in LabCheck(request["source"], STAGES[: request["stage"]], request["seed"]):
                 print(json.dumps(line), file=parent, flush=True)
-                faulthandler.dump_traceback_later(request["stuck_s"], exit=True, file=2)
+                _allow(request["stuck_s"], request["silent_s"])
         finally:
             sys.stderr = sys.__stderr__
 

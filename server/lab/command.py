@@ -6,12 +6,13 @@ import argparse
 import json
 import os
 import re
+import signal
 import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import Any
+from typing import cast
 
 from server import paths
 from server.cluster.commands import CommandRefused
@@ -19,12 +20,14 @@ from server.cluster.phrases import counted, timestamp
 from server.files import console
 from server.files.text import load_text
 from server.lab import limits
+from server.lab.schema import LabProgress, LabStory, LabVerdict, bare_verdict
 from server.lab.stages import STAGES, STARTER
 
-FAILED = 1
+EXIT_CODES = {"passed": 0, "failed": 1, "unloadable": console.BAD_USE, "undecided": 3}
 _HEADER = "from server.lab import Entry, Node\n\n\n"
 _OWN_LINE = re.compile(r'File "<replica>", line (\d+)')
-Verdict = dict[str, Any]
+BROWSER_PYTHON = (3, 14)
+_MAYBE_NEWER = re.compile(r"Python can't read this:|ImportError|ModuleNotFoundError|AttributeError: module ")
 
 
 def main(flags: argparse.Namespace) -> int:
@@ -32,7 +35,7 @@ def main(flags: argparse.Namespace) -> int:
     try:
         if flags.action == "new":
             return new(flags.file)
-        return check(flags.file, flags.stage, flags.out, as_json=flags.json)
+        return check(flags.file, flags.stage, flags.out, as_json=flags.json, seed=flags.seed)
     except CommandRefused as problem:
         print(problem, file=sys.stderr)
         return console.BAD_USE
@@ -48,11 +51,11 @@ def new(path: Path) -> int:
     return 0
 
 
-def check(path: Path, stage: int, out: Path | None, *, as_json: bool) -> int:
+def check(path: Path, stage: int, out: Path | None, *, as_json: bool, seed: int = 0) -> int:
     """Play the stages up to one, and print the verdict."""
     passed: list[int] = []
 
-    def on_progress(progress: dict[str, Any]) -> None:
+    def on_progress(progress: LabProgress) -> None:
         number = progress["stage"]
         if not as_json and len(passed) < number - 1:
             console.show_progress("")
@@ -69,37 +72,36 @@ def check(path: Path, stage: int, out: Path | None, *, as_json: bool) -> int:
     except CommandRefused as problem:
         if not as_json:
             raise
-        source, verdict = "", _blank(outcome="unloadable", says=str(problem))
+        source, verdict = "", bare_verdict("unloadable", str(problem), seed)
     else:
-        verdict = _in_child(source, stage, on_progress)
+        verdict = _in_child(source, stage, seed, on_progress)
     console.show_progress("")
-    story = verdict.pop("story")
+    story = verdict["story"]
     if as_json:
-        print(json.dumps(verdict, indent=2, ensure_ascii=False))
-    elif verdict["outcome"] == "unloadable":
+        fields = {name: value for name, value in verdict.items() if name != "story"}
+        print(json.dumps(fields, indent=2, ensure_ascii=False))
+    elif verdict["outcome"] in ("unloadable", "undecided"):
         print(f"{_place(path, verdict['line'])}: {verdict['says']}", file=sys.stderr)
     elif verdict["outcome"] == "passed":
         _print_pass(verdict)
     else:
-        _print_failure(verdict, story, path, source)
+        _print_failure(verdict, path, source)
+    if sys.version_info < BROWSER_PYTHON and _MAYBE_NEWER.search(verdict["says"]):
+        here, there = (f"Python {each[0]}.{each[1]}" for each in (sys.version_info, BROWSER_PYTHON))
+        print(f"This is {here}. If the file works in the browser, check it with {there}.", file=sys.stderr)
     if out is not None and story is not None:
         _write(out, _page(story), "w")
         print(f"Open {out} to watch it.", file=sys.stderr if as_json else sys.stdout)
-    return {"passed": 0, "failed": FAILED, "unloadable": console.BAD_USE}[verdict["outcome"]]
+    return EXIT_CODES[verdict["outcome"]]
 
 
-def _blank(**fields: Any) -> Verdict:
-    from server.lab.verdicts import BLANK  # It brings the simulator, which this process rarely needs.
-
-    return BLANK | fields
-
-
-def _in_child(source: str, stage: int, on_progress: Callable[[dict[str, Any]], None]) -> Verdict:
+def _in_child(source: str, stage: int, seed: int, on_progress: Callable[[LabProgress], None]) -> LabVerdict:
     """Get the verdict from `child.py`, or work out why there's none."""
     places = (str(Path(paths.__file__).parents[1]), os.environ.get("PYTHONPATH"))
     environment = os.environ | {"PYTHONHASHSEED": "0", "PYTHONPATH": os.pathsep.join(filter(None, places))}
-    request = {"source": source, "stage": stage, "stuck_s": limits.STUCK_S}
-    last: dict[str, Any] = {"stage": 0, "done": 0, "total": 0}
+    request = {"source": source, "stage": stage, "seed": seed}
+    request |= {"stuck_s": limits.STUCK_S, "silent_s": limits.SILENT_S}
+    last = LabProgress(phase="scenarios", stage=0, done=0, total=0)
     with TemporaryFile("w+", errors="replace") as errors:
         with subprocess.Popen(
             [sys.executable, "-P", "-m", "server.lab.child"],
@@ -111,9 +113,9 @@ def _in_child(source: str, stage: int, on_progress: Callable[[dict[str, Any]], N
                 with child.stdin:
                     json.dump(request, child.stdin)
                 for text in child.stdout:
-                    told: Verdict = json.loads(text)
+                    told = json.loads(text)
                     if "outcome" in told:
-                        return told
+                        return cast(LabVerdict, told)
                     last = told
                     on_progress(last)
             finally:
@@ -123,14 +125,20 @@ def _in_child(source: str, stage: int, on_progress: Callable[[dict[str, Any]], N
     if said.startswith("Traceback"):
         raise RuntimeError(f"The check itself failed:\n{said}")
     says = "Your code ended the process that it ran in, or ran out of memory."
-    if said.startswith("Timeout"):
-        says = f"Your code seems to loop forever: one run took more than {limits.STUCK_S} s."
+    if hasattr(signal, "SIGPROF") and child.returncode == -signal.SIGPROF:
+        says = f"Your code seems to loop forever: one run took {limits.STUCK_S} s of processor time."
     found = _OWN_LINE.search(said)
-    line = found and int(found[1])
-    if "in load\n" in said and "in _create\n" not in said:
-        return _blank(outcome="unloadable", says=says, line=line)
+    line = int(found[1]) if found else None
     number = last["stage"] + (last["done"] == last["total"] and last["stage"] < stage)
-    return _blank(outcome="failed", stage=number, promise="code", says=says, line=line)
+    if said.startswith("Timeout"):
+        says = (
+            f"We couldn't judge this code: one run hadn't ended after {limits.SILENT_S} s. If this machine "
+            "is busy, try again later."
+        )
+        return {**bare_verdict("undecided", says, seed, line), "stage": number}
+    if "in load\n" in said and "in _create\n" not in said:
+        return bare_verdict("unloadable", says, seed, line)
+    return {**bare_verdict("failed", says, seed, line), "stage": number, "promise": "code"}
 
 
 def _name(number: int) -> str:
@@ -141,10 +149,10 @@ def _place(path: Path, line: int | None) -> str:
     return f"{path}, line {line}" if line else str(path)
 
 
-def _print_pass(verdict: Verdict) -> None:
-    number = verdict["stage"]
+def _print_pass(verdict: LabVerdict) -> None:
+    number, costs = verdict["stage"] or 1, verdict["cost"]
     print(f"✓ {_name(number)}\n\n{verdict['says']}")
-    for whose, cost in (verdict["cost"] or {}).items():
+    for whose, cost in (("yours", costs["yours"]), ("ours", costs["ours"])) if costs else ():
         print(
             f"  {whose + ':':7}{cost['messages_per_write']:g} messages per write, {cost['ok_ms']} ms to an OK"
         )
@@ -152,10 +160,10 @@ def _print_pass(verdict: Verdict) -> None:
         print(f"\nNext is {_name(number + 1)}. {STAGES[number].task}")
 
 
-def _print_failure(verdict: Verdict, story: dict[str, Any] | None, path: Path, source: str) -> None:
-    number, line, lines = verdict["stage"], verdict["line"], source.split("\n")
+def _print_failure(verdict: LabVerdict, path: Path, source: str) -> None:
+    number, line, lines = verdict["stage"] or 1, verdict["line"], source.split("\n")
     print(f"✗ {_name(number)}\n\n{STAGES[number - 1].task}\n")
-    if story is not None:
+    if (story := verdict["story"]) is not None:
         told = [(step["sequence"], step["at_us"], step["text"]) for step in story["steps"] if step["text"]]
         printed = [
             (call["sequence"], call["at_us"], f"{call['node']} prints: {text}")
@@ -171,18 +179,31 @@ def _print_failure(verdict: Verdict, story: dict[str, Any] | None, path: Path, s
     print(f"{verdict['says']}\n{verdict['cause']}".rstrip())
     if line and line <= len(lines):
         print(f"  {_place(path, line)}: {lines[line - 1].strip()}")
+    _print_evidence(verdict)
 
 
-def _page(story: dict[str, Any]) -> str:
+def _print_evidence(verdict: LabVerdict) -> None:
+    if verdict["exchange"]:
+        print(f"\nThe last exchange with {verdict['node']}:")
+    for each in verdict["exchange"]:
+        notes = f", line {each['line']}" * bool(each["line"]) + ", never arrived" * (not each["arrived"])
+        print(f"  {each['sender']} to {each['target']}: {each['kind']}({each['fields']}){notes}")
+    scopes = [
+        (f"In {each['function']}, at line {each['line']}", each["values"]) for each in verdict["locals"]
+    ]
+    for title, values in (*scopes, (f"{verdict['node']}'s last state", verdict["state"])):
+        if values:
+            print(f"\n{title}:", *(f"  {name} = {text}" for name, text in values.items()), sep="\n")
+
+
+def _page(story: LabStory) -> str:
     from server.sharing import replay
 
     # As on the lab's page: a learner's code has no commit index or count of copies to draw.
     look = {"isPlain": True, "isGradual": True, "hidesIdleClients": True, "topics": ["term"]}
     page = replay.renderer()("replay.html", place=replay.PLACE, title=story["title"], link=None, look=look)
-    run = {
-        name: story[name]
-        for name in ("title", "link", "state", "steps", "now_us", "start", "ledger", "evidence")
-    }
+    names = ("title", "state", "steps", "now_us", "start", "ledger")
+    run = {name: value for name, value in story.items() if name in names} | {"link": None, "evidence": {}}
     return "".join(replay.assemble(page, paths.folder("static"), [json.dumps(run)]))
 
 

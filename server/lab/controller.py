@@ -10,10 +10,11 @@ from server.cluster.actors import Actor
 from server.cluster.commands import Command, CommandRefused
 from server.cluster.messages import NodeId, Signal
 from server.lab import limits
+from server.lab.describing import shown
 from server.lab.harness import HandlerCall, MessageFault, harness_of
 from server.lab.messages import CONTROLLER, Appointment, LabRemark, NodeReport, ReportRequest
 from server.lab.replica import LabReplica
-from server.lab.values import RuleBroken, copy_of, shown
+from server.lab.values import RuleBroken
 
 _ALLOWED = (
     commands.Write, commands.Read, commands.CancelOperation, commands.Kill, commands.Restart, commands.Wipe,
@@ -97,8 +98,7 @@ class LabController(Actor):
         judge = next((each for each in map(self.replica, reversed(reports)) if each.is_running), None)
         if len(reports) < 2 or judge is None:
             return
-        copies = copy_of(reports)
-        if (leader := judge.call("choose", copies, check=partial(_checked_choice, list(reports)))) is None:
+        if (leader := judge.call("choose", reports, check=partial(_checked_choice, list(reports)))) is None:
             return
         self.choices.append(LeaderChoice(leader, self.epoch, reports, self.harness.calls[-1]))
         self.leader, self._reports, self._heard_us = leader, None, self.simulation.now_us

@@ -13,6 +13,7 @@ from server.lab import limits
 from server.lab.messages import LabRemark, LearnerMessage
 from server.lab.node import Entry
 from server.lab.program import CodeMistake, LearnerProgram
+from server.lab.schema import LabChange
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,7 +29,7 @@ class MessageFault(commands.DropNext):
 
 @dataclass(slots=True, eq=False)
 class HandlerCall:
-    """One call of a learner's handler. Lines, changes and prints are only known in a traced run."""
+    """One call of a learner's handler. Lines, changes and state are only known in a traced run."""
 
     node: NodeId
     handler: str
@@ -58,7 +59,9 @@ class HandlerCall:
     """The line that put each entry into the log, by its index from 1."""
     message_lines: dict[int, int | None] = field(default_factory=dict)
     """The line that sent each message, by its id."""
-    changes: list[tuple[str, str | None, str | None]] = field(default_factory=list)
+    changes: list[LabChange] = field(default_factory=list)
+    state: dict[str, str] = field(default_factory=dict)
+    """The node's variables after it."""
     prints: list[str] = field(default_factory=list)
     mistake: CodeMistake | None = None
 
@@ -66,6 +69,18 @@ class HandlerCall:
     def is_late(self) -> bool:
         """True if its message took longer than usual."""
         return self.message is not None and self.at_us - self.message.sent_us > limits.LATENCY_US
+
+
+@dataclass(slots=True, eq=False)
+class SentMessage:
+    """One of the learner's messages in a traced run."""
+
+    message: LearnerMessage
+    call: HandlerCall
+    target: NodeId
+    line: int | None
+    handled: HandlerCall | None = None
+    """The call for its first arrival."""
 
 
 class GivenAnswer(NamedTuple):
@@ -94,8 +109,10 @@ class Harness:
         self.calls: list[HandlerCall] = []
         self.requests: dict[int, HandlerCall] = {}
         """The call of `on_write` or `on_read` for each operation."""
-        self.writes: dict[tuple[str | None, str | None], int] = {}
-        """The newest operation that wrote each key and value."""
+        self.writes: dict[tuple[str | None, str | None], list[int]] = {}
+        """The operations that wrote each key and value, oldest first."""
+        self.placed: dict[tuple[int, Entry], int] = {}
+        """The write that an entry stands for at an index."""
         self.answers: dict[int, GivenAnswer] = {}
         self.early_ok: int | None = None
         """The first write that got its OK with fewer than two copies."""
@@ -108,13 +125,16 @@ class Harness:
         """Each with the time at which it ends."""
         self.message_count = 0
         self.delivered: set[int] = set()
-        self.send_lines: dict[int, int | None] = {}
-        """The line that sent each of the learner's messages, by its number."""
-        self.first_sends: dict[tuple[NodeId, Entry], int] = {}
-        """The number of the first message that was to bring a node an entry."""
+        self.sent: dict[int, SentMessage] = {}
+        """By their numbers."""
         self.stepped_down: dict[NodeId, HandlerCall] = {}
         """The last call in which each node cleared its crown."""
         self._second = self._steps = self._messages = 0
+
+    def only_write(self, key: str | None, value: str | None) -> int | None:
+        """Return the operation that wrote a value, unless none or several did."""
+        writes = self.writes.get((key, value), ())
+        return writes[0] if len(writes) == 1 else None
 
     def overuse(self, now_us: int, steps: int, messages: int) -> str:
         """Count a handler's work. Return a sentence if that's too much for one second."""
@@ -181,14 +201,14 @@ class LabSettings(Settings):
     harness: Harness = field(kw_only=True, compare=False)
 
 
-def settings_for(harness: Harness, is_live: bool = False) -> LabSettings:
+def settings_for(harness: Harness) -> LabSettings:
     """Return the settings of a lab run. Disks take no time, so a handler's log is safe when it ends.
 
-    A check's clients outwait its patience. A person's give up sooner, and avoid the nodes that are dead."""
+    Its clients outwait a check's patience, and avoid the nodes that are dead."""
     return LabSettings(
         protocol="lab", harness=harness, latency_us=limits.LATENCY_US, jitter_percent=0, flush_us=0,
         apply_us=0, client_latency_us=limits.CLIENT_LATENCY_US, heartbeat_us=limits.TICK_US, keys=1,
-        operation_timeout_us=(1 if is_live else 60) * SECOND, discovery="connections",
+        operation_timeout_us=60 * SECOND, discovery="connections",
     )  # fmt: skip
 
 

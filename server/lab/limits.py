@@ -25,5 +25,9 @@ SECOND_STEPS_MAX = 300_000
 """Steps of all nodes in one second of virtual time."""
 SECOND_MESSAGES_MAX = 2_000
 """Messages of all nodes in one second of virtual time."""
+VALUE_CHARACTERS_SHOWN = 2_000
+VARIABLES_SHOWN = 100
 STUCK_S = 10
-"""Real seconds that one run may take on the command line. Only a loop that counts no steps takes so long."""
+"""Seconds of processor time for one run on the command line. Only a loop that counts no steps needs more."""
+SILENT_S = 120
+"""Real seconds for one run. A busy machine may need more, so then there's no verdict."""

@@ -7,8 +7,8 @@ from typing import Any
 
 from server.cluster.events import Remark
 from server.cluster.messages import NodeId, Signal
+from server.lab.describing import clipped, label_of, shown
 from server.lab.node import Entry
-from server.lab.values import clipped, label_of, shown
 
 CONTROLLER = "controller"
 

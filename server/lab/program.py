@@ -6,25 +6,33 @@ gives the same verdict on every machine.
 """
 
 from __future__ import annotations
+import __future__
 
 import ast
 import builtins
-import io
+import sys
 import traceback
 import warnings
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from inspect import currentframe
 from random import Random
 from statistics import mode
-from types import SimpleNamespace
+from types import FrameType, ModuleType
 from typing import Any, NamedTuple, NoReturn
 
 from server.lab import limits
+from server.lab.describing import abridged, clipped, variables_in, without_addresses
 from server.lab.node import Entry, Node, Request
-from server.lab.values import RuleBroken, clipped, without_addresses
+from server.lab.objects import MODULE
+from server.lab.output import NodeOutput, own_logging
+from server.lab.schema import LabLocals, LabProblem
+from server.lab.values import RuleBroken
 
 FILE_NAME = "<replica>"
 """The name in the learner's frames."""
+FRAMES_SHOWN = 3
+_LAZY_ANNOTATIONS = __future__.annotations.compiler_flag
+"""The browser's Python doesn't evaluate annotations, so an older one in a terminal mustn't either."""
 _STEP = "__lab_step__"
 _NO_CLOCK = "reads the real clock, so runs would differ. Count calls of on_tick instead."
 _NO_CHANCE = "makes runs differ, so a failure couldn't be played again. Use self.name to break a tie."
@@ -39,6 +47,11 @@ class CodeMistake(NamedTuple):
 
     says: str
     line: int | None
+    locals: tuple[LabLocals, ...] = ()
+
+    def document(self, node: str | None = None) -> LabProblem:
+        """Return it as the page gets it."""
+        return {"says": self.says, "line": self.line, "node": node, "locals": list(self.locals)}
 
 
 class Unloadable(Exception):
@@ -57,7 +70,8 @@ class _StepCounter(ast.NodeTransformer):
         if isinstance(node, ast.While | ast.For | ast.FunctionDef):
             # The others get more steps, so that an endless `while` is blamed, not what's inside it.
             call = self._call(node, 0 if isinstance(node, ast.While) else -limits.HANDLER_STEPS_MAX // 2)
-            node.body.insert(0, ast.copy_location(ast.Expr(call), call))
+            has_docstring = isinstance(node, ast.FunctionDef) and ast.get_docstring(node) is not None
+            node.body.insert(int(has_docstring), ast.copy_location(ast.Expr(call), call))
         elif isinstance(node, ast.comprehension):
             node.ifs.insert(0, self._call(node.iter, -limits.HANDLER_STEPS_MAX // 2))
         return node
@@ -79,7 +93,8 @@ class LearnerProgram:
         try:
             with warnings.catch_warnings(action="ignore"):
                 tree = _StepCounter().visit(ast.parse(source.removeprefix("\ufeff"), FILE_NAME))
-                self.code = compile(ast.fix_missing_locations(tree), FILE_NAME, "exec", dont_inherit=True)
+                ast.fix_missing_locations(tree)
+                self.code = compile(tree, FILE_NAME, "exec", _LAZY_ANNOTATIONS, dont_inherit=True, optimize=0)
         except SyntaxError as problem:
             raise Unloadable(f"Python can't read this: {problem.msg.rstrip('.')}.", problem.lineno) from None
         except (ValueError, RecursionError, MemoryError):
@@ -88,7 +103,7 @@ class LearnerProgram:
             ) from None
         process = NodeProcess(self)
         if (mistake := process.guarded("The file", process.load)) is not None:
-            raise Unloadable(*mistake)
+            raise Unloadable(mistake.says, mistake.line)
 
 
 class _Unrepeatable:
@@ -116,10 +131,13 @@ class NodeProcess:
     ) -> None:
         self._program = program
         self._base = type("Node", (Node,), dict(methods or {}))
+        self._api = {"Entry": Entry, "Node": self._base, "Request": Request}
         self.kind: Any = None
         """The learner's class, once the file has run."""
-        self.prints: list[str] = []
-        """The output of the current handler."""
+        self.module = ModuleType(MODULE)
+        self.output = NodeOutput()
+        self._logging: ModuleType | None = None
+        self._print_count = 0
         self.steps_left = limits.HANDLER_STEPS_MAX
         self._broken: CodeMistake | None = None
         self._doing = ""
@@ -130,13 +148,8 @@ class NodeProcess:
             _STEP: self._step, "__import__": self._import, "print": self._print, "input": self._input,
             "breakpoint": self._input,
         }  # fmt: skip
-        # `dataclasses` looks up a class's module, so the name must be that of a real one.
-        scope = {
-            "__builtins__": vars(builtins) | own,
-            "__name__": "builtins",
-            "Node": self._base,
-            "Entry": Entry,
-        }
+        scope = vars(self.module)
+        scope.update(__builtins__=vars(builtins) | own, __file__=FILE_NAME, **self._api)
         exec(self._program.code, scope)
         self.kind = scope.get("Replica")
         if not isinstance(self.kind, type) or not issubclass(self.kind, self._base):
@@ -144,24 +157,28 @@ class NodeProcess:
 
     def guarded(self, doing: str, action: Callable[[], None]) -> CodeMistake | None:
         """Run the learner's code, and return its mistake, if it made one. `doing` names it in sentences."""
-        self._doing, self.steps_left, self.prints = doing, limits.HANDLER_STEPS_MAX, []
+        self._doing, self.steps_left, self._print_count = doing, limits.HANDLER_STEPS_MAX, 0
+        sys.modules[MODULE], self.output.lines = self.module, []
+        streams, sys.stdout, sys.stderr = (sys.stdout, sys.stderr), self.output, self.output
         try:
             action()
         except KeyboardInterrupt:
             raise
         except BaseException as problem:
-            lines = _own_lines(traceback.walk_tb(problem.__traceback__))
-            if isinstance(problem, RecursionError) and lines:
-                lines = [mode(lines)]  # The last one is wherever the stack happened to be full.
-            return self._broken or CodeMistake(self._sentence(problem), lines[-1] if lines else None)
+            frames = _own_frames(traceback.walk_tb(problem.__traceback__))
+            if isinstance(problem, RecursionError) and frames:
+                lines = [line for _, line in frames]  # The last is wherever the stack happened to be full.
+                del frames[lines.index(mode(lines)) + 1 :]
+            return self._broken or _mistake_in(frames[::-1], self._sentence(problem))
+        finally:
+            sys.stdout, sys.stderr = streams
         return self._broken
 
     def refuse(self, says: str) -> NoReturn:
         """Stop the learner's code. The mistake counts even if a bare `except` swallows it."""
         if self._broken is None:
-            self._broken = CodeMistake(
-                says, next(iter(_own_lines(traceback.walk_stack(currentframe()))), None)
-            )
+            self._broken = CodeMistake(says, None)  # Describing the locals mustn't lead here again.
+            self._broken = _mistake_in(_own_frames(traceback.walk_stack(currentframe())), says)
         raise RuleBroken(says)
 
     def _sentence(self, problem: BaseException) -> str:
@@ -186,12 +203,11 @@ class NodeProcess:
             )
         return True
 
-    def _print(self, *values: object, sep: str | None = " ", end: str | None = "", **_: object) -> None:
-        if len(self.prints) >= limits.HANDLER_PRINTS_MAX:
+    def _print(self, *values: object, **options: Any) -> None:
+        self._print_count += 1
+        if self._print_count > limits.HANDLER_PRINTS_MAX:
             self.refuse(f"{self._doing} prints more than {limits.HANDLER_PRINTS_MAX} times in one call.")
-        text = io.StringIO()
-        print(*values, sep=sep, end=end, file=text)
-        self.prints.append(clipped(text.getvalue().rstrip("\n")))
+        print(*values, **options)
 
     def _input(self, *_: object) -> NoReturn:
         self.refuse(f"{self._doing} waits for the keyboard, but a node has none. Use print() to look inside.")
@@ -202,15 +218,31 @@ class NodeProcess:
         top = name.partition(".")[0]
         if top in _UNREPEATABLE:
             return _Unrepeatable(top, self.refuse)
+        if name == "logging":
+            self._logging = self._logging or own_logging(self.output)
+            return self._logging
         if top != "server":
             return builtins.__import__(name, scope, local, names, level)
-        if name != "server.lab" and (name, tuple(names or ())) != ("server", ("lab",)):
+        is_api = name in ("server.lab", Entry.__module__)  # `pickle` asks for the second.
+        if not is_api and (name, tuple(names or ())) != ("server", ("lab",)):
             self.refuse(
                 "A replica can't import the simulator. It only needs: from server.lab import Entry, Node"
             )
-        lab = SimpleNamespace(Entry=Entry, Node=self._base, Request=Request)
-        return lab if names and name == "server.lab" else SimpleNamespace(lab=lab)
+        lab, package = ModuleType("server.lab"), ModuleType("server")
+        vars(lab).update(self._api)
+        vars(package).update(lab=lab)
+        return lab if names and is_api else package
 
 
-def _own_lines(frames: Any) -> list[int]:
-    return [line for frame, line in frames if frame.f_code.co_filename == FILE_NAME and line]
+def _own_frames(frames: Iterable[tuple[FrameType, int]]) -> list[tuple[FrameType, int]]:
+    return [(frame, line) for frame, line in frames if frame.f_code.co_filename == FILE_NAME and line]
+
+
+def _mistake_in(frames: list[tuple[FrameType, int]], says: str) -> CodeMistake:
+    """Return a mistake with the line and the locals of the learner's frames, given the innermost first."""
+    found: list[LabLocals] = []
+    for frame, line in frames[:FRAMES_SHOWN]:
+        if variables := list(variables_in(frame.f_locals).items())[: limits.VARIABLES_SHOWN]:
+            values = {name: abridged(text) for name, text in variables}
+            found.append({"function": frame.f_code.co_name, "line": line, "values": values})
+    return CodeMistake(says, frames[0][1] if frames else None, tuple(found))

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import nullcontext
+from enum import Enum
 from functools import partial
 from inspect import iscoroutine, isgenerator
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -21,22 +22,13 @@ from server.cluster.replica import Replica
 from server.cluster.role import LeaderRole, Role
 from server.cluster.settings import Settings
 from server.lab import limits
-from server.lab.harness import GivenAnswer, HandlerCall, RiskyCut, harness_of
+from server.lab.describing import abridged, as_text, in_full, shown, shown_fields
+from server.lab.harness import GivenAnswer, HandlerCall, RiskyCut, SentMessage, harness_of
 from server.lab.messages import CONTROLLER, Appointment, LabRemark, LearnerMessage, NodeReport, ReportRequest
 from server.lab.node import Entry, Request
 from server.lab.program import CodeMistake, NodeProcess
 from server.lab.tracing import LineTracer
-from server.lab.values import (
-    PlainCopy,
-    RuleBroken,
-    as_text,
-    check_entry,
-    copy_of,
-    is_epoch,
-    is_scalar,
-    shown,
-    shown_fields,
-)
+from server.lab.values import PlainCopy, RuleBroken, check_entry, copy_of, is_epoch, is_scalar
 
 if TYPE_CHECKING:
     from server.cluster.machine import Node
@@ -177,7 +169,7 @@ class LabReplica(Replica):
         call.operation = request.operation
         self._clients[request.operation] = source, request
         if request.value is not None:
-            self.harness.writes[request.key, request.value] = request.operation
+            self.harness.writes.setdefault((request.key, request.value), []).append(request.operation)
         self._run(call, (Request(request.key, request.value, request.operation),), {})
 
     def on_signal(self, source: Address, message: Signal) -> None:
@@ -187,7 +179,9 @@ class LabReplica(Replica):
             call.sender, call.message, call.operation = source, message, message.operation
             call.is_idle, call.is_repeat = message.is_idle, message.number in self.harness.delivered
             self.harness.delivered.add(message.number)
-            self._run(call, (source,), copy_of(message.fields))
+            if (sent := self.harness.sent.get(message.number)) is not None:
+                sent.handled = sent.handled or call
+            self._run(call, (source,), message.fields)
         elif isinstance(message, ReportRequest) and message.epoch > self.term:
             self.advance_term(message.epoch)
             self.follow(None, "asked")
@@ -224,9 +218,11 @@ class LabReplica(Replica):
         harness = self.harness
         self._outbox, self._oks = [], []
         if harness.is_traced:
-            call.arguments = ", ".join(filter(None, (*map(shown, arguments), shown_fields(fields))))
+            call.arguments = abridged(
+                ", ".join(filter(None, (*map(in_full, arguments), shown_fields(fields))))
+            )
         mistake = process.guarded(call.handler, partial(self._enter, call, arguments, fields, check))
-        call.prints = process.prints
+        call.prints = process.output.lines
         steps = limits.HANDLER_STEPS_MAX - process.steps_left
         if mistake is None and (says := harness.overuse(call.at_us, steps, len(self._outbox))):
             mistake = CodeMistake(says, self._outbox[-1].line if self._outbox else None)
@@ -254,6 +250,7 @@ class LabReplica(Replica):
             self._tracer = LineTracer(call, node)
             is_own = hasattr(method, "__code__") and method.__module__ == type(node).__module__
             call.line = method.__code__.co_firstlineno if is_own else None
+        arguments, fields = arguments and copy_of(arguments), fields and copy_of(fields)
         with self._tracer.following() if self._tracer else nullcontext():
             result = method(*arguments, **fields)
         if result is not None and (isgenerator(result) or iscoroutine(result)):
@@ -294,8 +291,8 @@ class LabReplica(Replica):
         """Let the node crash, as an uncaught exception would."""
         harness, simulation = self.harness, self.machine.simulation
         line = mistake.line or call.last_line or call.line
-        if line is None and call.message is not None:  # It has no handler, so blame its `send`.
-            line = harness.send_lines.get(call.message.number)
+        if line is None and call.message is not None and call.message.number in harness.sent:
+            line = harness.sent[call.message.number].line  # It has no handler, so blame its `send`.
         call.mistake, call.is_idle = mistake._replace(line=line), False
         call.sequence = simulation.record(LabRemark(mistake.says, "bad", (call.node,)))
         harness.calls.append(call)
@@ -313,6 +310,7 @@ class LabReplica(Replica):
     def _send(self, to: object, kind: object, fields: dict[str, Any]) -> None:
         assert self._process is not None
         refuse = self._process.refuse
+        kind = kind.value if isinstance(kind, Enum) else kind
         if type(to) is not str or to not in self._others:
             one, other = self._others
             refuse(f"{self.machine.name} can send a message to {one!r} or to {other!r}, not to {shown(to)}.")
@@ -379,26 +377,39 @@ class LabReplica(Replica):
         self.entries[same:], self.placed_by[same:] = added, [call] * len(added)
         kind = events.EntryAppended if self.role.name == "leader" else events.EntryReceived
         for index, entry in enumerate(added, same + 1):
-            logged = self._as_logged(index, entry)
+            logged = self._as_logged(call, index, entry, removed)
             self.log.append(logged)
             self.record(kind, logged)
         self.flush_at_once()
         self.apply()
         for logged in removed:
-            harness.cuts[call.node, logged.operation] = call
+            if logged.operation not in self.log.index_of_operation:
+                harness.cuts[call.node, logged.operation] = call
             if logged.operation in harness.answers and len(holders := self._holders(logged.operation)) < 2:
                 harness.risky_cut = harness.risky_cut or RiskyCut(call, logged, holders)
 
-    def _as_logged(self, index: int, entry: Entry) -> LogEntry:
+    def _as_logged(self, call: HandlerCall, index: int, entry: Entry, removed: list[LogEntry]) -> LogEntry:
+        """Tie an entry to its write. It names no request, so equal writes are told apart by circumstances."""
         if entry.key is None:
             return LogEntry(index, entry.epoch, "noop", None, None, None, None)
-        key, value = as_text(entry.key), as_text(entry.value)
-        for other in self.placement.replicas():  # A person may write the same value twice.
-            assert isinstance(other, LabReplica)
-            if index <= other.log.last_index and other.entries[index - 1] == entry:
-                return other.log.entry(index)
+        harness, key, value = self.harness, as_text(entry.key), as_text(entry.value)
+
+        def fit(write: int) -> tuple[bool, ...]:
+            request = harness.requests[write]
+            return (
+                write not in self.log.index_of_operation,
+                request is call and index == len(self.entries),
+                write == harness.placed.get((index, entry)),
+                any(each.operation == write for each in removed),  # A leader may give it a new epoch.
+                request.epoch == entry.epoch,
+                request.epoch == call.epoch,
+            )
+
+        operation = max(harness.writes.get((key, value), ()), key=fit, default=None)
+        if operation is not None:
+            harness.placed[index, entry] = operation
         kind = "delete" if value is None else "write"
-        return LogEntry(index, entry.epoch, kind, key, value, None, self.harness.writes.get((key, value)))
+        return LogEntry(index, entry.epoch, kind, key, value, None, operation)
 
     def _holders(self, operation: int | None) -> tuple[NodeId, ...]:
         replicas = self.placement.replicas()
@@ -406,7 +417,8 @@ class LabReplica(Replica):
 
     def _answer(self, call: HandlerCall, operation: int, value: str | None, line: int | None) -> None:
         harness, (client, request) = self.harness, self._clients.pop(operation)
-        write = harness.writes.get((request.key, value)) if request.value is None else operation
+        writes = harness.writes.get((request.key, value), ()) if request.value is None else (operation,)
+        write = max(writes, key=lambda each: self.log.index_of_operation.get(each, 0), default=None)
         holders, index = self._holders(write), self.log.index_of_operation.get(write or 0, 0)
         harness.answers[operation] = GivenAnswer(call, line, holders)
         if request.value is None:
@@ -437,6 +449,4 @@ class LabReplica(Replica):
         ids = harness.send(self.machine.simulation, call.node, target, message)
         if harness.is_traced:
             call.message_lines |= dict.fromkeys(ids, line)
-            harness.send_lines[message.number] = line
-            for entry in copy.entries:
-                harness.first_sends.setdefault((target, entry), message.number)
+            harness.sent[message.number] = SentMessage(message, call, target, line)

@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from dataclasses import dataclass, field
-from typing import Any
+from dataclasses import dataclass, field, replace
 
 from server.captions.cues import Cue, make_cue, reading_ms
 from server.cluster import Settings, Simulation, events
 from server.cluster.events import Event
+from server.cluster.limits import SECOND
 from server.guarantees import Finding
 from server.lab import limits
 from server.lab.blame import CLIENT_NAMES
 from server.lab.checking import StageResult
+from server.lab.describing import shown_fields
 from server.lab.harness import HandlerCall, Harness, settings_for
 from server.lab.messages import LabRemark, LearnerMessage
 from server.lab.program import LearnerProgram
+from server.lab.schema import LabCall, LabEntry, LabFrame, LabMessage, LabStory
 from server.lab.trial import LabTrial
-from server.lab.values import shown_fields
 from server.narration import Telling
 from server.run.run import Run
 from server.run.scenario import Scenario
@@ -27,6 +28,8 @@ from server.view.document import Patch
 WORDS = {"term": "epoch", "terms": "epochs"}
 IDLE_RATE = 0.4
 """Virtual seconds per real second between captions."""
+IDLE_MS_MAX = 3_000
+"""A clip hurries through a longer wait."""
 CAPTION_SENTENCES_MAX = 2
 PRINTS_SHOWN = 20
 _WORDING = Wording(
@@ -51,14 +54,18 @@ class LabRun(Run):
     is_over = False
     """True once its verdict has been recorded."""
 
-    def __init__(self, program: LearnerProgram, title: str = "Your cluster", is_live: bool = True) -> None:
+    def __init__(self, program: LearnerProgram, title: str = "Your cluster") -> None:
         self.harness = Harness(program, is_traced=True)
         self.cues: list[Cue] = []
         self._sentences: list[Telling] = []
         """The sentences of the newest caption."""
         self._sent: dict[int, LearnerMessage] = {}
         self._placed: list[events.EntryAppended | events.EntryReceived] = []
-        super().__init__(scenario=_LabScenario(title, lab_settings=settings_for(self.harness, is_live)))
+        self._last_effects: dict[object, object] = {}
+        """The last effect of each node's handlers, by sender."""
+        self._evidence: set[HandlerCall | None] = set()
+        """The calls that a verdict speaks of."""
+        super().__init__(scenario=_LabScenario(title, lab_settings=settings_for(self.harness)))
 
     def _first_names(self) -> dict[str, str]:
         return dict(CLIENT_NAMES)
@@ -108,28 +115,49 @@ class LabRun(Run):
         )
         return self.cues[-1]
 
-    def end_with(self, at_us: int, verdict: LabRemark) -> None:
-        """End a run that has been played but not watched yet. The idle time after `at_us` is left out."""
+    def replay(self, result: StageResult) -> LabTrial:
+        """Play the moves of a failure until the moment at which it showed."""
+        assert result.failure is not None
+        assert result.script is not None
+        assert isinstance(self.simulation, Simulation)
+        trial = LabTrial(result.stage, self.simulation, result.failure.at_us)
+        trial.play(result.script)
+        sent = (self.harness.sent.get(each.message.number) for each in result.failure.exchange)
+        self._evidence = {call for each in sent if each for call in (each.call, each.handled)}
+        return trial
+
+    def go_live(self) -> None:
+        """Hand the run to a person: no fault of a script waits any more, and clients give up sooner."""
+        self.harness.faults.clear()
+        self.simulation.settings = replace(self.simulation.settings, operation_timeout_us=SECOND)
+
+    def end_with(self, verdict: LabRemark) -> None:
+        """End a run that has been played but not watched yet."""
         simulation = self.simulation
-        kept = max(self._seen, bisect_right(simulation.trace, at_us, key=lambda event: event.at_us))
-        del simulation.trace[kept:]
-        self.harness.calls = [call for call in self.harness.calls if call.sequence < kept]
-        simulation.event_count, simulation.now_us, simulation.cause = kept, at_us, None
+        simulation.cause = None
         if getattr(simulation.trace[-1], "says", None) != verdict.says:  # A mistake has told it already.
             simulation.record(verdict)
         self.is_over = True
         self._watch_new_events()
 
-    def take_news(self) -> dict[str, Any]:
+    def take_story(self) -> LabStory:
+        """Return the run so far. Call it before any `take_news`."""
+        return {
+            **self.take_news(), "title": self.scenario.title, "start": self.start,
+            "state": self.blank_state(), "ledger": self.ledger(),
+            "beats": self.beats() if self.is_over else None,
+        }  # fmt: skip
+
+    def take_news(self) -> LabFrame:
         """Return the steps since the last call, with the handlers and lines behind them."""
         self._watch_new_events()
         calls, self.harness.calls = self.harness.calls, []
         messages = {
-            str(number): {"line": line, **_described(self._sent.pop(number, None))}
+            str(number): message_document(self._sent.pop(number, None), line)
             for call in calls
             for number, line in call.message_lines.items()
         }
-        entries = []
+        entries: list[LabEntry] = []
         for event in self._placed:
             call = calls[bisect_right(calls, event.sequence - 1, key=lambda each: each.sequence)]
             line = call.entry_lines.get(event.entry.index)
@@ -137,11 +165,27 @@ class LabRun(Run):
                 {"sequence": event.sequence, "node": event.node, "index": event.entry.index, "line": line}
             )
         self._placed = []
-        written = [_call_document(call) for call in calls if call.line is not None or call.mistake]
+        written = [
+            _call_document(call, self._is_routine(call, messages))
+            for call in calls
+            if call.line is not None or call.mistake
+        ]
         return {
             "now_us": self.now_us, "steps": self.take_steps(), "calls": written, "messages": messages,
             "entries": entries,
         }  # fmt: skip
+
+    def _is_routine(self, call: HandlerCall, messages: dict[str, LabMessage]) -> bool:
+        """Return whether a call only repeats the last of its kind. A tick may still count."""
+        kind, sent = (
+            (call.node, call.handler, call.sender),
+            [messages[str(each)] for each in call.message_lines],
+        )
+        changes = call.changes if call.message else [each["name"] for each in call.changes]
+        effect = (call.arguments, sent, changes)
+        is_same = effect in (self._last_effects.get(kind), ("", [], []))
+        self._last_effects[kind] = effect
+        return is_same and call.is_idle and not call.prints and call not in self._evidence
 
     def beats(self) -> list[dict[str, int]]:
         """Return the pace of a clip: a caption stays until it has been read, and idle time is quick."""
@@ -155,42 +199,24 @@ class LabRun(Run):
 
         for cue, end_us in zip(self.cues, ends_us, strict=True):
             if (idle_us := cue["from_us"] - beats[-1]["at_us"]) > 0:
-                add(cue["from_us"], idle_us / 1000 / IDLE_RATE)
+                add(cue["from_us"], min(idle_us / 1000 / IDLE_RATE, IDLE_MS_MAX))
             add(min(cue["until_us"], end_us), reading_ms(cue["text"]))
         return beats
 
 
-def _described(message: LearnerMessage | None) -> dict[str, str]:
-    return (
-        {"kind": "ok", "fields": ""}
-        if message is None
-        else {"kind": message.word, "fields": shown_fields(message.fields)}
-    )
+def message_document(message: LearnerMessage | None, line: int | None) -> LabMessage:
+    """Return one of the learner's messages as the page gets it. None stands for an OK."""
+    if message is None:
+        return {"line": line, "kind": "ok", "fields": ""}
+    return {"line": line, "kind": message.word, "fields": shown_fields(message.fields)}
 
 
-def _call_document(call: HandlerCall) -> dict[str, Any]:
+def _call_document(call: HandlerCall, is_routine: bool) -> LabCall:
     more = len(call.prints) - PRINTS_SHOWN
     return {
         "sequence": call.sequence, "at_us": call.at_us, "node": call.node, "handler": call.handler,
-        "arguments": call.arguments, "line": call.line, "last_line": call.last_line,
-        "routine": call.is_idle and not call.prints and (call.message is None or not call.changes),
-        "changes": [{"name": name, "before": before, "after": after} for name, before, after in call.changes],
+        "arguments": call.arguments, "line": call.line, "routine": is_routine, "changes": call.changes,
+        "state": {} if is_routine else call.state, "returned": call.returned,
         "prints": call.prints[:PRINTS_SHOWN] + [f"… and {more} more"] * (more > 0),
-        "returned": call.returned, "error": call.mistake and call.mistake.says,
-    }  # fmt: skip
-
-
-def story_of(program: LearnerProgram, result: StageResult) -> dict[str, Any]:
-    """Play a failure again, and return it as the data of a replay, which is also a clip."""
-    failure, title = result.failure, f"Stage {result.stage.number}: {result.stage.title}"
-    assert failure is not None
-    assert result.script is not None
-    run = LabRun(program, title, is_live=False)
-    state = run.blank_state()
-    assert isinstance(run.simulation, Simulation)
-    LabTrial(result.stage, run.simulation).play(result.script)
-    run.end_with(failure.at_us, LabRemark(failure.says, "bad", (failure.node or "A",)))
-    return {
-        "title": title, "link": None, "state": state, "start": run.start, **run.take_news(),
-        "beats": run.beats(), "ledger": run.ledger(), "evidence": {},
+        "problem": call.mistake.document(call.node) if call.mistake else None,
     }  # fmt: skip

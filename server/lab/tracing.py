@@ -5,26 +5,28 @@ from __future__ import annotations
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import is_dataclass
+from enum import Enum
 from itertools import takewhile
 from operator import is_
 from types import FrameType
 from typing import Any
 
 from server.lab import limits
+from server.lab.describing import abridged, in_full, variables_in
 from server.lab.harness import HandlerCall
+from server.lab.objects import MODULE, attributes_of
 from server.lab.program import FILE_NAME
-from server.lab.values import shown
 
-ATTRIBUTES_SHOWN = 40
 EVENTS_MAX = 4_000
 """A handler that runs more lines than this is no longer followed."""
 
 
 class LineTracer:
-    """Notes in a call which lines changed the log, and what else changed on `self`."""
+    """Notes in a call which lines changed the log, the node's state, and how that changed."""
 
     def __init__(self, call: HandlerCall, node: object) -> None:
-        self._call = call
+        self._call, self._node = call, node
         self._attributes = vars(node)
         self._log: list[object] = []
         self._kept: dict[str, object] = dict.fromkeys(("log", "epoch", "is_leader"))
@@ -43,15 +45,25 @@ class LineTracer:
             yield
         finally:
             sys.settrace(other_tracer)
-        after = self._describe()
-        self._call.changes = [
-            (name, before.get(name), after.get(name))
-            for name in before | after
-            if before.get(name) != after.get(name)
-        ]
+            after = self._describe()
+            changed = [name for name in before | after if before.get(name) != after.get(name)]
+            old = {name: abridged(before[name]) for name in changed if name in before}
+            new = {name: abridged(text) for name, text in after.items()}
+            self._call.state = dict(list(new.items())[: limits.VARIABLES_SHOWN])
+            self._call.changes = [
+                {"name": name, "before": old.get(name), "after": new.get(name)}
+                for name in changed[: limits.VARIABLES_SHOWN]
+            ]
 
     def _describe(self) -> dict[str, str]:
-        return {str(name): shown(value) for name, value in list(self._attributes.items())[:ATTRIBUTES_SHOWN]}
+        """Return the node's attributes, and the variables of its file and of the classes in it."""
+        attributes, scope = attributes_of(self._node) or {}, vars(sys.modules[MODULE])
+        state = {f"self.{name}": in_full(value) for name, value in attributes.items()}
+        for kind in scope.values():
+            is_own = isinstance(kind, type) and kind.__module__ == MODULE
+            if is_own and not (issubclass(kind, Enum | tuple) or is_dataclass(kind)):
+                state |= variables_in(vars(kind), f"{kind.__name__}.")
+        return state | variables_in(scope)
 
     def _on_event(self, frame: FrameType, event: str, _: object) -> Any:
         if frame.f_code.co_filename != FILE_NAME:

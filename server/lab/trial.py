@@ -24,24 +24,28 @@ from server.lab.messages import CONTROLLER, LabRemark
 from server.lab.replica import LabReplica
 from server.lab.stages import LabStage
 from server.language import Wait
+from server.run.run import END_US
 
 PATIENCE_US = 2 * SECOND
-"""How long a healthy cluster may take to agree or to answer, plus `ENTRY_PATIENCE_US` for each entry."""
+"""How long a healthy cluster may take to agree or to answer, plus `ENTRY_PATIENCE_US` for each entry.
+
+It also gets as long as the faults lasted, which is enough for code that doubles its wait after each try."""
 ENTRY_PATIENCE_US = 3 * limits.TICK_US
 """Enough for a leader that steps back by one entry on each tick, and then sends one on each."""
-PATIENCE_US_MAX = 15 * SECOND
+PATIENCE_US_MAX = 25 * SECOND
 LAST_TRIES = 3
 """How often the last requests are made, if their leader gives up its crown meanwhile."""
 
 
 class _Over(Exception):
-    """The run has its failure."""
+    """The run has its failure, or has reached the moment at which it was to stop."""
 
 
 class LabTrial:
-    """Plays one run on a simulation that has the lab's settings."""
+    """Plays one run on a simulation that has the lab's settings, to its end or until `stop_us`."""
 
-    def __init__(self, stage: LabStage, simulation: Simulation) -> None:
+    def __init__(self, stage: LabStage, simulation: Simulation, stop_us: int = END_US) -> None:
+        self._stop_us = stop_us
         self.stage = stage
         self.simulation = simulation
         self.harness = harness_of(simulation)
@@ -92,9 +96,8 @@ class LabTrial:
         replicas = map(self.controller.replica, self.simulation.nodes)
         return [each for each in replicas if each.is_running and each is not self.leader]
 
-    @property
-    def lives(self) -> dict[int, Life]:
-        """Every operation so far, as the judges know it."""
+    def update_lives(self) -> dict[int, Life]:
+        """Show the judges the new events, and return every operation so far."""
         trace = self.simulation.trace
         for event in trace[self._judged :]:
             for finding in self.judges.observe(event):
@@ -118,11 +121,13 @@ class LabTrial:
 
     def advance(self, until_us: int) -> None:
         """Let time pass, unless the run fails first."""
-        simulation = self.simulation
-        while (next_us := simulation.next_at_us()) is not None and next_us <= until_us:
+        simulation, end_us = self.simulation, min(until_us, self._stop_us)
+        while (next_us := simulation.next_at_us()) is not None and next_us <= end_us:
             simulation.step()
             self._check_alarms()
-        simulation.run_until(until_us)
+        simulation.run_until(end_us)
+        if end_us < until_us:
+            raise _Over
 
     def _fail(self, failure: LabFailure) -> None:
         self.failure = failure
@@ -138,7 +143,8 @@ class LabTrial:
         cut = harness.risky_cut if "kept" in promises else None
         if not is_early and cut is None:
             return
-        for life in self.lives.values():
+        lives = self.update_lives()
+        for life in lives.values():
             was_cut = cut is not None and (cut.call.node, cut.entry.operation) == (
                 self.controller.leader,
                 life.operation,
@@ -146,10 +152,10 @@ class LabTrial:
             if life.is_acknowledged and not was_cut and blame.bad_choice(self, life):
                 self._fail(blame.lost(self, life))  # The rest only follows from that.
         if cut is not None:
-            self._destroy(cut.holders, blame.risky_cut(self, self.lives[cut.entry.operation or 0]))
+            self._destroy(cut.holders, blame.risky_cut(self, lives[cut.entry.operation or 0]))
         assert harness.early_ok is not None
         self._destroy(
-            harness.answers[harness.early_ok].holders, blame.early_ok(self, self.lives[harness.early_ok])
+            harness.answers[harness.early_ok].holders, blame.early_ok(self, lives[harness.early_ok])
         )
 
     def _destroy(self, holders: tuple[str, ...], failure: LabFailure) -> None:
@@ -182,16 +188,19 @@ class LabTrial:
                 self._execute(commands.Restart(name))
         self.advance(max((each.arrives_at_us for each in network.in_flight.values()), default=0))
         self._await_agreement(is_exact=False)
-        # A read comes first, because a new write would hide that an earlier read saw too much.
-        for is_read in (True, False, True) if self.stage.has_reads else (False,):
-            self._make_last_request(is_read)
+        # Reads come first, because a new write would hide that an earlier read saw too much.
+        for key in sorted({"x", *(each.key for each in self._writes())}) if self.stage.has_reads else ():
+            self._make_last_request(key, is_read=True)
+        for is_read in (False, True) if self.stage.has_reads else (False,):
+            self._make_last_request("x", is_read)
         self._await_agreement(is_exact=True)
         self._judge_answers()
 
     def _waits_until(self, is_done: Callable[[], bool]) -> bool:
         simulation = self.simulation
         longest = max(len(each.entries) for each in (self.leader, *self.followers))
-        until_us = simulation.now_us + min(PATIENCE_US + ENTRY_PATIENCE_US * longest, PATIENCE_US_MAX)
+        patience_us = PATIENCE_US + ENTRY_PATIENCE_US * longest + self.script.end_us
+        until_us = simulation.now_us + min(patience_us, PATIENCE_US_MAX)
         while not is_done():
             if simulation.now_us >= until_us:
                 self._judge_answers()  # A loss explains more than the stall that follows it.
@@ -215,43 +224,46 @@ class LabTrial:
             self._fail(blame.no_leader(self))
         if (follower := differing()) is not None:
             self._fail(blame.disagreement(self, follower))
-        self._fail(blame.stall(self, self.lives[self._unanswered()[0]]))
+        self._fail(blame.stall(self, self.update_lives()[self._unanswered()[0]]))
 
     def _unanswered(self) -> list[int]:
-        """Return the writes that the leader has got since it began to lead, and hasn't answered."""
+        """Return the requests that the leader has got since it began to lead, and hasn't answered."""
         requests, answers = self.harness.requests, self.harness.answers
         return [
             operation
             for operation, call in requests.items()
-            if operation not in answers and call.handler == "on_write" and call.epoch == self.controller.epoch
+            if operation not in answers and call.epoch == self.controller.epoch
         ]
 
-    def _make_last_request(self, is_read: bool) -> None:
+    def _writes(self) -> list[commands.Write]:
+        return [each.command for each in self.moves if isinstance(each.command, commands.Write)]
+
+    @property
+    def unused_value(self) -> int:
+        """A value above all that have been written."""
+        return max((int(each.value) for each in self._writes()), default=0) + 1
+
+    def _make_last_request(self, key: str, is_read: bool) -> None:
         simulation, controller = self.simulation, self.controller
         for _ in range(LAST_TRIES):
-            values = [
-                int(each.command.value) for each in self.moves if isinstance(each.command, commands.Write)
-            ]
-            write = commands.Write("x", str(max(values, default=0) + 1), to=controller.leader)
-            self._execute(commands.Read("x", "2", controller.leader) if is_read else write)
+            write = commands.Write(key, str(self.unused_value), to=controller.leader)
+            self._execute(commands.Read(key, "2", controller.leader) if is_read else write)
             operation = simulation.operation_count
             if not self._waits_until(partial(self._is_over, operation)):
                 break
-            if self.lives[operation].outcome == "ok":
+            if self.update_lives()[operation].outcome == "ok":
                 return
             self._await_agreement(is_exact=False)
-        self._fail(blame.stall(self, self.lives[operation]))
+        self._fail(blame.stall(self, self.update_lives()[operation]))
 
     def _is_over(self, operation: int) -> bool:
-        return self.lives[operation].outcome != "pending" or not self.controller.has_leader
+        return self.update_lives()[operation].outcome != "pending" or not self.controller.has_leader
 
     def _judge_answers(self) -> None:
-        lives = self.lives.values()
-        for life in lives:
+        lives = self.update_lives()
+        for life in lives.values():
             if life.is_acknowledged and not life.present:
                 self._fail(blame.lost(self, life))
-        for verdict in check_history([as_history(life) for life in lives]) if self.stage.has_reads else ():
+        for verdict in check_history(list(map(as_history, lives.values()))) if self.stage.has_reads else ():
             if verdict.held is False:
-                self._fail(
-                    blame.bad_read(self, [self.lives[each.identity] for each in verdict.counterexample])
-                )
+                self._fail(blame.bad_read(self, [lives[each.identity] for each in verdict.counterexample]))

@@ -1,23 +1,21 @@
-"""Checks, copies and describes the values that a learner's code hands over.
+"""Checks and copies the values that a learner's code hands over.
 
-Only exact built-in types pass, so none of the learner's methods can run once a value has left a handler.
+A copy has only exact built-in types and packed objects, so none of the learner's methods can run on the way.
 """
 
 from __future__ import annotations
 
-import re
-import reprlib
 from collections import defaultdict
 from typing import Any
 
-from server.cluster.phrases import entry_label
 from server.lab import limits
+from server.lab.describing import shown
 from server.lab.node import Entry, Request
+from server.lab.objects import PackedObject, parts_of
 
 _COLLECTIONS = (list, tuple, set, frozenset)
-_NESTED = frozenset({dict, *_COLLECTIONS})
+_NESTED = frozenset({dict, PackedObject, *_COLLECTIONS})
 _NUMBER_MAX = 2**64
-SHOWN_CHARACTERS_MAX = 200
 
 
 class RuleBroken(BaseException):
@@ -84,74 +82,26 @@ class PlainCopy:
             return {self._copy(key, depth): self._copy(each, depth) for key, each in value.items()}
         if kind in _COLLECTIONS:
             return kind([self._copy(each, depth) for each in value])
-        if kind is str or kind is int:
+        if kind is bytes and len(value) <= limits.TEXT_CHARACTERS_MAX:
+            return value
+        if kind in (str, bytes, int):
             raise RuleBroken(f"{self._where} can't hold a text or number as long as {shown(value)}.")
-        advice = " Send its key and value instead." if kind is Request else ""
+        if (parts := parts_of(value)) is not None:
+            return PackedObject(kind, self._copy(parts, depth))
+        advice = "its key and value" if kind is Request else "its data as a list or a dict"
         raise RuleBroken(
-            f"{self._where} can only hold numbers, texts, entries, lists, tuples, sets and dicts, but this "
-            f"one has {shown(value)}.{advice}"
+            f"{self._where} can't hold {shown(value)}, whose type is {kind.__name__}. Send {advice} instead."
         )
 
 
 def copy_of(value: Any) -> Any:
-    """Return a deep copy of a `PlainCopy`'s value, which needs no more checks."""
+    """Return a deep copy of a `PlainCopy`'s value, with its objects unpacked. This may run their code."""
     kind = type(value)
     if kind is dict:
-        return {key: copy_of(each) if type(each) in _NESTED else each for key, each in value.items()}
+        return {
+            copy_of(key) if type(key) in _NESTED else key: copy_of(each) if type(each) in _NESTED else each
+            for key, each in value.items()
+        }
+    if kind is PackedObject:
+        return value.build(copy_of(value.parts))
     return kind([copy_of(each) if type(each) in _NESTED else each for each in value])
-
-
-class _Shortener(reprlib.Repr):
-    """Writes values in a few characters: an entry is `x=1@2`, with its epoch after the `@`."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.maxlist = self.maxtuple = self.maxset = self.maxdict = self.maxdeque = 8
-        self.maxlevel, self.maxother = 3, SHOWN_CHARACTERS_MAX
-
-    def repr1(self, x: Any, level: int) -> str:
-        if type(x) is Entry and all(map(is_scalar, x)):
-            return f"{label_of(x)}@{x.epoch}"
-        if type(x) is Request:
-            return f"<read {x.key}>" if x.value is None else f"<write {x.key}={x.value}>"
-        if type(x) is list and len(x) > self.maxlist:  # A log's news are at its end.
-            return f"[…{len(x) - self.maxlist} more, {super().repr1(x[-self.maxlist :], level)[1:]}"
-        return super().repr1(dict(x) if type(x) is defaultdict else x, level)
-
-
-_SHORTENER = _Shortener()
-
-
-def shown(value: object) -> str:
-    """Return any value in a few characters."""
-    try:
-        return clipped(without_addresses(_SHORTENER.repr(value)))
-    except Exception:
-        return f"<{type(value).__name__}>"
-
-
-def without_addresses(text: str) -> str:
-    """Remove the addresses that Python gives to objects, because they differ from run to run."""
-    return re.sub(r" at 0x[0-9a-fA-F]+>", ">", text)
-
-
-def shown_fields(fields: dict[str, Any]) -> str:
-    """Return fields as they'd be written in a call."""
-    return ", ".join(f"{name}={shown(value)}" for name, value in fields.items())
-
-
-def clipped(text: str, length_max: int = SHOWN_CHARACTERS_MAX) -> str:
-    """Return a text that's cut to a length, and that any encoding can hold."""
-    text = text if len(text) <= length_max else f"{text[: length_max - 1]}…"
-    return text if text.isascii() else text.encode(errors="replace").decode()
-
-
-def as_text(value: object) -> str | None:
-    """Return a key or value as clients and the diagram have it."""
-    return None if value is None else clipped(str(value), 32)
-
-
-def label_of(entry: Entry) -> str:
-    """Return `x=1`, or `–` for an entry without a key."""
-    key = as_text(entry.key)
-    return "–" if key is None else entry_label("write", key, as_text(entry.value), None)

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from server.cluster import events
+from server.lab.describing import label_of
 from server.lab.messages import LearnerMessage
-from server.lab.values import label_of
 from server.view.fold import Fold, on
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Annotated, Any, Literal, NamedTuple, NotRequired, TypedDict
 
 from server.cluster.commands import CommandRefused
+from server.guarantees.schema import LifeLine
 from server.language.lines import fit_of
 from server.language.words import close_word
 from server.lessons.cases.requests import CaseRequest
@@ -44,7 +45,7 @@ class Answer(TypedDict):
     hint: NotRequired[str]
     fit: NotRequired[Literal["whole", "begun", "none"]]
     """How much of a command the line is."""
-    lines: NotRequired[Annotated[list[dict[str, Any]], "LifeLine[]"]]
+    lines: NotRequired[list[LifeLine]]
     """The newest writes and their progress, newest first (`Ledger.line`)."""
     link: NotRequired[str]
     """The query of a link to the run; absent if the run doesn't fit into one."""

@@ -18,6 +18,7 @@ from server.captions.cues import Cue
 from server.captions.pacing import slowest
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital
+from server.guarantees.schema import LifeLine
 from server.language import parse_saved, print_command
 from server.narration import describe
 from server.run.frames import FindingFrame, Reason, StartFrame, StepFrame
@@ -215,7 +216,7 @@ class Lanes:
         """Return the document before the first event."""
         return self._blank
 
-    def ledger(self) -> list[dict[str, Any]]:
+    def ledger(self) -> list[LifeLine]:
         """Raise `CommandRefused`: each lane has its own ledger."""
         raise CommandRefused("The ledger shows one run. Open one of these in the playground.")
 

@@ -13,6 +13,7 @@ from typing import Any, ClassVar
 
 from server.cluster import Simulation
 from server.cluster.commands import CHANGES, Command, CommandRefused, SetSetting
+from server.guarantees.schema import LifeLine
 from server.language import (
     Directive,
     Expression,
@@ -299,7 +300,7 @@ class Run(Pipeline):
         if expression.watched:
             self.attach(expression)
 
-    def ledger(self) -> list[dict[str, Any]]:
+    def ledger(self) -> list[LifeLine]:
         """Return the newest writes, newest first: where each one went and what happened to it."""
         writes = [number for number, each in self.state["operations"].items() if each["kind"] != "read"]
         lines = (self.judges.ledger.line(int(number)) for number in reversed(writes[-LEDGER_LINES:]))

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from server.lab.checking import play, play_seed
+from server.lab.checking import play, play_random
 from server.lab.program import LearnerProgram
 from server.lab.stages import STAGES
 
@@ -26,8 +26,8 @@ def lab() -> list[Row]:
         for stage in STAGES:
             for lines in stage.scenarios.values():
                 play(program, stage, lines)
-            for seed in range(stage.runs):
-                play_seed(program, stage, seed)
+            for run in range(stage.runs):
+                play_random(program, stage, run)
 
     with TemporaryDirectory() as folder:
         file = Path(folder, "replica.py")

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from server.__main__ import main
+from server.lab import worker
 from server.lab.stages import STAGES, STARTER
 from server.rooms.progress import CODE_CHARACTERS_MAX
 from tests.browser.conftest import MakeContext
 from tests.support.browser.hearing import Hearing
 from tests.support.browser.lab import VERDICT_MS, LabPage
+from tests.support.lab_solutions import CASES, ORDINARY_PYTHON
 
 pytestmark = pytest.mark.night
 
@@ -114,11 +117,16 @@ def test_a_pass_leads_on_and_everything_is_kept(page: Page) -> None:
 
 
 def test_bad_code_gets_a_sentence_and_is_never_lost(page: Page) -> None:
+    page.clock.install()
     lab = LabPage(page).open()
     for line in ("1 +", "1 / 0", "while True: pass", "while True: print('x' * 999)", "input()"):
         lab.break_it(HANDLER.format(line))
         expect(lab.marked("fault")).to_have_text(line)
-    expect(lab.break_it(HANGS)).to_contain_text("so we stopped it")
+    lab.write(HANGS)
+    lab.press("Break it")
+    expect(page.locator("#lab-doing")).to_contain_text("this computer is busy", timeout=VERDICT_MS)
+    page.clock.fast_forward("02:00")
+    expect(lab.wait()).to_contain_text("We couldn’t judge your code")
     expect(lab.break_it(HANDLER.format("1 / 0"))).to_contain_text("ZeroDivisionError")
 
     lab.write(HANGS)
@@ -128,6 +136,38 @@ def test_bad_code_gets_a_sentence_and_is_never_lost(page: Page) -> None:
     page.reload()
     expect(lab.editor).to_contain_text("itertools")
     expect(lab.break_it(STARTER)).to_contain_text("x=1")
+
+
+def test_the_browser_and_this_python_agree_and_a_pass_stays(page: Page) -> None:
+    lab = LabPage(page).open()
+    for source in (ORDINARY_PYTHON, *CASES.values(), STARTER):
+        *_, verdict = map(json.loads, worker.checking(source, 1))
+        expect(lab.break_it(source).get_by_role("heading")).to_have_text(verdict["says"])
+    expect(lab.verdict).to_contain_text("Your earlier pass of this stage still counts.")
+    assert lab.kept(1)["passed"]
+
+
+def test_a_stall_and_a_crash_show_their_evidence_in_a_short_window(page: Page, axe: str) -> None:
+    page.set_viewport_size({"width": 1366, "height": 660})
+    page.emulate_media(reduced_motion="reduce")
+    lab = LabPage(page).open("/lab/fence")
+    lab.press("Hide task")
+    assert page.locator("#lab-editor").evaluate("(each) => each.clientHeight") > 400
+    expect(lab.break_it(CASES["5c-acklen"])).to_contain_text("p = Peer(next=1, match=1)")
+    expect(lab.break_it(CASES["5e-noback"])).to_contain_text("A to C: reply(term=3, good=False, n=1)")
+    lab.press("Step back")
+    expect(page.locator("#lab-state")).to_contain_text("Peer(next=1, match=0)")
+    expect(page.locator("#lab-state")).to_be_in_viewport(ratio=0.9)
+    assert violations(page, axe) == []
+
+    lab.press("Play with it")
+    lab.press("Write")
+    expect(page.locator(".log[data-log=B]")).to_contain_text("x=3")
+    expect(page.locator(".log[data-log=A]")).to_contain_text("x=1")
+    lab.press("Start with an empty cluster")
+    expect(page.locator("#diagram .cell:has-text('x=1') >> visible=true")).to_have_count(0)
+    lab.press("Hint 1 of 3")
+    expect(page.locator("#lab-hints-5 [open]")).to_be_visible()
 
 
 def test_files_and_the_keyboard(page: Page, tmp_path: Path) -> None:

@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from server.lab.stages import STAGES
 from server.web.site.command import site_files
 from tests.support.browser.lab import PROBE, LabPage, probe_results
 from tests.support.browser.pacing import new_context
 from tests.support.browser.site import FileHost, hosted
+from tests.support.lab_solutions import ORDINARY_PYTHON
 from tests.support.serving import Server
 
 pytestmark = pytest.mark.night
@@ -57,7 +57,7 @@ def test_from_plain_files(unwatched: Page, tmp_path: Path) -> None:
     with hosted(files, tmp_path) as host:
         lab = LabPage(unwatched).open(host.address("/lab"))
         check_sandbox(lab, host)
-        lab.break_it(STAGES[0].solution).get_by_role("button", name="Next: Wait").click()
+        lab.break_it(ORDINARY_PYTHON).get_by_role("button", name="Next: Wait").click()
         unwatched.reload()
         expect(unwatched).to_have_url(host.address("/lab/wait"))
         expect(lab.wait()).to_contain_text("OK")

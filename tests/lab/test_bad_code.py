@@ -10,14 +10,15 @@ from typing import Any
 import pytest
 
 from server.lab.stages import STAGES
-from server.lab.verdicts import checking
+from server.lab.verdicts import LabCheck
+from tests.support.lab_solutions import ORDINARY_PYTHON
 
 BRIEF = replace(STAGES[0], runs=1)
 HERE = "  # here"
 
 
 def verdict(source: str) -> dict[str, Any]:
-    *_, last = checking(source, [BRIEF])
+    *_, last = LabCheck(source, [BRIEF])
     found: dict[str, Any] = json.loads(json.dumps(last, allow_nan=False))
     return found
 
@@ -95,7 +96,8 @@ IN_A_HANDLER = {
     f"self.send('B', 'append', self.log){HERE}": "self.send() takes 3 positional arguments",
     f"self.send('B', 'hello', n=1){HERE}": "Add: def on_hello(self, sender, n):",
     f"self.send('B', 'append', it=request){HERE}": "Send its key and value instead",
-    f"self.send('B', 'append', it=self){HERE}": "can only hold numbers",
+    f"self.send('B', 'append', it=self){HERE}": "Send its data as a list or a dict instead",
+    f"self.send('B', 'append', it=range(3)){HERE}": "whose type is range",
     f"self.send('B', 'append', it=10**5000){HERE}": "as long as",
     f"loop = []\nloop.append(loop)\nself.send('B', 'append', it=loop){HERE}": "nested 20 deep",
     f"self.send('B', 'append', it=[Entry(1)] * 9){HERE}": "can hold 8 entries, and this one has 9",
@@ -109,7 +111,9 @@ def test_a_mistake_in_a_handler(body: str, says: str) -> None:
     found = verdict(source)
     assert says in found["says"]
     assert (found["outcome"], found["promise"], found["line"]) == ("failed", "code", marked_line(source))
-    assert found["story"]["steps"][-1]["text"] == found["story"]["calls"][-1]["error"] == found["says"]
+    assert (
+        found["story"]["steps"][-1]["text"] == found["story"]["calls"][-1]["problem"]["says"] == found["says"]
+    )
 
 
 ELSEWHERE = {
@@ -174,3 +178,31 @@ class Replica(Node):
 def test_a_message_is_a_copy_for_each_delivery() -> None:
     source = writing("box = [1]\nself.send('B', 'box', box=box)\nbox.append(2)")
     assert verdict(source + "    def on_box(self, sender, box): assert box.pop() == 1")["outcome"] == "passed"
+
+
+def test_ordinary_python_passes() -> None:
+    found = verdict(ORDINARY_PYTHON)
+    assert found["outcome"] == "passed", (found["says"], found["line"])
+
+
+def test_a_step_shows_a_change_wherever_it_is() -> None:
+    body = "self.long[0] = 1; seen.add(2); Replica.total += 3; self.box.inner = [[[[self.box]]]]; 1 / 0"
+    source = (
+        writing(f"import sys; sys.stderr.write('a'); print('b')\n{body}")
+        + """
+    total = 0
+    def on_lead(self): self.long, self.box = [0] * 20, Box()
+class Box:
+    __slots__ = ("inner",)
+    def __repr__(self): return "hidden"
+seen = set()
+"""
+    )
+    call = verdict(source)["story"]["calls"][-1]
+    changed = {each["name"]: each["after"] for each in call["changes"]}
+    assert changed == {
+        "self.long": str([1] + [0] * 19), "self.box": "Box(inner=[[[[…]]]])", "Replica.total": "3",
+        "seen": "{2}",
+    }  # fmt: skip
+    assert (changed | {"self.epoch": "1"}).items() < call["state"].items()
+    assert call["prints"] == ["ab"]

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import json
+import sys
 from pathlib import Path
 
 import pytest
 
 from server.__main__ import main
 from server.lab import limits
+from server.lab.command import BROWSER_PYTHON
 from server.lab.stages import STAGES
+from tests.support.lab_solutions import CASES
+from tests.support.serving import ROOT
 
 Capture = pytest.CaptureFixture[str]
 
@@ -40,7 +44,7 @@ def test_a_pass_as_json_whatever_the_code_writes(file: Path, capfd: Capture) -> 
     file.write_text(noise + STAGES[0].solution, "utf-16")
     assert main(["lab", "check", str(file), "--stage", "1", "--json"]) == 0
     verdict = json.loads(capfd.readouterr().out)
-    assert (verdict["outcome"], verdict["stage"], verdict["runs"]) == ("passed", 1, 23)
+    assert (verdict["outcome"], verdict["stage"], verdict["runs"]) == ("passed", 1, 24)
 
 
 def test_a_missing_file(file: Path, capsys: Capture) -> None:
@@ -59,7 +63,9 @@ def test_it_stops_at_the_first_stage_that_fails(file: Path, capsys: Capture) -> 
     assert capsys.readouterr().out.startswith("✓ Stage 1: Copy\n✓ Stage 2: Wait\n✗ Stage 3: Catch up\n")
     file.write_text("class Replica(Node)\n")
     assert main(["lab", "check", str(file)]) == 2
-    assert capsys.readouterr().err == f"{file}, line 1: Python can't read this: expected ':'.\n"
+    said = capsys.readouterr().err
+    assert said.startswith(f"{file}, line 1: Python can't read this: expected ':'.\n")
+    assert ("If the file works in the browser" in said) == (sys.version_info < BROWSER_PYTHON)
 
 
 @pytest.mark.night
@@ -94,3 +100,50 @@ def test_sets_have_the_same_order_in_every_check(
         main(["lab", "check", str(file)])
         printed.add(capsys.readouterr().out)
     assert len(printed) == 1
+
+
+def test_the_command_knows_the_browsers_python() -> None:
+    assert '"pyodide": "{}{}.'.format(*BROWSER_PYTHON) in (ROOT / ".build/package.json").read_text("utf-8")
+
+
+@pytest.mark.night
+def test_time_without_the_processor_is_no_endless_loop(
+    file: Path, capsys: Capture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A process that waits looks just like one that a busy machine doesn't run."""
+    wait = "import select, sys\nif not hasattr(sys, 'waited'): sys.waited = select.select([], [], [], {})\n"
+    monkeypatch.setattr(limits, "STUCK_S", 2)
+    file.write_text(wait.format(3) + STAGES[0].solution)
+    assert main(["lab", "check", str(file), "--stage", "1"]) == 0
+    monkeypatch.setattr(limits, "SILENT_S", 1)
+    file.write_text(wait.format(600) + STAGES[0].solution)
+    assert main(["lab", "check", str(file)]) == 3
+    assert "We couldn't judge this code" in capsys.readouterr().err
+
+
+@pytest.mark.night
+def test_another_seed_plays_other_runs(file: Path, capsys: Capture) -> None:
+    file.write_text(STAGES[0].solution + "        assert len(self.log) < 11")
+    runs = []
+    for seed in (0, 1, 1):
+        assert main(["lab", "check", str(file), "--json", "--seed", str(seed)]) == 1
+        verdict = json.loads(capsys.readouterr().out)
+        assert verdict["seed"] == seed
+        runs.append((verdict["runs"], verdict["moves"]))
+    assert runs[0] != runs[1] == runs[2]
+
+
+@pytest.mark.night
+@pytest.mark.parametrize(
+    ("name", "shown"),
+    [
+        ("5e-noback", "A to C: reply(term=3, good=False, n=1), line 54"),
+        ("5c-acklen", "p = Peer(next=1, match=1)"),
+    ],
+)
+def test_a_failure_prints_its_evidence(name: str, shown: str, file: Path, capsys: Capture) -> None:
+    file.write_text(CASES[name])
+    assert main(["lab", "check", str(file)]) == 1
+    printed = capsys.readouterr().out
+    assert shown in printed
+    assert "self.role = Role." in printed

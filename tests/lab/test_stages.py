@@ -9,12 +9,13 @@ from functools import cache
 import pytest
 
 from server.cluster import Simulation, commands
-from server.lab.checking import StageResult, check_stage, play, play_seed
+from server.lab.checking import StageResult, check_stage, play, play_random
 from server.lab.faults import read_line, write_line
 from server.lab.harness import Harness, MessageFault, settings_for
 from server.lab.limits import TICK_US
 from server.lab.messages import NodeReport
 from server.lab.program import LearnerProgram
+from server.lab.search import in_order
 from server.lab.stages import REFERENCE, STAGES, LabStage, documents
 from server.lab.trial import LabTrial
 from server.work import finish
@@ -23,7 +24,7 @@ from tests.support.serving import ROOT
 
 NIGHT_SEEDS = 5_000
 SEED_STAGES = (1, 2, 3, 4, 5, 5, 5, 6, 6, 6)
-"""The stage that each seed is played in, by its last digit."""
+"""The stages of ten runs. They shift after each ten, so that every stage gets every kind of run."""
 every_stage = pytest.mark.parametrize("stage", STAGES, ids=[stage.id for stage in STAGES])
 
 
@@ -67,7 +68,9 @@ def test_the_manual_has_the_length_of_each_story() -> None:
     page = (ROOT / "docs/lab.md").read_text("utf-8")
     rows = re.findall(r"^\| (\d) \| ([^|]+) \| (\d+) \|$", page, re.MULTILINE)
     assert rows == [(str(each.stage), name, str(len(result_of(name).story))) for name, each in WRONG.items()]
-    assert len({(result_of(name).story, result_of(name).failure) for name in WRONG}) == len(WRONG)
+    assert len(
+        {(result_of(name).story, result_of(name).failure._replace(exchange=())) for name in WRONG}
+    ) == len(WRONG)
 
 
 @pytest.mark.night
@@ -79,7 +82,7 @@ def test_a_mistake_passes_the_stages_before_its_own(mistake: str) -> None:
 
 TRUSTS_ANY_FETCH = {"if not (self.accepts(epoch) and self.is_leader):": "if not self.is_leader:"}
 COMMITS_ONCE = {"if same < self.first:": "if max(same, self.committed) < self.first:"}
-TRUSTED = "leading epoch 3 by then. It trusted a message that B had sent in epoch 1."
+TRUSTED = "leading epoch 3 by then. B had sent that message in epoch 1."
 
 
 @pytest.mark.parametrize(
@@ -117,16 +120,21 @@ def test_the_search_alone_finds_a_mistake_and_shrinks_it() -> None:
     wrong = WRONG["never cutting back"]
     stage = replace(STAGES[4], scenarios={})
     result = checked(wrong.source, stage)
-    long = play_seed(LearnerProgram(wrong.source), stage, result.runs - 1)
+    long = play_random(LearnerProgram(wrong.source), stage, in_order(stage)[result.runs - 1])
     assert result.failure is not None
     assert result.scenario is None
     assert len(result.story) <= 8 < len(long.moves)
-    assert checked(wrong.source, stage) == result
+    again = checked(wrong.source, stage)
+    assert (again.script, again.failure.says) == (result.script, result.failure.says)
 
 
 def failing_seeds(source: str, seeds: range) -> list[int]:
     program = LearnerProgram(source)
-    return [seed for seed in seeds if play_seed(program, STAGES[SEED_STAGES[seed % 10] - 1], seed).failure]
+    return [
+        seed
+        for seed in seeds
+        if play_random(program, STAGES[SEED_STAGES[(seed + seed // 10) % 10] - 1], seed).failure
+    ]
 
 
 @pytest.mark.parametrize("shape", RIGHT)
@@ -205,3 +213,48 @@ def test_the_controller_ignores_a_report_from_an_earlier_epoch() -> None:
     assert controller.choices == []
     controller.receive("C", 0, NodeReport(3, value))
     assert len(controller.choices) == 1
+
+
+def test_a_seed_chooses_the_random_runs() -> None:
+    program = LearnerProgram(STAGES[0].solution)
+    first, again, other = (play_random(program, STAGES[0], 0, seed).moves for seed in (7, 7, 8))
+    assert first == again != other
+
+
+def backing_off(condition: str) -> str:
+    """Return our third solution, which only sends to a follower while its count of silent ticks fits."""
+    count = "n = self.silent[name] = self.silent.get(name, 0) + 1"
+    return (
+        STAGES[2]
+        .solution.replace("self.waiting = {}", "self.waiting, self.silent = {}, {}")
+        .replace("        self.on_tick()\n", "")
+        .replace("self.send(name", f"{count}\n{' ' * 16}if {condition}: self.send(name")
+        .replace("self.next[sender] = count", "self.next[sender], self.silent[sender] = count, 0")
+    )
+
+
+def test_in_a_long_outage_a_leader_may_back_off_but_not_give_up() -> None:
+    assert checked(backing_off("n.bit_count() == 1"), STAGES[2]).failure is None
+    program = LearnerProgram(backing_off("n < 30"))
+    assert any(play_random(program, STAGES[2], run).failure for run in range(STAGES[2].runs))
+
+
+def test_equal_writes_are_told_apart_when_they_are_appended_later() -> None:
+    source = (
+        STAGES[4].solution.replace("class Replica", "class Eager")
+        + """
+class Replica(Eager):
+    def on_lead(self):
+        super().on_lead()
+        self.batch = []
+    def on_write(self, request):
+        self.batch.append(request)
+    def on_tick(self):
+        while self.is_leader and self.batch:
+            request = self.waiting[len(self.log) + 1] = self.batch.pop(0)
+            self.log.append(Entry(self.epoch, request.key, request.value))
+        super().on_tick()
+"""
+    )
+    program = LearnerProgram(source)
+    assert [run for run in range(2, 40, 3) if play_random(program, STAGES[4], run).failure] == []

@@ -11,6 +11,7 @@ import pytest
 from server.lab import worker
 from server.lab.stages import STAGES
 from tests.support.lab_solutions import WRONG
+from tests.support.tiers import cases
 
 
 def lines_of(source: str, stage: int) -> list[dict[str, Any]]:
@@ -40,7 +41,7 @@ def test_a_story_ties_the_picture_to_the_code() -> None:
     ]
     assert (story["steps"][-1]["text"], story["steps"][-1]["tone"]) == (verdict["says"], "bad")
     write = next(call for call in story["calls"] if call["handler"] == "on_write")
-    assert write["changes"] == [{"name": "log", "before": "[]", "after": "[x=1@1]"}]
+    assert write["changes"] == [{"name": "self.log", "before": "[]", "after": "[x=1@1]"}]
     assert (write["prints"], write["arguments"]) == (["hi 2"], "<write x=1>")
     assert "def on_write" in code[write["line"]]
     for sent in story["messages"].values():
@@ -69,13 +70,13 @@ def told(*frames: str) -> list[str]:
 
 
 def test_a_person_plays_with_their_cluster() -> None:
-    assert json.loads(worker.play(STAGES[5].solution))["ok"]
+    assert json.loads(worker.play(STAGES[5].solution))["story"]
     frames = [worker.command("write x 1"), worker.advance(500_000), worker.command("kill leader")]
     frames += [worker.advance(2_000_000), worker.command("read x by 2"), worker.advance(3_000_000)]
     assert "B becomes the leader of epoch 2." in told(*frames)
     assert [call["returned"] for call in json.loads(frames[3])["calls"] if call["returned"]][-1] == "'B'"
     assert told(*frames)[-1].startswith("Ben reads x = 1 from B")
-    assert "doesn't work in the lab" in json.loads(worker.command("promote C"))["says"]
+    assert "doesn't work in the lab" in json.loads(worker.command("promote C"))["refusal"]
 
 
 COMMANDS = (
@@ -89,22 +90,40 @@ def test_every_command_is_carried_out_or_refused() -> None:
     worker.play(STAGES[5].solution)
     for number, line in enumerate(COMMANDS, 1):
         answer = json.loads(worker.command(line))
-        assert answer["ok"] or answer["says"]
+        assert answer["steps"] or answer["refusal"]
         assert json.loads(worker.advance(number * 400_000))["problem"] is None
 
 
 def test_an_exception_crashes_its_node_and_the_run_goes_on() -> None:
     worker.play(STAGES[5].solution + "    def on_read(self, request): 1 / 0")
     worker.command("read x")
-    frame = worker.advance(2_000_000)
+    frame, line = worker.advance(2_000_000), len(STAGES[5].solution.splitlines()) + 1
     assert json.loads(frame)["problem"] == {
         "says": "on_read raised ZeroDivisionError: division by zero.",
-        "line": len(STAGES[5].solution.splitlines()) + 1,
+        "line": line,
         "node": "A",
+        "locals": [{"function": "on_read", "line": line, "values": {"request": "<read x>"}}],
     }
     assert "B becomes the leader of epoch 2." in told(frame)
-    assert json.loads(worker.play("class")) == {
-        "ok": False,
-        "says": "Python can't read this: invalid syntax.",
-        "line": 1,
-    }
+    opening = json.loads(worker.play("class"))
+    assert (opening["story"], opening["problem"]["line"]) == (None, 1)
+
+
+@pytest.mark.parametrize("mistake", cases(WRONG, by_day=["OK at once", "never sending again"]))
+def test_a_live_run_starts_where_the_failure_ends(mistake: str) -> None:
+    wrong = WRONG[mistake]
+    story = lines_of(wrong.source, wrong.stage)[-1]["story"]
+    opening = json.loads(worker.play(wrong.source, from_failure=True))
+    assert opening["story"]["steps"] == story["steps"][:-1], "It lacks only the verdict."
+    assert opening["story"]["now_us"] == story["now_us"]
+    value = opening["unused_value"]
+    assert not any(f"x={value}" in text for text in told(json.dumps(story)))
+    frames = map(worker.command, ("kill A", "kill B", "kill C", f"write x {value}"))
+    later = told(*frames, worker.advance(story["now_us"] + 1_100_000))
+    assert any("gives up" in text for text in later), later
+
+
+def test_mended_code_goes_through_the_moves_of_the_failure() -> None:
+    lines_of(WRONG["never sending again"].source, 3)
+    story = json.loads(worker.play(STAGES[2].solution, from_failure=True))["story"]
+    assert "B appends x=1 as entry 1." in told(json.dumps(story))

@@ -10,7 +10,9 @@ import pytest
 from server import schema as document
 from server.configurations import schema as configurations
 from server.explore.sweeps import results
+from server.guarantees import schema as ledger
 from server.homework import schema as homework
+from server.lab import schema as lab
 from server.lectures import schema as halls
 from server.lectures.slides import schema as slides
 from server.lessons import assessments
@@ -59,7 +61,7 @@ CALLED = {
 MODULES = (
     answers, configurations, results, search_index,
     document, frames, stops, track, verdict, shown, assessments, film, dispatcher, cures, cases, slides,
-    halls, homework, explanation, elections,
+    halls, homework, explanation, elections, ledger, lab,
 )  # fmt: skip
 KINDS = {
     CALLED.get(name, name): kind

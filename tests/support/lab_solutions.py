@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import NamedTuple
 
 from server.lab.stages import STAGES
@@ -148,6 +149,57 @@ class Replica(Node):
 '''
 
 RIGHT = {"ours": STAGES[-1].solution, "fetching": FETCHING, "one by one": ONE_BY_ONE}
+CASES = {
+    path.stem: path.read_text("utf-8") for path in sorted(Path(__file__).parents[1].glob("lab/cases/*.txt"))
+}
+"""Whole files in a learner's style, right and wrong."""
+
+ORDINARY_PYTHON = (
+    STAGES[0].solution
+    + '''
+    def on_lead(self) -> NotDefinedAnywhere:
+        """Send one of everything."""
+        logger.info("sending")
+        self.send("B", Kind.CHECK, values=samples())
+
+    def on_check(self, sender, values):
+        assert values == samples() and values[0] is Kind.CHECK
+        assert list(map(type, values)) == list(map(type, samples()))
+        assert pickle.loads(pickle.dumps(values)) == values
+        assert typing.get_type_hints(Note)["place"] is Place
+        assert sys.modules[__name__].Replica is Replica and self.on_lead.__doc__
+        assert len(logger.handlers) == 1 and len(dataclasses.fields(Note)) == 2
+
+import collections, dataclasses, enum, logging, pickle, sys, types, typing
+
+logger = logging.getLogger(__name__)
+logger.addHandler(logging.StreamHandler())
+Kind = enum.Enum("Kind", {"CHECK": "check"})
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Note:
+    limit: typing.ClassVar[int]
+    place: Place
+    request: Request | None = None
+
+class Place(typing.NamedTuple):
+    entry: Entry
+
+class Box:
+    def __init__(self, items): self.items = items
+    def __eq__(self, other: Box): return self.items == other.items
+
+def samples():
+    return [
+        Kind.CHECK, {Note(Place(Entry(1))): {Kind.CHECK}}, Box([b"1"]), collections.Counter("aab"),
+        collections.deque([1], 3), collections.OrderedDict(a=1), types.SimpleNamespace(a=1),
+    ]
+
+if __name__ == "__main__":
+    input()
+'''
+)
+"""It must pass stage 1 on every Python, the browser's included."""
 
 
 class WrongSolution(NamedTuple):
@@ -176,14 +228,14 @@ _IN_ORDER = """self.early[index] = entry
 _READ = """self.log.append(Entry(self.epoch))
         self.waiting[len(self.log)] = request
         self.on_tick()"""
-_LAST_VALUE = "self.ok(request, ([None] + [each.value for each in {} if each.key])[-1])"
+_LAST_VALUE = "self.ok(request, ([None] + [each.value for each in {} if each.key == request.key])[-1])"
 _CUT = """            if index < len(self.log) and self.log[index] != entry:
                 del self.log[index:]
 """
 
 WRONG = {
     "appending whatever comes": WrongSolution(
-        1, {_IN_ORDER: "self.log.append(entry)"}, "it didn't have x=1 yet", "self.log.append(entry)"
+        1, {_IN_ORDER: "self.log.append(entry)"}, "B put it there in on_append", "self.log.append(entry)"
     ),
     "OK at once": WrongSolution(
         2,
@@ -205,7 +257,7 @@ WRONG = {
         2, {"number <= count": "True"}, "which sent that message, didn't have x=2", "self.ok("
     ),
     "never sending again": WrongSolution(
-        3, {"def on_tick": "def push", "self.on_tick()": "self.push()"}, "nothing sends it again", '"append"'
+        3, {"def on_tick": "def push", "self.on_tick()": "self.push()"}, "and it didn't arrive", '"append"'
     ),
     "choosing by name": WrongSolution(
         4, {"max(reports, key=reports.get)": "min(reports)"}, "choose picked B", "min(reports)"
@@ -219,7 +271,7 @@ WRONG = {
     "obeying an old leader": WrongSolution(
         5, {"if epoch < self.epoch:": "if False:"}, "that A sent in epoch 1, although", "del self.log"
     ),
-    "never cutting back": WrongSolution(5, {_CUT: ""}, "never cuts it from its log", "def on_append"),
+    "never cutting back": WrongSolution(5, {_CUT: ""}, "A has x=1 from epoch 1", "self.send(sender"),
     "cutting back on a repeated message": WrongSolution(
         5,
         {_CUT: "", "for index, entry": "del self.log[start:]\n        for index, entry"},
@@ -227,7 +279,7 @@ WRONG = {
         "del self",
     ),
     "not checking the entry before": WrongSolution(
-        5, {" or (start and self.log[start - 1].epoch != before)": ""}, "nobody notices", "def on_append"
+        5, {" or (start and self.log[start - 1].epoch != before)": ""}, "has x=2 from epoch 2", '"have"'
     ),
     "believing an old epoch's acknowledgement": WrongSolution(
         5,

@@ -26,7 +26,11 @@ class Replica(Node):
 REFERENCE = (
     ("on_start(self)", "The node starts or restarts. Set up your own attributes here: a crash erases them."),
     ("on_lead(self)", "The controller has made it leader. At the start, A gets this call for epoch 1."),
-    ("on_write(self, request)", "A client asks the leader to write `request.value` under `request.key`."),
+    (
+        "on_write(self, request)",
+        "A client asks the leader to write `request.value` under `request.key`. "
+        "Every write needs its own entry, even if it repeats an earlier one.",
+    ),
     ("on_read(self, request)", "A client asks the leader for the value of `request.key`."),
     ("on_tick(self)", "Every 100 ms, on followers too."),
     ("on_KIND(self, sender, **fields)", "A message of that kind arrives from the node named `sender`."),
@@ -46,8 +50,8 @@ REFERENCE = (
     ("self.is_leader", "True from `on_lead` until a restart or `on_ask`. Set it to `False` to step down."),
     (
         "self.send(to, kind, **fields)",
-        "Sends log entries (at most 8 in a message), numbers, strings, `None`, lists, tuples and dicts. "
-        "A message may arrive late, twice or never.",
+        "Sends log entries (at most 8 in a message), numbers, strings, `None`, lists, tuples, sets, dicts, "
+        "and your own named tuples, dataclasses and enums. A message may arrive late, twice or never.",
     ),
     ("self.ok(request, value=None)", "Answers the client, from any handler. A write ignores the value."),
 )
@@ -71,7 +75,8 @@ class LabStage:
     scenarios: Mapping[str, Sequence[str]]
     """Scripts by their titles."""
     faults: Sequence[str]
-    """For the search: `lose`, `delay`, `repeat`, `dead follower`, `restarts`, `dead leader`, `failovers`."""
+    """For the search: `lose`, `delay`, `repeat`, `dead follower`, `restarts`, `dead leader`, `failovers`,
+    `long outages`."""
     runs: int
     rounds: int
     """The length of a random run. Each round has a fault of a machine, and a few requests."""

@@ -37,43 +37,6 @@ interface Mark {
   sequence: number;
 }
 
-/** One node's copy of an entry. */
-interface EntryCopy {
-  received_us: number | null;
-  flushed_us: number | null;
-  applied_us: number | null;
-  gone_us: number | null;
-  gone_because: string | null;
-}
-
-/** The path of a write through the cluster, and its outcome. */
-interface LifeLine {
-  shard: number;
-  operation: number;
-  client: string;
-  label: string;
-  called_us: number;
-  returned_us: number | null;
-  outcome: Operation["outcome"];
-  /** The time OK was sent, and the node that sent it. */
-  confirmed_us: number | null;
-  confirmed_by: string | null;
-  /** The log entries it created: more than one if a retry wasn't recognised. */
-  entries: {
-    index: number;
-    term: number;
-    created_by: string;
-    created_us: number;
-    committed_us: number | null;
-    copies: Record<string, EntryCopy>;
-  }[];
-  /** True if the authoritative log contains it. */
-  is_present: boolean;
-  lost_because: string | null;
-  /** Evidence that an unanswered write took effect after all. */
-  surprise: string | null;
-}
-
 type ConnectionStatus = "connecting" | "loading" | "open" | "lost" | "closed";
 
 /** `follow` slows down at key moments, `steady` doesn't; `skip` leaves out idle time, `dwell` doesn't. */

@@ -2806,6 +2806,202 @@ interface Winners {
   chances: Chance[];
 }
 
+/** One node's copy of an entry. */
+interface EntryCopy {
+  received_us: number | null;
+  flushed_us: number | null;
+  applied_us: number | null;
+  gone_us: number | null;
+  gone_because: string | null;
+}
+
+/** A log entry that a write created. */
+interface LifeEntry {
+  index: number;
+  term: number;
+  created_by: string;
+  created_us: number;
+  committed_us: number | null;
+  copies: Record<string, EntryCopy>;
+}
+
+/** The path of a write through the cluster, and its outcome. */
+interface LifeLine {
+  shard: number;
+  operation: number;
+  client: string;
+  label: string;
+  called_us: number;
+  returned_us: number | null;
+  outcome: Operation["outcome"];
+  /** When the OK was sent. */
+  confirmed_us: number | null;
+  confirmed_by: string | null;
+  /** More than one if a retry wasn't recognised. */
+  entries: LifeEntry[];
+  /** True if the authoritative log contains it. */
+  is_present: boolean;
+  lost_because: string | null;
+  /** Evidence that an unanswered write took effect after all. */
+  surprise: string | null;
+}
+
+/** A variable that a handler has changed. A value is null if the variable doesn't exist. */
+interface LabChange {
+  name: string;
+  before: string | null;
+  after: string | null;
+}
+
+/** The local variables of one of the learner's functions, when the code crashed. */
+interface LabLocals {
+  function: string;
+  line: number;
+  values: Record<string, string>;
+}
+
+/** Something wrong with the learner's code. */
+interface LabProblem {
+  says: string;
+  line: number | null;
+  node: string | null;
+  /** After a crash, the innermost function first. */
+  locals: LabLocals[];
+}
+
+/** One call of a handler. */
+interface LabCall {
+  /** The last step that belongs to it. */
+  sequence: number;
+  at_us: number;
+  node: string;
+  handler: string;
+  arguments: string;
+  line: number | null;
+  /** True for a tick or a message that only repeats the one before. */
+  routine: boolean;
+  changes: LabChange[];
+  /** All of the node's variables after it. A routine call leaves them out. */
+  state: Record<string, string>;
+  prints: string[];
+  /** The answer of `on_ask` or `choose`. */
+  returned: string | null;
+  problem: LabProblem | null;
+}
+
+/** A message or an OK, and the line that sent it. */
+interface LabMessage {
+  line: number | null;
+  kind: string;
+  fields: string;
+}
+
+/** A message of the last exchange with a node that's stuck. */
+interface LabExchanged {
+  line: number | null;
+  kind: string;
+  fields: string;
+  at_us: number;
+  sender: string;
+  target: string;
+  arrived: boolean;
+}
+
+/** The line that put an entry into a log. */
+interface LabEntry {
+  sequence: number;
+  node: string;
+  index: number;
+  line: number | null;
+}
+
+/** All that has happened in a run, or since its last frame. */
+interface LabFrame {
+  now_us: number;
+  steps: Step[];
+  calls: LabCall[];
+  /** By their ids in the state. */
+  messages: Record<string, LabMessage>;
+  entries: LabEntry[];
+}
+
+/** A run from its start. */
+interface LabStory {
+  now_us: number;
+  steps: Step[];
+  calls: LabCall[];
+  messages: Record<string, LabMessage>;
+  entries: LabEntry[];
+  title: string;
+  start: StartFrame;
+  /** From before the first step. */
+  state: ClusterState;
+  ledger: LifeLine[];
+  /** A live run has none. */
+  beats: FilmBeat[] | null;
+}
+
+/** The answer to *Play with it*. */
+interface LabOpening {
+  /** Null if the code can't be loaded. */
+  story: LabStory | null;
+  problem: LabProblem | null;
+  /** A value above all that the run has written. */
+  unused_value: number;
+}
+
+/** The answer to a command or to more time in a live run. */
+interface LabNews {
+  now_us: number;
+  steps: Step[];
+  calls: LabCall[];
+  messages: Record<string, LabMessage>;
+  entries: LabEntry[];
+  problem: LabProblem | null;
+  refusal: string | null;
+}
+
+/** How far a check is. */
+interface LabProgress {
+  phase: "scenarios" | "search" | "shrinking";
+  stage: number;
+  done: number;
+  total: number;
+}
+
+/** The price of a write in a cluster without faults. */
+interface WriteCost {
+  messages_per_write: number;
+  ok_ms: number;
+}
+
+/** The learner's price beside that of our solution. */
+interface WriteCosts {
+  yours: WriteCost;
+  ours: WriteCost;
+}
+
+/** The result of a check. docs/lab.md describes its fields. */
+interface LabVerdict {
+  says: string;
+  line: number | null;
+  node: string | null;
+  locals: LabLocals[];
+  outcome: "passed" | "failed" | "unloadable" | "undecided";
+  /** It may be an earlier stage than the one that was asked for. */
+  stage: number | null;
+  seed: number;
+  runs: number;
+  cause: string;
+  promise: string | null;
+  scenario: string | null;
+  moves: string[];
+  exchange: LabExchanged[];
+  state: Record<string, string>;
+  cost: WriteCosts | null;
+  story: LabStory | null;
+}
+
 /** Something a learner wants to do in a lesson. */
 interface LessonRequest {
   action: "open" | "next" | "answer" | "run" | "hint" | "show" | "refute" | "sentence" | "restore" | "explore" | "again" | "leave";

@@ -10,13 +10,13 @@ const RUN_SECONDS_MAX = 300;
 export class LiveCluster {
   isOpen = false;
   #isAsking = false;
-  #writes = 0;
+  #value = 1;
   #buttons = "";
   #caption = "";
 
   /**
    * @param {import("./sandbox.js").Sandbox} sandbox @param {import("./player.js").RunPlayer} player
-   * @param {{ raised(problem: import("./types.js").LabProblem): void, failed(problem: unknown): void }} listener
+   * @param {{ raised(problem: LabProblem): void, failed(problem: unknown): void }} listener
    */
   constructor(sandbox, player, listener) {
     this.sandbox = sandbox;
@@ -29,9 +29,9 @@ export class LiveCluster {
     });
   }
 
-  /** Show the start of a run that the sandbox has opened. @param {import("./types.js").Story} run */
-  open(run) {
-    [this.isOpen, this.#writes] = [true, 0];
+  /** Show a run that the sandbox has opened. @param {LabStory} run @param {number} unusedValue */
+  open(run, unusedValue) {
+    [this.isOpen, this.#value] = [true, unusedValue];
     byId("lab-live").hidden = false;
     setText(byId("lab-refusal"), "");
     this.player.show(run);
@@ -69,7 +69,7 @@ export class LiveCluster {
     const isSplit = groups !== null || Object.keys(links).length > 0;
     /** @type {[string, () => string][]} */
     const verbs = [
-      ["Write", () => `write x ${++this.#writes}`],
+      ["Write", () => `write x ${this.#value++}`],
       ["Read", () => "read x"],
       ["Kill leader", () => `kill ${isLed ? leader : "leader"}`],
       isSplit ? ["Heal network", () => "heal"] : ["Split network", () => `isolate ${leader ?? "leader"}`],
@@ -87,8 +87,8 @@ export class LiveCluster {
   /** Carry out a command at the run's newest moment, and return whether it was taken. @param {string} line */
   async #command(line) {
     const answer = await this.#ask("command", line);
-    setText(byId("lab-refusal"), answer?.ok === false ? answer.says : "");
-    if (!answer?.ok) return false;
+    setText(byId("lab-refusal"), answer?.refusal ?? "");
+    if (answer === null || answer.refusal !== null) return false;
     this.player.resume(2 * AHEAD_US);
     return true;
   }
@@ -98,9 +98,10 @@ export class LiveCluster {
     const { run } = this.player;
     const isCurrent = () => this.isOpen && run === this.player.run;
     try {
+      /** @type {LabNews} */
       const answer = await this.sandbox.ask(name, value);
       if (!isCurrent()) return null;
-      if (answer.ok !== false) this.player.extend(answer);
+      this.player.extend(answer);
       if (answer.problem) this.listener.raised(answer.problem);
       return answer;
     } catch (problem) {

@@ -6,20 +6,20 @@ import { decoded } from "../learner/progress-file.js";
 import { CODE_CHARACTERS_MAX } from "../learner/progress-format.js";
 import "../header/header.js";
 import { makeEditor } from "./editor.js";
+import { exchangeOf, lineLink, localsOf } from "./evidence.js";
 import { LiveCluster } from "./live.js";
-import { inWords, lineLink, RunPlayer } from "./player.js";
+import { inWords, RunPlayer } from "./player.js";
 import { Sandbox, SandboxError } from "./sandbox.js";
 import { codeFor, keep, rowOf } from "./work.js";
 
-/** @import { LabProblem, LabProgress, LabVerdict } from "./types.js" */
-
 const TOO_LONG = `The editor takes up to ${CODE_CHARACTERS_MAX.toLocaleString("en")} characters, so nothing was changed.`;
 const NOT_KEPT = "This browser isn’t keeping your code. Choose Save file before you leave.";
+const SLOW = "This run is taking long. Either this computer is busy, or your code is in a long calculation.";
 const PROBLEMS = {
   download: "Couldn’t download Python. Check your connection and try again, or reload the page.",
   start:
     "Couldn’t start Python in this browser. Try again, or save your file and check it on the command line.",
-  hung: "Your code ran for 10 seconds without returning, so we stopped it. Look for an endless loop or a huge calculation.",
+  hung: "We couldn’t judge your code: Python didn’t answer for two minutes. If this computer is busy, try again later.",
   crashed:
     "Python crashed while it ran your code. Look for something that uses a lot of memory, or calls itself.",
   stopped: "Stopped.",
@@ -45,6 +45,11 @@ const sandbox = new Sandbox(
     Object.entries(given.files).map(([name, [path, bytes]]) => [name, [address(path), bytes]]),
   ),
   (part) => isBusy() && showProgress(part === null ? "Starting Python…" : "Downloading Python…", part),
+  () => {
+    if (!isBusy()) return setText(byId("lab-refusal"), SLOW);
+    showProgress(SLOW, null);
+    announce(SLOW);
+  },
 );
 const editor = await makeEditor(byId("lab-editor"), {
   changed: () => save({ code: editor.text() }),
@@ -85,9 +90,16 @@ function openStage(number) {
   editor.open(own ?? given.starters[stage - 1], isWatching);
   notify(own === null && stage > 1 && !isWatching ? `This is our solution of stage ${stage - 1}.` : "");
   showMarks();
+  foldTask(false);
   if (!isWatching) return void check();
   clear();
   setStatus("idle");
+}
+
+/** Give the task's room to the editor, or take it back. @param {boolean} isFolded */
+function foldTask(isFolded) {
+  main.classList.toggle("lab-folded", isFolded);
+  setText(byId("lab-fold"), isFolded ? "Show task" : "Hide task");
 }
 
 /** Show which stages are passed, and the hints that have been asked for. */
@@ -117,7 +129,7 @@ function goToStage(number) {
 
 const isBusy = () => main.dataset.status === "busy";
 
-/** @param {"idle" | "busy" | "failed" | "passed" | "live"} status */
+/** @param {"idle" | "busy" | "failed" | "passed" | "undecided" | "live"} status */
 function setStatus(status) {
   if (status !== "busy" && document.activeElement === byId("lab-stop")) byId("lab-break").focus();
   main.dataset.status = status;
@@ -153,8 +165,10 @@ async function check() {
   showProgress(sandbox.isRunning ? "Trying to break it…" : "Starting Python…", null);
   announce("Trying to break it…");
   try {
+    /** @type {LabProgress | LabVerdict} */
     let answer = await sandbox.ask("check", source, stage);
-    while (isCurrent() && !answer.outcome) {
+    while (!("outcome" in answer)) {
+      if (!isCurrent()) return;
       showProgress(doing(answer), answer.done / answer.total);
       answer = await sandbox.ask("proceed");
     }
@@ -178,27 +192,37 @@ function doing({ phase, stage: tried, done, total }) {
   return `Trying to break it${tried === stage ? "" : ` with the faults of stage ${tried}`}: run ${done} of ${total}`;
 }
 
-async function playWithIt() {
+/** Open a live cluster: an empty one, or one that has been through a failure's moves. @param {LabVerdict | null} failure */
+async function playWithIt(failure) {
   const isCurrent = clear();
+  const isOnward = main.dataset.status === "passed" && stage < stages.length;
   try {
-    const answer = await sandbox.ask("play", editor.take());
+    /** @type {LabOpening} */
+    const { story, problem, unused_value } = await sandbox.ask("play", editor.take(), failure !== null);
     if (!isCurrent()) return;
-    if (!answer.ok) return showRaised(answer);
-    const onward = main.dataset.status === "passed" && stage < stages.length;
-    const says = "This is your cluster. Write to it, break it, and see what it does.";
-    tell("live", says, onward ? [make("div.lab-actions", nextButton())] : []);
-    live.open(answer);
-    live.follow();
-    byId("lab-verbs").querySelector("button")?.focus();
-    if (answer.problem) showRaised(answer.problem);
+    if (story !== null) {
+      const says = failure
+        ? "This is your cluster at the end of that run. Go on from here."
+        : "This is your cluster. Write to it, break it, and see what it does.";
+      const afresh = makeButton("Start with an empty cluster", () => playWithIt(null), {
+        className: "as-link",
+      });
+      const action = failure ? afresh : isOnward && nextButton();
+      tell("live", says, action ? [make("div.lab-actions", action)] : []);
+      live.open(story, unused_value);
+      live.follow();
+      byId("lab-verbs").querySelector("button")?.focus();
+    }
+    if (problem !== null && problem.says !== failure?.says) showRaised(problem);
   } catch (problem) {
     if (isCurrent()) showProblem(problem);
   }
 }
 
-/** @param {"failed" | "passed" | "live"} status @param {string} says @param {HTMLElement[]} more */
+/** @param {"failed" | "passed" | "undecided" | "live"} status @param {string} says @param {HTMLElement[]} more */
 function tell(status, says, more) {
   setStatus(status);
+  byId("lab-result").scrollTop = 0;
   byId("lab-verdict").replaceChildren(make("h2.lab-says", says), ...more);
   if (byId("lab-result").hidden) announce(says);
   else announceElement(byId("lab-verdict"));
@@ -207,19 +231,28 @@ function tell(status, says, more) {
 }
 
 /** @param {LabVerdict} verdict */
-function showVerdict({ outcome, stage: failedAt, says, cause, line, cost, story }) {
+function showVerdict(verdict) {
+  const { outcome, stage: failedAt, says, cause, line, cost, story } = verdict;
   const isPassed = outcome === "passed";
   const actions = [
     line !== null && lineLink(line, lines, "Go to line"),
     isPassed && stage < stages.length && nextButton(),
     outcome !== "unloadable" &&
-      makeButton("Play with it", playWithIt, isPassed ? {} : { className: "as-link" }),
+      makeButton(
+        "Play with it",
+        () => playWithIt(isPassed ? null : verdict),
+        isPassed ? {} : { className: "as-link" },
+      ),
   ];
   const notes = [
     cause,
     outcome === "failed" &&
-      failedAt < stage &&
+      failedAt !== stage &&
       `This run is from stage ${failedAt}, which your code must still pass.`,
+    outcome === "failed" &&
+      !isWatching &&
+      rowOf(stage).passed &&
+      "Your earlier pass of this stage still counts.",
     isPassed &&
       (stage < stages.length
         ? `You’ve passed stage ${stage}.`
@@ -227,6 +260,8 @@ function showVerdict({ outcome, stage: failedAt, says, cause, line, cost, story 
   ];
   tell(isPassed ? "passed" : "failed", says, [
     ...notes.flatMap((note) => (note ? make("p", note) : [])),
+    ...exchangeOf(verdict, lines),
+    ...localsOf(verdict),
     ...(cost ? [costTable(cost)] : []),
     make("div.lab-actions", {}, ...actions.filter((each) => each !== false)),
   ]);
@@ -238,7 +273,7 @@ function showVerdict({ outcome, stage: failedAt, says, cause, line, cost, story 
 const nextButton = () =>
   makeButton(`Next: ${given.titles[stage]}`, () => goToStage(stage + 1), { className: "button primary" });
 
-/** @param {NonNullable<LabVerdict["cost"]>} cost */
+/** @param {WriteCosts} cost */
 function costTable({ yours, ours }) {
   const row = (/** @type {string} */ name, /** @type {(cost: typeof ours) => string} */ read) =>
     make("tr", make("th", { scope: "row" }, name), ...[yours, ours].map((each) => make("td", read(each))));
@@ -251,8 +286,10 @@ function costTable({ yours, ours }) {
 }
 
 /** Say what the learner's code did wrong in a live run. @param {LabProblem} problem */
-function showRaised({ says, line }) {
-  tell("failed", says, line === null ? [] : [make("div.lab-actions", lineLink(line, lines, "Go to line"))]);
+function showRaised(problem) {
+  const { says, line } = problem;
+  const actions = line === null ? [] : [make("div.lab-actions", lineLink(line, lines, "Go to line"))];
+  tell("failed", says, [...localsOf(problem), ...actions]);
   editor.mark("fault", line);
 }
 
@@ -262,7 +299,9 @@ function showProblem(problem) {
   if (!(problem instanceof SandboxError)) sandbox.end();
   const kind = problem instanceof SandboxError ? problem.kind : "crashed";
   clear();
-  tell("failed", PROBLEMS[kind], [make("p", "Your code is still in the editor.")]);
+  tell(kind === "hung" ? "undecided" : "failed", PROBLEMS[kind], [
+    make("p", "Your code is still in the editor."),
+  ]);
   if (problem instanceof Error && problem.message !== "") console.info(problem.message);
   if (kind === "hung" || kind === "crashed") sandbox.start().catch(() => {}); // The next try will say so.
 }
@@ -302,7 +341,9 @@ const PRESSES = {
     setStatus("idle");
     announce("Stopped.");
   },
+  "lab-fold": () => foldTask(!main.classList.contains("lab-folded")),
   "lab-hint"() {
+    foldTask(false);
     const { hints } = rowOf(stage);
     keep(stage, { hints: hints + 1 });
     showMarks();

@@ -1,6 +1,6 @@
 /** Plays a run of a learner's code on the stage, and steps through its handlers. */
 import { announce, announceElement } from "../core/announcer.js";
-import { byId, make, setText } from "../core/dom.js";
+import { byId, make, setText, upTo } from "../core/dom.js";
 import { timestamp } from "../core/phrases.js";
 import { moveSlider } from "../core/slider.js";
 import { applySteps, firstAfter } from "../core/store.js";
@@ -8,8 +8,7 @@ import { neededIn } from "../diagram/needs.js";
 import { Stage, stillness } from "../diagram/stage.js";
 import { sentenceOf } from "../diagram/wording.js";
 import { convert, STEP_MS_MAX } from "../systems/film.js";
-
-/** @import { Call, LabFrame, Story } from "./types.js" */
+import { linkAfter, localsOf, variables } from "./evidence.js";
 
 /** A live run plays at this share of real time, so that its messages can be followed. */
 const LIVE_RATE = 0.3;
@@ -17,7 +16,7 @@ const LIVE_RATE = 0.3;
 const SENT_FOR_US = 7000;
 
 export class RunPlayer {
-  /** @type {Story | null} */
+  /** @type {LabStory | null} */
   run = null;
   /** The state that's shown. @type {ClusterState | null} */
   state = null;
@@ -25,9 +24,9 @@ export class RunPlayer {
   isPlaying = false;
   /** How many steps `state` has. */
   #applied = 0;
-  /** The call that was stepped to, if the time hasn't moved since. @type {Call | null} */
+  /** The call that was stepped to, if the time hasn't moved since. @type {LabCall | null} */
   #stepped = null;
-  /** @type {Call | null | undefined} */
+  /** @type {LabCall | null | undefined} */
   #shownCall;
   #positionMs = 0;
   #beforeMs = 0;
@@ -59,14 +58,17 @@ export class RunPlayer {
     });
   }
 
-  /** Play a run from its start, or show nothing. With reduced motion, it waits at its end. @param {Story | null} run */
+  /**
+   * Play a run from its start, or show nothing. A live run with a past waits at its end, and so does a clip with
+   * reduced motion. @param {LabStory | null} run
+   */
   show(run) {
     [this.run, this.state, this.#applied, this.#shownCall] = [run, run?.state ?? null, 0, undefined];
     [this.atUs, this.#positionMs] = [0, 0];
     byId("lab-film").hidden = run === null;
     this.stage.set({ topics: [] });
     this.play(run !== null);
-    if (run?.beats && stillness.matches) this.#pauseAt(run.now_us);
+    if (run && (run.beats ? stillness.matches : run.now_us > 0)) this.#pauseAt(run.now_us);
   }
 
   /** Add what has happened in a live run. @param {LabFrame} frame */
@@ -97,7 +99,7 @@ export class RunPlayer {
     this.play(true);
   }
 
-  /** @param {number} atUs @param {Call | null} [call] */
+  /** @param {number} atUs @param {LabCall | null} [call] */
   #pauseAt(atUs, call = null) {
     [this.atUs, this.#positionMs, this.#stepped] = [atUs, this.#positionOf(atUs), call];
     this.play(false);
@@ -132,6 +134,8 @@ export class RunPlayer {
     this.#pauseAt(call.at_us, call);
     this.#showCall(call);
     this.listener.point(call.line);
+    // In a short window, the verdict pushes the step out of view.
+    if (!upTo("narrow").matches) byId("lab-call").parentElement?.scrollIntoView({ block: "nearest" });
     announceElement(byId("lab-call"));
   }
 
@@ -173,24 +177,27 @@ export class RunPlayer {
     this.listener.drawn();
   }
 
-  /** @param {Call | null} call */
+  /** @param {LabCall | null} call */
   #showCall(call) {
     if (call === this.#shownCall) return;
     this.#shownCall = call;
     byId("lab-call-help").hidden = call !== null;
     byId("lab-call").replaceChildren(...(call ? this.#describe(call) : []));
+    // It stands apart, so that a screen reader doesn't speak all of it at every step.
+    const hasState = call !== null && Object.keys(call.state).length > 0;
+    byId("lab-state").replaceChildren(...(hasState ? [variables(`${call.node}’s state`, call.state)] : []));
   }
 
-  /** @param {Call} call */
+  /** @param {LabCall} call */
   #describe(call) {
-    const { node, handler, line, changes, prints, returned, error } = call;
-    const link = (/** @type {number | null} */ to) => (to === null ? [] : [" ", lineLink(to, this.listener)]);
+    const { node, handler, line, changes, prints, returned, problem } = call;
+    const link = (/** @type {number | null} */ to) => linkAfter(to, this.listener);
     const code = (/** @type {string} */ text) => make("code", text);
     const items = [
       ...changes.map(({ name, before, after }) =>
         make(
           "li",
-          code(`self.${name}`),
+          code(name),
           ...(after === null ? [" is deleted"] : [" is now ", code(after)]),
           ...(before === null ? [] : [", and was ", code(before)]),
         ),
@@ -202,15 +209,21 @@ export class RunPlayer {
       }),
       ...(prints.length === 0 ? [] : [make("li", "Printed:", make("pre", prints.join("\n")))]),
       ...(returned ? [make("li", "Returned ", code(returned))] : []),
-      ...(error === null ? [] : [make("li", make("b", error))]),
+      ...(problem === null
+        ? []
+        : [make("li", make("b", problem.says), ...link(problem.line), ...localsOf(problem))]),
     ];
     return [
       make("p", make("b", `${node} ran `), code(`${handler}(${call.arguments})`), ...link(line)),
-      make("ul", {}, ...(items.length > 0 ? items : [make("li", "It changed nothing, and sent nothing.")])),
+      make(
+        "ul",
+        {},
+        ...(items.length > 0 ? items : [make("li", "It sent nothing, and the state below didn’t change.")]),
+      ),
     ];
   }
 
-  /** Return the messages that a call sent: those that its steps add to the state. @param {Call} call */
+  /** Return the messages that a call sent: those that its steps add to the state. @param {LabCall} call */
   #sentIn(call) {
     const { steps = [], calls = [], messages = {} } = this.run ?? {};
     const after = calls[calls.indexOf(call) - 1]?.sequence ?? -1;
@@ -238,7 +251,7 @@ export class RunPlayer {
       for (const { index } of replicas[0]?.log ?? [])
         if (isUnder(stage.anchor({ node, index }))) {
           const now = run.steps[this.#applied - 1].sequence;
-          const isIt = (/** @type {Story["entries"][number]} */ each) =>
+          const isIt = (/** @type {LabEntry} */ each) =>
             each.node === node && each.index === index && each.sequence <= now;
           return run.entries.findLast(isIt)?.line ?? null;
         }
@@ -246,11 +259,7 @@ export class RunPlayer {
   }
 }
 
-/** Return a button that puts the cursor on a line. @param {number} line @param {{ goTo(line: number): void }} listener */
-export const lineLink = (line, { goTo }, words = "line") =>
-  make("button.as-link", { type: "button", onclick: () => goTo(line) }, `${words} ${line}`);
-
-/** Return a run's captions, in order. @param {Story} story */
+/** Return a run's captions, in order. @param {LabStory} story */
 export function inWords({ state, steps }) {
   /** @type {string[]} */
   const said = [];

@@ -4,8 +4,10 @@ import { make } from "../core/dom.js";
 import { downloadAsItIs } from "../site/download.js";
 
 /** The longest silence of the worker during a request, and during its start. */
-const SILENCE_SECONDS_MAX = 10;
+const SILENCE_SECONDS_MAX = 120;
 const START_MS_MAX = 180_000;
+/** A page can't measure a worker's processor time, so this much silence only leads to a note. */
+const SLOW_MS = 10_000;
 /** How long an unwanted request may take to end by itself, which saves starting Python again. */
 const GRACE_MS = 2000;
 
@@ -35,10 +37,12 @@ export class Sandbox {
   /**
    * @param {Record<string, [url: string, bytes: number]>} listing Python's files, and the worker's script as `worker.js`
    * @param {(part: number | null) => void} loading hears how much has been downloaded, then null while Python starts
+   * @param {() => void} slow hears that a request is taking unusually long
    */
-  constructor(listing, loading) {
+  constructor(listing, loading, slow) {
     this.listing = listing;
     this.loading = loading;
+    this.slow = slow;
   }
 
   /** True once Python has started, until it's stopped. */
@@ -58,7 +62,8 @@ export class Sandbox {
     const answer = this.#last.then(async () => {
       const port = await this.start();
       if (stops !== this.#stops) throw new SandboxError("stopped");
-      return this.#exchange(port, request, SILENCE_SECONDS_MAX * 1000);
+      const timer = setTimeout(this.slow, SLOW_MS);
+      return this.#exchange(port, request, SILENCE_SECONDS_MAX * 1000).finally(() => clearTimeout(timer));
     });
     this.#last = answer.catch(() => {});
     return answer;

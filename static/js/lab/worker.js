@@ -75,7 +75,7 @@ const REQUESTS = {
     return proceed();
   },
   proceed,
-  play: (source) => JSON.parse(lab.play(source)),
+  play: (source, isFromFailure) => JSON.parse(lab.play(source, isFromFailure)),
   advance: (untilUs) => JSON.parse(lab.advance(untilUs)),
   command: (line) => JSON.parse(lab.command(line)),
 };
