@@ -12,6 +12,7 @@ logs:
   G: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
 settings:
   clients: 1
+  jitter: 0
   replication: quorum
   elections: by-hand
 script:

@@ -10,6 +10,7 @@ logs:
   E: [1, 3]
 settings:
   clients: 1
+  jitter: 0
   replication: quorum
   elections: by-hand
 script:

@@ -7,5 +7,6 @@ logs:
   C: [1, 1, 1, 1]
 settings:
   clients: 1
+  jitter: 0
   replication: quorum
   elections: by-hand

@@ -45,7 +45,7 @@ HANDLERS = {
     "cure": Route("GET", "/cure.json", "runs:cure"),
     "why": Route("GET", "/why.json", "runs:why"),
     "winners": Route("GET", "/winners.json", "runs:winners"),
-    "logs_read": Route("POST", "/logs/read.json", "runs:read_logs", FILE_BYTES_MAX + 1),
+    "logs_read": Route("POST", "/logs/read.json", "runs:read_logs"),
     "export": Route("GET", "/export/<name>", "runs:export"),
     "bring": Route("POST", "/scenario", "runs:open_scenario", FILE_BYTES_MAX + 1),
     "experiment_report": Route("GET", "/experiments/<name>/results.json", "experiments:report"),

@@ -28,9 +28,12 @@ _NAME = re.compile(
     re.IGNORECASE | re.VERBOSE,
 )
 """The name that a row begins with: `S1:`, `(a)`, `Server 1` or `S1`."""
-_HEADING = re.compile(r"(?:log )?(?:index|indexes|indices|idx|slot|position|entry)(?!\w)", re.IGNORECASE)
+_HEADING = re.compile(
+    r"(?:log )?(?:index|indexes|indices|idx|slot|position|entry|figure|exercise|question)(?!\w)",
+    re.IGNORECASE,
+)
 _COLUMN_TITLES = ("", "server", "node", "peer", "replica", "log")
-_SKIPPED = re.compile(r"[-=+:|\s]{3,}|```\w*")
+_SKIPPED = re.compile(r"[-=+:|\s]{3,}|[,\s]+|sep=.?|```\w*")
 
 
 class Sheet(NamedTuple):
@@ -128,12 +131,16 @@ def _rows(written: Any) -> list[tuple[str, Any]]:
     text = _plain(str(written)).strip().removeprefix("logs:").strip()
     if len(lines := text.splitlines()) == 1:
         lines = re.split(r"[/;]|(?<=\]),|(?<=[\d,]) +(?=[^\W\d]\w* ?:)", text.strip("{}"))
-    lines = [line.partition("#")[0].replace(";", ",").replace("**", "").strip("|{} \t") for line in lines]
+    lines = [
+        re.sub(r'(?:^|\s)#(?:\s.*|$)|\*\*|"', "", line).replace(";", ",").strip("|{} \t") for line in lines
+    ]
     rows = [_split(line) for line in lines if line and not (_SKIPPED.fullmatch(line) or _HEADING.match(line))]
     if len(rows) > 1 and rows[0][0].lower() in _COLUMN_TITLES and all(name for name, _ in rows[1:]):
         words = _words(rows[0][1])
         if words == [str(index + 1) for index in range(len(words))]:
             del rows[0]  # It numbers the columns.
+    if rows and not _words(rows[0][1]) and " " in rows[0][0] and len(_key(rows[0][0])) > 2:
+        refuse(f"Is {shown(rows[0][0])} a title? Then remove it. For an empty log, put a dash after it.")
     return list(rows)
 
 
@@ -148,7 +155,7 @@ def _words(text: str) -> list[str]:
 
 def _entries(name: str, written: Any) -> tuple[int, ...]:
     if isinstance(written, str):
-        written = _words(_plain(written))
+        written = _words(re.sub(r"[,|] *(?=[,|])", f" {NOTHING} ", _plain(written)))  # An empty cell.
         while written and _BLANK.fullmatch(written[-1]):
             written.pop()
     entries = written if isinstance(written, list | tuple) else [] if written is None else [written]

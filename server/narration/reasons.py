@@ -124,7 +124,7 @@ def tenure(account: Account) -> str:
 _TAKEOVERS = {
     "initial": ("{node} has led from the start", ""),
     "silence": ("{node} heard nothing from a leader{waited}, so it called an election", ""),
-    "timed out": ("{node}'s election timer was fired, so it asked for votes", ""),
+    "timed out": ("{node} stood for election without waiting for its timer", ""),
     "handed over": ("{old} stopped taking writes until {node} had caught up, and then handed over", ""),
     "promoted": ("A promotion takes no vote, so {node} leads with whatever data it has", ""),
     "resumed": ("No other node had replaced {node} for good, so it carried on as the leader", ""),

@@ -96,10 +96,12 @@ def of_leadership(run: Rerun, shard: int) -> AskedOutcome:
     """Return the outcome that a shard has no leader, two, or the one that it has."""
     account = run.account
     if (vacancy := account.vacancy(shard)) is not None:
+        lost = reasons.defeat(account) if vacancy.reason == "by hand" else ""
 
         def is_vacant(other: Rerun) -> bool:
             found = other.account.vacancy(shard)
-            return found is not None and found.is_stuck >= vacancy.is_stuck
+            is_alike = not lost or reasons.defeat(other.account) == lost
+            return found is not None and found.is_stuck >= vacancy.is_stuck and is_alike
 
         result = f"{capital(reasons.no_leader(vacancy))}."
         return AskedOutcome(reasons.departure(account, shard), result, is_vacant, run.now_us, run.now_us)

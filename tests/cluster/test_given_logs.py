@@ -80,12 +80,12 @@ def test_figure_7(system):
     cluster.do("timeout F", "wait 10s")
     assert cluster.summary().startswith("F didn't get enough votes: 6 ")
     assert "vote for F: F's last entry is from term 3, B's from term 4." in cluster.story()
-    assert "found its log behind" in cluster.why().says
+    assert "timed out F. F didn't get enough votes" in cluster.why().says
     cluster.do("timeout A", "wait 10s")
     assert "B votes for A" in cluster.story()
     assert "vote for A: A's log ends at entry 9, C's at entry 11." in cluster.story()
     assert [cluster.ask(f"log({node}).kept") for node in "ABCDEFG"] == [9, 4, 9, 9, 5, 3, 9]
-    assert "A's election timer was fired" in cluster.why().says
+    assert "timed out A. A stood for election" in cluster.why().says
     assert cluster.ask("lost") == 0
     assert "given entries aren't judged" in cluster.verdicts()["durable"].says
 

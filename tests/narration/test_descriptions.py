@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from server.cluster import Settings, Simulation
+from server.cluster.commands import TimeOut
 from server.cluster.events import EVENT_TYPES, Remark
 from server.explore import POLICIES, play_seed
 from server.narration import describe
@@ -22,8 +24,11 @@ def test_events_of_random_runs_are_described_in_full_sentences() -> None:
     runs += [play_seed(POLICIES[seed % 2], seed, family="binlog") for seed in range(4)]
     runs.append(play_seed("quorum", 0, shards=3))
     seen = set()
-    for played in runs:
-        for event in played.trial.simulation.trace:
+    given = Simulation(Settings().with_values({"logs": "1,2/1/-", "elections": "by-hand", "pre-vote": True}))
+    given.execute(TimeOut("C"))
+    given.run_until(10_000_000)
+    for simulation in (given, *(each.trial.simulation for each in runs)):
+        for event in simulation.trace:
             told = describe(event)
             assert told.plain.endswith((".", "!")), told
             assert "{" not in told.plain

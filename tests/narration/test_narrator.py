@@ -253,14 +253,7 @@ def test_silence_is_measured_from_the_last_message_of_a_leader() -> None:
 def test_refused_votes_say_why() -> None:
     """A refused vote is explained: the candidate's log is behind, or the voter has already voted."""
     story = Story(seed=1).play("cut A C", "cut B C", "write x 1", 3, "kill A", 9, "heal", 12)
-    assert any(
-        text
-        in (
-            "B won't vote for C: C's log ends at entry 0, B's at entry 1.",
-            "B won't vote for C: C's last entry is from term 0, B's from term 1.",
-        )
-        for text in story.sentences
-    ), story.sentences
+    assert "B won't vote for C: C's log is empty, and B's isn't." in story.sentences
     split = Story(seed=3, nodes=5, election_timeout_min=3 * SECOND, election_timeout_max=3 * SECOND)
     split.play("kill A", 10)
     assert any(" it has already voted for itself in this term." in text for text in split.sentences)

@@ -244,7 +244,9 @@ def asks_for_votes(run, nodes):
 
 @claim(r"until you time out", foretells=True)
 def a_node_can_win(run):
-    return any(each.wins for each in finish(who_can_win(run.simulation)).values())
+    copy = pickle.loads(pickle.dumps(run.simulation))
+    copy.run_until(copy.now_us + 3 * SECOND)  # A dead leader's last entries may still be on their way.
+    return any(each.wins for each in finish(who_can_win(copy)).values())
 
 
 @claim(rf"{NODE} didn't get enough votes(?:: {NODES} found its log behind)?", (*NOW, "why"))

@@ -42,7 +42,8 @@ export function restartWith(page, changes, seed) {
 
 /** Start a cluster from given logs, with elections that wait. @param {Page} page @param {string} system @param {{ logs?: SettingValue, terms?: SettingValue }} given */
 export function startFromLogs(page, system, { logs = "none", terms = "highest" }) {
-  const settings = { logs, terms, elections: "by-hand", clients: 1 };
+  // Without jitter, the votes come together and share one caption.
+  const settings = { logs, terms, elections: "by-hand", clients: 1, jitter: 0 };
   const asRaft = { replication: "quorum", discovery: "connections" };
   return page.restart({
     settings: system === "textbook" ? { ...settings, ...asRaft } : { system, ...settings },
