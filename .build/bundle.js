@@ -24,6 +24,7 @@ const ENTRIES = [
   "js/lessons/glossary.js",
   "js/lessons/index.js",
   "js/lessons/article.js",
+  "js/lessons/practice-list.js",
   "js/header/header.js",
   "js/wall/page.js",
   "js/hall/console/page.js",

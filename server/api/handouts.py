@@ -9,9 +9,17 @@ from server.api.calls import Call, Reply, data_reply
 from server.api.halls import described
 from server.api.service import Service
 from server.lectures.handout import answer_picture, handout
-from server.lectures.order import RunningOrder, read_order
-from server.lessons import documents
+from server.lectures.order import Entry, RunningOrder, read_order
+from server.lectures.slides import Item
+from server.lessons import documents, lookup
+from server.lessons.records import Lesson
 from server.work import Work
+
+
+def order_of(lesson: Lesson, language: str | None) -> RunningOrder:
+    """Return the running order of one whole lesson."""
+    item = Item("question" if lesson.kind == "interview" else "lesson", lesson.id, language=language)
+    return RunningOrder(lesson.question or lesson.title, lesson.minutes, (Entry(item),), lesson.goal)
 
 
 def sheet(service: Service, lecture: RunningOrder, has_answers: bool) -> Work[dict[str, Any]]:
@@ -33,6 +41,22 @@ def answer_sheet(service: Service, language: str | None) -> Work[dict[str, Any]]
         "pictures": pictures,
         "is_article": True,
     }
+
+
+def practice_sheet(
+    service: Service, kind: str, numbers: str | None, has_answers: bool
+) -> Work[dict[str, Any]]:
+    """Return `sheet` for some practice questions. Raises `NoSuchPage`."""
+    questions = lookup.find_practice(kind, numbers)
+    values = yield from sheet(service, order_of(service.library.find(questions.id), None), has_answers)
+    return values | {"noun": "Practice", "numbers": questions.numbers}
+
+
+def practice_part(service: Service, call: Call, name: str) -> Work[Reply]:
+    """Return `practice_sheet` as HTML, without a page around it."""
+    render = yield from service.host.renderer()
+    values = yield from practice_sheet(service, name, call.query.get("n"), "answers" in call.query)
+    return data_reply({"ok": True, "html": render("teach/sheet.html", **values)})
 
 
 def own_sheet(service: Service, text: str, has_answers: bool) -> Work[dict[str, Any]]:

@@ -59,6 +59,8 @@ HANDLERS = {
     "configuration_search": Route("GET", "/configuration/search.json", "configurations:search"),
     "case_search": Route("GET", "/interview/cases/<name>/search.json", "cases:search"),
     "drag_runs": Route("GET", "/drags/<name>/<language>/<step>.json", "drags:runs"),
+    "practice_steps": Route("GET", "/practice/<name>/steps.json", "practice:steps"),
+    "practice_print": Route("GET", "/practice/<name>/print", "handouts:practice_part", is_part=True),
     "recording": Route("GET", "/recordings/<key>.json", "halls:recording"),
     "start_hall": Route("POST", "/halls", "halls:start", SENT_ORDER_BYTES_MAX + 1),
     "hall_votes": Route("GET", "/hall/<code>/votes.csv", "halls:votes"),
@@ -80,6 +82,7 @@ WRITTEN = {
     "challenges", "challenges_index_data", "challenge_page", "challenge_data", "challenge_print",
     "outages", "outages_index_data", "outage_page", "outage_data", "outage_print",
     "interview_drill", "interview_sheet", "cases_index_data", "case_page", "case_data",
+    "practice", "practice_page",
     "teach", "lecture_page", "lecture_print", "lecture_editor", "hall_wall", "hall_console", "homework",
     "manual", "manual_page", "manual_picture", "image", "search_data",
 }  # fmt: skip

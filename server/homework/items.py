@@ -21,6 +21,7 @@ from server.lessons.blocks.questions import Question
 from server.lessons.blocks.tries import Tries
 from server.lessons.documents import FOLDERS
 from server.lessons.library import Library
+from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, read_set
 from server.lessons.premises import shown_premise
 from server.lessons.records import Lesson
 from server.lessons.session import checked_answer
@@ -32,6 +33,8 @@ HEADINGS = {
     "outage": "Outages",
     "challenge": "Challenges",
 }
+TITLE_PREFIXES = {"challenge": "Challenge: ", "practice": "Practice: "}
+"""These may have a lesson's title."""
 KINDS = {folder: kind for kind, folder in FOLDERS.items()}
 LAB_STAGES = {f"lab/{stage.id}": stage for stage in STAGES}
 """Each stage is an item with one step, which the student's browser reports when their code passes."""
@@ -84,6 +87,10 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
             course = each.course or (f"Your own {heading.lower()}" if library.is_own(each) else None)
             group = own.setdefault(course, []) if course else ours.setdefault(heading, [])
             group.append({"id": name, "title": title, "minutes": each.minutes})
+    ours["Practice questions"] = [
+        {"id": f"practice/{each.id}", "title": each.kind.title, "minutes": len(each.seeds)}
+        for each in (read_set(kind, CLASS_NUMBERS) for kind in PRACTICE_KINDS)
+    ]
     ours["The lab"] = [
         {"id": name, "title": _lab_title(stage), "minutes": stage.minutes}
         for name, stage in LAB_STAGES.items()
@@ -94,7 +101,9 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
 def lesson_of(library: Library, item: str) -> Lesson | None:
     """Return the lesson, question, outage or challenge of an item, unless it's missing or broken."""
     folder, _, name = item.partition("/")
-    return library.of_kind(KINDS[folder]).get(name) if folder in KINDS else None
+    found = library.named(KINDS[folder], name) if folder in KINDS else None
+    # Another spelling of an id, such as `ok-wait-5-5`, would make two items of one revision.
+    return found if found and found.id == name else None
 
 
 def current(library: Library, item: str) -> CurrentItem | None:
@@ -131,8 +140,7 @@ def version_of(library: Library, item: str, lesson: Lesson) -> Work[ItemVersion]
                     measured.setdefault(name, {})[stage] = values[stage]
     return {
         "item": item,
-        # A challenge may have a lesson's title.
-        "title": f"{'Challenge: ' * (lesson.kind == 'challenge')}{lesson.question or lesson.title}",
+        "title": TITLE_PREFIXES.get(lesson.kind, "") + (lesson.question or lesson.title),
         "minutes": lesson.minutes,
         "steps": [step.id for step in lesson.steps],
         "questions": dict(_questions(library, lesson, measured)),

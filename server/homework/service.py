@@ -26,6 +26,7 @@ from server.lectures.hall import LETTERS
 from server.lectures.order import fields_of
 from server.lessons.assessments import PHASES, describe_form, form_for
 from server.lessons.library import Library
+from server.lessons.practice.kinds import check_numbers
 from server.rooms.limits import HomeworkLimits
 from server.rooms.rate_limit import Bucket, Pace
 from server.rooms.registry import Rooms
@@ -118,6 +119,7 @@ class HomeworkService:
         ]
         for name in names:
             if (item := items.current(library, name)) is None:
+                check_numbers(name.removeprefix("practice/"))
                 raise CommandRefused(f"{name[:80]} isn't available. Reload the page, and choose again.")
             chosen.append(item)
         self._spend(visitor)

@@ -9,6 +9,8 @@ from server.lectures.order_files import EDITOR, find_order
 from server.lectures.slides import Item
 from server.lessons.documents import FOLDERS
 from server.lessons.library import Library
+from server.lessons.lookup import find_practice
+from server.lessons.practice.kinds import PRACTICE_KINDS
 
 OF_THE_PAGE = ("present", "notes", "step", "language", "theme", "")
 """The fields of an address that aren't part of a run's link."""
@@ -35,10 +37,13 @@ def presented(
     link = "&".join(part for part in parts if part.partition("=")[0] not in OF_THE_PAGE)
     step = None
     library.refresh()
-    match path.removeprefix("/").split("/"):
+    parts = path.removeprefix("/").split("/")
+    if parts[0] == "practice" and parts[-1] in PRACTICE_KINDS:
+        parts[-1] = find_practice(parts[-1], fields.get("n")).id
+    match parts:
         case ["teach", name] if name != EDITOR:
             return Presented(find_order(library, name, describe))
-        case [folder, name] if folder in KINDS and name in library.of_kind(KINDS[folder]):
+        case [folder, name] if folder in KINDS and library.named(KINDS[folder], name):
             asked, language = fields.get("step", ""), fields.get("language")
             if library.successor(f"{name}/{asked}") is not None:
                 return None

@@ -10,6 +10,7 @@ from server.lectures.order import Describe, Entry, RunningOrder, fields_of, writ
 from server.lectures.slides import Decks, Slide, own, public
 from server.lessons.images import Images
 from server.lessons.library import Library
+from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS
 from server.lessons.records import Lesson
 from server.lessons.stories.cache import VOCABULARY
 from server.systems import SYSTEMS, TEXTBOOK
@@ -24,6 +25,9 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
     return {
         "lesson": [_with_steps(each) for each in (*library.lessons.values(), *library.outages.values())],
         "question": [_with_steps(each) for each in library.interview.values()],
+        "practice": [
+            {"id": each.id, "title": each.title, "numbers": CLASS_NUMBERS} for each in PRACTICE_KINDS.values()
+        ],
         "scenario": [
             {"id": name, "title": each.title, "group": SYSTEMS.get(each.system, TEXTBOOK).title}
             for name, each in scenarios

@@ -7,13 +7,20 @@ from typing import Any
 
 from server.lessons.library import Library
 from server.lessons.plan import StepPlan
+from server.lessons.practice.kinds import kinds_taught_by, set_of
 from server.lessons.records import Lesson, Step
 from server.lessons.schema import PagePlan, PlannedStep, QuestionScreen
 from server.lessons.screens import screens_of
 from server.lessons.topics import OTHER_TOPIC, grouped
 from server.lessons.translation import BASE, name_of, plain_texts
 
-FOLDERS = {"lesson": "lessons", "interview": "interview", "challenge": "challenges", "outage": "outages"}
+FOLDERS = {
+    "lesson": "lessons",
+    "interview": "interview",
+    "challenge": "challenges",
+    "outage": "outages",
+    "practice": "practice",
+}
 """The address of each kind."""
 NAMES = {"lesson": "lessons", "interview": "questions", "challenge": "challenges", "outage": "outages"}
 """The name that templates and JSON data use for the list of each kind."""
@@ -62,7 +69,7 @@ def document(
         "revision": lesson.revision,
         "previous": _neighbour(library, siblings, place - 1, language),
         "next": _neighbour(library, siblings, place + 1, language),
-        "steps": [_step(step, with_notes) for step in lesson.steps],
+        "steps": [step_document(step, with_notes) for step in lesson.steps],
         "language": lesson.language,
         "languages": languages(library, [lesson]),
     }
@@ -77,15 +84,19 @@ def lesson_page(library: Library, lesson: Lesson, step: str, language: str | Non
         "lesson": document(library, lesson, language=language),
         "plan": page_plan(library.translated(lesson, language)),
         "step": step if lesson.step(step) is not None else None,
-        "place": ids.index(lesson.id) + 1,
+        "place": ids.index(lesson.id) + 1 if ids else 1,
         "count": len(ids),
         "course": course,
+        "practice": set_of(lesson.id) if lesson.kind == "practice" else None,
+        "practice_kinds": kinds_taught_by(lesson.id) if lesson.kind == "lesson" else [],
         "paths": _places_on_paths(library, lesson, language),
     }
 
 
 def _as_listed(library: Library, kind: str) -> list[Lesson]:
     """Return everything of one kind in the order of its page, which groups them by course or by topic."""
+    if kind == "practice":
+        return []
     if kind == "lesson":
         courses: dict[str | None, list[Lesson]] = {None: []}
         for lesson in library.lessons.values():
@@ -267,6 +278,7 @@ def _neighbour(
     return {"id": siblings[place].id, "title": library.translated(siblings[place], language).title}
 
 
-def _step(step: Step, with_notes: bool) -> dict[str, Any]:
+def step_document(step: Step, with_notes: bool = False) -> dict[str, Any]:
+    """Return a step for its page."""
     blocks = [block.page() for block in step.blocks if with_notes or not block.is_for_presenter]
     return {"id": step.id, "title": step.title, "words": step.words, "blocks": blocks}

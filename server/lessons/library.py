@@ -26,6 +26,7 @@ from server.lessons.loader import load_glossary, load_lesson, load_misconception
 from server.lessons.markdown import render
 from server.lessons.moved import MOVED, Successor, load_moved
 from server.lessons.opening import Scenes
+from server.lessons.practice.kinds import check_numbers, set_of
 from server.lessons.records import Lesson, Misconception, Step, Term
 from server.lessons.stories.corrections import Correction, load_corrections
 from server.lessons.stories.story import SystemsStory, load_story
@@ -265,6 +266,7 @@ class Library:
         Raises `CommandRefused` if there's none with this id."""
         lesson = self._any(name)
         if lesson is None:
+            check_numbers(name)
             for fault in (each for kind in KINDS if (each := self.fault(kind, name)) is not None):
                 raise CommandRefused(fault.says)
             known = ", ".join(each for kind in KINDS for each in self.of_kind(kind)) or "none"
@@ -285,7 +287,17 @@ class Library:
         )
 
     def _any(self, name: str) -> Lesson | None:
-        return next((found for kind in KINDS if (found := self.of_kind(kind).get(name))), None)
+        return next((found for kind in (*KINDS, "practice") if (found := self.named(kind, name))), None)
+
+    def named(self, kind: str, name: str) -> Lesson | None:
+        """Return the lesson of one kind with this id, if any. Practice questions are made from the id."""
+        if kind != "practice":
+            return self.of_kind(kind).get(name)
+        if (questions := set_of(name)) is None:
+            return None
+        from server.lessons.practice.generation import practice_lesson  # Most visits don't need it.
+
+        return practice_lesson(questions)
 
     def locate(self, lesson: Lesson, name: str, language: str | None = None) -> tuple[Lesson, Step] | None:
         """Return the lesson's step `name` or, if it has moved, its successor, which may be in another lesson.

@@ -8,6 +8,7 @@ from server.cluster.commands import CommandRefused
 from server.lessons import documents
 from server.lessons.cases.records import DesignCase
 from server.lessons.library import Broken, Library, scene_id
+from server.lessons.practice.kinds import PracticeSet, read_set
 from server.lessons.records import Lesson
 from server.lessons.stories.story import SystemsStory
 
@@ -32,11 +33,19 @@ def left_out(called: str, fault: Broken) -> BrokenFile:
 def find_lesson(library: Library, kind: str, name: str) -> Lesson:
     """Return a lesson, question or challenge as it's on disk now. Raises `NoSuchPage` or `BrokenFile`."""
     library.refresh()
-    lesson = library.of_kind(kind).get(name)
+    lesson = library.named(kind, name)
     if lesson is None:
         _raise_if_broken(library, kind, name)
         raise NoSuchPage(f"There is no {_noun(kind)} called {name[:60]} here.")
     return lesson
+
+
+def find_practice(kind: str, numbers: str | None) -> PracticeSet:
+    """Return the practice questions that an address names. Raises `NoSuchPage`."""
+    try:
+        return read_set(kind, numbers)
+    except CommandRefused as problem:
+        raise NoSuchPage(str(problem)) from None
 
 
 def find_case(library: Library, name: str) -> DesignCase:

@@ -53,7 +53,7 @@ class LessonPosition:
         if not self.is_ready:
             return None
         lesson = self.session.lesson
-        on_disk = self.library.of_kind(lesson.kind).get(lesson.id)
+        on_disk = self.library.named(lesson.kind, lesson.id)
         if on_disk is not None:  # It's missing while its author has a mistake in the file.
             self.session.tell_revision(self.library.translated(on_disk, lesson.language).revision)
         return self.session.document()

@@ -90,7 +90,7 @@ class Lesson:
     """A lesson, an interview question, a challenge or an outage."""
 
     kind: str
-    """lesson, interview, challenge, outage, or assessment for a form of the ten-question check."""
+    """lesson, interview, challenge, outage, practice, or assessment for a form of the ten-question check."""
     id: str
     number: int
     """Its position in the course, from the file's name."""

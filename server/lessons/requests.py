@@ -165,7 +165,7 @@ def _arrival(
 ) -> Plan:
     """Return the plan for a step's new run. A finished step opens at its end, which its words describe."""
     may_be_finished = memory and step.id in memory.get("finished", [step.id])
-    if may_be_finished and lesson.kind in ("lesson", "outage"):
+    if may_be_finished and lesson.kind in ("lesson", "outage", "practice"):
         record = carried_over(library, lesson, memory)
         # After an edit, it may have a new prediction that its end would give away.
         is_answered = all(each.id in record.answers for each in step.questions if each.is_prediction)

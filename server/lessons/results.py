@@ -286,7 +286,8 @@ def _offers(session: Session) -> dict[str, Any] | None:
     scene = session.plan.scene
     if session.is_home and (scene.lock or scene.only is not None):
         return _limits(scene.lock, scene.only)
-    needs_none = session.is_home and session.lesson.kind in ("lesson", "outage") and session.step.task is None
+    is_guided = session.lesson.kind in ("lesson", "outage", "practice")
+    needs_none = session.is_home and is_guided and session.step.task is None
     return _limits((), ()) if needs_none else None
 
 

@@ -145,7 +145,7 @@ class LessonState(TypedDict):
     """A learner's progress in a lesson, an interview question, a challenge or an outage."""
 
     id: str
-    kind: Literal["lesson", "interview", "challenge", "outage"]
+    kind: Literal["lesson", "interview", "challenge", "outage", "practice"]
     revision: str
     step: str
     goal: LessonGoal | None

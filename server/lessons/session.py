@@ -388,6 +388,8 @@ class Session:
             return self.memory.answers.get(question.id) != question.answer
         if question.is_observation and not results.is_measured(question, self.memory.measured):
             return False  # It asks what the learner saw, and nothing has happened yet.
+        if self.lesson.kind == "practice" and question.id in self.memory.answers:  # It's marked.
+            return self.act is None and question.id not in self.memory.measured
         return results.result(question, self.memory.answers, self.memory.measured) is None
 
     # --- the page ---

@@ -12,6 +12,7 @@ from server.lessons.cases.play import CaseRun, stored_request
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.play import LessonPlay
 from server.lessons.position import LESSON_LINE, OWN_LINES
+from server.lessons.practice.kinds import set_of
 from server.lessons.requests import LessonRequest, Plan
 from server.playground.cures import find_result
 from server.rooms.broadcast import Delivery, Tab
@@ -316,4 +317,7 @@ def _other_progress(old: Room, start: Start) -> dict[str, dict[str, Any]]:
             kept[old.start.lesson] = memory
     if start.lesson is not None:
         kept.pop(start.lesson, None)
-    return dict(list(kept.items())[-LESSONS_KEPT_MAX:])
+    # Each practice question is a lesson, and an evening of them mustn't push out the real ones.
+    practice = [name for name in kept if set_of(name)]
+    lessons = [name for name in kept if name not in practice]
+    return {name: kept[name] for names in (practice, lessons) for name in names[-LESSONS_KEPT_MAX:]}

@@ -108,6 +108,15 @@ class LabRow:
 
 
 @dataclass(frozen=True, slots=True)
+class PracticeRow:
+    """The first answer to a practice question, and how many in a row were right with it."""
+
+    answer: Name
+    streak: Count | None
+    at: Count
+
+
+@dataclass(frozen=True, slots=True)
 class ProgressDocument:
     """The progress document that `static/js/learner/progress-format.js` describes."""
 
@@ -119,3 +128,4 @@ class ProgressDocument:
     cases: Annotated[dict[DrillKey, CaseRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)
     plans: Annotated[dict[DrillKey, PlanRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)
     lab: Annotated[dict[StageKey, LabRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)
+    practice: Annotated[dict[DrillKey, PracticeRow], MaxLen(ROWS_MAX)] = field(default_factory=dict)

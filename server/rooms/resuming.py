@@ -25,7 +25,13 @@ from server.run.branches import Branches
 from server.run.replay import play_again
 from server.run.start import Start
 
-NOUNS = {"lesson": "lesson", "interview": "question", "challenge": "challenge", "outage": "outage"}
+NOUNS = {
+    "lesson": "lesson",
+    "interview": "question",
+    "challenge": "challenge",
+    "outage": "outage",
+    "practice": "question",
+}
 UPDATED = "This {} has been updated since you were here, and you're back where you left off."
 BEGUN_AGAIN = (
     "This {} has changed since you were here, so the step starts again with the answers that still apply."

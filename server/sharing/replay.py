@@ -30,6 +30,7 @@ def renderer() -> Callable[..., str]:
     from jinja2 import Environment, FileSystemLoader  # A site's engine fetches it only when it's needed.
 
     templates = Environment(loader=FileSystemLoader(paths.folder("templates")), autoescape=True)
+    templates.filters["with_images"] = str  # The only lessons here are generated ones, without images.
     return lambda name, **values: templates.get_template(name).render(values)
 
 

@@ -39,6 +39,7 @@ from server.web import (
     manual,
     monitoring,
     pages,
+    practice,
     progress,
     real,
     reviews,
@@ -116,6 +117,7 @@ def create_app(rooms: Rooms, catalogue: Catalogue, *, async_mode: str = "threadi
     service = host.service
     _add_data(app, catalogue)
     lessons.add_routes(app, catalogue.library, visitors)
+    practice.add_routes(app, catalogue.library, visitors)
     images.add_routes(app, catalogue.library)
     cases.add_routes(app, catalogue.library, visitors)
     on_first_use: Any = LocalProxy(lambda: service.experiments)  # They need the whole explorer.

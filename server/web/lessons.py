@@ -21,8 +21,8 @@ TRANSLATED = {
     "lesson_read",
     "interview_drill",
     "interview_sheet",
-    *FOLDERS.values(),
-    *(f"{kind}_{what}" for kind in FOLDERS for what in ("page", "print")),
+    *(FOLDERS[kind] for kind in NAMES),
+    *(f"{kind}_{what}" for kind in NAMES for what in ("page", "print")),
 }
 """Endpoints whose pages can be translated."""
 
@@ -35,7 +35,7 @@ def add_routes(app: flask.Flask, library: Library, visitors: Visitors) -> None:
             values["language"] = asked_language(library)
 
     app.url_defaults(keep_language)
-    for kind in FOLDERS:
+    for kind in NAMES:
         _add_kind(app, library, kind, visitors)
     app.add_template_filter(by_topic)
     _add_drill(app, library, visitors)

@@ -10,6 +10,7 @@ from typing import Annotated, Any, Literal, NotRequired, TypedDict
 from server.configurations.schema import FaultRow, Setup, SetupAdvice
 from server.explore.sweeps.results import Spread
 from server.lectures.slides.schema import DragTrack, Slide, SlideRecording
+from server.lessons.schema import PagePlan
 from server.lessons.stories.film import Film
 from server.playground.cures import CureFrame
 from server.playground.elections import TypedLogs, Winners
@@ -304,10 +305,20 @@ class PreviewedSlides(TypedDict):
 
 
 class PrintedOrder(TypedDict):
-    """A draft's handout, on a site of plain files."""
+    """A draft's handout or a practice sheet, on a site of plain files."""
 
     ok: Literal[True]
     html: str
+
+
+class PracticeSteps(TypedDict):
+    """Practice questions for a lesson's panel, on a site of plain files."""
+
+    ok: Literal[True]
+    html: str
+    lesson: str
+    revision: str
+    plan: PagePlan
 
 
 class TransferCode(TypedDict):
@@ -357,6 +368,8 @@ ANSWERS: dict[str, object] = {
     "teach/order.json": OpenedOrder | Refused,
     "teach/preview.json": PreviewedSlides | Refused,
     "teach/new/print*": PrintedOrder | Refused,
+    "practice/*/print*": PrintedOrder | Refused,
+    "practice/*/steps.json*": PracticeSteps | Refused,
     "progress": TransferCode | Refused,
     "progress/fetch": TransferredProgress | Refused,
     "real/*": RealAnswer,

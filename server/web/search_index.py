@@ -17,6 +17,7 @@ from server.configurations.formats import FORMATS
 from server.lectures.order import RunningOrder
 from server.lessons.documents import FOLDERS
 from server.lessons.library import Library
+from server.lessons.practice.kinds import PRACTICE_KINDS
 from server.lessons.records import Lesson, Step
 from server.systems import SYSTEMS, TEXTBOOK
 from server.web import manual_pages
@@ -141,6 +142,9 @@ def _practice(
             kind="case", address=f"interview/cases/{case.id}", title=case.title, text=case.about,
             names="system design", words=case.opening,
         )  # fmt: skip
+    for kind in PRACTICE_KINDS.values():
+        address, names = f"practice/{kind.id}", "practice exercise"
+        yield SearchEntry(kind="practice", address=address, title=kind.title, text=kind.about, names=names)
     for name, title in experiments.items():
         yield SearchEntry(kind="experiment", address=f"experiments/{name}", title=title, names=name)
     for name, lecture in lectures.items():

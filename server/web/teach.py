@@ -10,15 +10,13 @@ import flask
 from werkzeug.exceptions import BadRequest
 
 from server.api.halls import check_sent
-from server.api.handouts import answer_sheet, own_sheet, sheet
+from server.api.handouts import answer_sheet, order_of, own_sheet, practice_sheet, sheet
 from server.api.routes import SENT_ORDER_BYTES_MAX
 from server.api.service import Service
 from server.cluster.commands import CommandRefused
 from server.lectures import editing, order
 from server.lectures.order_files import EDITOR, all_orders, find_order
-from server.lectures.slides import Item
 from server.lessons import documents, lookup
-from server.lessons.records import Lesson
 from server.web import routing
 from server.web.lessons import asked_language
 from server.web.pages import page
@@ -85,13 +83,16 @@ def _add_sheets(app: flask.Flask, service: Service, visitors: Visitors) -> None:
         language = asked_language(library)
         lesson = library.translated(lookup.find_lesson(library, kind, name), language)
         noun = documents.NAMES[kind].removesuffix("s").title()
-        return printed(partial(sheet, service, _order_of(lesson, language)), noun=noun, language=language)
+        return printed(partial(sheet, service, order_of(lesson, language)), noun=noun, language=language)
+
+    def practice_print(name: str) -> flask.Response:
+        return printed(partial(practice_sheet, service, name, flask.request.args.get("n")))
 
     def lesson_read(name: str) -> flask.Response:
         language, lesson = asked_language(library), lookup.find_lesson(library, "lesson", name)
 
         def article(is_unfolded: bool) -> Work[dict[str, Any]]:
-            values = yield from sheet(service, _order_of(lesson, language), True)
+            values = yield from sheet(service, order_of(lesson, language), True)
             return values | {"is_article": True, "is_unfolded": is_unfolded}
 
         return printed(article, "article.html", **documents.lesson_page(library, lesson, "", language))
@@ -106,12 +107,7 @@ def _add_sheets(app: flask.Flask, service: Service, visitors: Visitors) -> None:
     app.add_url_rule("/interview/sheet", "interview_sheet", interview_sheet)
     app.add_url_rule(f"/teach/{EDITOR}/print", "lecture_own_print", own_print, methods=["GET", "POST"])
     app.add_url_rule("/teach/<name>/print", "lecture_print", lecture_print)
-    for kind, folder in documents.FOLDERS.items():
+    app.add_url_rule("/practice/<name>/print", "practice_print", practice_print)
+    for kind in documents.NAMES:
+        folder = documents.FOLDERS[kind]
         app.add_url_rule(f"/{folder}/<name>/print", f"{kind}_print", partial(lesson_print, kind))
-
-
-def _order_of(lesson: Lesson, language: str | None) -> order.RunningOrder:
-    item = Item("question" if lesson.kind == "interview" else "lesson", lesson.id, language=language)
-    return order.RunningOrder(
-        lesson.question or lesson.title, lesson.minutes, (order.Entry(item),), lesson.goal
-    )

@@ -228,7 +228,8 @@ def _values(scenario: Scenario) -> dict[str, str | None]:
 def _other_settings(scenario: Scenario) -> Iterator[dict[str, str | int | bool]]:
     """Yield the scenario's settings without each of its own, and then with each that the card may advise."""
     own = scenario.settings
-    for name in (each for each in own if each not in ("system", "nodes", "clients", "logs", "terms")):
+    premises = ("system", "nodes", "clients", "logs", "terms", "elections")
+    for name in (each for each in own if each not in premises):
         yield {other: value for other, value in own.items() if other != name}
     advised = {each.label: each for kind in TITLES for each in candidates(scenario.system, kind)}
     for candidate in (each for each in advised.values() if each.fits(scenario)):

@@ -13,6 +13,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `browser.py`: time from click to paint and frames per second, compared with the bare pages of `echo.py`.
 - `sweeping.py`: how long a sweep takes on two cores.
 - `explaining.py`: how long *Why?* takes.
+- `practising.py`: how long a new practice question takes.
 - `losses.py`: how long the search for a lost write takes.
 - `lab.py`: how long `lab check` takes for all six stages. `lab_page.py` times the lab in a browser.
 - `crowd.py`: how late events are when many rooms are open, and what a very busy one costs.
@@ -55,6 +56,7 @@ from . import (
     losses,
     neighbours,
     pipeline,
+    practising,
     real,
     replaying,
     slow_phone,
@@ -81,6 +83,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "class": classroom.whole_class,
     "sweep": sweeping.sweep,
     "why": explaining.why,
+    "practice": practising.practice,
     "search": losses.search,
     "lab": lambda: [*lab.lab(), *lab_page.in_browser()],
     "shards": crowd.shards,

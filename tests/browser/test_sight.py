@@ -27,6 +27,8 @@ PLAIN_PAGES = [
     "/interview/drill",
     "/outages",
     "/challenges",
+    "/practice",
+    "/practice/failover-loss?n=2",
     "/experiments",
     "/systems",
     "/systems/mistakes",

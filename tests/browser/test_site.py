@@ -16,7 +16,7 @@ from playwright.sync_api import BrowserContext, Page, expect
 from server.web.site.command import site_files
 from server.web.site.folder import Files
 from tests.browser.conftest import MakeContext
-from tests.support.browser import journeys
+from tests.support.browser import journeys, practice
 from tests.support.browser.exercise import solve_figure_7
 from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
 from tests.support.browser.sharing import downloaded
@@ -37,7 +37,7 @@ FOLDERS = [ROOT / "tests/support/lessons", ROOT / "tests/support/questions"]
 KEPT = "|".join([LESSONS[0], "sample", "usual", "async-loss", "failover-in-20-minutes", "new", "slides"])
 WANTED = re.compile(
     rf"[^/]*|(lessons|interview|embed|teach)/({KEPT})|(lessons/sample|teach/new)/print|experiments/.*"
-    "|interview/cases/comments|embed/lag"
+    "|interview/cases/comments|embed/lag|practice/.*"
 )
 """Handouts and recordings take most of a build's time, so most lessons are left out."""
 STARTS_ENGINE = re.compile(r"/(play|(lessons|interview)/[^/?]+)?(\?|$)|http.*play")
@@ -99,6 +99,9 @@ test_back_goes_a_step_back = journeys.test_back_goes_a_step_back_and_changes_no_
 test_killing_the_leader_makes_another = journeys.test_killing_the_leader_makes_another
 test_a_lost_write_is_red_and_explained = journeys.test_a_lost_write_is_red_and_explained
 test_write_counts_on_after_a_reload = journeys.test_write_counts_on_after_a_reload
+test_practice = practice.test_three_right_in_a_row_master_a_kind
+test_practice_sheet = practice.test_a_practice_sheet_keeps_its_questions_for_the_key
+test_practice_wall = practice.test_a_practice_question_is_presented
 test_step_by_step = journeys.test_step_by_step
 test_a_reload_keeps_answers = journeys.test_what_explains_comes_after_the_answers_and_a_reload_keeps_them
 test_a_question_is_answered_compared_and_played = journeys.test_a_question_is_answered_compared_and_played

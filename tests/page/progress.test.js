@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import test, { beforeEach } from "node:test";
 
+import { masteryOf, nextNumber, noteAnswer } from "../../static/js/learner/mastery.js";
 import { decoded, exported, imported } from "../../static/js/learner/progress-file.js";
 import * as progress from "../../static/js/learner/progress.js";
 import { dueWords, goneWords, sortDue, waitingWords } from "../../static/js/lessons/review-words.js";
@@ -59,7 +60,16 @@ test("saving keeps every row and field that this version can't read", () => {
   assert.deepEqual(Object.keys(load().steps), ["unknown/step@9", "lag/bet@3"]);
   finish("lag/bet@3");
   odd.steps["lag/bet@3"].done = true;
-  assert.deepEqual(saved(), { version: 1, quizzes: {}, drills: {}, cases: {}, plans: {}, lab: {}, ...odd });
+  assert.deepEqual(saved(), {
+    version: 1,
+    quizzes: {},
+    drills: {},
+    cases: {},
+    plans: {},
+    lab: {},
+    practice: {},
+    ...odd,
+  });
 });
 
 test("progress from a newer version is left untouched, and can still be saved to a file", () => {
@@ -199,4 +209,33 @@ test("of two versions of a lab's code the later one wins, and a pass is never lo
     assert.match(imported(JSON.stringify({ version: 1, lab: { 3: incoming } })), /1 lab stage/);
     assert.deepEqual(load().lab, { 3: { ...newer, passed: true, hints: 2 } });
   }
+});
+
+const practise = (number, answer, correct) =>
+  update((all) => noteAnswer(all, "ok-wait", number, answer, correct, 5));
+const mastery = () => masteryOf(load(), "ok-wait");
+
+test("a kind is mastered after three right in a row, and stays so on another device", () => {
+  for (const [number, answer] of [..."aabaa"].entries()) practise(number + 1, answer, ["a"]);
+  assert.equal(mastery().says, "2 of 3 right in a row");
+  practise(6, "a", ["a"]);
+  practise(7, "b", ["a"]);
+  const file = exported();
+  storage.clear();
+  practise(6, "b", ["a"]);
+  assert.match(imported(file), /7 practice questions/);
+  assert.equal(mastery().says, "✓ Mastered");
+  assert.equal(masteryOf(load(), "who-can-win").answered, 0);
+});
+
+test("only a practice question's first answer counts, even if its run was abandoned", () => {
+  for (let time = 0; time < 3; time++) practise(1, "a", ["a"]);
+  assert.equal(mastery().streak, 1);
+  practise(2, "b", undefined);
+  practise(2, "a", ["a"]);
+  assert.equal(mastery().streak, 0);
+  assert.deepEqual(
+    [0, 3, 4].map((after) => nextNumber(load(), "ok-wait", after, 4)),
+    [3, 4, 3],
+  );
 });

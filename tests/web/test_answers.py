@@ -18,7 +18,7 @@ pytestmark = pytest.mark.slow
 ORDER = json.dumps({"title": "Mine", "order": [{"slide": "Hello"}]})
 TYPED_IN_PYTHON = {"recordings/*", "track.json*", "cure.json*", "why.json*", "winners.json*"}
 """mypy holds these to their types."""
-NOT_SERVED_HERE = {"real/*", "teach/new/print*"}
+NOT_SERVED_HERE = {"real/*", "teach/new/print*", "practice/*/print*"}
 
 
 def test_every_answer_has_its_declared_type():
@@ -41,6 +41,7 @@ def test_every_answer_has_its_declared_type():
     lesson, step = next(each for each in steps if any(isinstance(block, Drag) for block in each[1].blocks))
     ask(f"drags/{lesson.id}/en/{step.id}.json")
     ask("interview/explain-leader-follower.json")
+    ask("practice/ok-wait/steps.json?n=2")
     ask("embed/slides.json?vote")
     ask("experiments/timeout/results.json?runs=1")
     ask("experiments/timeout/given.json")
@@ -49,7 +50,9 @@ def test_every_answer_has_its_declared_type():
     ask("teach/order.json", ORDER)
     ask("teach/preview.json", ORDER)
     ask("halls", json.dumps({"order": ORDER}))
-    kept = ask("progress", json.dumps({"version": 1, "steps": {}, "quizzes": {}, "drills": {}, "challenges": {}}))
+    kept = ask(
+        "progress", json.dumps({"version": 1, "steps": {}, "quizzes": {}, "drills": {}, "challenges": {}})
+    )
     ask("progress/fetch", json.dumps({"code": kept["code"]}))
     answer = ask("configuration/read.json", "synchronous_commit = on\nwork_mem = 4MB")
     while answer.get("next"):

@@ -35,6 +35,7 @@ def browser(harness: Harness, library: Library) -> FlaskClient:
         ("/lessons", "Learn", "Lessons"),
         ("/lessons/lag", "Learn", None),
         ("/lessons/lag/print", "Learn", None),
+        ("/practice", "Learn", "Practice"),
         ("/challenges", "Learn", "Challenges"),
         ("/challenges/nowhere", "Learn", None),
         ("/experiments", "Learn", "Experiments"),

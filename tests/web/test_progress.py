@@ -44,6 +44,10 @@ WHOLE: dict[str, Any] = {
     "challenges": {"two-leaders@1": {"best": 2, "at": 1_700_000_000_000}},
     "cases": {"ticket-shop": CASE},
     "plans": {"interview": PLAN},
+    "practice": {
+        "ok-wait-3": {"answer": "a", "streak": 3, "at": 1},
+        "ok-wait-4": {"answer": "b", "streak": None, "at": 2},
+    },
     "lab": {
         "1": {"code": "class Replica(Node):\n    pass", "passed": False, "hints": 1, "at": 1_700_000_000_000}
     },

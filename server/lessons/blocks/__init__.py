@@ -67,6 +67,7 @@ BLOCKS = {
     "interview": INTERVIEW,
     "challenge": CHALLENGE,
     "outage": OUTAGE,
+    "practice": LESSON,
     "assessment": ASSESSMENT,
 }
 """The blocks that each kind of file can contain, by name."""

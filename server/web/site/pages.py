@@ -13,7 +13,7 @@ from werkzeug.exceptions import HTTPException
 from server import paths
 from server.api import routes
 from server.lessons import images
-from server.lessons.documents import FOLDERS
+from server.lessons.documents import FOLDERS, NAMES
 from server.rooms.catalogue import Catalogue
 from server.web.app import create_app, open_rooms
 from server.web.lab import sandbox
@@ -120,7 +120,7 @@ class Pages:
 
     def _data(self) -> Iterator[Address]:
         """Yield the JSON that depends on the lessons alone."""
-        names = {f"{kind}_data": self._library.of_kind(kind) for kind in FOLDERS}
+        names = {f"{kind}_data": self._library.of_kind(kind) for kind in NAMES}
         for rule in self._app.url_map.iter_rules():
             if rule.endpoint in routes.WRITTEN and rule.rule.endswith(".json") and "<key>" not in rule.rule:
                 for name in names.get(rule.endpoint, self._library.design_cases) if rule.arguments else [""]:
@@ -138,6 +138,8 @@ class Pages:
             endpoint, _ = self._app.url_map.bind("").match(f"/{address.path}")
         except HTTPException:
             return None
+        if endpoint == "practice_print":  # The engine makes the sheet that the query asks for.
+            return self.render("teach/handout.html", practice_kind=address.path.split("/")[1])
         if endpoint in routes.NEEDS_SERVER:
             return self.render("missing.html", says=routes.needs_server(routes.NEEDS_SERVER[endpoint][1]))
         response = self._get(address, may_be_missing=True)
@@ -192,7 +194,7 @@ class Pages:
     def _recordings(self, address: Address, html: str) -> dict[str, str]:
         """Record a page's first seconds if it has a room. Return the files, by the step in its address."""
         found = re.search(r'<body[^>]* data-page="(home|play|compare|real|lesson|embed|case)"', html)
-        if found is None:
+        if found is None or address.path.startswith("practice/"):  # There, the query names the run.
             return {}
         page, name = found[1], address.path.partition("/")[2].removeprefix("cases/")
         asked: dict[str, list[preludes.Request]] = {"": []}

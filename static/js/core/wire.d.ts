@@ -27,6 +27,8 @@ type AnswerTo<T extends string> =
   T extends `teach/order.json` ? OpenedOrder | Refused :
   T extends `teach/preview.json` ? PreviewedSlides | Refused :
   T extends `teach/new/print${string}` ? PrintedOrder | Refused :
+  T extends `practice/${string}/print${string}` ? PrintedOrder | Refused :
+  T extends `practice/${string}/steps.json${string}` ? PracticeSteps | Refused :
   T extends `progress` ? TransferCode | Refused :
   T extends `progress/fetch` ? TransferredProgress | Refused :
   T extends `real/${string}` ? RealAnswer :
@@ -317,10 +319,19 @@ interface PreviewedSlides {
   slides: Slide[];
 }
 
-/** A draft's handout, on a site of plain files. */
+/** A draft's handout or a practice sheet, on a site of plain files. */
 interface PrintedOrder {
   ok: true;
   html: string;
+}
+
+/** Practice questions for a lesson's panel, on a site of plain files. */
+interface PracticeSteps {
+  ok: true;
+  html: string;
+  lesson: string;
+  revision: string;
+  plan: PagePlan;
 }
 
 /** The code under which progress is kept, and for how long. */
@@ -1692,7 +1703,7 @@ interface LessonOffers {
 /** A learner's progress in a lesson, an interview question, a challenge or an outage. */
 interface LessonState {
   id: string;
-  kind: "lesson" | "interview" | "challenge" | "outage";
+  kind: "lesson" | "interview" | "challenge" | "outage" | "practice";
   revision: string;
   step: string;
   goal: LessonGoal | null;

@@ -11,7 +11,20 @@ const form = /** @type {HTMLFormElement} */ (byId("new-homework"));
 const chosen = () => /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll("[name=item]:checked")]);
 const isOn = (/** @type {string} */ name) => new FormData(form).has(name);
 
+/** Give the items of practice questions the numbers that were typed. Each question takes a minute. */
+function numberPractice() {
+  const { value, validity } = /** @type {HTMLInputElement} */ (byId("practice-numbers"));
+  const [first, last = first] = value.split("-").map(Number);
+  for (const box of validity.valid ? form.querySelectorAll("input") : []) {
+    if (!box.matches("[name=item][value^='practice/']")) continue;
+    box.value = box.value.replace(/\d[\d-]*$/, first === last ? `${first}` : `${first}-${last}`);
+    box.dataset.minutes = String(Math.max(1, last - first + 1));
+    setText(box.parentElement?.querySelector(".hint") ?? null, `${box.dataset.minutes} min`);
+  }
+}
+
 function drawTotal() {
+  numberPractice();
   const items = chosen();
   const minutes = items.reduce((sum, each) => sum + Number(each.dataset.minutes), 0);
   const total = minutes + (isOn("has_check") ? CHECK_MINUTES : 0);
@@ -43,7 +56,10 @@ function drawOwn() {
   byId("own").hidden = rows.length === 0;
 }
 
-form.onchange = drawTotal;
+// A browser can't point at a field that's folded away.
+byId("practice-numbers").oninvalid = () =>
+  byId("practice-numbers").closest("details")?.setAttribute("open", "");
+form.oninput = drawTotal;
 form.onsubmit = saying("set-says", async () => {
   setText(byId("total"), "Running the simulator to measure the right answers…");
   const { homework, secret } = await ask("create", {

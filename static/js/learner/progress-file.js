@@ -50,6 +50,7 @@ export function imported(text, what = "This file") {
     some(incoming.drills, "interview answer"),
     some(incoming.cases, "design case"),
     some(incoming.lab, "lab stage"),
+    some(incoming.practice, "practice question"),
     plan?.date && plan.date === load().plans.interview?.date && "your interview plan",
   ];
   return `Added: ${added.filter(Boolean).join(", ")}.`;
@@ -79,6 +80,11 @@ function merge(progress, incoming) {
     const [passed, hints] = [own.passed || record.passed, Math.max(own.hints, record.hints)];
     progress.lab[key] = { ...(record.at > own.at ? record : own), passed, hints };
   }
+  keepBetter(
+    progress.practice,
+    incoming.practice,
+    (record, own) => (record.streak ?? -1) > (own.streak ?? -1),
+  );
   keepBetter(progress.challenges, incoming.challenges, (record, own) => record.best < own.best);
 }
 

@@ -10,6 +10,7 @@ export const TABLES = /** @type {const} */ ([
   "cases",
   "plans",
   "lab",
+  "practice",
 ]);
 /** The levels that a person can choose for each skill in the debrief of a design case, lowest first. */
 export const LEVELS = /** @type {const} */ (["junior", "senior", "staff"]);
@@ -17,7 +18,7 @@ const ROWS_MAX = 5000;
 /** Keys of steps are `lesson/step@rev`; keys of quiz questions are `lesson/step@rev#question`. */
 const STEP_KEY = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}@\d{1,6}$/;
 const QUIZ_KEY = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}@\d{1,6}#[a-z0-9-]{1,60}$/;
-/** Keys of interview questions, cases and plans are their ids. */
+/** Keys of interview and practice questions, cases and plans are their ids. */
 const ID = /^[a-z0-9-]{1,60}$/;
 const DATE = /^\d{4}-\d\d-\d\d$/;
 const NAMES_MAX = 500;
@@ -66,7 +67,8 @@ export const CODE_CHARACTERS_MAX = 20_000;
  */
 /** @typedef {{ best: number, at: number }} ChallengeRecord the fewest commands, and the time of that attempt */
 /** @typedef {{ code: string | null, passed: boolean, hints: number, at: number }} LabRecord `at` is when the code last changed */
-/** @typedef {{ version: 1, steps: Record<string, StepRecord>, quizzes: Record<string, QuizRecord>, drills: Record<string, DrillRecord>, challenges: Record<string, ChallengeRecord>, cases: Record<string, CaseRecord>, plans: Record<string, PlanRecord>, lab: Record<string, LabRecord> }} Progress */
+/** @typedef {{ answer: string, streak: number | null, at: number }} PracticeRecord `streak` counts the right answers in a row up to this one; null until its run has ended */
+/** @typedef {{ version: 1, steps: Record<string, StepRecord>, quizzes: Record<string, QuizRecord>, drills: Record<string, DrillRecord>, challenges: Record<string, ChallengeRecord>, cases: Record<string, CaseRecord>, plans: Record<string, PlanRecord>, lab: Record<string, LabRecord>, practice: Record<string, PracticeRecord> }} Progress */
 
 /** @returns {Progress} */
 export const nothing = () => ({
@@ -78,6 +80,7 @@ export const nothing = () => ({
   cases: {},
   plans: {},
   lab: {},
+  practice: {},
 });
 
 /** Return whether a newer version of the app wrote this progress. @param {any} found */
@@ -162,6 +165,11 @@ export function validRows(found, complain = () => {}) {
       code: typeof row.code === "string" ? row.code.slice(0, CODE_CHARACTERS_MAX) : null,
       passed: row.passed === true,
       hints: Math.floor(count(row.hints)),
+      at: count(row.at),
+    })),
+    practice: table("practice", ID, (row) => ({
+      answer: String(row.answer).slice(0, 60),
+      streak: row.streak === null ? null : Math.floor(count(row.streak)),
       at: count(row.at),
     })),
     plans: table("plans", ID, (row) =>

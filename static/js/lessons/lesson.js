@@ -55,6 +55,8 @@ export class LessonPanel {
   /** The step that the browser's Back or Forward has asked for, until it's shown. @type {string | undefined} */
   #returnsTo;
   isPlain = document.body.hasAttribute("data-plain");
+  /** False for a panel that keeps its own kind of progress. */
+  remembersSteps = true;
 
   /** @param {Page} page */
   constructor(page) {
@@ -298,7 +300,7 @@ export class LessonPanel {
     const lesson = { ...state, done: this.doneSteps(state) };
     Object.assign(locale, { language: lesson.language ?? "", english: lesson.english });
     this.#draw(lesson, before);
-    remember(this.id, this.rev, lesson, before, this.questions);
+    if (this.remembersSteps) remember(this.id, this.rev, lesson, before, this.questions);
     document.dispatchEvent(new CustomEvent("lesson:changed", { detail: lesson }));
     // In a step that's already done, each block has just asked to be in view. It opens at its top all the same.
     if (isOpening && !isInterview) requestAnimationFrame(scrollToTop);
@@ -389,7 +391,7 @@ export class LessonPanel {
     document.dispatchEvent(new CustomEvent("lesson:step"));
     if (!isFirst && this.#follows) byId(`title-${id}`).focus({ preventScroll: true });
     this.#follows = this.isReturning;
-    rememberVisit(this.id, this.rev, id);
+    if (this.remembersSteps) rememberVisit(this.id, this.rev, id);
     this.page.stage.set({ topics: this.current.topics });
     if (isInterview) return; // There, the focus changes with each sentence.
     const focus = this.current.element.querySelector("[data-focus]");

@@ -2,7 +2,13 @@
 import { address } from "../core/connection.js";
 import { isOutsideLink, mayReplace } from "../links/outside-link.js";
 
-const FOLDERS = { lesson: "lessons", interview: "interview", challenge: "challenges", outage: "outages" };
+const FOLDERS = {
+  lesson: "lessons",
+  interview: "interview",
+  challenge: "challenges",
+  outage: "outages",
+  practice: "practice",
+};
 
 /** Return whether the page's address would do that. @param {Page["store"]} store @param {DOMStringMap} wanted of the page's lesson */
 export function wouldReplaceWork({ lesson, undo }, wanted) {
@@ -21,8 +27,10 @@ export function wouldReplaceWork({ lesson, undo }, wanted) {
 export async function mayLeave({ id, kind, step, language }, wanted) {
   if (await mayReplace("run")) return true;
   const query = new URLSearchParams({ step, ...(language && { language }) });
+  const [, name = id, numbers] = (kind === "practice" && /^(\D+)-(.+)$/.exec(id)) || [];
+  if (numbers) query.set("n", numbers);
   // A homework's page has an address of its own.
   const isHere = id === wanted.lesson && (language ?? "") === (wanted.language ?? "");
-  location.replace(isHere ? `?${query}` : address(`${FOLDERS[kind]}/${id}?${query}`));
+  location.replace(isHere ? `?${query}` : address(`${FOLDERS[kind]}/${name}?${query}`));
   return false;
 }

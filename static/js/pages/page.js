@@ -380,7 +380,9 @@ const PANELS = {
   lesson: async () =>
     "interview" in document.body.dataset
       ? (await import("../interview/question/panel.js")).QuestionPanel
-      : (await import("../lessons/lesson.js")).LessonPanel,
+      : "practice" in document.body.dataset
+        ? (await import("../lessons/practice.js")).practicePanel()
+        : (await import("../lessons/lesson.js")).LessonPanel,
   play: async () => (await import("../panels/controls.js")).Controls,
   real: async () => (await import("./real/real.js")).RealPanel,
   configuration: async () => (await import("../systems/configuration.js")).ConfigurationPanel,

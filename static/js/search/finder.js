@@ -21,6 +21,7 @@ export const KINDS = {
   setting: ["Setting", 0.7],
   error: ["Error message", 0.6],
   command: ["Command", 0.6],
+  practice: ["Practice", 0.7],
   step: ["Step", 0.7],
   scenario: ["Scenario", 0.6],
   lacking: ["Setting", 0.4],

@@ -3,7 +3,7 @@ import { byId, make } from "../core/dom.js";
 import { FIRST, ownPickerFor } from "./own-items.js";
 
 /** @import { Fields } from "./draft.js" */
-/** @typedef {{id: string, title: string, group?: string, steps?: {id: string, title: string}[]}} Offer */
+/** @typedef {{id: string, title: string, group?: string, numbers?: string, steps?: {id: string, title: string}[]}} Offer */
 
 /** This server's materials, by kind. @type {Record<string, Offer[]>} */
 const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
@@ -15,6 +15,7 @@ const FIRST_COMPARED = "scenario=power-failure&runs=async,quorum,sync";
 export const KINDS = {
   lesson: ["Lesson"],
   question: ["Interview question"],
+  practice: ["Practice question"],
   slide: ["Your own slide"],
   poll: ["Your own poll"],
   scenario: ["Scenario"],
@@ -28,8 +29,15 @@ export const KINDS = {
   pdf: ["PDF"],
 };
 
+/** Return the kind and numbers of practice questions. In a file, they're a lesson such as `ok-wait-17`. @param {Fields} fields */
+function practiceOf({ lesson = "" }) {
+  const [, name, numbers] = /^([a-z-]+)-(\d[\d-]*)$/.exec(lesson) ?? [];
+  return OFFERED.practice?.some(({ id }) => id === name) ? { name, numbers } : null;
+}
+
 /** @param {Fields} fields @returns {string} */
-export const kindOf = (fields) => fields.show ?? Object.keys(KINDS).find((kind) => kind in fields);
+export const kindOf = (fields) =>
+  practiceOf(fields) ? "practice" : (fields.show ?? Object.keys(KINDS).find((kind) => kind in fields));
 
 /** @param {Fields} fields */
 const offerOf = (fields) => OFFERED[kindOf(fields)]?.find(({ id }) => id === fields[kindOf(fields)]);
@@ -38,12 +46,17 @@ const offerOf = (fields) => OFFERED[kindOf(fields)]?.find(({ id }) => id === fie
 export function summaryOf(fields) {
   const all = offerOf(fields)?.steps?.length;
   const steps = all && fields.steps ? `${fields.steps.length} of ${all} steps` : "";
-  return [KINDS[kindOf(fields)][0], steps, fields.notes && "notes"].filter(Boolean).join(" · ");
+  return [KINDS[kindOf(fields)][0], practiceOf(fields)?.numbers, steps, fields.notes && "notes"]
+    .filter(Boolean)
+    .join(" · ");
 }
 
 /** Return a new item of a kind. @param {string} kind @returns {Fields} */
-export const firstOf = (kind) =>
-  FIRST[kind] ?? (OFFERED[kind] ? { [kind]: OFFERED[kind][0]?.id } : { show: kind });
+export function firstOf(kind) {
+  const offer = OFFERED[kind]?.[0];
+  if (offer?.numbers) return { lesson: `${offer.id}-${parseInt(offer.numbers)}` };
+  return FIRST[kind] ?? (OFFERED[kind] ? { [kind]: offer?.id } : { show: kind });
+}
 
 /**
  * Return the form fields that say what an item shows. They write to `fields`, and then call `changed`.
@@ -54,7 +67,9 @@ export function pickerFor(fields, changed) {
   if (kind in FIRST) return ownPickerFor(kind, fields, changed);
   const host = make("div.picker");
   const label = KINDS[kind][1];
-  if (OFFERED[kind]) {
+  if (kind === "practice") {
+    host.append(...practiceFor(fields, changed));
+  } else if (OFFERED[kind]) {
     const steps = make("div");
     const showSteps = () => steps.replaceChildren(stepsFor(fields, changed));
     const select = selectOf(OFFERED[kind], fields[kind]);
@@ -83,6 +98,23 @@ export function pickerFor(fields, changed) {
     host.append(make("label.field", label, input));
   }
   return host;
+}
+
+/** Return the fields of practice questions: their kind and numbers. @param {Fields} fields @param {() => void} changed */
+function practiceFor(fields, changed) {
+  const { name = "", numbers } = practiceOf(fields) ?? {};
+  const select = selectOf(OFFERED.practice, name);
+  const input = make("input", { value: numbers, required: true, pattern: "\\d+(-\\d+)?" });
+  select.onchange = input.onchange = () => {
+    if (!input.reportValidity()) return;
+    fields.lesson = `${select.value}-${input.value}`;
+    delete fields.steps;
+    changed();
+  };
+  return [
+    make("label.field", "Which kind", select),
+    make("label.field", "Its number, or several: 17-19", input),
+  ];
 }
 
 /** Return the fields of a comparison: a scenario, and the runs to play it in. @param {Fields} fields @param {() => void} changed */

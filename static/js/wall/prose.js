@@ -30,7 +30,7 @@ export function writeProse(root, html, more = []) {
         else if (name === "src" && value.startsWith("images/")) element.setAttribute(name, address(value));
         else if (name === "src" && /^(data:image|\/static|\/manual)\//.test(value))
           element.setAttribute(name, value);
-      if (tag !== "br" && tag !== "img") parent = element;
+      if (!["br", "img", "input"].includes(tag)) parent = element;
     }
   }
 }

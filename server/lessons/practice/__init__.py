@@ -1,0 +1,5 @@
+"""Practice questions, which are generated from a kind and a seed, and marked by running them.
+
+One question, or a few in a row, is a lesson that the library makes from its id. So the lessons' player,
+homework, slides and handouts all take it as it is.
+"""

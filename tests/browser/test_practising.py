@@ -1,0 +1,46 @@
+"""Practice questions on a server: alone, on paper, in a lecture and as homework."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from server.lessons.practice.kinds import PRACTICE_KINDS
+from tests.support.browser import editor, practice
+from tests.support.browser.learner import Learner
+
+test_mastery = practice.test_three_right_in_a_row_master_a_kind
+test_sheet = pytest.mark.night(practice.test_a_practice_sheet_keeps_its_questions_for_the_key)
+test_wall = pytest.mark.night(practice.test_a_practice_question_is_presented)
+
+
+@pytest.mark.night
+@pytest.mark.parametrize("kind", PRACTICE_KINDS)
+def test_each_kind_is_marked_and_accessible(learner: Learner, axe: str, kind: str) -> None:
+    page = learner.page
+    page.goto(f"/practice/{kind}?n=11-12")
+    practice.answer(learner, kind, 11, is_right=True)
+    learner.press(page.locator("#go-on"))
+    practice.answer(learner, kind, 12, is_right=False)
+    page.evaluate(axe)
+    assert page.evaluate("axe.run('#lesson')")["violations"] == []
+    page.go_back()
+    expect(learner.step.locator(".outcome")).to_contain_text("Right")
+    expect(learner.step.locator(".streak")).to_have_text("0 of 3 right in a row")
+
+
+@pytest.mark.night
+def test_a_teacher_chooses_the_numbers(page: Page) -> None:
+    page.goto("/teach/new")
+    page.get_by_label("Kind").select_option("practice")
+    page.get_by_label("Its number").fill("17-18")
+    editor.press(page, "Add")
+    expect(page.locator("#entries")).to_contain_text("Practice question · 17-18")
+    page.goto("/teach/homework")
+    page.locator("summary", has_text="Practice questions").click()
+    page.get_by_label("Their numbers").fill("7-8")
+    page.get_by_label(PRACTICE_KINDS["ok-wait"].title).check()
+    with page.expect_request("**/create.json") as created:
+        editor.press(page, "Set this homework")
+    assert created.value.post_data_json["items"] == ["practice/ok-wait-7-8"]
+    page.wait_for_url("**/results*")
