@@ -58,7 +58,7 @@ def test_a_summary_opens_at_its_heading_below_the_title(learner: Learner) -> Non
     page.locator(".steps a").nth(1).click()
     expect(learner.step.locator(".outcome").first).to_be_visible()
     learner.visitor.settle()
-    assert page.locator("#lesson-body").evaluate("body => body.scrollTop") == 0
+    expect(learner.step.locator(".outcome .says")).to_be_in_viewport(ratio=0.99)
 
 
 @pytest.mark.night

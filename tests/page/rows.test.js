@@ -145,3 +145,8 @@ test("a step that needs only a few entries gets room for their labels", () => {
     assert.ok(edgesOf(layout, columns)[3] + grid.width <= layout.width);
   }
 });
+
+test("an entry that was dropped and copied back isn't struck out", () => {
+  const [same, other] = columnsOf(cluster({ A: replica(log(1, 1, 3), log(1, 1, 2)) }, []), COLUMNS);
+  assert.deepEqual([same.cells.A.gone, other.cells.A.gone], [null, "x=2"]);
+});

@@ -272,9 +272,23 @@ function lastWords(operation, state, look, hasAsked) {
   if (operation.kind !== "read" || (look.isSketch && !operation.stale))
     return { texts: [`${what} OK${at}`, `${what} OK`, "OK"], class: "good" };
   if (look.isSketch) return { texts: ["stale read"], class: "doubt" };
+  const series = look.shows.includes("reads") ? readWords(state, operation) : [];
+  if (series.length > 0) return { texts: series, class: operation.stale ? "doubt" : "good" };
   const key = spelled(operation.key);
   const found = operation.result === null ? `${key}: nothing` : `${key} is ${spelled(operation.result)}`;
   return operation.stale === true
     ? { texts: [`${found}, stale${at}`, `${found}, stale`, "stale"], class: "doubt" }
     : { texts: [`${found}${at}`, found], class: "good" };
+}
+
+/** List a client's last three answers for one key, longest version first; nothing if it has only one. @param {ClusterState} state @param {Operation} read */
+function readWords({ operations }, { client, key }) {
+  const answers = Object.values(operations)
+    .filter(
+      (each) => each.kind === "read" && each.outcome === "ok" && each.client === client && each.key === key,
+    )
+    .slice(-3)
+    .map(({ result }) => (result === null ? "nothing" : spelled(result)));
+  const series = answers.join(", then ");
+  return answers.length < 2 ? [] : [`${spelled(key)} is ${series}`, series, answers.join(", ")];
 }

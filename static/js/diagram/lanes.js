@@ -40,8 +40,9 @@ export class Lanes {
 
   /** @param {Element} layer @param {Element} above a layer over the messages, which come out from behind the hubs */
   constructor(layer, above) {
+    const below = shape("g", {}, layer); // A later lane mustn't cross out the ticks.
     /** @type {Keyed<LaneFigure>} */
-    this.lines = new Keyed(() => makeLane(layer));
+    this.lines = new Keyed(() => makeLane(below));
     /** @type {Keyed<DropFigure>} */
     this.drops = new Keyed(() => makeDrop(layer));
     /** @type {Keyed<HubFigure>} */

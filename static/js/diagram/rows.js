@@ -99,6 +99,7 @@ function cellOf(state, node, index) {
   const entry = log[index - (log[0]?.index ?? 1)] ?? null;
   const gone = discarded.findLast((each) => each.index === index && each.kind !== "noop");
   const shown = entry ?? gone;
+  const isCopiedBack = Boolean(entry?.operation) && entry?.operation === gone?.operation;
   const operation = shown?.operation ? state.operations[shown.operation] : undefined;
   const author = Object.keys(state.nodes).find(
     (each) => replicaOf(state, each).role === "leader" && replicaOf(state, each).term === entry?.term,
@@ -106,7 +107,7 @@ function cellOf(state, node, index) {
   return {
     entry,
     leads: author === undefined ? "new leader" : `${author} leads`,
-    gone: gone?.label ?? null,
+    gone: isCopiedBack ? null : (gone?.label ?? null),
     goneTerm: gone?.term,
     isLost: operation?.lost === true && operation.index === index && operation.term === shown?.term,
     isRecycled: entry !== null && isRecycled(replicaOf(state, node), index),
@@ -153,7 +154,12 @@ export function lossesOf(columns) {
 /** Say what happened to the lost writes: `x=6 got an OK, but B doesn’t have it`. @param {ClusterState} state @param {Column[]} columns */
 export function lossWords({ leaders: [leader] }, columns) {
   const lost = columns.flatMap(({ writes }) => writes.filter(({ isLost }) => isLost));
-  const [what, them] = lost.length === 1 ? [lost[0].label, "it"] : [counted(lost.length, "write"), "them"];
+  // After a rebuild, the frame holds only the writes that took their places.
+  const isReplaced = columns
+    .filter(hasLoss)
+    .every(({ cells }) => Object.values(cells).every(({ entry, gone, isLost }) => entry && !gone && !isLost));
+  const several = counted(lost.length, isReplaced ? "other write" : "write");
+  const [what, them] = lost.length === 1 ? [lost[0].label, "it"] : [several, "them"];
   const told = lost.every(({ isTold }) => isTold) ? `${what} got an OK` : `OK was sent for ${what}`;
   return `${told}, but ${leader === null ? "no live node has" : `${leader} doesn’t have`} ${them}`;
 }
@@ -221,6 +227,7 @@ export class Rows {
       class: layout.aside ? "rows whole" : isBlank ? "rows unwritten" : "rows",
       transform: `translate(0,${layout.logY})`,
     });
+    this.root.toggleAttribute("data-partial", columns[1].index > 2);
     const middle = grid.x - (layout.isNarrow ? 19 : 28);
     write(this.title, layout.aside ? "index" : "Logs");
     set(this.title, { x: middle, y: layout.aside ? ANSWERS_HEIGHT - 8 : ANSWER_Y + 4 });

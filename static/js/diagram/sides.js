@@ -64,7 +64,7 @@ function boxesOf(state, layout) {
           .map((actor) =>
             state.actors[actor].group
               ? actor
-              : (state.run.labels?.[actor] ?? `with ${state.actors[actor].name}`),
+              : `with ${state.run.labels?.[actor] ?? state.actors[actor].name}`,
           ),
         ...clients.map((client) => clientName(state, look, client)),
       ];

@@ -15,7 +15,10 @@ export const drawsEachRequest = ({ traffic }, look) => look.isSketch && !traffic
 export function clientsShown({ clients, run }, look) {
   if (run?.names?.[1] === YOU) return ["1"];
   const isBusy = (/** @type {ClientState} */ { last, load }) => last !== null || load.write || load.read;
-  return Object.keys(clients).filter((id) => !look.hidesIdleClients || id === "1" || isBusy(clients[id]));
+  // A story names the clients that have a part in it.
+  const hasPart = (/** @type {string} */ id) =>
+    !look.hidesIdleClients && !(look.isGradual && run?.names?.[1] && !run.names[id]);
+  return Object.keys(clients).filter((id) => id === "1" || hasPart(id) || isBusy(clients[id]));
 }
 
 /** Return a client's name inside a sentence: `client 1`, `the shop`, `you`. @param {ClusterState} state @param {Look} look @param {string} id */

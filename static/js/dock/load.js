@@ -234,6 +234,8 @@ export class LoadTab {
       this.#drawn = undefined;
       redraw();
     });
+    // A lesson's step may ask for another chart after its paused run was drawn.
+    new MutationObserver(redraw).observe(document.body, { attributeFilter: ["data-charts"] });
     this.figures = CHARTS.map((chart) => {
       const figure = makeFigure(chart);
       sizes.observe(figure.field);

@@ -8,8 +8,6 @@ export class Challenge {
   #isClaimed = false;
   /** Set once every reachable part of the goal has been reached. */
   #isTried = false;
-  /** The texts that the learner has been shown. @type {Map<Element, string | null>} */
-  #shown = new Map();
 
   /** @param {Page} page @param {HTMLElement} root */
   constructor(page, root) {
@@ -69,17 +67,7 @@ export class Challenge {
     for (const run of this.runs) run.hidden = !isKnown;
     const isSolved = goal?.reached === true || (par === null && isKnown && this.#isClaimed);
     this.root.toggleAttribute("data-reading", isSolved || this.#isClaimed);
-    this.#showNews(isSolved);
-  }
-
-  /** Bring the explanation into view once the goal is reached, and until then each new nudge or hint. @param {boolean} isSolved */
-  #showNews(isSolved) {
     this.root.toggleAttribute("data-solved", isSolved);
-    const parts = this.root.querySelectorAll(isSolved ? ".explain" : ".hints li, .nudge, .task-note");
-    const shown = [...parts].filter((part) => part.checkVisibility());
-    const news = shown.find((part) => this.#shown.get(part) !== part.textContent);
-    this.#shown = new Map(shown.map((part) => [part, part.textContent]));
-    news?.scrollIntoView({ block: "nearest" });
   }
 
   /** Show the questions once the challenge is solved or, if the goal is impossible, once the learner says so. @param {boolean} isKnown @param {boolean} isImpossible @param {boolean} isAnswered */

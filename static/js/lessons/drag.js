@@ -2,6 +2,7 @@
 import { request } from "../core/connection.js";
 import { makeButton } from "../core/dom.js";
 import { makeTrack } from "../panels/drag-track.js";
+import { reveal } from "./reveal.js";
 import { words } from "../core/word-marks.js";
 
 /** @param {HTMLElement} root @param {string} _lesson @param {Page} page */
@@ -27,6 +28,10 @@ class Slider {
     this.input = /** @type {HTMLInputElement} */ (root.querySelector("input"));
     root.style.setProperty("--values", String(this.values.length));
     this.input.addEventListener("input", () => this.#draw());
+    // Scrolling any sooner would move the handle away from the finger.
+    this.input.addEventListener("change", () => {
+      if (this.#part(".drag-why").hasChildNodes()) [this.input, this.#part(".drag-why")].forEach(reveal);
+    });
     this.#part("button").addEventListener("click", () => void this.#watch());
     document.addEventListener("lesson:changed", () => this.follow());
   }

@@ -13,6 +13,8 @@ export function drawItems({ items, playing, place }) {
     setText(row.querySelector(".state"), isPlaying ? "playing…" : "");
     drawMeasured(/** @type {HTMLElement} */ (row.querySelector(".measured")), isPlaying ? null : item);
     row.querySelector("button")?.setAttribute("aria-disabled", String(playing !== null));
+    const isOnStage = place === `item:${row.getAttribute("data-item")}`;
+    row.querySelector(".try-it")?.setAttribute("aria-current", String(isOnStage));
   }
   for (const says of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".try-says"))) {
     const tried = playing === null ? items[place?.replace("item:", "") ?? ""] : null;

@@ -302,7 +302,7 @@ export class LessonPanel {
     this.#draw(lesson, before);
     if (this.remembersSteps) remember(this.id, this.rev, lesson, before, this.questions);
     document.dispatchEvent(new CustomEvent("lesson:changed", { detail: lesson }));
-    // In a step that's already done, each block has just asked to be in view. It opens at its top all the same.
+    // In a step that's already done, each block has just asked to be in view. Only its verdict may scroll it.
     if (isOpening && !isInterview) requestAnimationFrame(scrollToTop);
   }
 
@@ -346,10 +346,10 @@ export class LessonPanel {
       fresh ??=
         [question.outcome, question.echo].find((shown) => shown !== null && element.contains(shown)) ?? null;
     }
-    if (current.has_task) drawTask(element, lesson);
     drawExperiments(current, lesson);
     drawItems(lesson);
     drawExplains(this, lesson);
+    if (current.has_task) drawTask(element, lesson);
     drawPlayed(element, isInterview ? null : lesson.playing);
     drawFoot(this, lesson, isOpening);
     this.drawMore(lesson);
@@ -398,7 +398,14 @@ export class LessonPanel {
     void import("./focus.js").then(({ lookOf, point, uncover }) => {
       point(this.page.stage, lookOf(focus));
       if (this.#drawn?.has_played) uncover();
+      requestAnimationFrame(() => this.#revealVerdict());
     });
+  }
+
+  /** A finished step opens at its run's end, so the words about that end have to be in view. */
+  #revealVerdict() {
+    const parts = this.#drawn?.has_played ? ".outcome, .try-says, .explain, .reflect" : ".quiz .outcome";
+    this.current.element.querySelectorAll(parts).forEach(reveal);
   }
 }
 

@@ -46,9 +46,9 @@ export function start(root, lesson, page) {
     root.hidden = state?.id !== lesson || state.step !== step || !state.done.includes(step);
     // A finished step may have got a new prediction since.
     root.hidden ||= root.matches('.predict[data-result=""] ~ .experiment:has(.primary) ~ *');
-    if (!wasHidden || root.hidden || !change) return;
+    if (!wasHidden || root.hidden) return;
     reveal(root);
-    announceElement(part("h3"));
+    if (change) announceElement(part("h3"));
   }
 
   draw();

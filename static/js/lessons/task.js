@@ -1,6 +1,7 @@
 /** Shows how far the learner has come with a step's task: its goal, a nudge, and the hints. */
 import { make, setText } from "../core/dom.js";
 import { told } from "./questions.js";
+import { reveal } from "./reveal.js";
 
 /** A clause's mark and words, by its class. */
 const CLAUSE_STATES = {
@@ -36,6 +37,19 @@ export function drawTask(step, lesson) {
   while (list.childElementCount > hints.length) list.lastElementChild?.remove();
   part("take-hint").hidden = left === 0 || isDone;
   setText(part("take-hint"), `${hints.length === 0 ? "Hint" : "Another hint"} (${left} left)`);
+  // An impossible challenge ends with its question.
+  const isOver = isDone || (lesson.challenge?.par === null && lesson.done.length > 0);
+  revealNews(step.querySelectorAll(isOver ? ".explain" : ".hints li, .nudge, .task-note"));
+}
+
+/** The texts that the learner has been shown. @type {Map<Element, string | null>} */
+let seen = new Map();
+
+/** Bring each part into view that has just appeared or changed. @param {Iterable<Element>} parts */
+function revealNews(parts) {
+  const shown = [...parts].filter((part) => !part.hasAttribute("hidden"));
+  shown.filter((part) => seen.get(part) !== part.textContent).forEach(reveal);
+  seen = new Map(shown.map((part) => [part, part.textContent]));
 }
 
 /** Until the rest is done, an unbroken condition is only met "so far". @param {LessonClause | undefined} clause */

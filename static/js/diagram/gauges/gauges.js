@@ -121,16 +121,19 @@ function stopwatch(read) {
   };
 }
 
+/** Read a stopwatch. Once it has stopped, it rounds like a lesson's text. @param {number} fromUs @param {number | null} toUs @param {number} timeUs */
+const elapsed = (fromUs, toUs, timeUs) =>
+  toUs === null ? timestamp(Math.max(0, timeUs - fromUs), 1) : duration(toUs - fromUs);
+
 /** Say how long the newest write has waited for its answer. @param {ClusterState} state @param {number} timeUs */
 function writeWait({ operations }, timeUs) {
   const write = Object.values(operations).findLast(({ kind }) => kind === "write");
   if (write === undefined) return "";
-  const waitedUs = Math.max(0, (write.returned_us ?? timeUs) - write.called_us);
-  return `${write.returned_us === null ? "waiting" : "waited"} ${timestamp(waitedUs, 1)}`;
+  return `${write.returned_us === null ? "waiting" : "waited"} ${elapsed(write.called_us, write.returned_us, timeUs)}`;
 }
 
 /** Say how long the first crash has left the cluster without a leader. @param {ClusterState} state @param {number} timeUs */
 function leaderWait({ gauges }, timeUs) {
-  const [crashedUs, , electedUs = timeUs] = gauges?.outage_us ?? [];
-  return crashedUs === undefined ? "" : `no leader for ${timestamp(Math.max(0, electedUs - crashedUs), 1)}`;
+  const [crashedUs, , electedUs = null] = gauges?.outage_us ?? [];
+  return crashedUs === undefined ? "" : `no leader for ${elapsed(crashedUs, electedUs, timeUs)}`;
 }

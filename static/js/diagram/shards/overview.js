@@ -286,11 +286,15 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   const holds = node.replicas.slice(0, state.shards.length).some(Boolean);
   const role =
     leads > 0 ? `leads ${countedAs(state, leads, "shard")}` : holds ? wordsOf(state).follower : "spare";
-  const refusal = isWorking && hasRoom ? state.traffic?.refusals[name] : undefined;
+  const refusal = isWorking && column >= PERCENT_FROM ? state.traffic?.refusals[name] : undefined;
   show(figure.leads, !isDense);
   write(
     figure.leads,
-    refusal ? `refuses ${perSecond(refusal.rate)}` : column < WORDS_FROM || node.state === "dead" ? "" : role,
+    refusal
+      ? `${hasRoom ? "refuses" : "✗"} ${perSecond(refusal.rate)}`
+      : column < WORDS_FROM || node.state === "dead"
+        ? ""
+        : role,
   );
   set(figure.leads, { y: radius + (condition === "" ? 18 : 35) });
   const label = [`${capital(wordsOf(state).node)} ${name}`, condition, role].filter(Boolean).join(", ");

@@ -23,6 +23,8 @@ export class Positions {
   /** @param {ClusterState} state @param {Layout} layout @param {import("../diagram.js").Diagram["logs"]} logs */
   draw(state, layout, logs) {
     const skin = skinOf(state);
+    const { spot } = layout.look;
+    const subject = spot && "node" in spot && spot.index ? spot.node : state.leaders[0];
     const hasCircles = layout.part !== "rows";
     this.figures.update(skin ? Object.keys(state.nodes) : [], String, (figure, node) => {
       const replica = replicaOf(state, node);
@@ -42,7 +44,7 @@ export class Positions {
       );
       drawWatermark(figure.watermark, skin?.fetches ? slots : [], replica.commit_index);
       const edge = slots.find(({ index }) => index === replica.commit_index);
-      const isNamed = skin?.fetches && layout.rowPitch > 0 && node === state.leaders[0];
+      const isNamed = skin?.fetches && layout.rowPitch > 0 && node === subject;
       const room = edge ? Math.max(...slots.map(({ x }) => x)) - edge.x : 0;
       const isFlipped = room < NAME_WIDTH;
       // It stands below the last row, so it says whose it is.

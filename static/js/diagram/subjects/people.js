@@ -49,6 +49,7 @@ export class People {
 
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, { clients, subjects, look }) {
+    const people = Object.keys(clients).filter((id) => iconOf(clientName(state, look, id)) === "face");
     this.figures.update(subjects?.hasFaces ? Object.keys(clients) : [], String, (figure, id) => {
       const { x, y, width, height } = clients[id];
       // A narrow box needs its whole width for the request, so a small icon stands before the name.
@@ -59,7 +60,12 @@ export class People {
       show(figure.root, aside + size / 2 < width / 2);
       set(figure.root, { transform: `translate(${at.map(Math.round)}) scale(${(size / 24).toFixed(2)})` });
       const operation = state.operations[state.clients[id].last ?? -1];
-      drawPerson(figure, iconOf(clientName(state, look, id)), Number(id) - 1, moodOf(operation));
+      drawPerson(
+        figure,
+        iconOf(clientName(state, look, id)),
+        Math.max(0, people.indexOf(id)),
+        moodOf(operation),
+      );
     });
   }
 }
@@ -76,7 +82,7 @@ export function makePerson(layer) {
   return { root, face, icon, hair, mouth };
 }
 
-/** @param {ReturnType<typeof makePerson>} figure @param {ReturnType<typeof iconOf>} icon @param {number} place among the clients @param {keyof MOUTHS} mood */
+/** @param {ReturnType<typeof makePerson>} figure @param {ReturnType<typeof iconOf>} icon @param {number} place among the people @param {keyof MOUTHS} mood */
 export function drawPerson(figure, icon, place, mood) {
   set(figure.root, { class: `person hair-${(place % HAIR.length) + 1}`, "data-icon": icon });
   show(figure.face, icon === "face");

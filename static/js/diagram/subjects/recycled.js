@@ -1,5 +1,5 @@
 /** The old end of a log's row, where entries were recycled or came as a snapshot. Only the data has them now. */
-import { replicaOf } from "../../core/state.js";
+import { lastIndex, replicaOf } from "../../core/state.js";
 import { snapshotEnd } from "../logs.js";
 import { Keyed } from "../svg.js";
 import { makeIcon } from "./icons.js";
@@ -36,6 +36,18 @@ function snapshotOf(logs, node, replica) {
   return last ? { ...first, width: last.x + last.width - first.x } : null;
 }
 
+/**
+ * Return the words for a log that ends before the first column. Its row would look as if it had no data.
+ * @param {Replica} replica @param {number} first the first column's index
+ */
+function endWords(replica, first) {
+  const last = lastIndex(replica);
+  const hasMarks = replica.stopped || replica.discarded.some(({ index }) => index >= first);
+  return last === 0 || last >= first || hasMarks
+    ? null
+    : [`ends earlier, at entry ${last}`, `ends at ${last}`];
+}
+
 export class Recycled {
   /** @param {Element} layer */
   constructor(layer) {
@@ -48,17 +60,18 @@ export class Recycled {
   draw(state, _layout, logs) {
     const ends = Object.keys(state.nodes).flatMap((node) => {
       const replica = replicaOf(state, node);
+      const early = endWords(replica, logs.indexes?.[0] ?? 0);
       const box = logs.indexes
-        ? stretchOf(logs, node, 1, replica.recycled_index ?? 0)
+        ? stretchOf(logs, node, 1, early ? Infinity : (replica.recycled_index ?? 0))
         : snapshotOf(logs, node, replica);
-      return box ? { node, replica, box } : [];
+      return box ? { node, replica, box, early } : [];
     });
     this.figures.update(
       ends,
       ({ node }) => node,
-      (figure, { node, replica, box }) => {
+      (figure, { node, replica, box, early }) => {
         const look = replica.recycled_index === replica.snapshot_index ? "snapshot" : "old-end";
-        drawStretch(figure, box, look, node, recycledWords(replica));
+        drawStretch(figure, box, early ? "ended" : look, node, early ?? recycledWords(replica));
       },
     );
   }

@@ -1,0 +1,109 @@
+"""A step's last picture supports the words beside it, and those are in view."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.support.browser.learner import LONG_MS, Learner
+
+pytestmark = pytest.mark.night
+
+ALL_LINES = 0.98
+"""The share of a paragraph that's in view when all its lines are."""
+
+
+def open_on_laptop(page: Page, address: str) -> Learner:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    return Learner(page).open(address)
+
+
+def choose(learner: Learner, option: str) -> None:
+    item = learner.step.locator(f"[data-item={option}]")
+    learner.start(item.get_by_role("button"))
+    expect(item.locator(".measured")).to_be_visible(timeout=LONG_MS)
+
+
+@pytest.mark.parametrize(
+    ("address", "part", "words"),
+    [
+        ("lessons/what-ok-promises?step=race", ".stopwatch", "waited 1.1 s"),
+        ("lessons/my-own-write?step=designs", ".client .last", "8, then 7, then 8"),
+        ("lessons/failover?step=night", ".column .index", "12"),
+        ("lessons/make-sure-its-dead?step=lease", ".network-side text", "with Patroni’s store"),
+        ("lessons/new-replica?step=slot", ".stretch text", "ends earlier, at entry 20"),
+        ("lessons/sharding?step=hot", ".host text", "/s"),
+        ("outages/github-2018?step=home", ".rows .note", "2 other writes"),
+        ("outages/kafka-truncation?step=crash", ".watermark-name", "B’s high watermark"),
+    ],
+)
+def test_the_picture_shows_what_the_text_speaks_of(page: Page, address: str, part: str, words: str) -> None:
+    open_on_laptop(page, f"/{address}").work()
+    expect(page.locator(f"#diagram {part}:visible", has_text=words)).not_to_have_count(0)
+    expect(page.locator("#diagram .client:visible", has_text="Client 2")).to_have_count(0)
+
+
+def test_ann_keeps_her_face_behind_a_shop(page: Page) -> None:
+    open_on_laptop(page, "/lessons/fresh-reads?step=bet")
+    expect(page.locator(".person.hair-1[data-icon=face]")).to_be_visible()
+
+
+def test_the_option_in_the_picture_is_marked(page: Page) -> None:
+    learner = open_on_laptop(page, "/outages/cloudflare-2020?step=decide")
+    for option, words in (("stop", "Turn C off"), ("move", "Make B the leader")):
+        choose(learner, option)
+        marked = learner.step.locator(".try-it[aria-current=true]")
+        expect(marked).to_contain_text(words)
+        wait = marked.locator(".measured code").first.inner_text()
+        expect(page.locator(".stopwatch")).to_have_text(f"waited {wait}")
+
+
+@pytest.mark.parametrize(
+    ("step", "reason"), [("failover", ".strong-answer"), ("follow", ".explain"), ("recall", ".says")]
+)
+def test_the_reason_is_in_view_on_return(page: Page, step: str, reason: str) -> None:
+    learner = open_on_laptop(page, f"/lessons/search-index?step={step}")
+    learner.work()
+    learner.go_on()
+    for come_back in (page.go_back, page.reload):
+        come_back()
+        expect(learner.step).to_have_attribute("data-step", step)
+        expect(learner.step.locator(reason)).to_be_in_viewport(ratio=ALL_LINES)
+
+
+def test_each_step_gets_its_own_chart_while_paused(page: Page) -> None:
+    open_on_laptop(page, "/lessons/scaling-reads?step=writes")
+    chart = page.locator(".load-grid figure:visible")
+    for step, name in [("writes", "writes"), ("slow", "read-latency")] * 3:
+        page.locator(f".steps [data-to={step}]").click()
+        expect(chart).to_have_attribute("data-chart", name)
+    # The step's look may come after the run's only frame.
+    page.wait_for_timeout(500)
+    page.evaluate("document.body.dataset.charts = 'load-writes'")
+    expect(chart).to_have_attribute("data-chart", "writes")
+
+
+def test_a_sliders_conclusion_comes_into_view(page: Page) -> None:
+    step = open_on_laptop(page, "/lessons/dead-or-quiet?step=tune").step
+    expect(step.locator(".drag-track")).to_be_visible(timeout=LONG_MS)
+    step.get_by_role("slider").press("End")
+    expect(step.locator(".drag-why")).to_be_in_viewport(ratio=ALL_LINES)
+    expect(step.locator(".drag-says")).to_contain_text("20 s")
+    expect(page.locator(".stopwatch")).to_have_text("no leader for 20 s")
+
+
+def test_a_tasks_new_hint_comes_into_view(page: Page) -> None:
+    learner = open_on_laptop(page, "/lessons/split-brain?step=task")
+    for place in range(2):
+        learner.press(learner.step.locator(".take-hint"))
+        expect(learner.step.locator(".hints li").nth(place)).to_be_in_viewport(ratio=ALL_LINES)
+
+
+def test_a_solved_challenge_keeps_its_premise(page: Page) -> None:
+    page.set_viewport_size({"width": 1366, "height": 768})
+    learner = Learner(page)
+    learner.visitor.open("/challenges/backwards")
+    learner.start(page.locator("#show-me"))
+    expect(learner.step.locator(".explain")).to_be_in_viewport(ratio=ALL_LINES, timeout=LONG_MS)
+    expect(learner.step.locator(".prose").first).to_be_visible()
+    expect(learner.visitor.client("1")).to_contain_text("1, then nothing")
