@@ -424,7 +424,7 @@ function drawHub(figure, { node, lane, role, tally }, layout, state) {
   set(figure.sum, { y: isSmall ? 5 : -1, "font-size": isSmall ? 13 : 15 });
   show(figure.small, !isSmall);
   const font = `500 11px ${SANS}`;
-  const held = textWidth(`have ${what}`, font) <= width - 6 ? `have ${what}` : "confirmed";
+  const held = textWidth(`confirm ${what}`, font) <= width - 6 ? `confirm ${what}` : "confirmed";
   const due = hasMixedElections(state)
     ? `in term ${replicaOf(state, node).term}`
     : isRace

@@ -66,5 +66,5 @@ function noteOf({ goal, challenge, place, playing }, isDone) {
   if (goal?.clauses.some((each) => each.broken))
     return "You can’t reach the goal from here any more. Restore the scene to try again.";
   const isAway = place !== null && goal === null && playing === null;
-  return isAway ? "Go back to the lesson to have your solution checked." : "";
+  return isAway ? `Go back to the ${challenge ? "challenge" : "lesson"} to have your solution checked.` : "";
 }
