@@ -38,6 +38,21 @@ def test_only_the_picture_in_view_plays(page: Page) -> None:
     assert sockets == []
 
 
+@pytest.mark.night
+@pytest.mark.parametrize("path", ["lessons/old-leader-returns?step=task", "challenges/one-follower"])
+def test_a_page_that_gets_no_frames_draws_nothing(page: Page, path: str) -> None:
+    """That's how a browser treats a hidden tab. Playwright keeps every tab visible."""
+    received: list[object] = []
+    page.on("websocket", lambda socket: socket.on("framereceived", lambda text: received.append(text)))
+    page.goto(f"/{path}")
+    expect(page.locator("#diagram .cell.write").first).to_be_attached()
+    page.evaluate("new Promise((stopped) => { window.requestAnimationFrame = () => stopped(); })")
+    page.evaluate("paintNow()")  # The frames that it had already asked for.
+    picture, count = page.locator("#diagram").inner_html(), len(received)
+    until(page, lambda: len(received) > count + 20)
+    assert page.locator("#diagram").inner_html() == picture
+
+
 @pytest.mark.parametrize(("width", "height"), [pytest.param(1366, 768, marks=pytest.mark.night), (390, 664)])
 def test_the_reason_is_in_view_and_the_result_comes_back(page: Page, width: int, height: int) -> None:
     page.set_viewport_size({"width": width, "height": height})

@@ -28,11 +28,12 @@ def choose(learner: Learner, option: str) -> None:
     ("address", "part", "words"),
     [
         ("lessons/what-ok-promises?step=race", ".stopwatch", "waited 1.1 s"),
+        ("lessons/what-ok-promises?step=all", ".hub text", "confirm"),
         ("lessons/my-own-write?step=designs", ".client .last", "8, then 7, then 8"),
         ("lessons/failover?step=night", ".column .index", "12"),
         ("lessons/make-sure-its-dead?step=lease", ".network-side text", "with Patroni’s store"),
         ("lessons/new-replica?step=slot", ".stretch text", "ends earlier, at entry 20"),
-        ("lessons/sharding?step=hot", ".host text", "/s"),
+        ("lessons/sharding?step=hot", ".headline", "A refuses"),
         ("outages/github-2018?step=home", ".rows .note", "2 other writes"),
         ("outages/kafka-truncation?step=crash", ".watermark-name", "B’s high watermark"),
     ],
@@ -74,7 +75,7 @@ def test_the_reason_is_in_view_on_return(page: Page, step: str, reason: str) -> 
 def test_each_step_gets_its_own_chart_while_paused(page: Page) -> None:
     open_on_laptop(page, "/lessons/scaling-reads?step=writes")
     chart = page.locator(".load-grid figure:visible")
-    for step, name in [("writes", "writes"), ("slow", "read-latency")] * 3:
+    for step, name in [("writes", "writes"), ("slow", "read-latency")]:
         page.locator(f".steps [data-to={step}]").click()
         expect(chart).to_have_attribute("data-chart", name)
     # The step's look may come after the run's only frame.

@@ -32,7 +32,16 @@ import { countedAs, operationWords, wordsOf } from "../../core/vocabulary.js";
 import { perSecond } from "../../core/traffic.js";
 import { denseGridOf } from "./dense.js";
 import { Wires } from "./wires.js";
-import { conditionOf, headline, holdersOf, isStopped, leadCount, restWords, rolesOf } from "./words.js";
+import {
+  conditionOf,
+  headline,
+  holdersOf,
+  isStopped,
+  leadCount,
+  refusalWords,
+  restWords,
+  rolesOf,
+} from "./words.js";
 
 await loadStyles(new URL("../../../css/diagram/overview.css", import.meta.url));
 
@@ -114,10 +123,11 @@ export class Overview {
     this.regions.draw(state, grid.frame, look);
     this.root.classList.toggle("narrow", grid.isNarrow);
     set(this.headline, { class: state.resharding ? "headline" : "headline idle" });
-    write(
-      this.headline,
-      grid.hasHeadline ? fit(headline(state, look.isLargePrint), width - 28, `14px ${SANS}`) : "",
-    );
+    const [news, font] = [headline(state, look.isLargePrint), `14px ${SANS}`];
+    // Narrow columns have no room to say what their nodes refuse.
+    const more = grid.column < WORDS_FROM ? [news, ...refusalWords(state)].join(" ") : news;
+    const words = fit(more, width - 28, font) === more ? more : fit(news, width - 28, font);
+    write(this.headline, grid.hasHeadline ? words : "");
     this.clients.update(Object.keys(grid.clients), String, (figure, id) =>
       drawClient(figure, id, state, { ...grid, look }),
     );
@@ -286,15 +296,11 @@ function drawMachine(figure, name, state, { x, centre, radius, column, top, heig
   const holds = node.replicas.slice(0, state.shards.length).some(Boolean);
   const role =
     leads > 0 ? `leads ${countedAs(state, leads, "shard")}` : holds ? wordsOf(state).follower : "spare";
-  const refusal = isWorking && column >= PERCENT_FROM ? state.traffic?.refusals[name] : undefined;
+  const refusal = isWorking && hasRoom ? state.traffic?.refusals[name] : undefined;
   show(figure.leads, !isDense);
   write(
     figure.leads,
-    refusal
-      ? `${hasRoom ? "refuses" : "✗"} ${perSecond(refusal.rate)}`
-      : column < WORDS_FROM || node.state === "dead"
-        ? ""
-        : role,
+    refusal ? `refuses ${perSecond(refusal.rate)}` : column < WORDS_FROM || node.state === "dead" ? "" : role,
   );
   set(figure.leads, { y: radius + (condition === "" ? 18 : 35) });
   const label = [`${capital(wordsOf(state).node)} ${name}`, condition, role].filter(Boolean).join(", ");

@@ -1,5 +1,6 @@
 /** The shards in words, for the overview, its table and screen readers. */
 import { counted, number, plural, spelled, withArticle } from "../../core/phrases.js";
+import { perSecond } from "../../core/traffic.js";
 import { wordsOf } from "../../core/vocabulary.js";
 
 const listed = new Intl.ListFormat("en-GB");
@@ -43,6 +44,12 @@ export function rolesOf(state, shard) {
   if (others.length === 0) return `leader ${named(leader)}, no followers`;
   return `leader ${named(leader)}, ${plural(others.length, "follower")} ${listed.format(others)}`;
 }
+
+/** Return a sentence for each overloaded node that refuses requests. @param {ClusterState} state */
+export const refusalWords = ({ nodes, traffic }) =>
+  Object.entries(traffic?.refusals ?? {})
+    .filter(([node]) => nodes[node]?.state === "up" && nodes[node].strained)
+    .map(([node, { rate }]) => `${node} refuses ${perSecond(rate)}.`);
 
 /** Say what matters most about all shards: keys that move, a hot key, or else how to go on. @param {ClusterState} state @param {boolean} isLargePrint */
 export function headline(state, isLargePrint) {
