@@ -73,3 +73,14 @@ def test_the_reason_is_in_view_and_the_result_comes_back(page: Page, width: int,
         expect(learner.step.locator(".prose").first).to_be_visible()
     page.get_by_role("button", name="Show me why").click()
     expect(page.locator("body[data-film]")).to_be_attached()
+
+
+@pytest.mark.night
+def test_paper_has_the_folded_answers_and_a_readable_ok(page: Page) -> None:
+    page.goto("/lessons/failover/read")
+    answer, ok = page.locator("#step-emergency .right"), page.locator("[data-means=ok]").first
+    assert not answer.evaluate("answer => answer.checkVisibility()")
+    page.emulate_media(media="print")
+    assert answer.evaluate("answer => answer.checkVisibility()")
+    expect(ok).to_have_css("print-color-adjust", "exact")
+    expect(ok).not_to_have_css("background-color", "rgba(0, 0, 0, 0)")
