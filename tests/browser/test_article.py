@@ -48,9 +48,9 @@ def test_a_page_that_gets_no_frames_draws_nothing(page: Page, path: str) -> None
     expect(page.locator("#diagram .cell.write").first).to_be_attached()
     page.evaluate("new Promise((stopped) => { window.requestAnimationFrame = () => stopped(); })")
     page.evaluate("paintNow()")  # The frames that it had already asked for.
-    picture, count = page.locator("#diagram").inner_html(), len(received)
+    picture, count = page.locator("#diagram").text_content(), len(received)
     until(page, lambda: len(received) > count + 20)
-    assert page.locator("#diagram").inner_html() == picture
+    assert page.locator("#diagram").text_content() == picture
 
 
 @pytest.mark.parametrize(("width", "height"), [pytest.param(1366, 768, marks=pytest.mark.night), (390, 664)])
@@ -73,6 +73,13 @@ def test_the_reason_is_in_view_and_the_result_comes_back(page: Page, width: int,
         expect(learner.step.locator(".prose").first).to_be_visible()
     page.get_by_role("button", name="Show me why").click()
     expect(page.locator("body[data-film]")).to_be_attached()
+
+
+@pytest.mark.night
+def test_a_narrow_picture_keeps_labels_that_dots_would_not_shorten(page: Page) -> None:
+    page.set_viewport_size({"width": 320, "height": 256})
+    page.goto("/lessons/failover/read")
+    expect(page.locator("#step-night .cell .label", has_text="x=5")).to_have_count(3, timeout=LONG_MS)
 
 
 @pytest.mark.night

@@ -167,7 +167,8 @@ export function fitLabel(label, room, font) {
   const letters = lettersOf(label);
   const valueLength = letters.length - 1 - letters.lastIndexOf("=");
   let short = label;
-  for (let left = letters.length - 1; left > 1 && textWidth(short, font) > room; left--) {
+  // The dots take the room of a letter, so at least two have to go.
+  for (let left = letters.length - 2; left > 1 && textWidth(short, font) > room; left--) {
     // A value stays whole if it can, or `hat=20` and `hat=30` would look the same.
     const tail = Math.max(Math.floor(left / 2), valueLength <= left ? valueLength : 0);
     short = shortened(letters, left - tail, letters.length - tail);
