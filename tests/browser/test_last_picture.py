@@ -5,7 +5,9 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.bench.slow_phone import COUNT_DRAWING
 from tests.support.browser.learner import LONG_MS, Learner
+from tests.support.browser.visitor import until
 
 pytestmark = pytest.mark.night
 
@@ -29,7 +31,7 @@ def choose(learner: Learner, option: str) -> None:
     [
         ("lessons/what-ok-promises?step=race", ".stopwatch", "waited 1.1 s"),
         ("lessons/what-ok-promises?step=all", ".hub text", "confirm"),
-        ("lessons/my-own-write?step=designs", ".client .last", "8, then 7, then 8"),
+        ("lessons/my-own-write?step=designs", ".client .last", "posts is 8, then 7, then 8"),
         ("lessons/failover?step=night", ".column .index", "12"),
         ("lessons/make-sure-its-dead?step=lease", ".network-side text", "with Patroni’s store"),
         ("lessons/new-replica?step=slot", ".stretch text", "ends earlier, at entry 20"),
@@ -51,10 +53,10 @@ def test_ann_keeps_her_face_behind_a_shop(page: Page) -> None:
 
 def test_the_option_in_the_picture_is_marked(page: Page) -> None:
     learner = open_on_laptop(page, "/outages/cloudflare-2020?step=decide")
-    for option, words in (("stop", "Turn C off"), ("move", "Make B the leader")):
+    for option in ("stop", "move"):
         choose(learner, option)
         marked = learner.step.locator(".try-it[aria-current=true]")
-        expect(marked).to_contain_text(words)
+        expect(marked.locator("..")).to_have_attribute("data-item", option)
         wait = marked.locator(".measured code").first.inner_text()
         expect(page.locator(".stopwatch")).to_have_text(f"waited {wait}")
 
@@ -79,7 +81,7 @@ def test_each_step_gets_its_own_chart_while_paused(page: Page) -> None:
         page.locator(f".steps [data-to={step}]").click()
         expect(chart).to_have_attribute("data-chart", name)
     # The step's look may come after the run's only frame.
-    page.wait_for_timeout(500)
+    until(page, lambda: page.evaluate(COUNT_DRAWING, 0.5) == 0)
     page.evaluate("document.body.dataset.charts = 'load-writes'")
     expect(chart).to_have_attribute("data-chart", "writes")
 

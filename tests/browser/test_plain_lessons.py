@@ -126,6 +126,7 @@ def test_a_track_fits_a_phone(page: Page) -> None:
 def test_a_gauge_belongs_to_its_step(page: Page) -> None:
     """The bar names the parts of the outage that was played, and goes with its step."""
     page.goto("/lessons/outage?step=shorten")
+    expect(page.locator(".steps [aria-current]")).to_be_attached()
     expect(page.locator(".outage")).to_be_attached()
     page.locator("[data-item=find] button").click()
     expect(page.locator(".outage")).to_be_visible()
