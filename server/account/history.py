@@ -140,7 +140,7 @@ class History:
         return bool(self.setting("failover") == "automatic" == self.setting("elections"))
 
     def standing(self, shard: int) -> tuple[NodeId, ...]:
-        """Return the running nodes that are asking for votes, in a cluster without election timers."""
+        """Return the running nodes that are asking for votes. A pre-vote that a timer repeats is left out."""
         last = {node: type(self.newest_of(_OF_CANDIDACY, node, shard)) for node in self.running(shard)}
         return tuple(
             node

@@ -85,6 +85,7 @@ class Rules:
             reached = {
                 each for each in earlier if not history.trouble(node, each) and self._may_vote(each, shard)
             }
+            reached |= self._supporters(node, shard)
             is_unaware = bool(leaving) and self._logged_voters(node, shard) != set(voters)
             is_leaving_enough = is_unaware and node in earlier and len(reached) > len(earlier) // 2
             if is_leaving_enough or (node in voters and len(reached.intersection(voters)) >= needed):
@@ -102,6 +103,15 @@ class Rules:
             return Vacancy("by hand")
         is_long = self.history.candidacy_counts[shard] > USUAL_CANDIDACIES * len(self.history.placed[shard])
         return Vacancy("elections fail" if is_long else "election")
+
+    def _supporters(self, node: NodeId, shard: int) -> set[NodeId]:
+        """Return who has voted for a node that's still a candidate. A vote counts even if its voter dies."""
+        history = self.history
+        election = history.newest(events.ElectionStarted, node, shard)
+        if election is None or node not in history.standing(shard):
+            return set()
+        votes = (history.newest(events.VoteGranted, each, shard) for each in history.placed[shard])
+        return {each.node for each in votes if each and (each.candidate, each.term) == (node, election.term)}
 
     def _may_vote(self, node: NodeId, shard: int) -> bool:
         kinds = events.RebuildStarted, events.SnapshotInstalled, events.LeaderRecognised, events.LeaderStarted

@@ -52,3 +52,7 @@ def test_needing_any_follower_is_told_from_needing_all():
     says = run.state["result"]["says"]
     assert falsehoods(run, Statement("card waiting", says)) == []
     assert falsehoods(run, Statement("card waiting", says.replace(" or ", " and "))) == ["needs_them_all"]
+
+
+def test_a_vote_outlives_its_voter():
+    assert walk("shards", 120) == []

@@ -7,7 +7,6 @@ import { ANSWERS_HEIGHT } from "./layout.js";
 import { entryWords, TERM_COLOURS, termColour } from "./logs.js";
 import { clamp, Keyed, MONO, offerWhole, set, shape, show, textWidth, write } from "./svg.js";
 
-/** @import { Layout } from "./layout.js" */
 /** @import { Cell, CellFigure, Drawn } from "./rows.js" */
 
 /** The widths beside the rows: for the next index, a vote with its reason, and a vote alone. */
@@ -80,7 +79,9 @@ export class Beside {
   constructor(layer) {
     this.root = shape("g", { class: "beside" }, layer);
     const heading = () => shape("text", { class: "heading", "aria-hidden": "true" }, this.root);
-    [this.nextTitle, this.voteTitle, this.key] = [heading(), heading(), heading()];
+    this.nextTitle = heading();
+    this.voteTitle = heading();
+    this.key = heading();
     this.rows = new Keyed(() => {
       const root = shape("g", { role: "img" }, this.root);
       const [next, vote] = [shape("text", { class: "next" }, root), shape("text", {}, root)];

@@ -64,6 +64,7 @@ export function editLogs(page, why = "") {
   const system = state?.settings.elections ? state.run.system : "textbook";
   const keep = (/** @type {TypedLogs | undefined} */ read) =>
     kept.set(DRAFT, JSON.stringify({ logs: logs.value, terms: terms.value, read }));
+  const dialog = make("dialog.given-logs", { "aria-labelledby": "typed-title" });
   const form = make(
     "form",
     make("h2", { id: "typed-title" }, "Start from given logs"),
@@ -84,7 +85,7 @@ export function editLogs(page, why = "") {
       makeButton("Cancel", () => dialog.close()),
     ),
   );
-  const dialog = make("dialog.given-logs", { "aria-labelledby": "typed-title" }, form);
+  dialog.append(form);
   form.addEventListener("input", () => keep(undefined));
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
