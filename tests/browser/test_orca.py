@@ -135,7 +135,7 @@ def test_the_lab(student: Listener, server: Server) -> None:
     student.go_to("Go to line 4")
     student.press("Return", "Your code")
     student.press("Down", "ok")
-    student.press("ctrl+Return", "No message to B")
+    student.press("ctrl+Return", "never send each other")
     student.press("Escape Tab", "Break it")
     student.go_to("Hint 1")
     student.press("Return", "how can B tell")
