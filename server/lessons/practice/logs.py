@@ -65,7 +65,7 @@ def _histories(draws: Draws) -> Iterator[Logs]:
 
 
 def _in_words(logs: Logs) -> str:
-    return " ".join(f"{node}: {' '.join(map(str, log))}." for node, log in logs.items())
+    return " ".join(f"{node} has {', '.join(map(str, log))}." for node, log in logs.items())
 
 
 def who_can_win(draws: Draws) -> Iterator[PracticeSituation]:
