@@ -121,6 +121,7 @@ def parser() -> argparse.ArgumentParser:
     copying = choices.add_parser("copy-data", help="copy a data folder into a new PostgreSQL database")
     copying.add_argument("folder", metavar="DIR", type=Path, help="the data folder; it isn't changed")
     copying.add_argument("--database", metavar="URL", help=f"where to copy to (default: ${paths.DATABASE})")
+    add_reissue(choices)
     running = choices.add_parser("run", help="run a scenario file without a browser")
     add_input(running)
     running.add_argument("--json", action="store_true", help="print the full result as JSON")
@@ -158,6 +159,15 @@ def add_input(subcommand: argparse.ArgumentParser) -> None:
         type=lambda word: console.STANDARD_INPUT if word == "-" else Path(word),
         help="a file, or - for standard input",
     )
+
+
+def add_reissue(choices: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
+    """Add the subcommand `reissue-link`."""
+    reissuing = choices.add_parser("reissue-link", help="replace the secret link to a homework's results")
+    reissuing.add_argument("code", metavar="CODE", help="the homework's code, or the students' link")
+    store = reissuing.add_mutually_exclusive_group()
+    store.add_argument("--data", metavar="DIR", help="the server's data folder, if it isn't the default")
+    store.add_argument("--database", metavar="URL", help=f"or its PostgreSQL (default: ${paths.DATABASE})")
 
 
 def add_build(choices: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -305,6 +315,10 @@ def delegate(flags: argparse.Namespace) -> int:
         from server.web.stores import copying
 
         return copying.main(flags.folder, flags.database)
+    if flags.subcommand == "reissue-link":
+        from server.web.stores import reissuing
+
+        return reissuing.main(flags.code, flags.data, flags.database)
     if flags.subcommand == "run":
         from server.run import outcome
 

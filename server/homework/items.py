@@ -21,7 +21,7 @@ from server.lessons.blocks.questions import Question
 from server.lessons.blocks.tries import Tries
 from server.lessons.documents import FOLDERS
 from server.lessons.library import Library
-from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, read_set
+from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS, read_set, set_of
 from server.lessons.premises import shown_premise
 from server.lessons.records import Lesson
 from server.lessons.session import checked_answer
@@ -138,9 +138,11 @@ def version_of(library: Library, item: str, lesson: Lesson) -> Work[ItemVersion]
             for name, values in play.session.memory.measured.items():
                 if stage in values:
                     measured.setdefault(name, {})[stage] = values[stage]
+    # A term may have several sets of one kind.
+    numbers = f" ({found.numbers})" if lesson.kind == "practice" and (found := set_of(lesson.id)) else ""
     return {
         "item": item,
-        "title": TITLE_PREFIXES.get(lesson.kind, "") + (lesson.question or lesson.title),
+        "title": TITLE_PREFIXES.get(lesson.kind, "") + (lesson.question or lesson.title) + numbers,
         "minutes": lesson.minutes,
         "steps": [step.id for step in lesson.steps],
         "questions": dict(_questions(library, lesson, measured)),

@@ -10,7 +10,7 @@ from server.homework.items import ItemVersion, KeptQuestion, outcome_of
 from server.homework.requests import WorkReport
 from server.homework.schema import HomeworkAnswer, HomeworkItem, HomeworkOutline, HomeworkWork
 from server.homework.storage import AnswerRow, StoredHomework, StoredStudent, StoredVersion
-from server.lessons.assessments import PHASES
+from server.lessons.assessments import FORMS, PHASES
 from server.lessons.records import Lesson
 
 SKIPPED = ""
@@ -22,12 +22,8 @@ class FirstAnswer(NamedTuple):
 
     row: AnswerRow
     question: KeptQuestion
-
-    @property
-    def is_right(self) -> bool | None:
-        """The verdict; `None` if the run fits no option."""
-        right = self.question["right"]
-        return self.row.answer in right if right else None
+    is_right: bool | None
+    """`None` if the run fits no option."""
 
     @property
     def text(self) -> str:
@@ -44,6 +40,8 @@ class LoadedHomework:
         """By revision."""
         self.revisions: dict[str, list[str]] = {}
         """By item, with the newest last."""
+        self._judged: dict[AnswerRow, FirstAnswer] = {}
+        """A class gives few different answers, so each is judged once."""
         for version in versions:
             self.add(version)
 
@@ -55,6 +53,17 @@ class LoadedHomework:
     def newest(self, item: str) -> ItemVersion:
         """Return an item's newest version."""
         return self.versions[self.revisions[item][-1]]
+
+    @property
+    def removed(self) -> list[str]:
+        """The items that were taken out."""
+        others = (each for each in self.revisions if each not in self.stored.items)
+        return [each for each in others if each.partition("/")[0] not in FORMS]
+
+    @property
+    def has_whole_forms(self) -> bool:
+        """True if its check has all ten written questions, as in 0.3.0."""
+        return FORMS[0] in self.revisions
 
     def seen(self, item: str, revision: str) -> str:
         """Return the revision that a student saw, or the newest if it isn't kept, as for a translation."""
@@ -70,13 +79,17 @@ class LoadedHomework:
             "has_check": stored.has_check,
             "is_closed": stored.is_closed,
             "expires_at": stored.expires_at,
-            "items": [
-                HomeworkItem(
-                    id=each["item"], title=each["title"], minutes=each["minutes"], steps=len(each["steps"])
-                )
-                for each in map(self.newest, stored.items)
-            ],
+            "items": list(map(self._item, stored.items)),
+            "removed": list(map(self._item, self.removed)),
+            "edition": stored.edition,
         }
+
+    def _item(self, item: str) -> HomeworkItem:
+        version = self.newest(item)
+        title, minutes, steps = version["title"], version["minutes"], len(version["steps"])
+        return HomeworkItem(
+            id=item, title=title, minutes=minutes, steps=steps, due_at=self.stored.due.get(item)
+        )
 
     # --- reports ---
 
@@ -107,39 +120,46 @@ class LoadedHomework:
     def answers_of(self, student: StoredStudent) -> list[FirstAnswer]:
         """Return a student's first answers, also those to the check."""
         return [
-            FirstAnswer(row, self.versions[row.revision]["questions"][row.question])
+            self._judged.get(row) or self._judge(row)
             for row in student.rows
             if row.answer and row.revision in self.versions  # It may be newer than this object.
         ]
 
-    def steps_left(self, student: StoredStudent) -> list[list[str]]:
-        """Return the steps that a student still has to do in each item. An edit doesn't undo a finish."""
+    def _judge(self, row: AnswerRow) -> FirstAnswer:
+        question = self.versions[row.revision]["questions"][row.question]
+        is_right = row.answer in question["right"] if question["right"] else None
+        return self._judged.setdefault(row, FirstAnswer(row, question, is_right))
 
-        def left(item: str) -> list[str]:
-            done = student.done.get(item, ())
-            versions = (self.versions[revision] for revision in self.revisions[item])
-            found = [[step for step in each["steps"] if step not in done] for each in versions]
-            return found[-1] if all(found) else []
+    def steps_left(self, student: StoredStudent, item: str) -> list[str]:
+        """Return the steps that a student still has to do in an item. An edit doesn't undo a finish."""
+        done = student.done.get(item, ())
+        for revision in self.revisions[item]:
+            if not (left := [step for step in self.versions[revision]["steps"] if step not in done]):
+                break
+        return left
 
-        return [left(item) for item in self.stored.items]
+    def is_late(self, student: StoredStudent, item: str) -> bool:
+        """Return whether a step arrived after the time at which an item is due now."""
+        return item in self.stored.due and student.done_at.get(item, 0) > self.stored.due[item]
 
     def work_of(self, student: StoredStudent) -> list[HomeworkWork]:
         """Return a student's work on each item."""
         answers = self.answers_of(student)
 
-        def work(item: str, left: list[str]) -> HomeworkWork:
-            version = self.newest(item)
+        def work(item: str) -> HomeworkWork:
+            version, left = self.newest(item), self.steps_left(student, item)
             places = {name: place for place, name in enumerate(version["questions"])}
             own = [each for each in answers if each.row.item == item]
             own.sort(key=lambda each: places.get(each.row.question, len(places)))
             return {
                 "done": len(version["steps"]) - len(left),
                 "is_finished": not left,
+                "is_late": self.is_late(student, item),
                 "next_step": left[0] if left else None,
                 "answers": [_shown(each) for each in own],
             }
 
-        return list(map(work, self.stored.items, self.steps_left(student)))
+        return list(map(work, self.stored.items))
 
 
 def _shown(answer: FirstAnswer) -> HomeworkAnswer:

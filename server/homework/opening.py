@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from server.homework.items import lesson_of
 from server.homework.schema import HomeworkQuestion
@@ -14,6 +14,16 @@ JOIN_MINUTES = 1
 STEP_MINUTES = 3
 """A vote, its run and the reason."""
 STEPS = 3
+
+
+def this_weeks(
+    questions: Sequence[HomeworkQuestion], due: Mapping[str, float], wall: float
+) -> list[HomeworkQuestion]:
+    """Return the missed questions with the due time that's nearest to now, and those without one."""
+    missed = [each for each in questions if each["missed"]]
+    times = (due[each["item"]] for each in missed if each["item"] in due)
+    nearest = min(times, key=lambda at: abs(at - wall), default=None)
+    return [each for each in missed if due.get(each["item"]) in (nearest, None)]
 
 
 def opening_order(library: Library, title: str, questions: Sequence[HomeworkQuestion]) -> RunningOrder | None:

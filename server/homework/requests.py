@@ -4,16 +4,31 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field
-from typing import Annotated
+from typing import Annotated, Literal
 
 from annotated_types import Ge, Le, MaxLen
 
+from server.cluster.commands import CommandRefused
 from server.lessons.markdown import STEPS_MAX
 from server.lessons.requests import Identifier
 
 Text = Annotated[str, MaxLen(1_000)]
 Revision = Annotated[str, re.compile("[0-9a-f]{0,64}")]
 GivenAnswer = Identifier | Annotated[list[Identifier], MaxLen(20)] | float | None
+Number = Annotated[int, Ge(0), Le(10**9)]
+
+
+class HomeworkRefused(CommandRefused):
+    """A refusal that a page acts on.
+
+    The homework or record is `gone`, the homework is `closed` or has `changed` since its form was opened, a
+    personal code was `replaced`, a name is `taken`, or a student is `unnamed`."""
+
+    def __init__(
+        self, reason: Literal["gone", "closed", "changed", "replaced", "taken", "unnamed"], says: str
+    ) -> None:
+        super().__init__(says)
+        self.reason = reason
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +39,31 @@ class NewHomework:
     title: Text = ""
     asks_names: bool = False
     has_check: bool = False
+    check_seed: Number | None = None
+    """Picks the check's generated questions. Without it, a new homework gets all ten written ones."""
+    due: Annotated[dict[Text, float], MaxLen(1_000)] = field(default_factory=dict)
+    """Due times by item, in seconds since 1970."""
+
+
+@dataclass(frozen=True, slots=True)
+class HomeworkChange:
+    """New choices for a homework."""
+
+    code: Text
+    secret: Text
+    edition: Number
+    """The edition that the teacher began from."""
+    choices: NewHomework
+
+
+@dataclass(frozen=True, slots=True)
+class CheckPreviewRequest:
+    """A request for the questions that some items would get, in a new homework or a stored one."""
+
+    items: Annotated[list[Text], MaxLen(1_000)]
+    check_seed: Number
+    code: Text = ""
+    secret: Text = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,8 +72,8 @@ class TeacherRequest:
 
     code: Text
     secret: Text
-    student: Annotated[int, Ge(0), Le(10**9)] = 0
-    """The number of the student to remove."""
+    student: Number = 0
+    """The number of the student to remove, or to give a new code."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +83,8 @@ class StudentRequest:
     code: Text
     key: Text
     name: Text = ""
+    may_share_name: bool = True
+    """False asks for a refusal if somebody else has that name."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass, field
+from operator import truediv
 
 from server.homework.checks import CheckTally
 from server.homework.items import KeptQuestion
@@ -75,7 +76,8 @@ class ClassTally:
     def add(self, student: StoredStudent) -> None:
         """Count a student."""
         answers, checks = self.homework.answers_of(student), checks_of(student)
-        self.check.add(checks, answers)
+        if checks:
+            self.check.add(answers)
         own = {
             tally: each
             for each in answers
@@ -83,15 +85,20 @@ class ClassTally:
         }
         for tally, answer in own.items():
             tally.counts[answer.row.answer] += 1
-        left = self.homework.steps_left(student)
+        homework, items = self.homework, self.homework.stored.items
+        left = [homework.steps_left(student, item) for item in items]
+        done = [count - len(steps) for count, steps in zip(self._steps, left, strict=True)]
+        share = sum(map(truediv, done, self._steps)) / len(items)
         self.answers.append(own)
         self.students.append(
             {
                 "number": student.number,
                 "name": student.name,
                 "worked_at": student.worked_at,
-                "done": [count - len(steps) for count, steps in zip(self._steps, left, strict=True)],
+                "done": done,
                 "finished": [not steps for steps in left],
+                "late": [place for place, item in enumerate(items) if homework.is_late(student, item)],
+                "percent_done": int(round(100 * share, 6)),  # Rounded down, so that 100 means finished.
                 "answered": len(own),
                 "right": sum(each.is_right is True for each in own.values()),
                 "checks": checks,

@@ -24,6 +24,7 @@ class HomeworkItem(TypedDict):
     title: str
     minutes: int
     steps: int
+    due_at: float | None
 
 
 class HomeworkWork(TypedDict):
@@ -32,6 +33,7 @@ class HomeworkWork(TypedDict):
     done: int
     """The number of steps."""
     is_finished: bool
+    is_late: bool
     next_step: str | None
     answers: list[HomeworkAnswer]
 
@@ -47,6 +49,44 @@ class HomeworkOutline(TypedDict):
     expires_at: float
     """In seconds since 1970, like all times here."""
     items: list[HomeworkItem]
+    removed: list[HomeworkItem]
+    """The items that were taken out. Their answers are kept."""
+    edition: int
+
+
+class HomeworkCheckQuestion(TypedDict):
+    """A question of the check, with its answer."""
+
+    premise: str
+    ask: str
+    options: list[str]
+    right: str
+
+
+class HomeworkCheckAnswer(TypedDict):
+    """A student's answer to the check."""
+
+    phase: str
+    question: HomeworkCheckQuestion
+    chosen: str
+    is_right: bool
+
+
+class HomeworkPreviewTopic(TypedDict):
+    """The questions about a topic."""
+
+    title: str
+    items: list[str]
+    """The items that teach it."""
+    forms: list[list[HomeworkCheckQuestion]]
+
+
+class HomeworkPreview(TypedDict):
+    """The answer to `preview`."""
+
+    topics: list[HomeworkPreviewTopic]
+    is_fitted: bool
+    """False if the homework keeps the ten written questions, whatever its items."""
 
 
 class HomeworkDueCheck(TypedDict):
@@ -58,7 +98,7 @@ class HomeworkDueCheck(TypedDict):
 
 
 class HomeworkRecord(TypedDict):
-    """Everything that's stored about a student, except their answers to the check."""
+    """A student's own view of their record."""
 
     number: int
     name: str
@@ -66,7 +106,10 @@ class HomeworkRecord(TypedDict):
     work: list[HomeworkWork]
     """For each item, in order."""
     checks: list[str]
-    """The phases of the check that they've handed in."""
+    """The phases of the check that they've handed in at least once."""
+    check_answers: list[HomeworkCheckAnswer]
+    """Only for the questions that they've answered both times."""
+    has_check_to_come: bool
     due: HomeworkDueCheck | None
 
 
@@ -79,6 +122,9 @@ class HomeworkStudent(TypedDict):
     done: list[int]
     """The number of steps, for each item."""
     finished: list[bool]
+    late: list[int]
+    """The positions of the items with a step that arrived after their due time."""
+    percent_done: int
     answered: int
     right: int
     checks: list[str]
@@ -123,8 +169,17 @@ class HomeworkTopic(TypedDict):
     after: int
 
 
+class HomeworkFirstCheck(TypedDict):
+    """All answers to one question of the first check."""
+
+    answered: int
+    right: int
+    both: int
+    """The students who have answered it again since."""
+
+
 class HomeworkCheck(TypedDict):
-    """The check's counts. Apart from `only_before`, they're of the students who took it both times."""
+    """The check's counts. Apart from `only_before` and `first`, they're of answers given both times."""
 
     both: int
     only_before: int
@@ -132,6 +187,8 @@ class HomeworkCheck(TypedDict):
     same: int
     lower: int
     topics: list[HomeworkTopic]
+    first: list[HomeworkFirstCheck]
+    """For each of `topics`."""
 
 
 class HomeworkResults(TypedDict):
@@ -139,6 +196,8 @@ class HomeworkResults(TypedDict):
 
     students: list[HomeworkStudent]
     questions: list[HomeworkQuestion]
+    namesakes: list[list[int]]
+    """The numbers of the students who share each name."""
     check: HomeworkCheck | None
     opening: Any
     """The fields of a running order with the most missed questions; `None` if there are none."""
@@ -159,6 +218,18 @@ class CreatedHomework(TypedDict):
     secret: str
 
 
+class HomeworkChoices(TypedDict):
+    """The answer to `outline`."""
+
+    homework: HomeworkOutline
+
+
+class ReissuedCode(TypedDict):
+    """The answer to `reissue`."""
+
+    key: str
+
+
 class TeacherAnswer(TypedDict):
     """The answer to `results`."""
 
@@ -168,13 +239,13 @@ class TeacherAnswer(TypedDict):
 
 
 class HomeworkCsv(TypedDict):
-    """The answer to `csv`."""
+    """The answer to `csv` and `marks`."""
 
     csv: str
 
 
 class StudentAnswer(TypedDict):
-    """The answer to `join` and `record`."""
+    """The answer to `join`, `name` and `record`."""
 
     homework: HomeworkOutline
     record: HomeworkRecord
@@ -186,6 +257,11 @@ ANSWERS: dict[str, type] = {
     "create": CreatedHomework,
     "results": TeacherAnswer,
     "csv": HomeworkCsv,
+    "marks": HomeworkCsv,
+    "outline": HomeworkChoices,
+    "preview": HomeworkPreview,
+    "reissue": ReissuedCode,
+    "name": StudentAnswer,
     "join": StudentAnswer,
     "record": StudentAnswer,
 }

@@ -6,49 +6,42 @@ secret opens the results. The store has only digests of those two.
 
 from __future__ import annotations
 
-import hashlib
 import hmac
 import json
-import re
-import unicodedata
 from collections.abc import Callable, Hashable
 from typing import Protocol
 
 from server.cluster.commands import CommandRefused
-from server.homework import checks, items
+from server.cluster.phrases import counted
+from server.homework import checks, codes, items, names, topics
 from server.homework.loaded import LoadedHomework, checks_of
-from server.homework.opening import opening_order
-from server.homework.requests import NewHomework, StudentRequest, TeacherRequest, WorkReport
+from server.homework.opening import opening_order, this_weeks
+from server.homework.requests import (
+    CheckPreviewRequest,
+    HomeworkChange,
+    HomeworkRefused,
+    NewHomework,
+    StudentRequest,
+    TeacherRequest,
+    WorkReport,
+)
 from server.homework.results import ClassTally
-from server.homework.schema import HomeworkRecord, HomeworkResults
+from server.homework.schema import HomeworkPreview, HomeworkRecord, HomeworkResults
 from server.homework.storage import HomeworkStorage, StoredHomework, StoredStudent, StoredVersion
-from server.lectures.hall import LETTERS
 from server.lectures.order import fields_of
-from server.lessons.assessments import PHASES, describe_form, form_for
+from server.lessons.assessments import FORMS, PHASES, form_for
 from server.lessons.library import Library
 from server.lessons.practice.kinds import check_numbers
 from server.rooms.limits import HomeworkLimits
 from server.rooms.rate_limit import Bucket, Pace
 from server.rooms.registry import Rooms
-from server.rooms.transfer import VISITORS_MAX
+from server.rooms.transfer import DAY_SECONDS, VISITORS_MAX
 from server.work import BoundedCache, Result, SharedWork, Work
 
-CODE_LENGTH = 6
-KEY_LENGTH = 12
-"""A personal code has 59 random bits."""
-SECRET_LENGTH = 26
-"""The teacher's secret has 128."""
 STUDENTS_PER_READ = 50
 VERSIONS_KEPT = 500
 CLOSED = "Your teacher has closed this homework."
-
-
-class HomeworkGone(CommandRefused):
-    """The refusal of a request whose homework or record doesn't exist."""
-
-
-class HomeworkClosed(CommandRefused):
-    """The refusal of a request that may succeed once the homework is reopened."""
+CHANGED = "This homework was changed in another tab or browser, so nothing was saved."
 
 
 class InSlices(Protocol):
@@ -71,6 +64,7 @@ class HomeworkService:
         self._rooms, self._store, self._library = rooms, store, library
         self._choose, self._in_slices = choose, in_slices
         self._versions = BoundedCache[str, SharedWork[items.ItemVersion]](VERSIONS_KEPT)
+        self._parts = BoundedCache[Hashable, list[items.ItemVersion]](VERSIONS_KEPT)
         self._buckets = BoundedCache[Hashable, Bucket](VISITORS_MAX)
 
     def _ask(self, use: Callable[[], Result]) -> Result:
@@ -79,12 +73,13 @@ class HomeworkService:
 
     def find(self, typed: str) -> LoadedHomework:
         """Return the homework with a code, however it was typed."""
-        code = _read(typed, CODE_LENGTH, "a homework's code")
+        code = codes.homework_code(typed)
         found = self._ask(lambda: self._store.load(code))
         if found is None or found[0].expires_at <= self._rooms.wall():
-            raise HomeworkGone(
+            raise HomeworkRefused(
+                "gone",
                 f"There's no homework with the code {code}. Check it for typing mistakes. If it's right, the "
-                "homework has been deleted."
+                "homework has been deleted.",
             )
         return LoadedHomework(*found)
 
@@ -109,26 +104,14 @@ class HomeworkService:
 
     def create(self, visitor: Hashable, request: NewHomework) -> tuple[LoadedHomework, str]:
         """Store a new homework, and return it with its secret."""
-        limits, library, names = self.limits, self._library, list(dict.fromkeys(request.items))
-        title = _one_line(request.title, "The title", limits.title_characters_max) or "Homework"
-        if not 0 < len(names) <= limits.items_max:
-            raise CommandRefused(f"Choose between 1 and {limits.items_max} items.")
-        library.refresh()
-        chosen = [
-            checks.current_form(library, form_for(library, each, 0)) for each in PHASES * request.has_check
-        ]
-        for name in names:
-            if (item := items.current(library, name)) is None:
-                check_numbers(name.removeprefix("practice/"))
-                raise CommandRefused(f"{name[:80]} isn't available. Reload the page, and choose again.")
-            chosen.append(item)
-        self._spend(visitor)
-        versions = list(map(self._version, chosen))
-        secret, expires_at = self._letters(SECRET_LENGTH), self._rooms.wall() + limits.forgotten_seconds
+        limits, secret = self.limits, codes.new_code(self._choose, codes.SECRET_LENGTH)
+        expires_at = self._rooms.wall() + limits.forgotten_seconds
+        empty = LoadedHomework(StoredHomework("", "", "", [], False, False, False, expires_at, {}, 0), [])
+        chosen, versions = self._apply(visitor, empty, request)
 
         def add() -> StoredHomework | None:
-            code, choices = self._letters(CODE_LENGTH), (request.asks_names, request.has_check)
-            new = StoredHomework(code, _digest(code, secret), title, names, *choices, False, expires_at)
+            code = codes.new_code(self._choose, codes.CODE_LENGTH)
+            new = chosen._replace(code=code, secret=codes.digest(code, secret))
             return new if self._store.add(new, versions, limits.stored_max) else None
 
         stored = self._ask(lambda: add() or add())  # The first code may be taken.
@@ -139,16 +122,74 @@ class HomeworkService:
             )
         return LoadedHomework(stored, versions), secret
 
-    def _letters(self, count: int) -> str:
-        return "".join(self._choose(LETTERS) for _ in range(count))
+    def change(self, visitor: Hashable, request: HomeworkChange) -> None:
+        """Replace a teacher's choices. No record is touched."""
+        homework = self.own(request)
+        if homework.stored.edition != request.edition:
+            raise HomeworkRefused("changed", CHANGED)
+        chosen, versions = self._apply(visitor, homework, request.choices)
+        if not self._ask(lambda: self._store.change(chosen, versions)):
+            raise HomeworkRefused("changed", CHANGED)
 
-    def own(self, request: TeacherRequest) -> LoadedHomework:
+    def _apply(
+        self, visitor: Hashable, old: LoadedHomework, choices: NewHomework
+    ) -> tuple[StoredHomework, list[StoredVersion]]:
+        """Return a homework with these choices, and the versions that it doesn't have yet."""
+        limits, library, chosen = self.limits, self._library, list(dict.fromkeys(choices.items))
+        title = names.one_line(choices.title, "The title", limits.title_characters_max) or "Homework"
+        if not chosen or len({*chosen, *old.stored.items, *old.removed}) > limits.items_max:
+            also = ", counting those that you took out" if old.code and chosen else ""
+            raise CommandRefused(f"Choose between 1 and {limits.items_max} items{also}.")
+        due = _due_times(old.stored, choices, self._rooms.wall())
+        library.refresh()
+        gets_whole_forms = choices.has_check and choices.check_seed is None and not old.code
+        new = [checks.current_form(library, form_for(library, each, 0)) for each in PHASES * gets_whole_forms]
+        for name in (each for each in chosen if each not in old.revisions):
+            if (item := items.current(library, name)) is None:
+                check_numbers(name.removeprefix("practice/"))
+                raise CommandRefused(f"{name[:80]} isn't available. Reload the page, and choose again.")
+            new.append(item)
+        self._spend(visitor)
+        versions = list(map(self._version, new))
+        if choices.has_check and not gets_whole_forms and not old.has_whole_forms:
+            for topic in topics.topics_of(library, chosen):
+                parts = self._parts_of(old, topic, choices.check_seed or 0)
+                # A part never changes, so its name serves as its revision.
+                versions += (StoredVersion(each["item"], json.dumps(each)) for each in parts)
+        stored = old.stored._replace(
+            title=title, items=chosen, due=due, asks_names=choices.asks_names, has_check=choices.has_check
+        )
+        return stored, versions
+
+    def _parts_of(
+        self, old: LoadedHomework | None, topic: topics.Topic, seed: int
+    ) -> list[items.ItemVersion]:
+        """Return each form's questions about a topic: those that a homework has, or else new ones."""
+        if old and topics.part_name(FORMS[0], topic.id) in old.revisions:
+            return [old.newest(topics.part_name(form, topic.id)) for form in FORMS]
+        key = topic.id, seed, *topic.items, *(each.revision for each in self._library.assessments.values())
+        parts = self._parts.get(key) or self._in_slices(topics.write_parts(self._library, topic, seed))
+        return self._parts.put(key, parts)
+
+    def preview(self, request: CheckPreviewRequest) -> HomeworkPreview:
+        """Return the questions that the check would have, with their answers."""
+        old = self.own(request) if request.code else None
+        if old and old.has_whole_forms:
+            return {"is_fitted": False, "topics": []}
+        taught = topics.topics_of(self._library, list(dict.fromkeys(request.items)))
+        found = ((each, self._parts_of(old, each, request.check_seed)) for each in taught)
+        return {
+            "is_fitted": True,
+            "topics": [checks.previewed(each, parts) for each, parts in found if parts],
+        }
+
+    def own(self, request: TeacherRequest | HomeworkChange | CheckPreviewRequest) -> LoadedHomework:
         """Return the homework that a teacher's secret opens."""
         homework = self.find(request.code)
-        if not hmac.compare_digest(homework.stored.secret, _digest(homework.code, request.secret)):
+        if not hmac.compare_digest(homework.stored.secret, codes.digest(homework.code, request.secret)):
             raise CommandRefused(
                 "This link doesn't open the results. Use the whole secret link that you got when you set the "
-                "homework."
+                "homework. If it's lost or was replaced, ask this server's administrator for a new one."
             )
         return homework
 
@@ -174,10 +215,12 @@ class HomeworkService:
         """Return the class's picture."""
         tally = self.tally(homework)
         questions = [each.document() for each in tally.questions]
-        order = opening_order(self._library, homework.stored.title, questions)
+        recent = this_weeks(questions, homework.stored.due, self._rooms.wall())
+        order = opening_order(self._library, homework.stored.title, recent)
         return {
             "students": tally.students,
             "questions": questions,
+            "namesakes": names.namesakes(tally.students),
             "check": tally.check.document() if homework.stored.has_check else None,
             "opening": order and fields_of(order),
         }
@@ -194,46 +237,83 @@ class HomeworkService:
         """Delete a student's record."""
         self._ask(lambda: self._store.remove_student(homework.code, number))
 
+    def reissue(self, homework: LoadedHomework, number: int) -> str:
+        """Return a new personal code for a student's record. The old one stops working."""
+        key = codes.new_code(self._choose, codes.KEY_LENGTH)
+        if not self._ask(lambda: self._store.replace_key(homework.code, number, _stored_key(homework, key))):
+            raise CommandRefused(f"There's no student with the number {number}.")
+        return key
+
     # --- students ---
 
     def join(self, visitor: Hashable, homework: LoadedHomework, request: StudentRequest) -> None:
         """Begin a student's record, unless their personal code has one."""
         limits, stored, wall = self.limits, homework.stored, self._rooms.wall()
         if stored.is_closed:
-            raise HomeworkClosed(f"{CLOSED} Ask them to reopen it.")
-        name = _one_line(request.name, "Your name", limits.name_characters_max) if stored.asks_names else ""
-        if stored.asks_names and not any(map(str.isalnum, name)):
-            raise CommandRefused("Type your name first, so that your teacher knows whose work this is.")
+            raise HomeworkRefused("closed", f"{CLOSED} Ask them to reopen it.")
         key, most = _stored_key(homework, request.key), (limits.students_max, limits.records_max)
         self._spend(visitor)
+        self._refuse_if_replaced(homework, key)
+        name = self._name(homework, request)
         self._ask(lambda: self._store.join(stored.code, key, name, wall, *most))
         if self._ask(lambda: self._store.student(stored.code, key)) is None:
             raise CommandRefused("This homework is full. Tell your teacher. You can still do the lessons.")
+
+    def give_name(self, visitor: Hashable, homework: LoadedHomework, request: StudentRequest) -> None:
+        """Name a record that began before the teacher asked for names."""
+        if not self.student(homework, request.key).name:
+            self._spend(visitor)
+            name, key = self._name(homework, request), _stored_key(homework, request.key)
+            self._ask(lambda: self._store.set_name(homework.code, key, name))
+
+    def _name(self, homework: LoadedHomework, request: StudentRequest) -> str:
+        if not homework.stored.asks_names:
+            return ""
+        name = names.one_line(request.name, "Your name", self.limits.name_characters_max)
+        if not any(map(str.isalnum, name)):
+            raise HomeworkRefused(
+                "unnamed", "Type your name first, so that your teacher knows whose work this is."
+            )
+        if not request.may_share_name:
+            others = self._ask(lambda: self._store.names(homework.code, _stored_key(homework, request.key)))
+            if names.folded(name) in map(names.folded, others):
+                raise HomeworkRefused(
+                    "taken",
+                    "Somebody has already joined with that name. Was that you? Then go on with your personal "
+                    "code, or ask your teacher for a new one.",
+                )
+        return name
+
+    def _refuse_if_replaced(self, homework: LoadedHomework, key: str) -> None:
+        if self._ask(lambda: self._store.is_replaced(homework.code, key)):
+            says = "Your teacher has replaced that personal code. Type the new one to go on with your work."
+            raise HomeworkRefused("replaced", says)
 
     def student(self, homework: LoadedHomework, typed: str) -> StoredStudent:
         """Return the record that a personal code opens."""
         key = _stored_key(homework, typed)
         student = self._ask(lambda: self._store.student(homework.code, key))
         if student is None:
-            raise HomeworkGone(
+            self._refuse_if_replaced(homework, key)
+            raise HomeworkRefused(
+                "gone",
                 "This homework has no record with that personal code. Check it for typing mistakes. If it's "
-                "right, the record has been removed."
+                "right, it belongs to another homework, or the record has been removed.",
             )
         return student
 
     def record(self, homework: LoadedHomework, student: StoredStudent) -> HomeworkRecord:
         """Return what a student sees of their record."""
-        phase = checks.due_phase(self._library, homework, student)
-        form = None if phase is None else form_for(self._library, phase, student.number, homework.revisions)
+        check = checks.StudentCheck(self._library, homework, student)
         return {
             "number": student.number,
             "name": student.name,
             "worked_at": student.worked_at,
             "work": homework.work_of(student),
             "checks": checks_of(student),
-            "due": {"phase": phase, "revision": form.revision, "form": describe_form(form)}
-            if phase and form
-            else None,
+            "check_answers": check.answers(),
+            "has_check_to_come": check.is_to_come,
+            "due": check.due(),
         }
 
     def report(self, report: WorkReport) -> None:
@@ -241,15 +321,20 @@ class HomeworkService:
         homework, library = self.find(report.code), self._library
         student = self.student(homework, report.key)
         if homework.stored.is_closed:
-            raise HomeworkClosed(f"{CLOSED} This browser keeps your newest work, in case they reopen it.")
-        if report.item in homework.stored.items:
+            raise HomeworkRefused(
+                "closed", f"{CLOSED} This browser keeps your newest work, in case they reopen it."
+            )
+        was_finished = False
+        if report.item in homework.stored.items or report.item in homework.removed:
+            was_finished = not homework.steps_left(student, report.item)
             self._keep_current(homework, report.item, items.current(library, report.item))
             steps = homework.steps_of(report)
             rows = list(homework.rows_of(report, items.lesson_of(library, report.item)))
-        elif report.item == checks.due_phase(library, homework, student):
-            form = form_for(library, report.item, student.number, homework.revisions)
-            self._keep_current(homework, form.id, checks.current_form(library, form))
-            steps, rows = [], checks.handed_in(homework, form.id, report)
+        elif report.item in PHASES:
+            if homework.has_whole_forms:
+                form = form_for(library, report.item, student.number, homework.revisions)
+                self._keep_current(homework, form.id, checks.current_form(library, form))
+            steps, rows = [], checks.StudentCheck(library, homework, student).rows_of(report)
         else:
             return
         final = {row.question for row in student.rows if row.item == report.item and row.is_final}
@@ -257,7 +342,9 @@ class HomeworkService:
         steps = [step for step in steps if step not in student.done.get(report.item, ())]
         if steps or rows:
             key, wall = _stored_key(homework, report.key), self._rooms.wall()
-            self._ask(lambda: self._store.add_work(homework.code, key, report.item, steps, rows, wall))
+            self._ask(
+                lambda: self._store.add_work(homework.code, key, report.item, steps, rows, wall, was_finished)
+            )
 
     def _keep_current(self, homework: LoadedHomework, name: str, item: items.CurrentItem | None) -> None:
         """Store an item's version if its file has been edited."""
@@ -267,32 +354,17 @@ class HomeworkService:
             homework.add(version)
 
 
-def personal_code(typed: str) -> str:
-    """Return a personal code without its spaces and hyphens. Raises `HomeworkGone` if it can't be one."""
-    return _read(typed, KEY_LENGTH, "a personal code")
-
-
-def _read(typed: str, length: int, called: str) -> str:
-    code = re.sub(r"[\s-]", "", typed).upper()
-    if len(code) != length or set(code) - set(LETTERS):
-        raise HomeworkGone(
-            f"That isn't {called}, which has {length} letters and digits, and never 0, O, 1, I or L."
-        )
-    return code
-
-
 def _stored_key(homework: LoadedHomework, typed: str) -> str:
-    return _digest(homework.code, personal_code(typed))
+    return codes.digest(homework.code, codes.personal_code(typed))
 
 
-def _digest(code: str, secret: str) -> str:
-    return hashlib.sha256(f"{code} {secret}".encode()).hexdigest()
-
-
-def _one_line(text: str, called: str, most: int) -> str:
-    """Return a name or title without control characters, or those that would reverse the text around it."""
-    kept = (" " if unicodedata.category(sign) == "Cc" else sign for sign in text)
-    line = " ".join(re.sub("[\u202a-\u202e\u2066-\u2069]", "", "".join(kept)).split())
-    if len(line) > most:
-        raise CommandRefused(f"{called} is too long. Shorten it to {most} characters.")
-    return line
+def _due_times(old: StoredHomework, choices: NewHomework, wall: float) -> dict[str, float]:
+    """Return the chosen due times, and those of items that are taken out. Only a new time must lie ahead."""
+    due = {item: at for item, at in choices.due.items() if item in choices.items}
+    for at in (at for item, at in due.items() if at != old.due.get(item)):
+        if at <= wall:
+            raise CommandRefused("That due time has already passed. Choose a later one, or leave it empty.")
+        if not at < old.expires_at:
+            days = counted(int((old.expires_at - wall) // DAY_SECONDS), "day")
+            raise CommandRefused(f"This homework will be deleted in {days}. Choose a due time before that.")
+    return {item: at for item, at in old.due.items() if item not in choices.items} | due

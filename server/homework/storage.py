@@ -18,6 +18,10 @@ class StoredHomework(NamedTuple):
     has_check: bool
     is_closed: bool
     expires_at: float
+    due: dict[str, float]
+    """The due times by item, also of items that were taken out."""
+    edition: int
+    """The number of changes so far."""
 
 
 class StoredVersion(NamedTuple):
@@ -47,6 +51,8 @@ class StoredStudent(NamedTuple):
     done: dict[str, list[str]]
     """The steps that they've done, by item."""
     rows: list[AnswerRow]
+    done_at: dict[str, float]
+    """When each item's newest step arrived, up to the one that finished it. 0 if 0.3.0 stored it."""
 
 
 class HomeworkStorage(Protocol):
@@ -56,6 +62,9 @@ class HomeworkStorage(Protocol):
 
     def add(self, homework: StoredHomework, versions: Sequence[StoredVersion], most: int) -> bool:
         """Store a new homework. Return False if its code is taken, or `most` are stored."""
+
+    def change(self, homework: StoredHomework, versions: Sequence[StoredVersion]) -> bool:
+        """Store a teacher's choices as the next edition. Return False if `edition` isn't the stored one."""
 
     def load(self, code: str) -> tuple[StoredHomework, list[StoredVersion]] | None:
         """Return a homework, and its items' versions with the newest last."""
@@ -75,6 +84,18 @@ class HomeworkStorage(Protocol):
     def join(self, code: str, key: str, name: str, wall: float, most: int, most_of_all: int) -> None:
         """Add a student, unless they're there already, or this homework or the store has its most."""
 
+    def names(self, code: str, but_key: str) -> list[str]:
+        """Return the names of all students but one."""
+
+    def set_name(self, code: str, key: str, name: str) -> None:
+        """Name a student who has no name."""
+
+    def replace_key(self, code: str, number: int, key: str) -> bool:
+        """Give a student another key. Return False if there's no such student."""
+
+    def is_replaced(self, code: str, key: str) -> bool:
+        """Return whether a student had this key earlier."""
+
     def student(self, code: str, key: str) -> StoredStudent | None:
         """Return one student's record."""
 
@@ -82,7 +103,14 @@ class HomeworkStorage(Protocol):
         """Return the records that follow a student's number, in order."""
 
     def add_work(
-        self, code: str, key: str, item: str, steps: Sequence[str], rows: Sequence[AnswerRow], wall: float
+        self,
+        code: str,
+        key: str,
+        item: str,
+        steps: Sequence[str],
+        rows: Sequence[AnswerRow],
+        wall: float,
+        was_finished: bool = False,
     ) -> None:
         """Add an item's steps and answers to a record, if it exists. A final answer stays."""
 

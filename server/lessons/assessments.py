@@ -1,4 +1,4 @@
-"""The ten-question check with which a homework can begin and end: a pretest and a posttest.
+"""The ten written questions that a homework's check draws on, as a pretest and a posttest.
 
 Each form is a lesson file with one prediction in each step, so `lessons check` measures its answers. A step
 has the same id in both forms, and tests the same idea. No room can open a form: its runs would teach.
@@ -30,7 +30,7 @@ class AssessmentOption(TypedDict):
 
 
 class AssessmentQuestion(TypedDict):
-    """A question without its answer. Its texts are plain text."""
+    """A question without its answer. Backticks in its texts mark code."""
 
     id: str
     premise: str
@@ -57,14 +57,20 @@ class KeyEntry(NamedTuple):
     """The misconception behind each wrong option, by their ids."""
 
 
+def form_name(phase: str, student: int) -> str:
+    """Return the id of the form that a student takes in a phase.
+
+    Every other student begins with the second form. Otherwise an easier form would look like learning."""
+    return FORMS[(PHASES.index(phase) + student) % len(FORMS)]
+
+
 def form_for(
     library: Library, phase: str, student: int, revisions: Mapping[str, Sequence[str]] | None = None
 ) -> Lesson:
     """Return the form that a student takes in a phase. Raises `CommandRefused` if its file is broken.
 
-    Every other student begins with the second form. Otherwise an easier form would look like learning.
     Pass a homework's `revisions`, so that it keeps a form that an upgrade has replaced."""
-    name = FORMS[(PHASES.index(phase) + student) % len(FORMS)]
+    name = form_name(phase, student)
     if revisions and (earlier := _earlier_forms().get(revisions[name][-1])):
         return earlier
     if name not in library.assessments:

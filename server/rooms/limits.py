@@ -144,7 +144,8 @@ class HallLimits:
 class HomeworkLimits:
     """Limits for one homework and for all together. Nothing is deleted to make space."""
 
-    items_max: int = 20
+    items_max: int = 100
+    """Those that were taken out count too, because their answers are kept."""
     students_max: int = 2_000
     stored_max: int = 5_000
     """Homeworks in the store."""

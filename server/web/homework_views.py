@@ -13,12 +13,29 @@ from werkzeug.exceptions import NotFound
 from server.api.calls import Call
 from server.api.messages import read_message
 from server.cluster.commands import CommandRefused
-from server.homework import items
-from server.homework.export import students_csv
+from server.homework import checks, items
+from server.homework.codes import personal_code
+from server.homework.export import marks_csv, students_csv
 from server.homework.loaded import LoadedHomework
-from server.homework.requests import NewHomework, StudentRequest, TeacherRequest, WorkReport
-from server.homework.schema import CreatedHomework, HomeworkCsv, HomeworkLink, StudentAnswer, TeacherAnswer
-from server.homework.service import HomeworkClosed, HomeworkGone, HomeworkService, personal_code
+from server.homework.requests import (
+    CheckPreviewRequest,
+    HomeworkChange,
+    HomeworkRefused,
+    NewHomework,
+    StudentRequest,
+    TeacherRequest,
+    WorkReport,
+)
+from server.homework.schema import (
+    CreatedHomework,
+    HomeworkChoices,
+    HomeworkCsv,
+    HomeworkLink,
+    ReissuedCode,
+    StudentAnswer,
+    TeacherAnswer,
+)
+from server.homework.service import HomeworkService
 from server.lessons import documents, lookup
 from server.lessons.library import Library
 from server.rooms.registry import Rooms
@@ -31,8 +48,11 @@ from server.web.visitors import Visitors
 NOT_SET = "This isn't part of that homework."
 ACTIONS: dict[str, type[Any]] = {
     "create": NewHomework,
-    **dict.fromkeys(("results", "csv", "close", "reopen", "delete", "remove"), TeacherRequest),
-    **dict.fromkeys(("join", "record", "withdraw"), StudentRequest),
+    "change": HomeworkChange,
+    "preview": CheckPreviewRequest,
+    **dict.fromkeys(("outline", "results", "csv", "marks"), TeacherRequest),
+    **dict.fromkeys(("reissue", "close", "reopen", "delete", "remove"), TeacherRequest),
+    **dict.fromkeys(("join", "name", "record", "withdraw"), StudentRequest),
     "report": WorkReport,
 }
 
@@ -62,7 +82,7 @@ class HomeworkViews:
         typed = flask.request.args.get("code") if code is None else code
         try:
             found = None if typed is None else self.service.find(typed)
-        except HomeworkGone as problem:
+        except HomeworkRefused as problem:
             response = pages.page(self._visitors, "homework/code.html", says=str(problem), typed=typed)
             return response, 404
         if found is None:
@@ -70,6 +90,7 @@ class HomeworkViews:
         if code != found.code:
             return self.student_in_capitals(found.code)
         values: dict[str, Any] = {"homework": found.outline(), "limits": self.service.limits}
+        values["check_minutes"] = checks.minutes_of(self._library, found)
         return pages.page(self._visitors, "homework/student.html", **values)
 
     def student_in_capitals(self, code: str) -> Any:
@@ -101,7 +122,7 @@ class HomeworkViews:
     def _found(self, code: str) -> LoadedHomework:
         try:
             return self.service.find(code)
-        except HomeworkGone as problem:
+        except HomeworkRefused as problem:
             raise NotFound(str(problem)) from None
 
     # --- requests ---
@@ -116,7 +137,7 @@ class HomeworkViews:
             reason = "other"
             response = flask.jsonify({"ok": True, **self._carry_out(action, request)})
         except CommandRefused as problem:
-            reason = {HomeworkGone: "gone", HomeworkClosed: "closed"}.get(type(problem), reason)
+            reason = problem.reason if isinstance(problem, HomeworkRefused) else reason
             response = flask.jsonify({"ok": False, "error": {"says": str(problem), "reason": reason}})
         response.cache_control.no_store = True
         return response
@@ -126,6 +147,10 @@ class HomeworkViews:
             case NewHomework():
                 found, secret = self.service.create(self._visitor(), request)
                 return CreatedHomework(homework=found.outline(), secret=secret)
+            case HomeworkChange():
+                self.service.change(self._visitor(), request)
+            case CheckPreviewRequest():
+                return self.service.preview(request)
             case TeacherRequest():
                 return self._for_teacher(action, self.service.own(request), request)
             case StudentRequest():
@@ -145,6 +170,12 @@ class HomeworkViews:
                 )
             case "csv":
                 return HomeworkCsv(csv=self._visitors.run_in_slices(students_csv(service.tally(found), _utc)))
+            case "marks":
+                return HomeworkCsv(csv=marks_csv(service.tally(found)))
+            case "outline":
+                return HomeworkChoices(homework=found.outline())
+            case "reissue":
+                return ReissuedCode(key=service.reissue(found, request.student))
             case "close" | "reopen":
                 service.set_closed(found, action == "close")
             case "delete":
@@ -159,6 +190,8 @@ class HomeworkViews:
         service = self.service
         if action == "join":
             service.join(self._visitor(), found, request)
+        elif action == "name":
+            service.give_name(self._visitor(), found, request)
         student = service.student(found, request.key)
         if action == "withdraw":
             service.remove_student(found, student.number)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from http.client import HTTPConnection
@@ -13,11 +12,12 @@ from itertools import islice
 from random import Random
 from statistics import median
 from tempfile import TemporaryDirectory
-from time import perf_counter
+from time import perf_counter, time
 from typing import TYPE_CHECKING, Any
 
 from server.lectures.hall import LETTERS
-from server.lessons.blocks.questions import Question
+from server.lessons.documents import FOLDERS
+from server.lessons.records import Lesson
 from server.real.problems import NotInstalled
 from server.rooms.catalogue import ours
 from server.web.visitors import COOKIE, TOKEN_HEADER
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser
 
 STUDENTS = 1_000
-ANSWERS = 20
+ITEMS = 30
 AT_ONCE = 8
 TRIES_AGAIN = 10
 """A report covers one lesson. Every tenth is sent twice, and then followed by other answers."""
@@ -45,7 +45,7 @@ def homework() -> list[Row]:
             seconds, bare_seconds = measured.hand_in(address, bare)
             rows = [
                 Row(
-                    f"homework: {STUDENTS:,} students send {ANSWERS} answers each",
+                    f"homework: {STUDENTS:,} students hand in {ITEMS} items each",
                     f"{seconds:.1f} s, {measured.verdict()}",
                     f"{bare_seconds:.1f} s, bare insert",
                     seconds / bare_seconds,
@@ -100,21 +100,23 @@ class Caller:
         return answer
 
 
-def _questions() -> Iterator[tuple[str, Question]]:
-    """Yield the questions of the lessons in order, each with its item."""
-    for lesson in ours().library.lessons.values():
-        yield from ((f"lessons/{lesson.id}", each) for each in lesson.questions())
+def _lessons() -> dict[str, Lesson]:
+    """Return a term's items: every lesson, and then interview questions."""
+    library = ours().library
+    everything = (each for kind in ("lesson", "interview") for each in library.of_kind(kind).values())
+    return {f"{FOLDERS[each.kind]}/{each.id}": each for each in islice(everything, ITEMS)}
 
 
 class MeasuredHomework:
     """A homework whose students have joined, with the reports that each will send."""
 
     def __init__(self, address: str, students: int = STUDENTS) -> None:
-        self.address, questions = address, list(islice(_questions(), ANSWERS))
-        items = list(dict.fromkeys(item for item, _ in questions))
-        steps = {f"lessons/{each.id}": list(each.plan) for each in ours().library.lessons.values()}
+        self.address, lessons = address, _lessons()
+        items, steps = list(lessons), {item: list(each.plan) for item, each in lessons.items()}
         with closing(Caller(address).arrive()) as teacher:
-            made = teacher.ask("create", items=items, asks_names=True)
+            made = teacher.ask(
+                "create", items=items, asks_names=True, due=dict.fromkeys(items, time() + 3600)
+            )
         self.own = {"code": made["homework"]["code"], "secret": made["secret"]}
         self.expected = Counter[tuple[str, str, str]]()
         self.students: list[tuple[str, list[dict[str, Any]]]] = []
@@ -128,7 +130,7 @@ class MeasuredHomework:
                 first, second = (
                     dict[str, Any](own, item=item, done=steps[item], answers={}) for _ in range(2)
                 )
-                for _, question in (each for each in questions if each[0] == item):
+                for question in (each for each in lessons[item].questions() if each.choice == "one"):
                     options = random.sample(question.options, 2)
                     self.expected[item, question.ask, options[0].text] += 1
                     first["answers"][question.id], second["answers"][question.id] = (

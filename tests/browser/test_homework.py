@@ -5,10 +5,13 @@ from __future__ import annotations
 import csv
 import re
 import signal
+import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
+from datetime import date, datetime, timedelta
 from pathlib import Path
 from urllib.parse import urlsplit
+from zoneinfo import ZoneInfo
 
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Request, expect
@@ -24,7 +27,9 @@ from tests.support.browser.visitor import PATIENCE_MS
 from tests.support.serving import Server
 
 OWN_WORDS = "Because of carrier pigeons."
-LESSON = f"""{small_lesson.FRONT}
+FRONT = small_lesson.FRONT.replace("INSTANT]", "INSTANT, M-TIMEOUT-MEANS-FAILED, M-SENT-IS-STORED]")
+"""With those, the check has a question for it."""
+LESSON = f"""{FRONT}
 ## quiz: Quiz
 {small_lesson.QUIZ}
 ## bet: Bet
@@ -54,8 +59,10 @@ class Campus:
         self.server = Server(self._folder / "data", port=port, flags=flags).__enter__()
         self._cleanup.callback(self.server.end)
 
-    def visit(self, address: str) -> Page:
-        context = self._cleanup.enter_context(closing(new_context(self._chromium, base_url=self.server.url)))
+    def visit(self, address: str, **options: str) -> Page:
+        context = self._cleanup.enter_context(
+            closing(new_context(self._chromium, base_url=self.server.url, **options))
+        )
         context.set_default_timeout(PATIENCE_MS)
         page = context.new_page()
         page.on("pageerror", lambda error: self.exceptions.append(error))
@@ -68,10 +75,7 @@ class Campus:
         page = self.visit("/teach")
         press(page, "Set homework", "link")
         page.get_by_label("Title").fill("<i>Week 3</i>")
-        for choice in choices:
-            box = page.locator(f"input[value='{choice}'], input[name='{choice}']")
-            box.evaluate("(box) => box.closest('details')?.setAttribute('open', '')")
-            box.check()
+        tick(page, *choices)
         press(page, "Set this homework")
         expect(page.locator("h1")).to_have_text("<i>Week 3</i>")
         return page, page.locator("#student-link").inner_text()
@@ -88,6 +92,13 @@ def campus(chromium: Browser, tmp_path: Path) -> Iterator[Campus]:
 
 def press(page: Page, name: str, role: str = "button") -> None:
     page.get_by_role(role, name=re.compile(f"^{name}")).first.press("Enter")
+
+
+def tick(page: Page, *choices: str) -> None:
+    for choice in choices:
+        box = page.locator(f"input[value='{choice}'], input[name='{choice}']")
+        box.evaluate("(box) => box.closest('details')?.setAttribute('open', '')")
+        box.check()
 
 
 def join(page: Page, name: str) -> str:
@@ -217,12 +228,12 @@ def assert_results(teacher: Page) -> None:
     assert [row["name"] for row in rows] == ["Ada", "'=<b>Bo", "Cy"]
 
 
-def hand_in(page: Page) -> None:
-    expect(page.locator("#check fieldset")).to_have_count(10)
+def hand_in(page: Page, count: int = 1) -> None:
+    expect(page.locator("#check fieldset")).to_have_count(count)
     for group in page.locator("#check fieldset").all():
         group.locator("input").first.check()
     page.reload()  # The answers stay.
-    expect(page.locator("#check :checked")).to_have_count(10)
+    expect(page.locator("#check :checked")).to_have_count(count)
     press(page, "Hand in")
     expect(page.locator("#check")).to_be_hidden()
 
@@ -256,13 +267,19 @@ def test_the_check_comes_first_and_last_and_every_page_can_be_used(campus: Campu
     look(page)
     predict(learner, "none")
     press(page, "Finish")
-    expect(page.locator("#check-title")).to_contain_text("One last thing")
+    expect(page.locator("#check-title")).to_contain_text("The second check")
     look(page)
     hand_in(page)
     expect(page.locator("#so-far")).to_have_text("You’ve finished this homework.")
     teacher.reload()
     expect(teacher.locator("#check")).to_contain_text("1 student took both checks")
     look(teacher)
+    page.locator("#own-check summary").press("Enter")
+    look(page)
+    press(teacher, "Change", "link")
+    teacher.locator("#preview summary").press("Enter")
+    look(teacher)
+    press(teacher, "Cancel", "link")
     press(teacher, "Close")
     expect(teacher.locator("#sum")).to_contain_text("closed")
     page.reload()
@@ -345,3 +362,148 @@ def test_a_pass_in_the_lab_is_reported_and_its_code_stays_with_its_student(campu
         ["Everybody", "1 passed", "0 passed"],
         ["Ada no. 1", "✓ Passed", "Not passed"],
     ]
+
+
+FILL_STORAGE = """() => {
+  for (let size = 1 << 22, n = 0; size >= 1; )
+    try { localStorage.setItem(`f${n++}`, "x".repeat(size)); } catch { size >>= 1; }
+}"""
+
+
+def set_due(page: Page, days: int) -> float:
+    """Type a due time, and return the moment that it is in Berlin."""
+    typed = f"{date.today() + timedelta(days)}T23:59"
+    page.get_by_label("When are the items below due?").fill(typed)
+    return datetime.fromisoformat(typed).replace(tzinfo=ZoneInfo("Europe/Berlin")).timestamp()
+
+
+def save(page: Page, button: str = "Save the changes") -> None:
+    press(page, button)
+    expect(page.locator("#sum")).to_be_visible()
+
+
+def first_week(campus: Campus) -> tuple[Page, Page]:
+    teacher = campus.visit("/teach/homework", timezone_id="Europe/Berlin")
+    tick(teacher, "lessons/small", "has_check")
+    expect(teacher.locator("#total")).to_have_text("1 item, about 7 minutes")
+    set_due(teacher, -2)
+    press(teacher, "Set this homework")
+    expect(teacher.locator("#set-says")).to_contain_text("already passed")
+    due = datetime.fromtimestamp(set_due(teacher, 7), ZoneInfo("Asia/Tokyo"))
+    save(teacher, "Set this homework")
+    student = campus.visit(teacher.locator("#student-link").inner_text(), timezone_id="Asia/Tokyo")
+    press(student, "Begin")
+    hand_in(student)
+    expect(student.locator(".due")).to_contain_text(f"{due:%H:%M} GMT+9")
+    press(teacher, "Refresh")
+    expect(teacher.locator("#check td").first).to_contain_text("of 1")
+    return teacher, student
+
+
+def second_week(teacher: Page, student: Page) -> None:
+    press(teacher, "Change", "link")
+    expect(teacher.locator("#listed li")).to_have_count(1)
+    with teacher.context.new_page() as other:
+        other.goto(teacher.url)
+        other.get_by_label("Title").fill("Databases")
+        save(other)
+    tick(teacher, "practice/who-can-win-101-105", "asks_names")
+    set_due(teacher, 14)
+    press(teacher, "Save the changes")
+    expect(teacher.locator("#set-says")).to_contain_text("changed in another tab")
+    expect(teacher.locator("#preview summary")).to_have_count(2)
+    save(teacher)
+    expect(teacher.locator("h1")).to_have_text("Databases")
+    expect(teacher.locator("#name-notes")).to_contain_text("1 student without a name")
+    student.reload()
+    student.get_by_label("Name or id").fill("s1234567")
+    press(student, "Add my name")
+    expect(student.locator("#label")).to_have_text("s1234567")
+    hand_in(student, 2)
+
+
+@pytest.mark.night
+def test_three_weeks_with_a_restart_and_a_lost_code(campus: Campus, tmp_path: Path) -> None:
+    teacher, student = first_week(campus)
+    link = student.url
+    campus.server.end(signal.SIGKILL)
+    with closing(sqlite3.connect(tmp_path / "data/rooms.sqlite")) as store, store:  # The week goes by.
+        store.execute("UPDATE homework SET due = json_object('lessons/small', unixepoch() - 60)")
+    campus.start(urlsplit(link).port or 0)
+    second_week(teacher, student)
+
+    press(teacher, "Change", "link")
+    expect(teacher.locator("#listed li")).to_have_count(2)
+    tick(teacher, "lab/copy")
+    set_due(teacher, 21)
+    save(teacher)
+    library = campus.visit(link)
+    library.get_by_label("Your name").fill("S1234567")
+    press(library, "Begin")
+    expect(library.locator("#join-says")).to_contain_text("Was that you?")
+    open_item(student)
+    teacher.get_by_label("A student’s number").fill("1")
+    for _ in range(2):
+        teacher.locator("#reissue").press("Enter")
+    key = teacher.locator("#student-news code").inner_text()
+    check(student, "at-once", None)  # This answer waits for the new code.
+    expect(student.locator("#news")).to_contain_text("has replaced that personal code")
+    for page in (student, library):
+        page.get_by_label("Your personal code").fill(key)
+        press(page, "Go on")
+        expect(page.locator("dd")).to_have_text("✗ Wrong: At the same moment")
+    learner = open_item(library)
+    check(library, "after", "right")
+    predict(learner, "none")
+    press(library, "Finish")
+    hand_in(library)
+    expect(library.locator("#own-check")).to_contain_text("of 1 after")
+    expect(library.locator(".due").first).to_contain_text("Marked late.")
+    other = library.context.new_page()
+    other.goto(link)
+    expect(other.locator("#key")).to_have_text(key)
+    leave(library, "#leave")
+    expect(library.locator("#news")).to_contain_text("has forgotten you")
+    for page in (library, other):
+        expect(page.locator("#join")).to_be_visible()
+        left = page.content() + page.evaluate("JSON.stringify([localStorage, sessionStorage])")
+        assert not re.search(f"{key.replace('-', '-?')}|s1234567|same moment|pigeons", left)
+    library.get_by_label("Your name").fill("S1234567")
+    press(library, "Begin")
+    press(library, "No, I’m somebody else")
+    expect(library.locator("#check fieldset")).to_have_count(3)
+
+    press(teacher, "Refresh")
+    expect(teacher.locator("#students .verdict")).to_have_text("✓ Finished · late")
+    with teacher.expect_download() as download:
+        press(teacher, "Marks for a gradebook")
+    assert '"s1234567","",33' in Path(download.value.path()).read_text("utf-8")
+    press(teacher, "Set again", "link")
+    save(teacher, "Set this homework")
+    expect(teacher.locator("#sum")).to_contain_text("Nobody has joined")
+    student.goto(teacher.locator("#student-link").inner_text())
+    expect(student.locator("#join li")).to_have_count(3)
+
+
+@pytest.mark.night
+def test_a_full_storage_gets_a_sentence_and_loses_nothing(campus: Campus) -> None:
+    page = campus.visit("/teach/homework")
+    page.evaluate(FILL_STORAGE)
+    tick(page, "lessons/small")
+    save(page, "Set this homework")
+    expect(page.locator("#unkept")).to_be_visible()
+    page.goto(page.locator("#student-link").inner_text())
+    press(page, "Begin")
+    expect(page.locator("#join-says")).to_contain_text("storage is full")
+    page.evaluate("localStorage.clear()")
+    page.get_by_label("Your personal code").fill(page.locator("#join-says").inner_text().split()[-1])
+    press(page, "Go on")
+    open_item(page)
+    page.evaluate(FILL_STORAGE)
+    page.route("**/report.json*", lambda route: route.abort())
+    check(page, "at-once", "wrong")
+    expect(page.locator("#outbox")).to_contain_text("Keep this page open")
+    page.unroute("**/report.json*")
+    expect(page.locator("#outbox")).to_be_hidden()
+    page.locator("#to-homework").press("Enter")
+    expect(page.locator("dd")).to_have_text("✗ Wrong: At the same moment")

@@ -8,14 +8,12 @@ import json
 import re
 import shutil
 from collections import Counter
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-import flask
 import pytest
 
 from server.__main__ import main
@@ -34,65 +32,13 @@ from server.web.stores.homework_store import HomeworkStore
 from server.web.stores.store import Store
 from server.work import finish
 from tests.support import small_lesson
-from tests.support.homework import Person, Student, Teacher
-from tests.support.rooms import FakeClock
+from tests.support.homework import Person, School, Student, Teacher
 from tests.support.serving import ROOT
-from tests.support.stores import Shared, SharedPostgresql, SharedSqlite
+from tests.support.stores import SharedPostgresql, SharedSqlite
 
 BET, QUIZ, NUMBER = "How many followers have it at once?", "When does a follower have it?", "How many OKs?"
 STEPS = ["look", "bet", "again"]
-TABLES = ("homework", "item_version", "student", "student_steps", "student_answer")
 AWKWARD = "it's 100% ? %s \\ $$ ; -- <b>é 😀"
-
-
-class School:
-    """Workers that share a store, a clock and a folder with the small lesson."""
-
-    def __init__(self, shared: Shared, folder: Path) -> None:
-        self.shared, self.folder, self.clock = shared, small_lesson.folder(folder), FakeClock()
-        self.library = Library([folder])
-        self.app = self.worker()
-
-    def worker(self) -> flask.Flask:
-        catalogue = Catalogue(self.library)
-        app = create_app(open_rooms(self.shared.open(), catalogue, self.clock), catalogue)
-        app.testing = True
-        return app
-
-    def limit(self, **limits: Any) -> None:
-        service = self.app.extensions["homework"]().service
-        service.limits = replace(service.limits, **limits)
-
-    def student(self, teacher: Teacher, name: str = "") -> Student:
-        return Student(self.app, teacher.code).join(name)
-
-    def edit(self, *changes: tuple[str, str]) -> None:
-        text = small_lesson.SMALL
-        for old, new in changes:
-            assert old in text
-            text = text.replace(old, new)
-        (self.folder / "01-small.md").write_text(text, encoding="utf-8")
-        self.library.refresh()
-
-    def rows(self) -> list[tuple[Any, ...]]:
-        return [row for table in TABLES for row in self.shared.sql(f"SELECT * FROM {table}")]
-
-
-@pytest.fixture(params=["SQLite", pytest.param("PostgreSQL", marks=pytest.mark.slow)])
-def stored(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[School]:
-    with ExitStack() as cleanup:
-        if request.param == "SQLite":
-            yield School(SharedSqlite(tmp_path / "data", cleanup), tmp_path / "lessons")
-        else:
-            yield School(
-                SharedPostgresql(request.getfixturevalue("database_url"), cleanup), tmp_path / "lessons"
-            )
-
-
-@pytest.fixture
-def school(tmp_path: Path) -> Iterator[School]:
-    with ExitStack() as cleanup:
-        yield School(SharedSqlite(tmp_path / "data", cleanup), tmp_path / "lessons")
 
 
 # --- the store ---
@@ -265,7 +211,17 @@ def test_only_the_secret_opens_the_results_and_the_store_has_only_digests(school
     teacher, other = Teacher(school.app), Teacher(school.app)
     ada = school.student(teacher, "Not asked for")
     for secret in ("", teacher.code, ada.own["key"], other.own["secret"], school.rows()[0][1]):
-        for action in ("results", "csv", "close", "reopen", "delete", "remove"):
+        for action in (
+            "outline",
+            "results",
+            "csv",
+            "marks",
+            "reissue",
+            "close",
+            "reopen",
+            "delete",
+            "remove",
+        ):
             assert "doesn't open the results" in teacher.refusal(action, secret=secret, student=1)
     assert ada.refusal("record", code=other.code).startswith("gone: ")
     room = ada.do("record")["room"]
@@ -303,7 +259,7 @@ def test_the_run_decides_and_not_the_authors_marks(school: School) -> None:
 def test_bad_input_gets_a_sentence(school: School) -> None:
     teacher, anybody = Teacher(school.app, asks_names=True), Person(school.app)
     ada = Student(school.app, teacher.code)
-    assert "Choose between 1 and 20" in anybody.refusal("create", items=[])
+    assert "Choose between 1 and 100" in anybody.refusal("create", items=[])
     assert "lessons/gone isn't available" in anybody.refusal("create", items=["lessons/gone"])
     assert "Shorten it to 100" in anybody.refusal("create", items=["lessons/small"], title="x" * 101)
     assert "check can't be opened" in anybody.refusal("create", items=["lessons/small"], has_check=True)
@@ -323,12 +279,24 @@ def test_bad_input_gets_a_sentence(school: School) -> None:
 
 def test_names_stay_text_in_the_csv(school: School) -> None:
     teacher = Teacher(school.app, asks_names=True)
-    names = ["=SUM(A1)", "+1", "@x", "007", "May 5", "True", 'Zoë "Z", Jr;=A']
+    names = [
+        "=SUM(A1)",
+        "+1",
+        "-1",
+        "@x",
+        "\uff1dA1",
+        "007",
+        "s1234567",
+        "jo42@uni.example",
+        "May 5",
+        "True",
+        'Zoë "Z", Jr;=A',
+    ]
     for name in names:
         school.student(teacher, name).report(answers={"bet": "both"}, done=STEPS)
     text = teacher.do("csv")["csv"]
     rows = list(csv.DictReader(io.StringIO(text.removeprefix("\ufeff"))))
-    assert [row["name"] for row in rows] == [*(f"'{name}" for name in names[:-1]), names[-1]]
+    assert [row["name"] for row in rows] == [*(f"'{name}" for name in names[:5]), *names[5:]]
     assert text.splitlines()[-1].startswith('"Zoë')
     bet = f"A small lesson: {BET}"
     assert [rows[0][each] for each in (bet, f"right: {bet}", "items finished")] == ["Both of them", "0", "1"]
@@ -389,8 +357,7 @@ def test_a_lecture_called_homework_keeps_its_address(school: School) -> None:
 
 def test_a_homework_keeps_the_form_that_an_upgrade_replaced(stored: School) -> None:
     def start() -> Teacher:
-        stored.library = Library([ROOT / "lessons", stored.folder], is_lazy=True)
-        stored.app = stored.worker()
+        stored.add_our_lessons()
         return Teacher(stored.app, has_check=True)
 
     form = stored.folder / "assessments/form-b.md"
@@ -408,8 +375,7 @@ def test_a_homework_keeps_the_form_that_an_upgrade_replaced(stored: School) -> N
 
 
 def test_the_check_compares_the_same_students_before_and_after(stored: School) -> None:
-    stored.library = Library([ROOT / "lessons", stored.folder], is_lazy=True)
-    stored.app = stored.worker()
+    stored.add_our_lessons()
     teacher = Teacher(stored.app, has_check=True)
 
     def hand_in(student: Student, right: int, phase: str | None = None) -> str:
@@ -433,6 +399,7 @@ def test_the_check_compares_the_same_students_before_and_after(stored: School) -
     ]
     check = teacher.results()["check"]
     topics = check.pop("topics")
+    assert check.pop("first")[0] == {"answered": 3, "right": 2, "both": 2}
     assert check == {"both": 2, "only_before": 1, "higher": 1, "same": 0, "lower": 1}
     assert [each["before"] for each in topics] == [2, 2, 2, 1, 1, 1, 0, 0, 0, 0]
     assert [each["after"] for each in topics] == [2, 2, 2, 2, 2, 1, 1, 1, 0, 0]

@@ -44,6 +44,12 @@ def test_a_released_folder_keeps_every_row(folder: Path) -> None:
     for old, new in zip(before.pop("room"), after.pop("room"), strict=True):
         assert json.loads(new.pop("start")) == {"version": 1} | json.loads(old.pop("start"))
         assert new == old
+    added = {
+        "homework": {"due": "{}", "edition": 0},
+        "student": {"replaced_keys": ""},
+        "student_steps": {"done_at": 0},
+    }
+    before = {name: [added.get(name, {}) | row for row in found] for name, found in before.items()}
     assert after == {name: [] for name in after} | before
 
 

@@ -13,6 +13,9 @@ from server.homework.storage import AnswerRow, StoredHomework, StoredStudent, St
 from server.rooms.storage import Statement
 from server.web.stores.database import Database, marks
 
+REPLACED_CHARACTERS = 10 * 65
+"""A record remembers its last ten keys, to tell their browsers why they no longer work."""
+
 
 class HomeworkStore:
     """The tables `homework`, `item_version`, `student`, `student_steps` and `student_answer`."""
@@ -21,14 +24,44 @@ class HomeworkStore:
         self._database = database
 
     def add(self, homework: StoredHomework, versions: Sequence[StoredVersion], most: int) -> bool:
-        code, secret, title, items, *flags, expires_at = homework
-        row = [code, secret, title, json.dumps(items), *map(int, flags), expires_at, 0]
+        code, secret, title, items, *flags, expires_at, due, edition = homework
+        row = [
+            code,
+            secret,
+            title,
+            json.dumps(items),
+            *map(int, flags),
+            expires_at,
+            0,
+            json.dumps(due),
+            edition,
+        ]
         insert = (
             f"INSERT INTO homework SELECT {marks(row)[1:-1]} WHERE (SELECT count(*) FROM homework) < ? "
             "ON CONFLICT DO NOTHING RETURNING 1"
         )
         own = [_version(each, "code = ? AND secret = ?", code, secret) for each in versions]
         return bool(self._database.write((insert, [*row, most]), *own)[0])
+
+    def change(self, homework: StoredHomework, versions: Sequence[StoredVersion]) -> bool:
+        unchanged, own = "code = ? AND edition = ?", (homework.code, homework.edition)
+        update = (
+            "UPDATE homework SET title = ?, items = ?, due = ?, asks_names = ?, has_check = ?, "
+            f"edition = edition + 1 WHERE {unchanged} RETURNING 1"
+        )
+        texts = homework.title, json.dumps(homework.items), json.dumps(homework.due)
+        *_, changed = self._database.write(
+            _lock(homework.code),
+            *(_version(each, unchanged, *own) for each in versions),
+            (update, [*texts, int(homework.asks_names), int(homework.has_check), *own]),
+        )
+        return bool(changed)
+
+    def set_secret(self, code: str, secret: str, wall: float) -> str | None:
+        """Replace the digest of the teacher's secret. Return the homework's title, if it exists."""
+        update = "UPDATE homework SET secret = ? WHERE code = ? AND expires_at > ? RETURNING title"
+        (found,) = self._database.write((update, [secret, code, wall]))
+        return found[0][0] if found else None
 
     def load(self, code: str) -> tuple[StoredHomework, list[StoredVersion]] | None:
         found, versions = self._database.read(
@@ -37,14 +70,15 @@ class HomeworkStore:
         )
         if not found:
             return None
-        _, secret, title, items, asks_names, has_check, is_closed, expires_at, _ = found[0]
+        _, secret, title, items, asks_names, has_check, is_closed, expires_at, _, due, edition = found[0]
         flags = bool(asks_names), bool(has_check), bool(is_closed)
-        homework = StoredHomework(code, secret, title, json.loads(items), *flags, expires_at)
+        homework = StoredHomework(
+            code, secret, title, json.loads(items), *flags, expires_at, json.loads(due), edition
+        )
         return homework, [StoredVersion(*each) for each in versions]
 
     def add_version(self, code: str, version: StoredVersion) -> None:
-        lock = "UPDATE homework SET joined = joined WHERE code = ?", [code]
-        self._database.write(lock, _version(version, "code = ?", code))
+        self._database.write(_lock(code), _version(version, "code = ?", code))
 
     def set_closed(self, code: str, is_closed: bool) -> None:
         self._database.write(("UPDATE homework SET is_closed = ? WHERE code = ?", [int(is_closed), code]))
@@ -62,12 +96,32 @@ class HomeworkStore:
         self._database.write(
             (f"UPDATE homework SET joined = joined + 1 WHERE code = ? AND {is_new}", [code, code, key]),
             (
-                "INSERT INTO student SELECT code, joined, ?, ?, ? FROM homework WHERE code = ? "
+                "INSERT INTO student SELECT code, joined, ?, ?, ?, '' FROM homework WHERE code = ? "
                 "AND (SELECT count(*) FROM student WHERE homework = ?) < ? "
                 "AND (SELECT count(*) FROM student) < ? ON CONFLICT DO NOTHING",
                 [key, name, wall, code, code, most, most_of_all],
             ),
         )
+
+    def names(self, code: str, but_key: str) -> list[str]:
+        select = "SELECT name FROM student WHERE homework = ? AND key <> ?"
+        return [name for (name,) in self._database.read((select, [code, but_key]))[0]]
+
+    def set_name(self, code: str, key: str, name: str) -> None:
+        update = "UPDATE student SET name = ? WHERE homework = ? AND key = ? AND name = ''"
+        self._database.write((update, [name, code, key]))
+
+    def replace_key(self, code: str, number: int, key: str) -> bool:
+        update = (
+            "UPDATE student SET key = ?, "
+            f"replaced_keys = substr(key || ' ' || replaced_keys, 1, {REPLACED_CHARACTERS}) "
+            "WHERE homework = ? AND number = ? RETURNING 1"
+        )
+        return bool(self._database.write((update, [key, code, number]))[0])
+
+    def is_replaced(self, code: str, key: str) -> bool:
+        select = "SELECT 1 FROM student WHERE homework = ? AND replaced_keys LIKE ?"
+        return bool(self._database.read((select, [code, f"%{key}%"]))[0])
 
     def student(self, code: str, key: str) -> StoredStudent | None:
         return next(iter(self._students(code, "key = ?", key)), None)
@@ -80,26 +134,34 @@ class HomeworkStore:
         own, both = f"WHERE homework = ? AND student IN (SELECT number {chosen})", [code, code, *values]
         found, steps, answers = self._database.read(
             (f"SELECT number, name, worked_at {chosen}", [code, *values]),
-            (f"SELECT student, item, steps FROM student_steps {own}", both),
+            (f"SELECT student, item, steps, done_at FROM student_steps {own}", both),
             (f"SELECT student, item, question, revision, answer, is_final FROM student_answer {own}", both),
         )
-        students = {number: StoredStudent(number, name, at, {}, []) for number, name, at in found}
-        for number, item, done in steps:
+        students = {number: StoredStudent(number, name, at, {}, [], {}) for number, name, at in found}
+        for number, item, done, done_at in steps:
             students[number].done[item] = done.split()
+            students[number].done_at[item] = done_at
         for number, item, question, revision, answer, is_final in answers:
             students[number].rows.append(AnswerRow(item, question, revision, answer, bool(is_final)))
         return list(students.values())
 
     def add_work(
-        self, code: str, key: str, item: str, steps: Sequence[str], rows: Sequence[AnswerRow], wall: float
+        self,
+        code: str,
+        key: str,
+        item: str,
+        steps: Sequence[str],
+        rows: Sequence[AnswerRow],
+        wall: float,
+        was_finished: bool = False,
     ) -> None:
         own = "FROM student WHERE homework = ? AND key = ?"
         # An item's steps share a row, so that the results have far fewer to read.
         add_steps = (
-            f"INSERT INTO student_steps SELECT homework, number, ?, ? {own} "
+            f"INSERT INTO student_steps SELECT homework, number, ?, ?, ? {own} "
             "ON CONFLICT (homework, student, item) DO UPDATE "
             "SET steps = student_steps.steps || ' ' || excluded.steps"
-        )
+        ) + ("" if was_finished else ", done_at = excluded.done_at")
         add_answer = (
             f"INSERT INTO student_answer SELECT homework, number, ?, ?, ?, ?, ? {own} "
             "ON CONFLICT (homework, student, item, question) DO UPDATE "
@@ -108,7 +170,7 @@ class HomeworkStore:
         )
         self._database.write(
             ("UPDATE student SET worked_at = ? WHERE homework = ? AND key = ?", [wall, code, key]),
-            *([(add_steps, [item, " ".join(steps), code, key])] if steps else []),
+            *([(add_steps, [item, " ".join(steps), wall, code, key])] if steps else []),
             *((add_answer, [*row[:-1], int(row.is_final), code, key]) for row in rows),
         )
 
@@ -116,7 +178,11 @@ class HomeworkStore:
         self._database.write(("DELETE FROM student WHERE homework = ? AND number = ?", [code, number]))
 
 
-def _version(version: StoredVersion, condition: str, *values: str) -> Statement:
+def _lock(code: str) -> Statement:
+    return "UPDATE homework SET joined = joined WHERE code = ?", [code]
+
+
+def _version(version: StoredVersion, condition: str, *values: object) -> Statement:
     """Return the statement that makes a version the newest of the homework that meets a condition."""
     position = "(SELECT coalesce(max(position), 0) + 1 FROM item_version WHERE homework = code)"
     insert = (

@@ -139,6 +139,13 @@ MIGRATIONS = (
         FOREIGN KEY (homework, student) REFERENCES student (homework, number) ON DELETE CASCADE
     ) WITHOUT ROWID;
     """,
+    # 7: a homework can change and has due times, and a personal code can be replaced.
+    """
+    ALTER TABLE homework ADD COLUMN due TEXT NOT NULL DEFAULT '{}';
+    ALTER TABLE homework ADD COLUMN edition INTEGER NOT NULL DEFAULT 0;
+    ALTER TABLE student ADD COLUMN replaced_keys TEXT NOT NULL DEFAULT '';
+    ALTER TABLE student_steps ADD COLUMN done_at REAL NOT NULL DEFAULT 0;
+    """,
 )
 _IN_POSTGRESQL = {
     "INTEGER": "BIGINT",

@@ -24,21 +24,23 @@ _SPACE_BYTES = 256 * 1024
 class Sqlite:
     """The file in a data folder, or an in-memory database if `folder` is None. Raises `StoreUnusable`.
 
-    `place` is what messages call it."""
+    `place` is what messages call it. Only the owner locks and migrates the folder, so others can open it
+    beside a server."""
 
-    def __init__(self, folder: Path | None, place: str | None = None) -> None:
+    def __init__(self, folder: Path | None, place: str | None = None, *, is_owner: bool = True) -> None:
         self._folder = folder
         self._place = place or ("memory" if folder is None else str(folder))
         self._unlock: Callable[[], object] = lambda: None
         with self._guarded():
-            if folder is not None:
+            if folder is not None and is_owner:
                 folder.mkdir(parents=True, exist_ok=True, mode=0o700)
                 self._unlock = finalize(self, os.close, lock_folder(folder))
             path = ":memory:" if folder is None else folder / FILE
             # Callers hold the registry's lock, so threads can share the connection.
             self.connection = sqlite3.connect(path, check_same_thread=False, isolation_level=None)
             try:
-                self._prepare()
+                if is_owner:
+                    self._prepare()
             except BaseException:
                 self.close()
                 raise
@@ -85,15 +87,16 @@ class Sqlite:
         return schema
 
     def read(self, *statements: Statement) -> list[list[Row]]:
-        return self._run(statements, None)
+        return self._run("BEGIN", statements, None)
 
     def write(self, *statements: Statement, fence: Owner | None = None) -> list[list[Row]]:
-        return self._run(statements, fence)
+        # A transaction that has read already can't wait for another process's write.
+        return self._run("BEGIN IMMEDIATE", statements, fence)
 
-    def _run(self, statements: Sequence[Statement], fence: Owner | None) -> list[list[Row]]:
+    def _run(self, begin: str, statements: Sequence[Statement], fence: Owner | None) -> list[list[Row]]:
         with self._guarded(), self.connection:
             execute = self.connection.execute
-            execute("BEGIN")
+            execute(begin)
             self._schema()
             if fence and not execute("SELECT 1 FROM owner WHERE name = ? AND epoch = ?", fence).fetchall():
                 raise Displaced

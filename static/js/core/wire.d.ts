@@ -34,18 +34,24 @@ type AnswerTo<T extends string> =
   T extends `real/${string}` ? RealAnswer :
   unknown;
 
-type HomeworkAction = "create" | "results" | "csv" | "close" | "reopen" | "delete" | "remove" | "join" | "record" | "withdraw" | "report";
+type HomeworkAction = "create" | "change" | "preview" | "outline" | "results" | "csv" | "marks" | "reissue" | "close" | "reopen" | "delete" | "remove" | "join" | "name" | "record" | "withdraw" | "report";
 
 /** The fields that an action takes. */
 type HomeworkRequestFor<T extends string> =
   T extends `create` ? NewHomework :
+  T extends `change` ? HomeworkChange :
+  T extends `preview` ? CheckPreviewRequest :
+  T extends `outline` ? TeacherRequest :
   T extends `results` ? TeacherRequest :
   T extends `csv` ? TeacherRequest :
+  T extends `marks` ? TeacherRequest :
+  T extends `reissue` ? TeacherRequest :
   T extends `close` ? TeacherRequest :
   T extends `reopen` ? TeacherRequest :
   T extends `delete` ? TeacherRequest :
   T extends `remove` ? TeacherRequest :
   T extends `join` ? StudentRequest :
+  T extends `name` ? StudentRequest :
   T extends `record` ? StudentRequest :
   T extends `withdraw` ? StudentRequest :
   T extends `report` ? WorkReport :
@@ -56,6 +62,11 @@ type HomeworkAnswerTo<T extends string> =
   T extends `create` ? CreatedHomework :
   T extends `results` ? TeacherAnswer :
   T extends `csv` ? HomeworkCsv :
+  T extends `marks` ? HomeworkCsv :
+  T extends `outline` ? HomeworkChoices :
+  T extends `preview` ? HomeworkPreview :
+  T extends `reissue` ? ReissuedCode :
+  T extends `name` ? StudentAnswer :
   T extends `join` ? StudentAnswer :
   T extends `record` ? StudentAnswer :
   unknown;
@@ -1783,7 +1794,7 @@ interface AssessmentOption {
   text: string;
 }
 
-/** A question without its answer. Its texts are plain text. */
+/** A question without its answer. Backticks in its texts mark code. */
 interface AssessmentQuestion {
   id: string;
   premise: string;
@@ -2641,6 +2652,7 @@ interface HomeworkItem {
   title: string;
   minutes: number;
   steps: number;
+  due_at: number | null;
 }
 
 /** A student's work on one item. */
@@ -2648,6 +2660,7 @@ interface HomeworkWork {
   /** The number of steps. */
   done: number;
   is_finished: boolean;
+  is_late: boolean;
   next_step: string | null;
   answers: HomeworkAnswer[];
 }
@@ -2662,6 +2675,40 @@ interface HomeworkOutline {
   /** In seconds since 1970, like all times here. */
   expires_at: number;
   items: HomeworkItem[];
+  /** The items that were taken out. Their answers are kept. */
+  removed: HomeworkItem[];
+  edition: number;
+}
+
+/** A question of the check, with its answer. */
+interface HomeworkCheckQuestion {
+  premise: string;
+  ask: string;
+  options: string[];
+  right: string;
+}
+
+/** A student's answer to the check. */
+interface HomeworkCheckAnswer {
+  phase: string;
+  question: HomeworkCheckQuestion;
+  chosen: string;
+  is_right: boolean;
+}
+
+/** The questions about a topic. */
+interface HomeworkPreviewTopic {
+  title: string;
+  /** The items that teach it. */
+  items: string[];
+  forms: HomeworkCheckQuestion[][];
+}
+
+/** The answer to `preview`. */
+interface HomeworkPreview {
+  topics: HomeworkPreviewTopic[];
+  /** False if the homework keeps the ten written questions, whatever its items. */
+  is_fitted: boolean;
 }
 
 /** The check that a student can take now. */
@@ -2671,15 +2718,18 @@ interface HomeworkDueCheck {
   form: AssessmentForm;
 }
 
-/** Everything that's stored about a student, except their answers to the check. */
+/** A student's own view of their record. */
 interface HomeworkRecord {
   number: number;
   name: string;
   worked_at: number;
   /** For each item, in order. */
   work: HomeworkWork[];
-  /** The phases of the check that they've handed in. */
+  /** The phases of the check that they've handed in at least once. */
   checks: string[];
+  /** Only for the questions that they've answered both times. */
+  check_answers: HomeworkCheckAnswer[];
+  has_check_to_come: boolean;
   due: HomeworkDueCheck | null;
 }
 
@@ -2691,6 +2741,9 @@ interface HomeworkStudent {
   /** The number of steps, for each item. */
   done: number[];
   finished: boolean[];
+  /** The positions of the items with a step that arrived after their due time. */
+  late: number[];
+  percent_done: number;
   answered: number;
   right: number;
   checks: string[];
@@ -2731,7 +2784,15 @@ interface HomeworkTopic {
   after: number;
 }
 
-/** The check's counts. Apart from `only_before`, they're of the students who took it both times. */
+/** All answers to one question of the first check. */
+interface HomeworkFirstCheck {
+  answered: number;
+  right: number;
+  /** The students who have answered it again since. */
+  both: number;
+}
+
+/** The check's counts. Apart from `only_before` and `first`, they're of answers given both times. */
 interface HomeworkCheck {
   both: number;
   only_before: number;
@@ -2739,12 +2800,16 @@ interface HomeworkCheck {
   same: number;
   lower: number;
   topics: HomeworkTopic[];
+  /** For each of `topics`. */
+  first: HomeworkFirstCheck[];
 }
 
 /** Everything that the teacher sees. */
 interface HomeworkResults {
   students: HomeworkStudent[];
   questions: HomeworkQuestion[];
+  /** The numbers of the students who share each name. */
+  namesakes: number[][];
   check: HomeworkCheck | null;
   /** The fields of a running order with the most missed questions; `None` if there are none. */
   opening: unknown;
@@ -2763,6 +2828,16 @@ interface CreatedHomework {
   secret: string;
 }
 
+/** The answer to `outline`. */
+interface HomeworkChoices {
+  homework: HomeworkOutline;
+}
+
+/** The answer to `reissue`. */
+interface ReissuedCode {
+  key: string;
+}
+
 /** The answer to `results`. */
 interface TeacherAnswer {
   homework: HomeworkOutline;
@@ -2770,12 +2845,12 @@ interface TeacherAnswer {
   results: HomeworkResults;
 }
 
-/** The answer to `csv`. */
+/** The answer to `csv` and `marks`. */
 interface HomeworkCsv {
   csv: string;
 }
 
-/** The answer to `join` and `record`. */
+/** The answer to `join`, `name` and `record`. */
 interface StudentAnswer {
   homework: HomeworkOutline;
   record: HomeworkRecord;
@@ -3062,13 +3137,34 @@ interface NewHomework {
   title?: string;
   asks_names?: boolean;
   has_check?: boolean;
+  /** Picks the check's generated questions. Without it, a new homework gets all ten written ones. */
+  check_seed?: number | null;
+  /** Due times by item, in seconds since 1970. */
+  due?: Record<string, number>;
+}
+
+/** New choices for a homework. */
+interface HomeworkChange {
+  code: string;
+  secret: string;
+  /** The edition that the teacher began from. */
+  edition: number;
+  choices: NewHomework;
+}
+
+/** A request for the questions that some items would get, in a new homework or a stored one. */
+interface CheckPreviewRequest {
+  items: string[];
+  check_seed: number;
+  code?: string;
+  secret?: string;
 }
 
 /** A request that needs the secret of the results' link. */
 interface TeacherRequest {
   code: string;
   secret: string;
-  /** The number of the student to remove. */
+  /** The number of the student to remove, or to give a new code. */
   student?: number;
 }
 
@@ -3077,6 +3173,8 @@ interface StudentRequest {
   code: string;
   key: string;
   name?: string;
+  /** False asks for a refusal if somebody else has that name. */
+  may_share_name?: boolean;
 }
 
 /** News about one item, or a phase of the check. It's safe to send twice. */

@@ -1,7 +1,7 @@
 /** The requests of a homework's pages. Codes and secrets travel in the body, so that no log or referrer has them. */
 import { request } from "../core/connection.js";
 
-/** @typedef {{ says: string, reason: "gone" | "closed" | "invalid" | "other" }} HomeworkRefusal */
+/** @typedef {{ says: string, reason: "gone" | "closed" | "changed" | "replaced" | "taken" | "unnamed" | "invalid" | "other" }} HomeworkRefusal */
 
 /** @type {HomeworkRefusal} */
 const NO_ANSWER = { says: "The server isn’t responding. Try again in a moment.", reason: "other" };

@@ -26,11 +26,14 @@ export function identityOf(code) {
 /** Keep an identity, and return whether the browser let us. @param {string} code @param {StudentIdentity} identity */
 export const keepIdentity = (code, identity) => identities.set(code, JSON.stringify(identity));
 
+/** Forget what a student wrote. @param {Kept} store @param {string | undefined} scope */
+export function forgetScope(store, scope) {
+  for (const name of store.names()) if (scope && name.includes(scope)) store.set(name, null);
+}
+
 /** Forget the student, and all that they wrote here. Their unsent reports stay. @param {string} code */
 export function forgetIdentity(code) {
-  const scope = identityOf(code)?.scope;
-  for (const store of [kept, keptInTab()])
-    for (const name of store.names()) if (scope && name.includes(scope)) store.set(name, null);
+  for (const store of [kept, keptInTab()]) forgetScope(store, identityOf(code)?.scope);
   identities.set(code, null);
 }
 

@@ -11,6 +11,7 @@ import { ask } from "./api.js";
 const ANSWER_WITHIN_MS = 30_000;
 const RETRY_MS = { first: 1000, last: 15_000 };
 const WAITING = "Your newest work is saved in this browser. It will be sent as soon as the server answers.";
+const UNKEPT = "This browser’s storage is full. Keep this page open until your newest work has been sent.";
 
 const kept = new Kept("homework/outbox/");
 /** The reports that the browser's storage had no room for. @type {Map<string, WorkReport>} */
@@ -33,12 +34,24 @@ function drop(name) {
   kept.set(name, null);
 }
 
+/** @param {string} name @param {WorkReport} report */
+function keep(name, report) {
+  if (!kept.set(name, JSON.stringify(report))) unkept.set(name, report);
+}
+
 /** Keep a report, and try to send it. @param {WorkReport} report */
 export function send(report) {
   lastMs = Math.max(Date.now(), lastMs + 1);
-  const name = `${lastMs}-${Math.random().toString(36).slice(2)}`;
-  if (!kept.set(name, JSON.stringify(report))) unkept.set(name, report);
+  keep(`${lastMs}-${Math.random().toString(36).slice(2)}`, report);
   return flush();
+}
+
+/** Put a student's new personal code on the reports that wait with the old one. @param {string} old @param {string} key */
+export function replaceKey(old, key) {
+  for (const [name, report] of waiting().filter(([, each]) => each.key === old)) {
+    drop(name);
+    keep(name, { ...report, key });
+  }
 }
 
 /** Send what waits, in order. If something is left, say so and try again later. */
@@ -53,14 +66,17 @@ async function sendAll() {
     try {
       await ask("report", report, AbortSignal.timeout(ANSWER_WITHIN_MS));
     } catch (/** @type {any} */ { reason, message }) {
-      if (reason === "gone") document.dispatchEvent(new CustomEvent("homework:gone", { detail: report }));
+      if (reason === "gone" || reason === "replaced")
+        document.dispatchEvent(new CustomEvent("homework:gone", { detail: report }));
       else if (reason !== "invalid") held.set(report.code, reason === "closed" ? message : WAITING);
+      if (reason === "replaced") continue; // It waits for the new code.
     }
     if (held.has(report.code)) continue;
     drop(name);
     document.dispatchEvent(new CustomEvent("homework:sent"));
   }
-  const says = held.get(byId("outbox").dataset.code ?? "") ?? "";
+  const says =
+    held.size > 0 && unkept.size > 0 ? UNKEPT : (held.get(byId("outbox").dataset.code ?? "") ?? "");
   setText(byId("outbox"), says);
   byId("outbox").hidden = says === "";
   // A whole class comes back after a restart, so each browser waits a little differently.
@@ -69,3 +85,4 @@ async function sendAll() {
 }
 
 addEventListener("online", flush);
+addEventListener("beforeunload", (event) => unkept.size > 0 && event.preventDefault());

@@ -3,13 +3,13 @@ import "../header/header.js";
 import { announce } from "../core/announcer.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";
-import { byId, isConfirmed, makeButton, saveFile, setText } from "../core/dom.js";
+import { byId, isConfirmed, make, makeButton, saveFile, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
 import { offerOpener } from "../teach/opener.js";
 import { ask } from "./api.js";
-import { forgetOwn, resultsLink } from "./own-list.js";
-import { checkParts, questionCard, studentTable } from "./tables.js";
-import { dayOf, exactly, isLabStage, saying } from "./words.js";
+import { allOwn, forgetOwn, keepOwn, resultsLink } from "./own-list.js";
+import { checkParts, nameNotes, questionCard, studentTable } from "./tables.js";
+import { dayOf, exactly, grouped, isLabStage, labelOf, saying } from "./words.js";
 
 /** The questions and students that are listed until the teacher asks for all. */
 const FIRST = { questions: 5, students: 50 };
@@ -29,6 +29,8 @@ async function load() {
   const answer = await ask("results", own);
   ({ homework, results } = answer);
   requestPersistence();
+  const listed = allOwn().find((each) => each.code === homework.code);
+  if (listed) keepOwn({ ...listed, secret, title: homework.title }); // Either may have changed.
   drawLinks(answer.link);
   draw();
   for (const id of ["results", "sharing"]) byId(id).hidden = false;
@@ -66,7 +68,7 @@ function draw() {
   byId("questions").replaceChildren(...cards);
   byId("questions-part").hidden = questions.length === 0;
   byId("opening").hidden = opening === null;
-  byId("check-part").hidden = check === null || students.length === 0;
+  byId("check-part").hidden = !check?.topics.length || students.length === 0;
   byId("lab-note").hidden = !homework.items.some(isLabStage);
   byId("check").replaceChildren(...(check ? checkParts(check) : []));
   byId("students").replaceChildren(studentTable(homework, students, shown.students));
@@ -74,7 +76,9 @@ function draw() {
     byId(`all-${name}`).hidden = length <= shown[/** @type {keyof FIRST} */ (name)];
     setText(byId(`all-${name}`), `Show all ${length.toLocaleString("en")} ${name}`);
   }
-  for (const id of ["csv", "removing", "students-part"]) byId(id).hidden = students.length === 0;
+  setText(byId("name-notes"), nameNotes(homework, results));
+  byId("marks").hidden = !students.some((each) => each.name);
+  for (const id of ["csv", "one-student", "students-part"]) byId(id).hidden = students.length === 0;
 }
 
 /** @param {string} id the button's @param {string} place where a refusal goes @param {() => Promise<unknown>} work */
@@ -85,10 +89,14 @@ offerOpener(
   () => results.opening,
   (id, work) => offer(id, "opening-says", work),
 );
-offer("csv", "news", async () => {
-  const { csv } = await ask("csv", own);
-  saveFile(`homework-${homework.code}.csv`, new Blob([csv], { type: "text/csv" }));
-});
+for (const action of /** @type {const} */ (["csv", "marks"]))
+  offer(action, "news", async () => {
+    const { csv } = await ask(action, own);
+    saveFile(
+      `${action === "csv" ? "homework" : action}-${homework.code}.csv`,
+      new Blob([csv], { type: "text/csv" }),
+    );
+  });
 offer("close", "manage-says", async () => {
   await ask(homework.is_closed ? "reopen" : "close", own);
   await load();
@@ -101,16 +109,40 @@ offer("delete", "manage-says", async () => {
   setText(byId("news"), "This homework has been deleted, with every student’s record.");
   byId("homework-title").focus();
 });
-byId("removing").onsubmit = saying("manage-says", async () => {
+
+/** Return the student whose number is typed, once a button is pressed again for them. @param {string} id @param {string} question */
+function confirmedStudent(id, question) {
   const number = /** @type {HTMLInputElement} */ (byId("student-number")).valueAsNumber;
   const student = results.students.find((each) => each.number === number);
-  if (!student) throw new Error(`There’s no student with the number ${number}.`);
-  if (!isConfirmed(byId("remove"), "For good?")) return;
-  await ask("remove", { ...own, student: number });
-  /** @type {HTMLFormElement} */ (byId("removing")).reset();
-  await load();
-  announce(`Removed student ${number}.`);
+  if (!student) throw new Error("Type a student’s number, as it’s shown in the table.");
+  const says = `Number ${number} is ${labelOf(student)}.`;
+  const wasShown = byId("student-news").textContent === says;
+  setText(byId("student-news"), says);
+  return isConfirmed(byId(id), question) && wasShown ? student : null;
+}
+
+byId("one-student").onsubmit = saying("student-says", async () => {
+  const student = confirmedStudent("reissue", "Replace their code?");
+  if (!student) return;
+  const { key } = await ask("reissue", { ...own, student: student.number });
+  byId("student-news").replaceChildren(
+    "Give this to ",
+    make("bdi", labelOf(student)),
+    " alone. It’s shown only now: ",
+    make("code.big-code", grouped(key)),
+  );
 });
+offer("remove", "student-says", async () => {
+  const student = confirmedStudent("remove", "For good?");
+  if (!student) return;
+  await ask("remove", { ...own, student: student.number });
+  /** @type {HTMLFormElement} */ (byId("one-student")).reset();
+  setText(byId("student-news"), "");
+  await load();
+  announce(`Removed student ${student.number}.`);
+});
+for (const id of ["change", "again"]) Object.assign(byId(id), { hash: `${id}-${code}-${secret}` });
+byId("unkept").hidden = location.search !== "?unkept";
 for (const name of /** @type {const} */ (["questions", "students"]))
   byId(`all-${name}`).onclick = () => {
     shown[name] = Infinity;

@@ -1,39 +1,59 @@
-/** The page on which a teacher sets homework. */
+/** The page on which a teacher sets homework. After `#change-` or `#again-`, its address names one to begin from. */
 import "../header/header.js";
 import { byId, isConfirmed, make, makeButton, setText } from "../core/dom.js";
 import { ask } from "./api.js";
+import { previewParts, questionCount } from "./check-answers.js";
+import { choicesOf, merged } from "./choices.js";
+import { TIME_ZONE } from "./due.js";
+import { chosen, drawOffered, field, fill, form, read } from "./form.js";
 import { allOwn, forgetOwn, keepOwn, resultsLink } from "./own-list.js";
 import { exactly, saying } from "./words.js";
 
-const CHECK_MINUTES = 20;
-const form = /** @type {HTMLFormElement} */ (byId("new-homework"));
+const WORDS = {
+  change: [
+    "Change a homework",
+    "Its links and every student’s code stay the same. If you take an item out, its answers are kept, and come back with it.",
+  ],
+  again: ["Set it again", "This makes a copy with new links and no students. Give its items new due times."],
+};
+const MERGED = "This form now has those changes and yours. Check it, and save again.";
+const [, mode, code, secret] = location.hash.match(/^#(change|again)-(\w*)-?(\w*)/) ?? [];
+/** The preview and the homework get the same questions. */
+const seed = { check_seed: Math.floor(Math.random() * 1e9) };
+/** The homework that's being changed, as it's stored. @type {HomeworkOutline | null} */
+let stored = null;
+/** The items of the newest preview, and how long its two forms take. */
+let previewed = { items: "", minutes: 0 };
 
-const chosen = () => /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll("[name=item]:checked")]);
-const isOn = (/** @type {string} */ name) => new FormData(form).has(name);
+function drawTotal() {
+  const items = chosen();
+  const minutes = items.reduce((sum, each) => sum + Number(each.dataset.minutes), previewed.minutes);
+  const says = `${exactly(items.length, "item")}, about ${minutes} minutes`;
+  setText(byId("total"), items.length === 0 ? "Nothing is chosen yet." : says);
+}
 
-/** Give the items of practice questions the numbers that were typed. Each question takes a minute. */
-function numberPractice() {
-  const { value, validity } = /** @type {HTMLInputElement} */ (byId("practice-numbers"));
-  const [first, last = first] = value.split("-").map(Number);
-  for (const box of validity.valid ? form.querySelectorAll("input") : []) {
-    if (!box.matches("[name=item][value^='practice/']")) continue;
-    box.value = box.value.replace(/\d[\d-]*$/, first === last ? `${first}` : `${first}-${last}`);
-    box.dataset.minutes = String(Math.max(1, last - first + 1));
-    setText(box.parentElement?.querySelector(".hint") ?? null, `${box.dataset.minutes} min`);
+async function drawPreview() {
+  const boxes = field("has_check").checked ? chosen() : [];
+  const titles = new Map(boxes.map(({ value, dataset }) => [value, dataset.title ?? ""]));
+  const items = [...titles.keys()];
+  if (items.join() === previewed.items) return;
+  const own = (previewed = { items: items.join(), minutes: 0 });
+  if (items.length === 0) return byId("preview").replaceChildren();
+  byId("preview").replaceChildren(make("p", "Choosing the questions…"));
+  try {
+    const preview = await ask("preview", { items, ...seed, ...(stored && { code, secret }) });
+    own.minutes = 2 * questionCount(preview);
+    if (own === previewed) byId("preview").replaceChildren(...previewParts(preview, titles));
+    drawTotal();
+  } catch (/** @type {any} */ { message }) {
+    if (own === previewed) byId("preview").replaceChildren(make("p.problem", message));
   }
 }
 
-function drawTotal() {
-  numberPractice();
-  const items = chosen();
-  const minutes = items.reduce((sum, each) => sum + Number(each.dataset.minutes), 0);
-  const total = minutes + (isOn("has_check") ? CHECK_MINUTES : 0);
-  const says = `${exactly(items.length, "item")}, about ${total} minutes`;
-  setText(byId("total"), items.length === 0 ? "Nothing is chosen yet." : says);
-  for (const group of form.querySelectorAll("details")) {
-    const count = items.filter((each) => group.contains(each)).length;
-    setText(group.querySelector("summary .hint"), count === 0 ? "" : `${count} chosen`);
-  }
+function draw() {
+  drawOffered();
+  void drawPreview();
+  drawTotal();
 }
 
 function drawOwn() {
@@ -53,25 +73,62 @@ function drawOwn() {
     );
   });
   byId("own-list").replaceChildren(...rows);
-  byId("own").hidden = rows.length === 0;
+  byId("own").hidden = rows.length === 0 || mode !== undefined;
+}
+
+/** Fill the form from the homework in the address. @param {string[]} words */
+async function open([title, lead]) {
+  form.hidden = byId("form-title").hidden = true;
+  document.title = `${title} · Follow the Leader`;
+  setText(byId("homework-title"), title);
+  setText(byId("lead"), lead);
+  const { homework } = await ask("outline", { code, secret });
+  if (mode === "change") {
+    stored = homework;
+    fill([...homework.items, ...homework.removed], choicesOf(homework));
+    setText(byId("save"), "Save the changes");
+  } else fill(homework.items, { ...choicesOf(homework), due: {} });
+  Object.assign(byId("cancel"), { href: resultsLink({ code, secret }), hidden: false });
+  form.hidden = false;
+  draw();
+}
+
+async function create() {
+  const { homework, secret } = await ask("create", { ...read(), ...seed });
+  const own = { code: homework.code, secret, title: homework.title, expiresAt: homework.expires_at };
+  location.assign(keepOwn(own) ? resultsLink(own) : resultsLink(own).replace("#", "?unkept#"));
+}
+
+/** @param {HomeworkOutline} base */
+async function change(base) {
+  try {
+    await ask("change", { code, secret, edition: base.edition, choices: { ...read(), ...seed } });
+    location.assign(resultsLink({ code, secret }));
+  } catch (/** @type {any} */ problem) {
+    if (problem.reason !== "changed") throw problem;
+    const { homework } = await ask("outline", { code, secret });
+    fill([...homework.items, ...homework.removed], merged(choicesOf(base), read(), choicesOf(homework)));
+    stored = homework;
+    throw new Error(`${problem.message} ${MERGED}`);
+  }
 }
 
 // A browser can't point at a field that's folded away.
 byId("practice-numbers").oninvalid = () =>
   byId("practice-numbers").closest("details")?.setAttribute("open", "");
-form.oninput = drawTotal;
+form.oninput = draw;
 form.onsubmit = saying("set-says", async () => {
   setText(byId("total"), "Running the simulator to measure the right answers…");
-  const { homework, secret } = await ask("create", {
-    title: String(new FormData(form).get("title")),
-    items: chosen().map((each) => each.value),
-    asks_names: isOn("asks_names"),
-    has_check: isOn("has_check"),
-  }).finally(drawTotal);
-  const own = { code: homework.code, secret, title: homework.title, expiresAt: homework.expires_at };
-  keepOwn(own);
-  location.assign(resultsLink(own));
+  await (stored ? change(stored) : create()).finally(draw);
 });
-addEventListener("pageshow", () => (drawTotal(), drawOwn()));
-drawTotal();
+// Following a link within the page would replace the secret in its address.
+document.querySelector(".skip")?.addEventListener("click", (event) => {
+  event.preventDefault();
+  byId("homework-title").focus();
+});
+addEventListener("hashchange", () => location.reload());
+addEventListener("pageshow", () => (draw(), drawOwn()));
+setText(byId("time-zone"), TIME_ZONE);
+draw();
 drawOwn();
+if (mode === "change" || mode === "again") saying("news", () => open(WORDS[mode]))();

@@ -4,43 +4,63 @@ import { announce } from "../core/announcer.js";
 import { makeCopyButton } from "../core/clipboard.js";
 import { address } from "../core/connection.js";
 import { byId, isConfirmed, make, setText } from "../core/dom.js";
-import { Kept } from "../core/kept.js";
+import { Kept, keptInTab } from "../core/kept.js";
 import { requestPersistence } from "../core/persistence.js";
 import { assessmentForm } from "../lessons/assessment.js";
 import { ask } from "./api.js";
-import { IDENTITIES, forgetIdentity, identityOf, keepIdentity, newKey } from "./identity.js";
-import { flush, send, waiting } from "./outbox.js";
-import { authored, dayOf, doneWord, exactly, labelOf, momentOf, saying } from "./words.js";
+import { ownResultParts } from "./check-answers.js";
+import { dueText } from "./due.js";
+import { IDENTITIES, forgetIdentity, forgetScope, identityOf, keepIdentity, newKey } from "./identity.js";
+import { flush, replaceKey, send, waiting } from "./outbox.js";
+import { authored, dayOf, doneWord, exactly, grouped, labelOf, momentOf, saying } from "./words.js";
 
 const { code = "", expiresAt } = byId("outbox").dataset;
-const NO_STORAGE = "This browser can’t remember who you are. Allow it to keep site data, or use another one.";
+const NO_STORAGE =
+  "This browser’s storage is full or blocked. Make room or use another browser, and go on with your personal code:";
+const NO_DRAFT = "This browser’s storage is full. Keep this page open until you’ve handed in.";
 const drafts = new Kept("homework/check/");
-let unusedKey = newKey();
+const unusedKey = newKey();
+/** The scope of the student whose record is on the page. */
+let shownScope = "";
 /** The check that's on the page, so that a refresh leaves it alone. */
 let shownCheck = "";
 
 const ownKey = () => identityOf(code)?.key ?? "";
 const typed = (/** @type {string} */ id) => /** @type {HTMLInputElement | null} */ (byId(id))?.value ?? "";
 
-/** Ask for a record, and show it. @param {"join" | "record"} action @param {string} key @param {string} [name] */
-async function enter(action, key, name) {
-  const { homework, record, room, route } = await ask(action, { code, key, name });
+/**
+ * Ask for a record, and show it.
+ * @param {"join" | "name" | "record"} action @param {string} key @param {Partial<StudentRequest>} [naming]
+ */
+async function enter(action, key, naming) {
+  const earlier = identityOf(code);
+  const { homework, record, room, route } = await ask(action, { code, key, ...naming });
+  if (earlier && ownKey() === "") return; // They've left in the meantime.
+  const scope = `${code}.${record.number}/`;
+  if (earlier?.scope !== scope) forgetIdentity(code);
+  else if (earlier.key !== key) replaceKey(earlier.key, key);
   const isSent = waiting().some(([, each]) => each.key === key && each.item === record.due?.phase);
   const due = isSent ? null : record.due;
-  const [label, scope, mayWork] = [labelOf(record), `${code}.${record.number}/`, due?.phase !== "before"];
-  if (!keepIdentity(code, { key, label, scope, room, route, mayWork })) throw new Error(NO_STORAGE);
+  const [label, mayWork] = [labelOf(record), due?.phase !== "before"];
+  if (!keepIdentity(code, { key, label, scope, room, route, mayWork }) && ownKey() !== key)
+    throw new Error(`${NO_STORAGE} ${grouped(key)}`);
+  shownScope = scope;
   requestPersistence();
   show(true);
   setText(byId("label"), label);
-  setText(byId("key"), key.replace(/(.{4})(?=.)/g, "$1-"));
+  setText(byId("key"), grouped(key));
+  setText(byId("known-by"), record.name ? "name" : "number");
+  byId("naming").hidden = !homework.asks_names || record.name !== "";
+  byId("own-check").hidden = record.check_answers.length === 0;
+  byId("own-answers").replaceChildren(...ownResultParts(record.check_answers));
   setText(byId("worked-at"), momentOf(record.worked_at));
   byId("closed").hidden = !homework.is_closed;
   byId("work").hidden = !mayWork;
   drawItems(homework, record);
   drawCheck(due, key, scope);
   const left = record.work.filter((each) => !each.is_finished).length;
-  const isLastToCome = homework.has_check && !record.checks.includes("after") && !isSent;
-  const rest = `${exactly(left, "item")} to go${isLastToCome ? ", and then a last check" : ""}.`;
+  const isLastToCome = record.has_check_to_come && !isSent;
+  const rest = `${exactly(left, "item")} to go${isLastToCome ? ", and a second check" : ""}.`;
   setText(byId("so-far"), due ? "" : left > 0 ? rest : "You’ve finished this homework.");
 }
 
@@ -53,8 +73,8 @@ function show(hasJoined) {
 /** @param {HomeworkOutline} homework @param {HomeworkRecord} record */
 function drawItems({ items }, { work }) {
   const next = work.findIndex((each) => !each.is_finished);
-  const rows = items.map(({ id, title, minutes, steps }, place) => {
-    const { done, is_finished: isFinished, next_step: step, answers } = work[place];
+  const rows = items.map(({ id, title, minutes, steps, due_at: dueAt }, place) => {
+    const { done, is_finished: isFinished, is_late: isLate, next_step: step, answers } = work[place];
     const href = address(`homework/${code}/${id}${done > 0 && step ? `?step=${step}` : ""}`);
     const state = isFinished
       ? `✓ ${doneWord({ id })}`
@@ -67,6 +87,11 @@ function drawItems({ items }, { work }) {
     const head = make("div.item-head", make("h3", title), make("span.state", state), link);
     const row = make("li.panel-box", head);
     row.toggleAttribute("data-finished", isFinished);
+    if (dueAt !== null) {
+      const isOverdue = !isFinished && dueAt * 1000 < Date.now();
+      const note = isOverdue ? "You can still do it, and it’s marked late." : isLate ? "Marked late." : "";
+      row.append(make("p.due", `Due ${dueText(dueAt)}. `, make("b", note)));
+    }
     if (answers.length === 0) return row;
     const summary = make("summary", `Your teacher sees ${exactly(answers.length, "first answer")}`);
     row.append(make("details", summary, make("dl.first-answers", {}, ...answers.flatMap(answerOf))));
@@ -86,14 +111,16 @@ function answerOf({ ask: question, chosen, right }) {
 function drawCheck(due, key, scope) {
   const name = due ? scope + due.phase : "";
   byId("check").hidden = due === null;
-  if (name === shownCheck) return;
-  shownCheck = name;
+  const asked = name + (due?.form.questions.map(({ id }) => id).join() ?? "");
+  if (asked === shownCheck) return;
+  shownCheck = asked;
   if (due === null) return byId("check-form").replaceChildren();
-  const when = due.phase === "before" ? "Before you start" : "One last thing";
-  setText(byId("check-title"), `${when}: 10 questions`);
+  const when = due.phase === "before" ? "Before you start" : "The second check";
+  setText(byId("check-title"), `${when}: ${exactly(due.form.questions.length, "question")}`);
   const form = assessmentForm(due.form, {
     draft: drafts.parsed(name) ?? {},
-    onChange: (answers) => void drafts.set(name, JSON.stringify(answers)),
+    onChange: (answers) =>
+      setText(byId("check-says"), drafts.set(name, JSON.stringify(answers)) ? "" : NO_DRAFT),
     async onSubmit(answers) {
       const sent = send({ code, key, item: due.phase, revision: due.revision, answers });
       drafts.set(name, null);
@@ -107,48 +134,78 @@ function drawCheck(due, key, scope) {
   byId("check-form").replaceChildren(form);
 }
 
+/** Load the page afresh, so that nothing of its student stays in it. @param {string} says */
+function reloadSaying(says) {
+  forgetScope(keptInTab(), shownScope);
+  history.replaceState({ says }, "");
+  byId("main").replaceChildren(byId("news")); // The server may be slow to answer.
+  setText(byId("news"), says);
+  location.reload();
+}
+
 /** Forget the student, and offer to join. @param {string} says */
 function leave(says) {
   forgetIdentity(code);
-  drawCheck(null, "", "");
-  for (const form of document.querySelectorAll("main form")) /** @type {HTMLFormElement} */ (form).reset();
-  unusedKey = newKey();
-  show(false);
-  setText(byId("news"), says);
+  reloadSaying(says);
 }
 
 const refresh = saying("news", async () => {
+  if (ownKey() !== "") await flush();
   if (ownKey() === "") return show(false);
-  await flush();
   await enter("record", ownKey()).catch((problem) => {
-    if (problem.reason !== "gone") throw problem;
-    leave("Your record has been removed from this homework.");
+    if (problem.reason === "gone") return leave("Your record has been removed from this homework.");
+    // What they wrote in this browser stays, until they or somebody else enters.
+    if (problem.reason === "replaced") show(false);
+    throw problem;
   });
 });
+
+/** Catch up with what happened in another tab, or before somebody pressed Back. */
+const catchUp = () => (shownScope && identityOf(code)?.scope !== shownScope ? reloadSaying("") : refresh());
 
 /** @param {string} id the form's @param {() => Promise<void>} work */
 function offerForm(id, work) {
   byId(id).onsubmit = saying(`${id}-says`, async () => {
     await work();
+    void flush();
     setText(byId("news"), "");
     byId("homework-title").focus();
   });
 }
 
+/**
+ * Offer a form that takes a name. If the name is taken, a second button appears for a namesake.
+ * @param {string} id @param {(naming: Partial<StudentRequest>) => Promise<void>} work
+ */
+function offerNameForm(id, work) {
+  const [field, namesake] = [byId(id).querySelector("input"), document.getElementById(`${id}-namesake`)];
+  let isNamesake = false;
+  byId(id).addEventListener("submit", ({ submitter }) => (isNamesake = submitter === namesake));
+  field?.addEventListener("input", () => namesake?.toggleAttribute("hidden", true));
+  offerForm(id, () =>
+    work({ name: field?.value, may_share_name: isNamesake }).catch((problem) => {
+      namesake?.toggleAttribute("hidden", problem.reason !== "taken");
+      if (problem.reason === "unnamed" && !field) return reloadSaying("Your teacher now asks for names.");
+      throw problem;
+    }),
+  );
+}
+
 /** @param {string} id the button's @param {string} question @param {() => Promise<void>} work */
 function offerWayOut(id, question, work) {
   byId(id).onclick = saying("own-says", async () => {
-    if (!isConfirmed(byId(id), question)) return;
-    await work();
-    byId("homework-title").focus();
+    if (isConfirmed(byId(id), question)) await work();
   });
 }
 
-offerForm("join", () => enter("join", unusedKey, typed("name")));
+offerNameForm("join", (naming) => enter("join", unusedKey, naming));
+offerNameForm("naming", (naming) => enter("name", ownKey(), naming));
 offerForm("resume", () => enter("record", typed("own-key").replace(/[\s-]/g, "").toUpperCase()));
-offerWayOut("leave", "Noted your code? Press again", async () =>
-  leave("This browser has forgotten you. Your personal code brings your work back."),
-);
+offerWayOut("leave", "Noted your code? Press again", async () => {
+  const hasUnsent = waiting().some(([, each]) => each.key === ownKey());
+  const but = hasUnsent ? ", but it keeps your unsent work and your code until it can send them" : "";
+  leave(`This browser has forgotten you${but}. Your personal code brings your work back.`);
+});
 offerWayOut("withdraw", "Remove it for good?", async () => {
   await ask("withdraw", { code, key: ownKey() });
   leave("Your record has been removed. Your teacher no longer sees it.");
@@ -157,9 +214,14 @@ byId("key").after(makeCopyButton("Copy", () => byId("key").textContent ?? ""));
 setText(byId("expires"), dayOf(Number(expiresAt)));
 document.addEventListener(
   "homework:sent",
-  () => waiting().every(([, each]) => each.code !== code) && refresh(),
+  () => waiting().every(([, each]) => each.key !== ownKey()) && ownKey() !== "" && refresh(),
 );
-addEventListener("pageshow", ({ persisted }) => persisted && refresh());
-addEventListener("storage", ({ key }) => key === IDENTITIES + code && refresh());
+addEventListener("pageshow", ({ persisted }) => persisted && catchUp());
+addEventListener("storage", ({ key }) => key === IDENTITIES + code && catchUp());
 void flush();
 refresh();
+if (history.state?.says) {
+  setText(byId("news"), history.state.says);
+  byId("homework-title").focus();
+  history.replaceState(null, "");
+}

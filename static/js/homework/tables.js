@@ -1,11 +1,12 @@
 /** Draws the class's picture: its questions, its check and its students. */
 import { make } from "../core/dom.js";
+import { dueText } from "./due.js";
 import { authored, doneWord, exactly, isLabStage, labelOf, momentOf } from "./words.js";
 
 /** @param {number} count @param {number} total */
 const outOf = (count, total) => `${count.toLocaleString("en")} of ${total.toLocaleString("en")}`;
 
-/** Return a table that scrolls sideways. Each row's first cell is its heading. @param {string} name @param {string[]} headings @param {(string | Node)[][]} rows */
+/** Return a table that scrolls sideways. Each row's first cell is its heading. @param {string} name @param {(string | Node)[]} headings @param {(string | Node)[][]} rows */
 function table(name, headings, rows) {
   const head = make("tr", {}, ...headings.map((each) => make("th", { scope: "col" }, each)));
   const body = rows.map(([first, ...rest]) =>
@@ -53,35 +54,53 @@ export function questionCard(
 }
 
 /** @param {HomeworkCheck} check */
-export function checkParts({ both, only_before: onlyBefore, higher, same, lower, topics }) {
-  const others = `${exactly(onlyBefore, "student")} took only the first check`;
-  if (both === 0) return [make("p", `Nobody has taken both checks yet. So far, ${others}.`)];
-  const all = (/** @type {"before" | "after"} */ phase) =>
-    make(
-      "b",
-      outOf(
-        topics.reduce((sum, each) => sum + each[phase], 0),
-        both * topics.length,
-      ),
-    );
-  const rows = topics.map(({ topic, before, after }) => [topic, outOf(before, both), outOf(after, both)]);
+export function checkParts({ both, only_before: onlyBefore, higher, same, lower, topics, first }) {
+  const counts = topics.map((each, place) => ({ ...each, ...first[place] }));
+  const cells = (/** @type {typeof counts} */ some) => {
+    const sum = (/** @type {"answered" | "right" | "both" | "before" | "after"} */ name) =>
+      some.reduce((total, each) => total + each[name], 0);
+    const pairs = [
+      [sum("right"), sum("answered")],
+      [sum("before"), sum("both")],
+      [sum("after"), sum("both")],
+    ];
+    return pairs.map(([count, total]) => (total > 0 ? outOf(count, total) : "–"));
+  };
   const changes = `${higher} got more right the second time, ${same} the same number, and ${lower} fewer`;
   return [
     make(
       "p",
-      `${exactly(both, "student")} took both checks: ${changes}.`,
-      onlyBefore ? ` Not counted: ${others}.` : "",
+      both > 0
+        ? `${exactly(both, "student")} took both checks: ${changes}.`
+        : "Nobody has taken both checks yet.",
+      onlyBefore > 0 ? ` ${exactly(onlyBefore, "student")} took only the first.` : "",
     ),
     table(
       "Before and after",
-      ["Right answers", "Before", "After"],
-      [[make("b", "All questions"), all("before"), all("after")], ...rows],
+      ["Right answers", "Everybody, before", "Took both: before", "Took both: after"],
+      [
+        ["All questions", ...cells(counts)].map((each) => make("b", each)),
+        ...counts.map((each) => [each.topic, ...cells([each])]),
+      ],
     ),
   ];
 }
 
+/** Return what would keep a gradebook from matching the students. @param {HomeworkOutline} homework @param {HomeworkResults} results */
+export function nameNotes({ asks_names: asksNames }, { students, namesakes }) {
+  const unnamed = students.filter((each) => !each.name).length;
+  const shared = namesakes.map((numbers) => numbers.join(" and ")).join("; ");
+  const notes = [
+    asksNames &&
+      unnamed > 0 &&
+      `The marks leave out ${exactly(unnamed, "student")} without a name. Their page asks them for it.`,
+    shared && `A gradebook can’t tell apart the students who share a name: numbers ${shared}.`,
+  ];
+  return notes.filter(Boolean).join(" ");
+}
+
 /** @param {HomeworkOutline} homework @param {HomeworkStudent[]} students @param {number} rowsMax */
-export function studentTable({ items, has_check: hasCheck, asks_names: asksNames }, students, rowsMax) {
+export function studentTable({ items, has_check: hasCheck }, students, rowsMax) {
   const { compare } = new Intl.Collator();
   const sorted = [...students].sort((a, b) => compare(a.name, b.name));
   const checks = (/** @type {string} */ text) => (hasCheck ? [text] : []);
@@ -92,20 +111,32 @@ export function studentTable({ items, has_check: hasCheck, asks_names: asksNames
       make("b", `${count((each) => each.finished[place])} ${doneWord(item).toLowerCase()}`),
     ),
     "",
+    "",
     ...checks(""),
     "",
   ];
   const rows = sorted.slice(0, rowsMax).map((student) => [
-    make("span", make("bdi", labelOf(student)), asksNames ? make("span.hint", ` no. ${student.number}`) : ""),
+    make(
+      "span",
+      make("bdi", labelOf(student)),
+      student.name ? make("span.hint", ` no. ${student.number}`) : "",
+    ),
     ...items.map((item, place) => {
-      if (student.finished[place]) return make("span.verdict", `✓ ${doneWord(item)}`);
+      const late = student.late.includes(place) ? make("b.late", " · late") : "";
+      if (student.finished[place]) return make("span.verdict", `✓ ${doneWord(item)}`, late);
       if (isLabStage(item)) return "Not passed";
-      return student.done[place] === 0 ? "Not begun" : `${student.done[place]} of ${item.steps} steps`;
+      return student.done[place] === 0
+        ? "Not begun"
+        : make("span", `${student.done[place]} of ${item.steps} steps`, late);
     }),
     outOf(student.right, student.answered),
+    `${student.percent_done}%`,
     ...checks(["Neither", "First only", "Both"][student.checks.length]),
     momentOf(student.worked_at),
   ]);
-  const headings = ["Student", ...items.map(({ title }) => title), "Right at first", ...checks("Checks")];
+  const titles = items.map(({ title, due_at: at }) =>
+    make("span", title, at === null ? "" : make("span.due", ` Due ${dueText(at)}`)),
+  );
+  const headings = ["Student", ...titles, "Right at first", "Done", ...checks("Checks")];
   return table("Students", [...headings, "Last worked"], [totals, ...rows]);
 }

@@ -1,7 +1,8 @@
 /** The part that every item's page shares: it's for the student who has joined in this browser, and for nobody else. */
 import { address } from "../core/connection.js";
 import { byId, setText } from "../core/dom.js";
-import { IDENTITIES, identityOf } from "./identity.js";
+import { keptInTab } from "../core/kept.js";
+import { IDENTITIES, forgetScope, identityOf } from "./identity.js";
 import { flush } from "./outbox.js";
 
 export const { code = "" } = byId("outbox").dataset;
@@ -18,10 +19,13 @@ export function beginVisit() {
   document.addEventListener("homework:gone", (event) => {
     if (/** @type {CustomEvent} */ (event).detail.key === student.key) leave();
   });
-  // Somebody else has taken over this browser, in another tab.
-  addEventListener("storage", ({ key }) => {
-    if (key === IDENTITIES + code && identityOf(code)?.key !== student.key) leave();
-  });
+  const leaveIfForgotten = () => {
+    if (identityOf(code)?.scope !== student.scope) forgetScope(keptInTab(), student.scope);
+    if (identityOf(code)?.key !== student.key) leave();
+  };
+  // They may have left in another tab, or before somebody pressed Back.
+  addEventListener("storage", ({ key }) => key === IDENTITIES + code && leaveIfForgotten());
+  addEventListener("pageshow", leaveIfForgotten);
   void flush();
   return student;
 }

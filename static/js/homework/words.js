@@ -22,6 +22,9 @@ export const dayOf = (seconds) => DAY.format(seconds * 1000);
 /** @param {number} seconds */
 export const momentOf = (seconds) => MOMENT.format(seconds * 1000);
 
+/** Return a personal code in groups of four. @param {string} key */
+export const grouped = (key) => key.replace(/(.{4})(?=.)/g, "$1-");
+
 /** Return an author's text, whose backticks mark code. @param {string} text */
 export const authored = (text) => make("span", {}, ...words(text));
 

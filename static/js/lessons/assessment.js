@@ -1,12 +1,12 @@
-/** A form of the ten-question check. It never has the right answers, and gives no feedback: that would teach. */
+/** A form of a homework's check. It never has the right answers, and gives no feedback: that would teach. */
 import { announce } from "../core/announcer.js";
 import { make } from "../core/dom.js";
-import { unbroken } from "../core/word-marks.js";
+import { words } from "../core/word-marks.js";
 
 /** @typedef {Record<string, string>} AssessmentAnswers The chosen option of each question, by their ids. */
 
 const INSTRUCTION =
-  "You won’t be told the answers. If you aren’t sure, choose what seems most likely, and don’t look anything up.";
+  "You’ll see the answers after the second check. If you aren’t sure, choose what seems most likely, and don’t look anything up.";
 
 /**
  * Create the form. If `onSubmit` fails, the form shows its message and keeps the answers.
@@ -68,15 +68,15 @@ function questionGroup({ id, premise, ask, options }, title, chosen) {
     "legend",
     make("span.position", title),
     " ",
-    make("span", unbroken(premise)),
+    make("span", {}, ...words(premise)),
     " ",
-    make("b", unbroken(ask)),
+    make("b", {}, ...words(ask)),
   );
   const labels = options.map(({ id: value, text }) =>
     make(
       "label",
       make("input", { type: "radio", name: id, value, checked: value === chosen }),
-      unbroken(text),
+      make("span", {}, ...words(text)),
     ),
   );
   return make("fieldset", legend, ...labels, make("p.problem", { hidden: true }, "Choose an answer."));
