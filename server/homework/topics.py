@@ -37,7 +37,7 @@ SHARED_MISCONCEPTIONS = 2
 QUESTIONS_PER_KIND = 2
 SEEDS = range(201, SEED_MAX + 1)
 """Learners practise from 1 upwards, so few will have seen these."""
-_LOG = re.compile(r" ([A-E]): ([\d ]+)\.")
+_LOG = re.compile(r" ([A-E]) has ([\d, ]+)\.")
 """A log in a premise. The check has no picture, so each gets a line of its own."""
 
 
