@@ -11,7 +11,7 @@ from server.cluster.commands import CommandRefused
 from server.lectures.order import Entry, RunningOrder
 from server.lectures.order_files import load_order
 from server.lectures.slides import Decks, Slide, own
-from server.lessons.check.translating import counted
+from server.lessons.check.translating import counted, mark_of
 from server.lessons.library import Library
 from server.lessons.marks import MARKS, named_in
 from server.rooms.catalogue import Catalogue
@@ -56,7 +56,7 @@ def check_lecture(library: Library, path: Path, out: TextIO, is_strict: bool) ->
         findings += _check_marks(decks, entry, slides, introduced)
     failures = [each for each in findings if is_strict or not each.is_warning]
     totals = counted(count, len(failures), len(findings) - len(failures))
-    print(f"{'✗' if failures else '✓'} {path.name}: {totals}", file=out)
+    print(f"{mark_of(len(failures), len(findings))} {path.name}: {totals}", file=out)
     for each in findings:
         print(f"    line {each.line}{'' if each in failures else ', warning'}: {each.says}", file=out)
     return count, len(failures)

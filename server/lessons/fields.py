@@ -97,9 +97,20 @@ class Fields:
 
     def end(self) -> None:
         """Refuse keys that haven't been read."""
-        for name in self.values:
-            if name not in self._read:
-                raise self.error(name, f"there is no such field here. Fields: {', '.join(self._read)}.")
+        before = None
+        for name, value in self.values.items():
+            if name in self._read:
+                before = name
+            elif value is None and before is not None and self.at(name).line == self.at(before).line:
+                # Between braces, YAML takes the words after a comma for another field.
+                says = (
+                    f"the comma before “{str(name)[:60]}” ends this text. Put quotes around the whole text."
+                )
+                raise self.error(before, says)
+            else:
+                near = get_close_matches(str(name), self._read.keys() - self.values.keys(), 1, 0.8)
+                cure = f"Did you mean {near[0]}?" if near else f"Fields: {', '.join(self._read)}."
+                raise self.error(name, f"there is no such field here. {cure}")
 
     # --- kinds of values ---
 

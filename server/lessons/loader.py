@@ -20,7 +20,7 @@ from server.lessons.blocks.block import Block
 from server.lessons.blocks.texts import Prose
 from server.lessons.fields import Fields, LessonError, Place, load
 from server.lessons.legacy import looks_legacy
-from server.lessons.markdown import RawStep, front_matter, split
+from server.lessons.markdown import RawStep, front_matter, mistyped_steps, split
 from server.lessons.records import Lesson, Misconception, Step, Term
 from server.run.scenario_reader import check_seed
 from server.systems.versions import FIRST_VERSION, read_version
@@ -53,7 +53,7 @@ def version_of(fields: Fields) -> int:
 def read_lesson(text: str, file: str, kind: str) -> Lesson:
     """Read a lesson from its text; `file` is its name, which gives the lesson's number and id."""
     version_of(front_matter(text, file)[0])
-    front, raw = split(text, file, BLOCKS[kind])
+    front, raw = split(text, file, BLOCKS[kind], {name for each in BLOCKS.values() for name in each})
     steps = tuple(_step(each, BLOCKS[kind]) for each in raw)
     named = re.match(r"(\d+)-", file)
     lesson = Lesson(
@@ -118,6 +118,9 @@ def _step(raw: RawStep, kinds: Mapping[str, type[Block]]) -> Step:
             continue
         name, kind = part.called, kinds[part.called]
         if kind.once_per is not None and any(each.block == name for each in blocks):
+            for prose in (each for each in blocks if isinstance(each, Prose)):
+                for line, says in mistyped_steps(prose.text, prose.line):
+                    raise Place(part.place.file, line).error(says)
             raise part.error(None, "a step can have only one of these blocks.")
         block = kind.read(part, raw.id, 1 + sum(isinstance(each, kind) for each in blocks))
         part.end()

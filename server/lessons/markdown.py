@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
+from difflib import get_close_matches
 from typing import NamedTuple
 
 from markdown_it import MarkdownIt
@@ -21,8 +22,13 @@ from server.lessons.fields import Fields, Place, load
 STEPS_MAX = 60
 """The most steps in one file."""
 PLAIN_FENCES = ("", "text", "console")
-"""Fences that are shown as code instead of being read as blocks."""
+"""Fences that are shown as code, whatever is in them."""
+_DATA_FENCES = ("yaml", "yml")
+_FIELD = re.compile(r"^([a-z_]+):(?:\s|$)", re.MULTILINE)
+_BLOCK_FIELDS = {"ask", "answer", "do", "goal", "measure", "say", "solution", "still", "text"}
+"""Fields that give away a block under a wrong name."""
 HEADING = re.compile(r"(?P<id>[a-z0-9]+(-[a-z0-9]+)*)\s*:\s*(?P<title>\S.*)")
+_NEAR_STEP = re.compile(rf"(#{{3,6}} *|##){HEADING.pattern}")
 _ODD_SPACE_AFTER_MARK = re.compile(rf"^(#+)[{ODD_SPACES}]", re.MULTILINE)
 _ALIGNED = re.compile(r'(<t[dh]) style="text-align:')
 _READER = MarkdownIt("commonmark", {"html": False}).enable("table")
@@ -68,8 +74,12 @@ def _html(tokens: Sequence[Token]) -> str:
     return _ALIGNED.sub(r'\1 data-align="', html)  # The Content-Security-Policy allows no `style`.
 
 
-def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[RawStep]]:
-    """Split a file into front matter and steps. Raises `LessonError`."""
+def split(
+    text: str, file: str, blocks: Collection[str], reserved: Collection[str] = ()
+) -> tuple[Fields, list[RawStep]]:
+    """Split a file into front matter and steps. Raises `LessonError`.
+
+    `reserved` names the blocks of all kinds of file, which are never shown as code."""
     front, body_line = front_matter(text, file)
     # A Mac types a no-break space if Option is still held down after #, and Markdown then sees no heading.
     lines = _ODD_SPACE_AFTER_MARK.sub(r"\1 ", text).split("\n")
@@ -94,12 +104,14 @@ def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[R
         if opener.type == "fence":
             _check_closed(opener, lines, place)
         if not steps:
+            for _, says in mistyped_steps(lines[place.line - 1], place.line):
+                raise place.error(says)
             raise place.error("there's something before the first step: a step begins with `## id: Title`.")
         name = _name(opener) if opener.type == "fence" else ""
-        if opener.type == "fence" and name not in PLAIN_FENCES:
+        if name not in (*blocks, *PLAIN_FENCES, *_DATA_FENCES):
+            _check_is_code(opener, place, blocks, reserved)
+        if name in blocks:
             flush()
-            if name not in blocks:
-                raise place.error(f"there is no block called {name!r}. Blocks: {', '.join(blocks)}.")
             fields = load(opener.content, file, place.line + 1, name)
             fields.place.line = place.line
             steps[-1].parts.append(fields)
@@ -111,6 +123,30 @@ def split(text: str, file: str, blocks: Collection[str]) -> tuple[Fields, list[R
         raise Place(file, body_line).error("there are no steps: a step begins with `## id: Title`.")
     flush()
     return front, steps
+
+
+def mistyped_steps(prose: str, first_line: int) -> list[tuple[int, str]]:
+    """Return the lines that look like a step's heading but begin no step, each with what to write."""
+    if "##" not in prose:
+        return []
+    lines, found = prose.split("\n"), []
+    for number in (each.map[0] for each in _READER.parse(prose) if each.type == "inline" and each.map):
+        if near := _NEAR_STEP.match(lines[number]):
+            says = f"a step's heading begins with exactly two # and a space: write `## {near['id']}: …`."
+            found.append((first_line + number, says))
+    return found
+
+
+def _check_is_code(fence: Token, place: Place, blocks: Collection[str], reserved: Collection[str]) -> None:
+    """Refuse a fence that was meant to be a block. Shown as code, it would give its answers away."""
+    name, fields = _name(fence), set(_FIELD.findall(fence.content))
+    near = get_close_matches(name.lower(), blocks, 1, 0.7)
+    says, known = f"there is no block called {name!r}", f"Blocks: {', '.join(blocks)}."
+    if name in reserved:
+        raise place.error(f"{says} in this kind of file. {known}")
+    if (near and fields) or fields & _BLOCK_FIELDS:
+        cure = f"Did you mean {near[0]}?" if near else known
+        raise place.error(f"{says}. {cure} To show it as code, begin it with {fence.markup}text.")
 
 
 def _name(fence: Token) -> str:

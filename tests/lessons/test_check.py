@@ -247,7 +247,7 @@ def test_the_command_prints_what_it_measured(tmp_path: Path, monkeypatch: pytest
     monkeypatch.setattr(checking, "folders", lambda extra: [ours])
     status, text = printed([ours / "01-small.md"])
     assert status == 0
-    assert text.startswith("✓ 01-small.md: ")
+    assert text.startswith("! 01-small.md: ")  # It has no reflect block.
     assert text.splitlines()[-1].endswith(" checks, 0 failures.")
     assert printed([])[0] == 0
     (ours / "01-small.md").write_text(SMALL.replace('match: "x == 0"', 'match: "x == 7"'))
@@ -352,3 +352,25 @@ def test_another_name_for_a_new_file_is_a_path(
     assert main(["lessons", "new", "other/17-mine", "--lessons", "lessons"]) == 2
     assert "other/17-mine is outside the lessons folder lessons" in capsys.readouterr().err
     assert not (tmp_path / "other").exists()
+
+
+@pytest.mark.parametrize(
+    ("slip", "says"), [("![A box](pictures/none.png)", "none.png"), ("### more: More", "write `## more: …`")]
+)
+def test_a_warning_never_stands_beside_a_tick(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, slip: str, says: str
+) -> None:
+    path = folder(tmp_path) / "01-small.md"
+    monkeypatch.setattr(checking, "folders", lambda extra: [path.parent])
+    path.write_text(SMALL.replace("## look: Look\n", f"## look: Look\n\n{slip}\n"), "utf-8")
+    status, text = printed([path])
+    assert (status, text[0], says in text, "✓" in text) == (0, "!", True, False)
+
+
+def test_a_new_file_s_kind_follows_the_folder_that_it_goes_to(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "lectures").mkdir()
+    monkeypatch.chdir(tmp_path / "lectures")
+    checking.new([Path("02-mine")], tmp_path, io.StringIO())
+    assert (tmp_path / "02-mine.md").exists()

@@ -92,7 +92,13 @@ BROKEN = {
     "early prose": (SMALL.replace("## look: Look", "Hello\n\n## look: Look"), "before the first step"),
     "heading": (SMALL.replace("## look: Look", "## Look"), "'Look' isn't a step"),
     "same step": (SMALL.replace("## again:", "## look:"), "the id look is used by two steps"),
-    "block": (SMALL.replace("```quiz", "```quizz"), "there is no block called 'quizz'"),
+    "block": (SMALL.replace("```quiz", "```quizz"), "there is no block called 'quizz'. Did you mean quiz?"),
+    "block by another name": (SMALL.replace("```quiz", "```poll"), "no block called 'poll'. Blocks: scene"),
+    "comma": (SMALL.replace('"None yet"', "No, not yet"), "text: the comma before “not yet” ends this text"),
+    "near key": (SMALL.replace("rev: 1", "rev: 1\nkeeps: x"), "no such field here. Did you mean keep?"),
+    "first heading": (SMALL.replace("## look", "### look"), "two # and a space: write `## look: …`"),
+    "deep heading": (SMALL.replace(PREDICT, f"{DO}\n### more: More\n{DO}"), "write `## more: …`"),
+    "tight heading": (SMALL.replace(PREDICT, f"{DO}\n##more: More\n{DO}"), "write `## more: …`"),
     "two tasks": (SMALL.replace(PREDICT, DO + DO), "do: a step can have only one"),
     "command": (SMALL.replace('"write x 1"', '"wriet x 1"'), "do.solution[1]: 'wriet x 1'"),
     "condition": (SMALL.replace("acknowledged >= 1", "acknowleged >= 1"), "do.goal[1].ever: 'acknowleged"),
@@ -271,3 +277,18 @@ options:
 """,
     )
     assert lesson(text).questions()[1].answer is None
+
+
+@pytest.mark.parametrize(
+    ("name", "code"),
+    [
+        ("sql", "SELECT 1 < 2;"),
+        ("yaml", "text: a"),
+        ("dot", "digraph {}"),
+        ("python", "try:\n  x"),
+        ("c++", "x;"),
+    ],
+)
+def test_an_ordinary_fence_is_shown_as_code(name: str, code: str) -> None:
+    found = lesson(SMALL.replace("## look: Look\n", f"## look: Look\n```{name}\n{code}\n```\n"))
+    assert f"{code.replace('<', '&lt;')}\n</code></pre>" in found.steps[0].blocks[0].page()["html"]

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from server.lessons.blocks.texts import Prose
 from server.lessons.check.answers import written_faults
 from server.lessons.check.fairness import unfair_questions
 from server.lessons.check.marks import unintroduced_marks
@@ -16,6 +17,7 @@ from server.lessons.check.settings import hidden_settings
 from server.lessons.check.shown import unshown_parts
 from server.lessons.legacy import LEGACY_SETTINGS, LEGACY_WRITTEN
 from server.lessons.library import Library
+from server.lessons.markdown import mistyped_steps
 from server.lessons.records import Lesson
 
 _OUTAGE_BLOCKS = {
@@ -28,7 +30,7 @@ _OUTAGE_BLOCKS = {
 
 def check_advice(lesson: Lesson) -> Iterator[BrokenRule]:
     """Check a lesson's text against the newer rules."""
-    newer = (_reflection, unfair_questions, unintroduced_marks)
+    newer = (_headings, _reflection, unfair_questions, unintroduced_marks)
     for check in (_legacy, _means, _measured, _outage, written_faults, *newer):
         for line, says in check(lesson):
             yield BrokenRule(lesson.file, line, ADVICE, says)
@@ -50,6 +52,12 @@ def _legacy(lesson: Lesson) -> Iterator[tuple[int, str]]:
     if lesson.is_legacy and not LEGACY_SETTINGS.keys() <= lesson.settings.keys():
         found = f"this looks like a file for the first release, so it's played with {LEGACY_WRITTEN}."
         yield 1, f"{found} Add them to `settings` before you edit it, to keep it that way."
+
+
+def _headings(lesson: Lesson) -> Iterator[tuple[int, str]]:
+    for block in lesson.blocks():
+        if isinstance(block, Prose):
+            yield from mistyped_steps(block.text, block.line)
 
 
 def _means(lesson: Lesson) -> Iterator[tuple[int, str]]:

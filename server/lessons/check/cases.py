@@ -13,7 +13,7 @@ from server.lessons.cases.records import Design, DesignCase
 from server.lessons.cases.requests import CaseRequest
 from server.lessons.cases.schema import CaseOutcome, CasePart
 from server.lessons.check.effort import events_foreseen
-from server.lessons.check.translating import counted
+from server.lessons.check.translating import counted, mark_of
 from server.lessons.fields import Place
 from server.lessons.library import Library
 
@@ -176,9 +176,8 @@ def check_case(library: Library, case: DesignCase, out: TextIO, *, is_strict: bo
     held = sum(outcome["holds"] for _, outcome in check.outcomes)
     played = f"{phrases.counted(len(designs), 'design')} in {phrases.counted(check.runs_count, 'run')}"
     tally = counted(check.checks_count, len(failures), len(warnings))
-    print(
-        f"{'✗' if failures else '✓'} {case.path.name}: {played}, {held} within the limits; {tally}", file=out
-    )
+    mark = mark_of(len(failures), len(warnings))
+    print(f"{mark} {case.path.name}: {played}, {held} within the limits; {tally}", file=out)
     for line, says in sorted(failures):
         print(f"    line {line}: {says}", file=out)
     for line, says in sorted(warnings):

@@ -29,6 +29,7 @@ from server.lessons.check.translating import (
     counted,
     kind_of,
     language_of,
+    mark_of,
     translate,
 )
 from server.lessons.fields import IDENTIFIER
@@ -167,7 +168,8 @@ def _check_lesson(library: Library, lesson: Lesson, out: TextIO) -> tuple[int, i
         player.play()
     count = player.assertions
     found, warnings = _sorted_out([*findings, *player.findings], is_strict=_is_shipped(lesson))
-    mark, wip = ("✗" if found or not count else "✓"), (" (wip)" if lesson.status == "wip" else "")
+    failed = len(found) or (0 if count else 1)
+    mark, wip = mark_of(failed, len(warnings)), (" (wip)" if lesson.status == "wip" else "")
     print(f"{mark} {lesson.file}{wip}: {counted(count, len(found), len(warnings))}", file=out)
     for finding in found:
         print(f"    line {finding.line}: {finding.says}", file=out)
@@ -177,7 +179,6 @@ def _check_lesson(library: Library, lesson: Lesson, out: TextIO) -> tuple[int, i
         print(f"    Hint: {says}", file=out)
     for finding in warnings:
         print(f"    line {finding.line}, warning: {finding.says}", file=out)
-    failed = len(found) or (0 if count else 1)
     for overlay in (
         library.overlays.get(lesson.id, {}).values() if can_begin and not player.is_too_long else ()
     ):
@@ -232,7 +233,7 @@ def new_path(name: Path, folder: Path | None) -> Path:
 def new(names: list[Path], folder: Path | None, out: TextIO) -> int:
     """Create files from a template that passes its check: a lesson, question, challenge, case or lecture."""
     for name in names:
-        suffix = ".yaml" if name.absolute().parent.name in ("cases", "lectures") else ".md"
+        suffix = ".yaml" if new_path(name, folder).parent.name in ("cases", "lectures") else ".md"
         stem = name.name.removesuffix(".md").removesuffix(suffix)
         number, _, rest = stem.partition("-")
         identifier = rest if number.isdecimal() and rest else stem

@@ -87,6 +87,11 @@ def counted(checks: int, failures: int, warnings: int = 0) -> str:
     return f"{tally}, {phrases.counted(warnings, 'warning')}" if warnings else tally
 
 
+def mark_of(failures: int, warnings: int) -> str:
+    """Return the sign before a file's tally. Only a file with nothing to fix gets a ✓."""
+    return "✗" if failures else "!" if warnings else "✓"
+
+
 def _texts_counted(lesson: Lesson, rest: Gaps) -> str:
     parts = [phrases.counted(len(texts_of(lesson)), "text")]
     for name, keys in (("missing", rest.missing), ("unknown", rest.unknown), ("stale", rest.stale)):
@@ -111,13 +116,13 @@ def check_overlay(
         faults.append("its runs measure something different from the English file's.")
     faults = list(dict.fromkeys(faults))
     rest = gaps(lesson, overlay)
-    mark = "✗" if faults else "✓"
-    tally = counted(player.assertions, len(faults))
+    unshown = [says for _, says in unshown_parts(library, told)]
+    mark = mark_of(len(faults), len(unshown))
+    tally = counted(player.assertions, len(faults), len(unshown))
     print(f"{mark} {overlay.file}: {_texts_counted(lesson, rest)}; {tally}", file=out)
     for says in faults:
         print(f"    {says}", file=out)
-    english = {says for _, says in unshown_parts(library, lesson)}
-    for says in (says for _, says in unshown_parts(library, told) if says not in english):
+    for says in unshown:
         print(f"    warning: {says}", file=out)
     for name, keys in (("missing", rest.missing), ("unknown", rest.unknown), ("stale", rest.stale)):
         for key in keys[:most]:
