@@ -37,6 +37,7 @@ const ENTRIES = [
   "js/homework/student.js",
   "js/teach/editor.js",
   "js/teach/handout.js",
+  "js/teach/list.js",
   "js/wall/pictures/embed.js",
   "js/site/course.js",
   "js/site/main.js",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any, cast
+from typing import Any, Literal, cast
 
 from server.api.calls import UNKNOWN_ROOM, Call, Reply, data_reply, download, refusal
 from server.api.live_rooms import SpeakersRooms
@@ -20,6 +20,7 @@ from server.lectures.export import votes_csv
 from server.lectures.hall import Hall, read_code
 from server.lectures.halls import Halls
 from server.lectures.order_files import find_order
+from server.lectures.outline import outline_of
 from server.lectures.presses import Presses
 from server.lectures.requests import REQUESTS, ActRequest
 from server.lectures.slides import Item, Summary
@@ -54,6 +55,8 @@ class StartRequest:
     """True for a vote in the speaker's own slides."""
     asks_first: bool = False
     """True if a hall that this would change is to be returned as it is, with the `change` in words."""
+    if_begun: Literal["resume", "ask", "anew"] = "resume"
+    """With `ask`, a hall that has begun is returned as it is, with `stopped_at`. With `anew`, it's ended."""
 
 
 def open_halls(service: Service) -> Halls:
@@ -75,17 +78,19 @@ def start(service: Service, call: Call) -> Work[Reply]:
         check_sent(len(call.body))
         request = read_message({"halls": StartRequest}, "halls", call.json())
         asked = yield from _asked_for(service, request)
-        disturbed = find_disturbed(service, call.visitor, asked) if request.asks_first else None
-        if disturbed is None:
-            hall = yield from begin(service, call.visitor, asked, is_framed=request.framed)
+        if request.asks_first and (disturbed := find_disturbed(service, call.visitor, asked)):
+            hall, more = disturbed[0], {"change": disturbed[1]}
+        elif request.if_begun == "ask" and (begun := _find_begun(service, call.visitor, asked)):
+            hall, more = begun, {"stopped_at": begun.stopped_at or ""}
         else:
-            hall = disturbed[0]
+            is_anew, more = request.if_begun == "anew", {}
+            hall = yield from begin(service, call.visitor, asked, is_framed=request.framed, is_anew=is_anew)
     except (CommandRefused, NoSuchPage) as problem:
         return refusal(str(problem))
     except BrokenFile as problem:
         return refusal(problem.fault)
     wall = f"{call.base}hall/{hall.code}"
-    links = {"wall": wall, "console": f"{wall}/console"} | ({"change": disturbed[1]} if disturbed else {})
+    links = {"wall": wall, "console": f"{wall}/console"} | more
     return data_reply({"ok": True, "code": hall.code, "title": hall.order.title, **links})
 
 
@@ -95,6 +100,12 @@ def votes(service: Service, call: Call, code: str) -> Work[Reply]:
     hall = own_hall(service, call.visitor, code)
     with service.rooms.locked():
         return download(votes_csv(hall, call.root, call.suffix), f"votes-{hall.code}.csv", "text/csv")
+
+
+def outline(service: Service, call: Call, code: str) -> Work[Reply]:
+    """Return the slides that the speaker's screens can show without the server."""
+    hall = own_hall(service, call.visitor, code)
+    return data_reply({"slides": (yield from service.host.in_slices(outline_of(hall.order, service.decks)))})
 
 
 def recording(service: Service, call: Call, key: str) -> Work[Reply]:
@@ -120,7 +131,7 @@ def open_order(service: Service, call: Call) -> Work[Reply]:
 
 
 def preview(service: Service, call: Call) -> Work[Reply]:
-    """Return the wall's slides for a running order of one slide or poll."""
+    """Return the wall's slides for a running order of one slide, poll or step."""
     try:
         written = order.parse_order(decode(call.body, order.CALLED))
         slides = yield from service.host.in_slices(editing.previewed(written, service.decks))
@@ -166,11 +177,14 @@ def _asked_for(service: Service, request: StartRequest) -> Work[Presented]:
 # --- finding a hall ---
 
 
-def begin(service: Service, speaker: str, asked: Presented, *, is_framed: bool = False) -> Work[Hall]:
+def begin(
+    service: Service, speaker: str, asked: Presented, *, is_framed: bool = False, is_anew: bool = False
+) -> Work[Hall]:
     """Return the speaker's hall for what's presented, new or resumed. Raises `CommandRefused`."""
     halls = service.halls
     service.host.before_starting(speaker, None if is_framed else asked.order)
-    work = halls.start_framed(speaker, asked.order) if is_framed else halls.start(speaker, *asked)
+    start_whole = halls.start_anew if is_anew else halls.start
+    work = halls.start_framed(speaker, asked.order) if is_framed else start_whole(speaker, *asked)
     hall = yield from carry_out(service, work)
     announce(service)
     return hall
@@ -181,6 +195,12 @@ def find_disturbed(service: Service, speaker: str, asked: Presented) -> tuple[Ha
     service.host.before_starting(speaker, asked.order)
     with service.rooms.locked():
         return service.halls.disturbed_by(speaker, *asked)
+
+
+def _find_begun(service: Service, speaker: str, asked: Presented) -> Hall | None:
+    service.host.before_starting(speaker, asked.order)
+    with service.rooms.locked():
+        return service.halls.begun(speaker, asked.order)
 
 
 def load_hall(service: Service, typed: str) -> Hall:

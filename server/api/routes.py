@@ -64,6 +64,7 @@ HANDLERS = {
     "recording": Route("GET", "/recordings/<key>.json", "halls:recording"),
     "start_hall": Route("POST", "/halls", "halls:start", SENT_ORDER_BYTES_MAX + 1),
     "hall_votes": Route("GET", "/hall/<code>/votes.csv", "halls:votes"),
+    "hall_outline": Route("GET", "/hall/<code>/outline.json", "halls:outline"),
     "embed_slides": Route("GET", "/embed/slides.json", "frames:slides"),
     "lecture_data": Route("POST", "/teach/order.json", "halls:open_order", SENT_ORDER_BYTES_MAX + 1),
     "lecture_preview": Route("POST", "/teach/preview.json", "halls:preview"),

@@ -6,6 +6,7 @@ from typing import Literal
 
 from server.lectures import schema
 from server.lectures.hall import Hall
+from server.lectures.outline import PAGED
 from server.lectures.presses import can_leave, next_press
 from server.lectures.slides import Slide, public
 from server.lectures.slides.pdfs import files_of
@@ -67,7 +68,7 @@ def for_wall(hall: Hall) -> schema.WallDocument:
     """Return what the whole hall may see."""
     assert hall.slide is not None
     vote = None if hall.vote is None else _wall_vote(hall.vote)
-    return {**_common(hall, public(hall.slide)), "vote": vote, "following": _spare_slides(hall)}
+    return {**_common(hall, public(hall.slide)), "vote": vote}
 
 
 def _spare_slides(hall: Hall) -> list[schema.SpareSlide]:
@@ -157,6 +158,8 @@ def _common(hall: Hall, slide: Slide) -> schema.SpeakerDocument:
         "url": join_url(hall),
         "qr": _qr(hall),
         "pdfs": files_of(each.item for each in hall.order.entries),
+        "following": _spare_slides(hall),
+        "has_pages": any(each.item.kind in PAGED for each in hall.order.entries),
     }
 
 

@@ -8,10 +8,11 @@ from typing import Any
 from server.cluster.commands import CommandRefused
 from server.lectures.order import Describe, Entry, RunningOrder, fields_of, write_order
 from server.lectures.slides import Decks, Slide, own, public
+from server.lessons.blocks.tries import Tries
 from server.lessons.images import Images
 from server.lessons.library import Library
 from server.lessons.practice.kinds import CLASS_NUMBERS, PRACTICE_KINDS
-from server.lessons.records import Lesson
+from server.lessons.records import Lesson, Step
 from server.lessons.stories.cache import VOCABULARY
 from server.systems import SYSTEMS, TEXTBOOK
 from server.work import Work
@@ -40,8 +41,14 @@ def offered(library: Library) -> dict[str, list[dict[str, Any]]]:
 
 
 def _with_steps(lesson: Lesson) -> dict[str, Any]:
-    steps = [{"id": step.id, "title": step.title} for step in lesson.steps]
+    steps = [{"id": step.id, "title": step.title, "has_vote": _has_vote(step)} for step in lesson.steps]
     return {"id": lesson.id, "title": lesson.question or lesson.title, "steps": steps}
+
+
+def _has_vote(step: Step) -> bool:
+    """Return whether the hall votes in a step. Laying out every step's slides would hold up the page."""
+    has_choices = any(isinstance(block, Tries) for block in step.blocks)
+    return has_choices or any(question.choice == "one" for question in step.questions)
 
 
 def copy_of(order: RunningOrder, describe: Describe) -> str:
@@ -73,10 +80,13 @@ def _described(entry: Entry, describe: Describe, images: Images | None) -> dict[
 
 
 def previewed(order: RunningOrder, decks: Decks) -> Work[list[Slide]]:
-    """Return the slides of a running order's only item, which plays no run. Raises `CommandRefused`."""
-    if len(order.entries) != 1 or order.entries[0].item.kind not in own.KINDS:
-        raise CommandRefused("Only a single slide or poll has a preview.")
-    deck, slides = (yield from decks.deck(order.entries[0].item)), []
-    for name in deck.path:
+    """Return the slides of a running order's only slide or poll, or the cover of its only step.
+
+    Raises `CommandRefused`."""
+    item = order.entries[0].item if len(order.entries) == 1 else None
+    if item is None or (item.kind not in own.KINDS and len(item.steps) != 1):
+        raise CommandRefused("Only a single slide, poll or step has a preview.")
+    deck, slides = (yield from decks.deck(item)), []
+    for name in [deck.cover] if item.steps else deck.path:
         slides.append(public((yield from deck.slide(name))))
     return slides

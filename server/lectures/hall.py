@@ -129,7 +129,7 @@ class Hall:
     following: list[tuple[int, Slide]] = field(default_factory=list)
     """The slides that *Next* visits if nobody votes, with their items."""
     last_press: tuple[str, float] = ("", 0.0)
-    """The last press that counted, and its wall time."""
+    """The press that mustn't come again at once, if any, and its wall time."""
     screens: set[str] = field(default_factory=set)
     """The connections of walls and consoles."""
     phones: dict[str, Phone] = field(default_factory=dict)
@@ -167,6 +167,17 @@ class Hall:
     def is_live(self) -> bool:
         """True if the wall shows the speaker's live room."""
         return self.position.is_what_if or (self.slide is not None and self.slide["kind"] == "playground")
+
+    @property
+    def stopped_at(self) -> str | None:
+        """Its position in words, or None if nothing has happened since it began."""
+        position, entries = self.position, self.order.entries
+        if position.number <= 1 and not any(vote.has_answers for vote in self.votes.values()):
+            return None
+        entry = entries[position.item]
+        if entry.item.kind == "pdf":
+            return f"{position.slide.replace('-', ' ')} of {entry.item.name}"
+        return f"item {position.item + 1} of {len(entries)}, “{entry.title}”"
 
     @property
     def runs(self) -> list[ShownRun]:

@@ -109,6 +109,19 @@ class Halls:
             return hall, "move it to the start of a step"
         return None if hall.order == order else (hall, "replace its titles, notes and minutes")
 
+    def begun(self, speaker: str, order: RunningOrder) -> Hall | None:
+        """Return the hall that `start` would resume, unless it's still as new. Raises `CommandRefused`."""
+        hall = self.table.resumable(speaker, _source(order))
+        return hall if hall is not None and hall.stopped_at else None
+
+    def start_anew(self, speaker: str, order: RunningOrder, step: str | None = None) -> Work[Hall]:
+        """Like `start`, but first end the hall that it would resume. That one keeps its counts."""
+        while (hall := self.begun(speaker, order)) is not None:
+            self._stop_forgotten_clock(hall)
+            yield from self._presses.act(hall, ActRequest("end", hall.position.number), self._clock(), 0)
+            self._publish(hall)
+        return (yield from self.start(speaker, order, step))
+
     def start(self, speaker: str, order: RunningOrder, step: str | None = None) -> Work[Hall]:
         """Return the speaker's hall for a running order, which is new unless they have one going.
 

@@ -28,7 +28,7 @@ SLIDES_AHEAD = 4
 COMMANDS_NAMED = 3
 """How many of its commands are in the title of a live run."""
 LEFT_OUT = "left-out"
-"""The id of the slide that stands in for an item that has broken."""
+"""The id of the slide that stands in for an item that has broken, or that waits for the server."""
 ON_A_PICTURE = ("next", "back", "ran", "again", "skip", "hands", "pick")
 """The actions that mean something else on another picture, so they're ignored if it has changed."""
 
@@ -131,6 +131,7 @@ class Presses:
             case "go":
                 if request.is_catching_up:
                     _list_passed_runs(hall, request)
+                    hall.clock.start(wall)
                 item = position.item if request.item is None else request.item
                 return (yield from self.go(hall, item, request.slide))
             case "restart":
@@ -156,7 +157,7 @@ class Presses:
         """Go to a slide or step of an item, or to its start. Raises `CommandRefused` if there's none."""
         if item >= len(hall.order.entries):
             raise CommandRefused("This lecture doesn't have that many parts.")
-        if name is None:
+        if name is None or name == LEFT_OUT:
             return (yield from self._move(hall, item, FIRST))
         deck = yield from self._deck(hall, item)
         if name not in deck.ids and all(name != step for step, *_ in deck.steps):
@@ -225,6 +226,8 @@ class Presses:
             return False
         else:
             is_done = yield from (self._next(hall) if key == "next" else self._back(hall))
+            # A second press is only a danger where it would skip a question, its run or its answer.
+            key = "next" if key == "next" and hall.slide["question"] is not None else ""
         if is_done:
             hall.last_press = key, pressed_at
             hall.clock.start(wall)

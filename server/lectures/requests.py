@@ -54,7 +54,7 @@ class ActRequest:
     played_ms: Whole | None = None
     """For `played`: how far the wall has played its slide's run."""
     is_catching_up: bool = False
-    """For `go`: true if the wall has shown the slides on the way while the server was gone."""
+    """For `go`: true if the wall has shown the slides on the way without the server."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -52,6 +52,32 @@ class ShownRun(TypedDict):
     """`None` if it has too many commands for a link."""
 
 
+class HallPlace(TypedDict):
+    """The fields of the action `go` that lead to a slide."""
+
+    item: int
+    slide: str
+
+
+class SpareSlide(TypedDict):
+    """A slide that the wall can go on to while the server is away. A result has only its picture."""
+
+    slide: Slide
+    go: HallPlace
+
+
+class OutlineSlide(SpareSlide):
+    """A page of the lecturer's own, or the slide that stands for a whole item of another kind."""
+
+    is_page: bool
+
+
+class HallOutline(TypedDict):
+    """The slides that a screen can show without the server, from the start of a lecture to its end."""
+
+    slides: list[OutlineSlide]
+
+
 class SpeakerDocument(TypedDict):
     """The fields that the wall and the console have in common."""
 
@@ -78,27 +104,15 @@ class SpeakerDocument(TypedDict):
     qr: str | None
     pdfs: list[PdfFile]
     """The files that the lecture needs from the speaker's browser."""
-
-
-class HallPlace(TypedDict):
-    """The fields of the action `go` that lead to a slide."""
-
-    item: int
-    slide: str
-
-
-class SpareSlide(TypedDict):
-    """A slide that the wall can go on to while the server is away. A result has only its picture."""
-
-    slide: Slide
-    go: HallPlace
+    following: list[SpareSlide]
+    has_pages: bool
+    """True if the lecture has a PDF or slides of the lecturer's own, so that its outline is worth loading."""
 
 
 class WallDocument(SpeakerDocument):
     """The wall's document."""
 
     vote: WallVote | None
-    following: list[SpareSlide]
 
 
 class ConsoleStep(TypedDict):

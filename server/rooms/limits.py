@@ -131,7 +131,7 @@ class HallLimits:
     speaker_burst: float = 100.0
     """The same for one wall or console."""
     double_press_seconds: float = 0.5
-    """How soon after a press the same one counts as a bouncing button."""
+    """How soon after *Next* has led to a question, a second one counts as a bouncing button."""
     news_seconds: float = 0.25
     """How often walls and consoles are sent the number of answers."""
     idle_unload_seconds: float = 1_800.0

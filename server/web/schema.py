@@ -9,6 +9,7 @@ from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from server.configurations.schema import FaultRow, Setup, SetupAdvice
 from server.explore.sweeps.results import Spread
+from server.lectures.schema import HallOutline
 from server.lectures.slides.schema import DragTrack, Slide, SlideRecording
 from server.lessons.schema import PagePlan
 from server.lessons.stories.film import Film
@@ -262,6 +263,8 @@ class StartedHall(TypedDict):
     title: str
     change: NotRequired[str]
     """What the request would have done to it, had it not asked first."""
+    stopped_at: NotRequired[str]
+    """Its position in words, if it has begun and the request asked about that."""
 
 
 class FramedVote(TypedDict):
@@ -364,6 +367,7 @@ ANSWERS: dict[str, object] = {
     "configuration/row.json*": FaultRow | Refused,
     "configuration/change.json*": SetupAdvice | Refused,
     "halls": StartedHall | Refused,
+    "hall/*/outline.json": HallOutline,
     "embed/slides.json*": FramedSlides | Refused,
     "teach/order.json": OpenedOrder | Refused,
     "teach/preview.json": PreviewedSlides | Refused,

@@ -31,6 +31,7 @@ def add_routes(app: flask.Flask, service: Service, visitors: Visitors) -> None:
     def teach_page() -> flask.Response:
         lectures, broken = all_orders(library, decks.describe)
         indexes = documents.indexes(library, asked_language(library))
+        indexes["folders"] = documents.FOLDERS
         return page(visitors, "teach/index.html", lectures=lectures, broken=broken, **indexes)
 
     def lecture_page(name: str) -> flask.Response:

@@ -73,12 +73,12 @@ TURN = """async (pages) => {
       times[side].push(performance.now() - began);
       canvas.remove();
       if (wall.querySelector("canvas").hidden) throw new Error(`Page ${number} wasn't drawn.`);
-      // The hall ignores a press within half a second of the last one.
+      // A lecturer stays on a page, and the wall draws ahead meanwhile.
       await new Promise((go) => setTimeout(go, side === "ours" ? 500 : 50));
     }
   return times;
 }"""
-"""Turns every page, and times each from the key until it's painted. Ours goes through the server."""
+"""Turns every page, and times each from the key until it's painted."""
 ADD_INPUT = """document.body.append(
   Object.assign(document.createElement("input"), { type: "file", id: "peer", hidden: true }))"""
 

@@ -19,6 +19,7 @@ from playwright.sync_api import Browser, Locator, Page, Request, expect
 from server.lab.stages import STAGES
 from tests.support import small_lesson
 from tests.support.browser import sight
+from tests.support.browser.editor import open_file, titles
 from tests.support.browser.lab import LabPage
 from tests.support.browser.learner import LONG_MS, Learner, explain
 from tests.support.browser.looks import VIOLATIONS, sideways
@@ -324,6 +325,14 @@ def test_every_kind_of_item_reports_and_the_teacher_can_edit_and_remove(campus: 
     teacher.reload()
     press(teacher, "Edit that lecture first")
     expect(teacher.locator("#entries h2")).to_have_text(["How to vote", "Find the cause"])
+    open_file(teacher, b"title: Week 2\norder: [slide: Mine, show: join]")
+    expect(titles(teacher)).to_have_text(["Mine", "How to vote"])
+    for _ in range(2):
+        teacher.go_back()
+        press(teacher, "Put them in front of a lecture")
+        teacher.get_by_label("Your lecture").select_option(label="Week 2")
+        press(teacher, "Add them")
+        expect(titles(teacher)).to_have_text(["How to vote", "Find the cause", "Mine"])
     teacher.go_back()
     teacher.get_by_label("A student’s number").fill("1")
     for _ in range(2):

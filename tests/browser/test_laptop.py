@@ -96,17 +96,18 @@ def test_a_link_asks_before_it_replaces_a_task_in_progress(campus: Campus) -> No
 
 
 @pytest.mark.night
-def test_a_link_asks_before_it_replaces_a_draft(campus: Campus) -> None:
+def test_a_link_opens_beside_a_draft(campus: Campus) -> None:
     page = campus.device().new_page()
     title, link = page.get_by_placeholder("Untitled lecture"), "teach/new?from=replication-in-50-minutes"
     campus.follow(page, link)
-    page.wait_for_url(f"{campus.url}teach/new")
+    page.wait_for_url("**/teach/new#draft=*")
+    ours = title.input_value()
     title.fill("My own")
-    campus.follow(page, link)
-    expect(page.get_by_role("button", name="Keep my draft")).to_be_focused()
-    page.keyboard.press("Escape")
-    page.wait_for_url(f"{campus.url}teach/new")
-    expect(title).to_have_value("My own")
+    for _ in range(2):
+        campus.follow(page, link)
+        expect(title).to_have_value(ours)
+    page.goto(f"{campus.url}teach")
+    expect(page.locator("#drafts h3")).to_have_text([ours, "My own"])
 
 
 @pytest.mark.night

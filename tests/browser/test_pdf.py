@@ -127,6 +127,7 @@ def test_another_browser_asks_for_the_file_and_notices_a_different_one(page: Pag
     expect(console.locator("#spoken")).to_contain_text("Slide 4")
     editor = page.context.new_page()
     editor.goto("/teach/new")
+    editor.locator("[data-do=Remove]").click()
     press(editor, "Remove renamed.pdf from this browser")
     choose(page, "Choose the file", numbered(3, "Draft"), "draft.pdf")
     press(page, "Use it anyway")
@@ -184,7 +185,7 @@ def test_plain_http_gives_the_same_digest(make_context: MakeContext, server: Ser
         page.goto(server.url.replace("127.0.0.1", "campus.test") + "teach/new")
         assert page.evaluate("crypto.subtle") is None
         open_pdf(page, TALK)
-        assert DIGEST in page.evaluate("localStorage['lecture-drafts']")
+        assert DIGEST in page.evaluate("Object.values(localStorage).join()")
 
 
 @pytest.mark.night

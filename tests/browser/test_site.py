@@ -529,6 +529,9 @@ def test_a_lecture_has_a_wall_and_a_console_but_no_phones(page: Page) -> None:
     assert Path(saving.value.path()).read_text("utf-8-sig").startswith("question,")
     page.keyboard.press("Escape")
     expect(page).to_have_url(re.compile(r"/teach/failover-in-20-minutes\.html$"))
+    page.get_by_role("link", name="Start").click()
+    page.get_by_role("button", name="Begin anew").click(timeout=LONG_MS)
+    expect(wall).to_have_attribute("data-slide", first, timeout=LONG_MS)
 
 
 def test_a_lecture_from_the_editor_starts(page: Page) -> None:
@@ -543,7 +546,7 @@ def test_the_editor_says_if_the_lecture_to_start_from_is_missing(page: Page) -> 
     page.goto("/teach/new?from=<b>gone")
     expect(says).to_have_text("There’s no lecture called <b>gone here.")
     page.goto("/teach/new?from=failover-in-20-minutes")
-    expect(page).to_have_url(re.compile(r"/teach/new\.failover-in-20-minutes\.html"))
+    expect(page).to_have_url(re.compile(r"/teach/new\.html#draft="), timeout=LONG_MS)
     expect(page.locator("html[data-site]")).to_be_attached()
     expect(says).to_have_count(0)
 

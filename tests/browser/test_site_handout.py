@@ -18,7 +18,7 @@ from tests.support.serving import ROOT
 pytestmark = pytest.mark.night
 
 WANTED = {"teach/new", "teach/new/print", "lessons/sample", "lessons/sample/print", "wall", "console"}
-WANTED |= {"lessons/one-writer", "lessons/one-writer/read", "interview/sheet"}
+WANTED |= {"teach", "lessons/one-writer", "lessons/one-writer/read", "interview/sheet"}
 TITLE = """<b id="mine">Tom's</b> &amp; <img src=x>"""
 STEPS = """() => [...document.querySelectorAll('.sheet-step > :not(h2, h3)')].map((part) => {
   const copy = part.cloneNode(true);
@@ -95,6 +95,17 @@ def test_a_pdf_is_printed_and_presented(page: Page) -> None:
     with page.expect_popup() as popup:
         page.keyboard.press("n")
     expect_page(popup.value.locator("#preview-next"), 3)
+    page.keyboard.type("3\n")
+    expect_page(popup.value.locator("#preview-now"), 3)
+    page.goto("teach.html")
+    page.locator("#drafts").get_by_role("button", name="Start").click()
+    expect(page.get_by_role("dialog")).to_contain_text("at page 3 of talk.pdf", timeout=LONG_MS)
+    page.keyboard.press("Escape")
+    page.get_by_role("link", name="Make your own lecture").click()
+    page.get_by_label("Which one").select_option("sample")
+    page.locator(".step-choice:has([value=bet]) button").click()
+    expect(page.locator(".step-preview .node").first).to_be_visible(timeout=LONG_MS)
+    expect(page.locator("#entries > li")).to_have_count(0)
 
 
 def test_a_handout_that_cannot_be_made_says_why(page: Page) -> None:

@@ -37,7 +37,7 @@ def test_a_lecture_is_put_together_saved_and_opened_again(page: Page) -> None:
         4,
         50,
     )
-    press(page, "Clear")
+    press(page, "New lecture")
     expect(titles(page)).to_have_count(0)
     open_file(page, saved)
     expect(titles(page)).to_have_text(["How to vote", "A sample lesson"])

@@ -16,6 +16,7 @@ from hypothesis import strategies as st
 from server import paths
 from server.__main__ import main
 from server.cluster.commands import CommandRefused
+from server.lectures.editing import offered
 from server.lectures.order import Entry, RunningOrder, parse_order, read_order, write_order
 from server.lectures.slides import Decks, Item, Slide
 from server.lessons.library import Library
@@ -208,3 +209,14 @@ def test_a_lesson_gets_about_the_minutes_that_our_lectures_give_it() -> None:
     planned = [each for order in orders for each in order.entries if each.item.kind == "lesson"]
     assert len(planned) > 8
     assert [each.item for each in planned if abs(describe(each.item).minutes - each.minutes) > 1] == []
+
+
+@pytest.mark.slow
+def test_the_editor_marks_exactly_the_steps_in_which_the_hall_votes() -> None:
+    decks = Decks(ours())
+    for kind in ("lesson", "question"):
+        for lesson in offered(decks.library)[kind]:
+            for step in lesson["steps"]:
+                deck = finish(decks.deck(Item(kind, lesson["id"], (step["id"],))))
+                question = deck._drafts[deck.cover].fields.get("question", {})
+                assert step["has_vote"] == question.get("is_vote", False), (lesson["id"], step["id"])

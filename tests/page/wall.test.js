@@ -12,10 +12,11 @@ test("the shares of a vote add up to 100, and nobody's option gets none", () => 
 
 const slide = (kind) => ({ id: kind, kind });
 const asking = {
+  item: 1,
   slide: slide("ask"),
   phase: "open",
   blank: false,
-  following: ["run", "result"].map((kind) => ({ slide: slide(kind), go: { slide: kind } })),
+  following: ["run", "result"].map((kind) => ({ slide: slide(kind), go: { item: 1, slide: kind } })),
 };
 
 function after(...actions) {
@@ -38,8 +39,22 @@ test("a blank screen comes back before the clicker goes on", () => {
 
 test("the server catches up with the clicker, unless it has moved on itself", () => {
   const position = after("next", "next");
-  assert.deepEqual(position.receive(asking), { slide: "result" });
+  position.receive(asking);
+  position.receive({ ...asking, slide: slide("run") }, true);
+  assert.deepEqual(position.own.go, { item: 1, slide: "result" });
   assert.equal(position.shown.slide.id, "result");
-  assert.equal(position.receive({ ...asking, slide: slide("end") }), null);
+  position.receive({ ...asking, slide: slide("end") });
   assert.equal(position.shown.slide.id, "end");
+});
+
+test("pages go on to the end and back, around the slides that were sent ahead", () => {
+  const stop = (item, id, pdf) => ({ slide: { id, pdf }, go: { item, slide: id }, is_page: !!pdf });
+  const page = (item, digest, page) => stop(item, digest + page, { digest, page });
+  const position = after();
+  position.outline = [page(0, "a", 1), stop(1, "left-out"), page(2, "a", 2), page(3, "b", 2)];
+  const walk = (action) => (position.press(action) ? [position.shown.slide.id, ...walk(action)] : []);
+  assert.deepEqual(walk("next"), ["run", "result", "a2", "b2"]);
+  assert.deepEqual([position.page(2).slide.id, position.page(1)], ["b2", undefined]);
+  assert.deepEqual(walk("back"), ["a2", "result", "ask", "a1"]);
+  assert.equal(position.page(2).slide.id, "a2");
 });

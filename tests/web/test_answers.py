@@ -49,7 +49,8 @@ def test_every_answer_has_its_declared_type():
     ask("logs/read.json", '["S1: 1 2\\nS2: 1\\nS3: 1", ""]')
     ask("teach/order.json", ORDER)
     ask("teach/preview.json", ORDER)
-    ask("halls", json.dumps({"order": ORDER}))
+    code = ask("halls", json.dumps({"order": ORDER}))["code"]
+    ask(f"hall/{code}/outline.json")
     kept = ask(
         "progress", json.dumps({"version": 1, "steps": {}, "quizzes": {}, "drills": {}, "challenges": {}})
     )

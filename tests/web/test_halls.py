@@ -116,13 +116,13 @@ def test_a_clicker_alone_gets_through_and_back(lecture: Lecture) -> None:
 def test_stale_and_double_presses_are_ignored(lecture: Lecture) -> None:
     wall, first = lecture.wall, lecture.wall.last()["number"]
     lecture.pause_seconds = 0.3
-    wall.act("next")
+    lecture.go_to_question()
+    asked = wall.last()["number"]
     assert wall.act("next") == IGNORED
     assert lecture.console.act("next", number=first) == IGNORED
     assert wall.act("ran") == IGNORED
-    assert wall.last()["number"] == first + 1
+    assert wall.last()["number"] == asked
     lecture.pause_seconds = 1
-    lecture.go_to_question()
     wall.act("next")
     lecture.pause_seconds = 0.1
     wall.act("ran")
@@ -138,7 +138,40 @@ def test_a_press_right_after_a_run_counts_if_no_answer_has_come_up(lecture: Lect
     wall.act("next")
     lecture.pause_seconds = 0.01
     assert wall.act("ran") == wall.act("next") == {"ok": True}
-    assert wall.act("next") == IGNORED
+
+
+def test_quick_presses_all_count_until_one_would_skip_a_vote(lecture: Lecture) -> None:
+    poll = {"poll": "Which?", "options": ["This", "That"], "answer": "That", "why": "A secret."}
+    pages = {"pdf": "a.pdf", "digest": "a" * 16, "pages": "1-9"}
+    order = json.dumps({"order": [pages, {"slide": "Mine", "notes": "A secret."}, poll, {"lesson": "small"}]})
+    code = lecture.start(order=order)["code"]
+    wall, lecture.pause_seconds = Screen(lecture, lecture.browser, role="wall", code=code), 0.01
+    for action in ("next", "back"):
+        assert [wall.act(action) for _ in range(11)] == [{"ok": True}] * 10 + [IGNORED]
+
+    outline = lecture.browser.get(f"/hall/{code}/outline.json")
+    assert [each["is_page"] for each in outline.json["slides"]] == [True] * 10 + [False] * 2
+    assert not filled(outline.json) & {"answer", "speaker"}
+    assert "secret" not in outline.text
+    for each in outline.json["slides"]:
+        assert wall.act("go", **each["go"], is_catching_up=True) == {"ok": True}
+        assert wall.last()["item"] == each["go"]["item"]
+    assert lecture.app.test_client().get(f"/hall/{code}/outline.json").status_code == 403
+
+
+def test_beginning_anew_keeps_the_counts_of_the_last_group(lecture: Lecture) -> None:
+    assert "stopped_at" not in lecture.start(order=ORDER, if_begun="ask")
+    (phone,) = lecture.voters(RIGHT)
+    edited = ORDER.replace("A small lecture", "Edited")
+    asked = lecture.start(order=edited, if_begun="ask")
+    assert (asked["title"], asked["stopped_at"]) == ("A small lecture", "item 2 of 4, “A small lesson”")
+    assert "change" in lecture.start(order=edited, if_begun="anew", asks_first=True)
+    assert phone.last()["phase"] == "open"
+    code = lecture.start(order=ORDER, if_begun="anew")["code"]
+    assert phone.last()["phase"] == "ended"
+    lecture.crash()
+    assert lecture.code != code == lecture.start(order=ORDER, if_begun="anew")["code"]
+    assert lecture.console.last()["results"][0]["rounds"] == [[1, 0]]
 
 
 def test_a_press_first_takes_away_what_hides_the_slide(lecture: Lecture) -> None:

@@ -143,6 +143,16 @@ class Deck:
         step, firsts = name.partition("/")[0], {each.id: each.first for each in self.steps}
         return firsts.get(step) or firsts.get(self._former_steps.get(step, ""), self.first)
 
+    @property
+    def cover(self) -> str:
+        """The slide that says most about the deck: its first vote, or else its first still picture."""
+
+        def rank(draft: Draft) -> tuple[bool, bool]:
+            is_vote = draft.kind == "ask" and bool(draft.fields["question"]["is_vote"])
+            return is_vote, draft.shot is not None and draft.kind != "run"
+
+        return max((self._drafts[name] for name in self.path), key=rank).id
+
     def has_own_scene(self, name: str) -> bool:
         """Return whether a slide is the result of a run that doesn't start from its step's picture."""
         return self._drafts[name].has_own_scene

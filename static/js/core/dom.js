@@ -87,7 +87,7 @@ export async function whenStyled(module) {
   return module;
 }
 
-/** Return whether a key is pressed together with Ctrl, Alt or Meta: those belong to the browser. @param {KeyboardEvent} event */
+/** Return whether a key is pressed together with Ctrl, Alt or Meta: those belong to the browser. @param {KeyboardEvent | MouseEvent} event */
 export const isShortcut = ({ ctrlKey, metaKey, altKey }) => ctrlKey || metaKey || altKey;
 
 /** Save a file through the browser's downloads. @param {string} name @param {Blob} blob */

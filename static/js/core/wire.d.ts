@@ -23,6 +23,7 @@ type AnswerTo<T extends string> =
   T extends `configuration/row.json${string}` ? FaultRow | Refused :
   T extends `configuration/change.json${string}` ? SetupAdvice | Refused :
   T extends `halls` ? StartedHall | Refused :
+  T extends `hall/${string}/outline.json` ? HallOutline :
   T extends `embed/slides.json${string}` ? FramedSlides | Refused :
   T extends `teach/order.json` ? OpenedOrder | Refused :
   T extends `teach/preview.json` ? PreviewedSlides | Refused :
@@ -293,6 +294,8 @@ interface StartedHall {
   title: string;
   /** What the request would have done to it, had it not asked first. */
   change?: string;
+  /** Its position in words, if it has begun and the request asked about that. */
+  stopped_at?: string;
 }
 
 /** The slides of a vote in a frame. */
@@ -2460,6 +2463,30 @@ interface ShownRun {
   link: string | null;
 }
 
+/** The fields of the action `go` that lead to a slide. */
+interface HallPlace {
+  item: number;
+  slide: string;
+}
+
+/** A slide that the wall can go on to while the server is away. A result has only its picture. */
+interface SpareSlide {
+  slide: Slide;
+  go: HallPlace;
+}
+
+/** A page of the lecturer's own, or the slide that stands for a whole item of another kind. */
+interface OutlineSlide {
+  slide: Slide;
+  go: HallPlace;
+  is_page: boolean;
+}
+
+/** The slides that a screen can show without the server, from the start of a lecture to its end. */
+interface HallOutline {
+  slides: OutlineSlide[];
+}
+
 /** The fields that the wall and the console have in common. */
 interface SpeakerDocument {
   /** Rises when the picture changes. A press names it. */
@@ -2485,18 +2512,9 @@ interface SpeakerDocument {
   qr: string | null;
   /** The files that the lecture needs from the speaker's browser. */
   pdfs: PdfFile[];
-}
-
-/** The fields of the action `go` that lead to a slide. */
-interface HallPlace {
-  item: number;
-  slide: string;
-}
-
-/** A slide that the wall can go on to while the server is away. A result has only its picture. */
-interface SpareSlide {
-  slide: Slide;
-  go: HallPlace;
+  following: SpareSlide[];
+  /** True if the lecture has a PDF or slides of the lecturer's own, so that its outline is worth loading. */
+  has_pages: boolean;
 }
 
 /** The wall's document. */
@@ -2519,8 +2537,9 @@ interface WallDocument {
   url: string | null;
   qr: string | null;
   pdfs: PdfFile[];
-  vote: WallVote | null;
   following: SpareSlide[];
+  has_pages: boolean;
+  vote: WallVote | null;
 }
 
 /** A step of an item, and the id of its first slide. */
@@ -2587,6 +2606,8 @@ interface ConsoleDocument {
   url: string | null;
   qr: string | null;
   pdfs: PdfFile[];
+  following: SpareSlide[];
+  has_pages: boolean;
   vote: ConsoleVote | null;
   /** The label of the next press; `None` on the last slide. */
   next: string | null;

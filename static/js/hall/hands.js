@@ -8,7 +8,7 @@ export class HandsField {
   #root = byId("hands");
   #field = /** @type {HTMLInputElement} */ (byId("hands-field"));
 
-  /** @param {(counts: number[]) => Promise<import("../core/hall.js").HallAnswer> | null | undefined} count */
+  /** @param {(counts: number[]) => Promise<import("../core/hall.js").HallAnswer | null> | undefined} count */
   constructor(count) {
     this.count = count;
     // It's no form, because a deck may sandbox its frames without `allow-forms`.

@@ -1,6 +1,6 @@
 /** Keeps a link from another site from replacing a run in which the learner is at work. */
 import { address } from "../core/connection.js";
-import { isOutsideLink, mayReplace } from "../links/outside-link.js";
+import { isOutsideLink, mayReplaceRun } from "../links/outside-link.js";
 
 const FOLDERS = {
   lesson: "lessons",
@@ -25,7 +25,7 @@ export function wouldReplaceWork({ lesson, undo }, wanted) {
 
 /** Ask, and resolve to whether the link is to open. If not, go to the run's own page. @param {LessonState} lesson @param {DOMStringMap} wanted */
 export async function mayLeave({ id, kind, step, language }, wanted) {
-  if (await mayReplace("run")) return true;
+  if (await mayReplaceRun()) return true;
   const query = new URLSearchParams({ step, ...(language && { language }) });
   const [, name = id, numbers] = (kind === "practice" && /^(\D+)-(.+)$/.exec(id)) || [];
   if (numbers) query.set("n", numbers);

@@ -24,7 +24,7 @@ export async function openAddress(page) {
   await whenReady(page);
   const { undo, branches } = page.store;
   const hasWork = branches.length > 1 || !["", "the new start"].includes(undo.what);
-  const isDeclined = hasWork && !(await (await import("./outside-link.js")).mayReplace("run"));
+  const isDeclined = hasWork && !(await (await import("./outside-link.js")).mayReplaceRun());
   const isDone =
     isDeclined || (await (scenario === null ? openLink(page, link) : page.restart({ scenario })));
   // Keep an invalid link in the URL, so that it can be corrected. Remove a valid one, so that a reload doesn't restart the run.

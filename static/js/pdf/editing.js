@@ -16,6 +16,7 @@ import { onPdfChange, removePdf, storePdf, storedPdfs } from "./stored.js";
  * @property {(fields: Fields) => Promise<DescribedItem>} described
  * @property {(entries: Entry[], says: string) => void} change replace the items, keeping the old ones for Undo
  * @property {(text: string) => void} say
+ * @property {(digest: string) => string[]} lecturesWith the titles of the drafts that show a file
  */
 
 const THUMBNAIL_PX = 360;
@@ -232,8 +233,13 @@ export class PdfEditing {
     const files = await storedPdfs();
     const rows = files.map(({ name, digest, pages, bytes }) => {
       const remove = async () => {
+        const [user] = this.#editor.lecturesWith(digest);
+        if (user)
+          return this.#editor.say(
+            `${name} stays, because “${user}” shows it. Delete that lecture or its pages first.`,
+          );
         await removePdf(digest);
-        this.#editor.say(`Removed ${name} from this browser. Lectures that show it will ask for it again.`);
+        this.#editor.say(`Removed ${name} from this browser.`);
         byId("open-pdf").focus();
       };
       const size = `${counted(pages, "page")}, ${Math.max(0.1, bytes / 2 ** 20).toFixed(1)} MiB`;

@@ -1,6 +1,6 @@
-/** The running order that is being edited: where it's kept, and its link. */
+/** A lecturer's own running order: its text, its file and its link. */
 import { address, request } from "../core/connection.js";
-import { kept } from "../core/kept.js";
+import { saveFile } from "../core/dom.js";
 
 /**
  * An item, as the fields of a file.
@@ -9,29 +9,36 @@ import { kept } from "../core/kept.js";
  * @typedef {{head: Fields, entries: Entry[]}} Draft
  */
 
-export const STORED = "lecture-drafts";
-const DRAFTS_MAX = 12;
+/** The same as in `server/lectures/order.py`. */
+const TITLE_CHARACTERS_MAX = 170;
+const COPY = " (copy)";
 const LINKED = "#order=";
 
 /** @returns {Draft} */
 export const emptyDraft = () => ({ head: { minutes: 50 }, entries: [] });
 
-/** Return the stored drafts: earlier ones for Undo, and the current one last. @returns {Draft[]} */
-export function storedDrafts() {
-  try {
-    /** @type {Draft[]} */
-    const drafts = kept.parsed(STORED) ?? [];
-    const isWhole = drafts.every(
-      ({ head, entries }) => head && entries.every((each) => each.fields && each.own),
-    );
-    return isWhole && drafts.length > 0 ? drafts : [emptyDraft()];
-  } catch {
-    return [emptyDraft()];
-  }
+/** @param {Draft} draft */
+export const nameOf = ({ head }) => head.title || "Untitled lecture";
+
+/** Return the URL at which a stored draft is edited. @param {string} id */
+export const editorOf = (id) => `${address("teach/new")}#draft=${id}`;
+
+/** @param {Draft} draft @returns {Draft} */
+export function copyOf(draft) {
+  const title = [...nameOf(draft)].slice(0, TITLE_CHARACTERS_MAX - COPY.length).join("") + COPY;
+  return { head: { ...draft.head, title }, entries: draft.entries };
 }
 
-/** Store the drafts, and return whether the browser let us. @param {Draft[]} drafts */
-export const storeDrafts = (drafts) => kept.set(STORED, JSON.stringify(drafts.slice(-DRAFTS_MAX)));
+/**
+ * Return a draft that begins with an opener's items. One that it has already, such as the join slide, moves there.
+ * @param {Draft} draft @param {Draft} opener @returns {Draft}
+ */
+export function withOpener({ head, entries }, opener) {
+  const shown = (/** @type {Entry} */ { fields }) =>
+    JSON.stringify([fields.show, fields.lesson, fields.question, fields.steps]);
+  const front = opener.entries.map((added) => entries.find((each) => shown(each) === shown(added)) ?? added);
+  return { head, entries: [...new Set([...front, ...entries])] };
+}
 
 /** Return a draft as JSON, which the server reads like a file. @param {{head: Fields, entries: {fields: Fields}[]}} draft */
 export const textOf = ({ head, entries }) =>
@@ -64,9 +71,9 @@ export const reasonOf = (problem) =>
 
 /**
  * Have the server read a running order. Throws an error whose message is for the visitor.
- * @param {string | Blob} content @param {number} bytesMax @returns {Promise<{draft: Draft, file: string}>}
+ * @param {string | Blob} content @returns {Promise<{draft: Draft, file: string}>}
  */
-export async function read(content, bytesMax) {
+export async function read(content, bytesMax = Infinity) {
   const body = new Blob([content]);
   if (body.size > bytesMax) throw new Error(`A running order can’t be larger than ${bytesMax / 1024} KiB.`);
   const { fields, items, file } = await post("teach/order.json", body);
@@ -76,6 +83,14 @@ export async function read(content, bytesMax) {
     own,
   }));
   return { draft: { head, entries }, file };
+}
+
+/** Download a draft. @param {Draft} draft */
+export async function saveAsFile(draft) {
+  const name = (draft.head.title ?? "").toLowerCase().match(/[a-z0-9]+/g) ?? ["lecture"];
+  // JSON is a valid file too, so the draft can be saved even if the server is gone or refuses it.
+  const { file } = await read(textOf(draft)).catch(() => ({ file: textOf(draft) }));
+  saveFile(`${name.slice(0, 8).join("-")}.yaml`, new Blob([file], { type: "application/yaml" }));
 }
 
 /** Return a link that holds the whole draft. It's in the fragment, so no server limits its length. @param {Draft} draft */

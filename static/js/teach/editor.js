@@ -2,26 +2,18 @@
 import "../header/header.js";
 import { announce } from "../core/announcer.js";
 import { makeCopyButton } from "../core/clipboard.js";
+import { choose } from "../core/choice.js";
 import { address } from "../core/connection.js";
-import { byId, make, saveFile, setText } from "../core/dom.js";
-import { mayReplace } from "../links/outside-link.js";
+import { byId, make, setText } from "../core/dom.js";
 import { requestPersistence } from "../core/persistence.js";
 import { stopwatch } from "../core/phrases.js";
 import { PdfEditing } from "../pdf/editing.js";
-import {
-  STORED,
-  emptyDraft,
-  linkTo,
-  linked,
-  post,
-  read,
-  reasonOf,
-  storeDrafts,
-  storedDrafts,
-  textOf,
-} from "./draft.js";
+import { editorOf, emptyDraft, linkTo, linked, nameOf, read, reasonOf, saveAsFile, textOf } from "./draft.js";
 import { KINDS, firstOf, kindOf, pickerFor, summaryOf } from "./kinds.js";
+import { OpenDraft } from "./open-draft.js";
 import { FIRST } from "./own-items.js";
+import { startLecture } from "./start.js";
+import { currentId, freshId, isEmpty, onDraftsChange, setCurrentId, storedDrafts } from "./stored.js";
 
 /** @import { Draft, Entry, Fields } from "./draft.js" */
 
@@ -33,9 +25,12 @@ const [form, adding, printed] = ["lecture", "add", "printed"].map(
 );
 const list = byId("entries");
 
-/** Earlier drafts, for Undo. */
-let earlier = storedDrafts();
-let draft = /** @type {Draft} */ (earlier.pop());
+let opened = new OpenDraft(freshId());
+let { draft } = opened;
+/** The draft's items before each change that Undo can take back. @type {Entry[][]} */
+let earlier = [];
+/** The draft's text when it was last saved as a file. */
+let downloaded = "";
 /** The item that the form for adding describes. @type {Fields} */
 let coming;
 
@@ -67,8 +62,12 @@ const pdfs = new PdfEditing({
   entries: () => draft.entries,
   entriesMax: ENTRIES_MAX,
   described,
-  change: (entries, says) => (say(says), replace({ ...draft, entries }, says)),
+  change: (entries, says) => (say(says), replace(entries, says)),
   say,
+  lecturesWith: (digest) =>
+    [draft, ...storedDrafts().map((each) => each.draft)]
+      .filter(({ entries }) => entries.some(({ fields }) => fields.digest === digest))
+      .map(nameOf),
 });
 
 /** Store the draft, and update everything that follows from it. The form's fields stay as they are. */
@@ -96,10 +95,26 @@ function update() {
   );
   byId("total").classList.toggle("problem", minutes > room);
   pdfs.update();
-  if (!storeDrafts([...earlier, draft]))
-    say("This browser can’t keep your draft. Save a file before you leave.");
+  save();
+}
+
+/** @param {boolean} [keepsLast] true if what's stored now becomes an earlier version */
+function save(keepsLast) {
+  const { id } = opened;
+  opened.save(keepsLast);
+  byId("unsaved").hidden = !opened.isUnsaved;
+  if (opened.id !== id) {
+    find(form, "[name=title]").value = nameOf(draft);
+    say("Another tab has changed this lecture too, so yours is now a copy. Teach lists both.");
+  }
+  if (!opened.stored) return;
+  setCurrentId(opened.id);
+  if (location.href !== editorOf(opened.id)) history.replaceState(null, "", editorOf(opened.id));
   if (draft.entries.length > 0) requestPersistence();
 }
+
+/** Return whether leaving this draft would lose something. */
+const isAtRisk = () => opened.isUnsaved && textOf(draft) !== downloaded;
 
 /** Make an input edit one of the fields. @param {HTMLInputElement} input @param {Fields} fields @param {string} name */
 function bind(input, fields, name) {
@@ -144,16 +159,52 @@ function show() {
   update();
 }
 
-/** Return whether the draft has anything that another one would replace. @param {Draft} next */
-const isWorthKeeping = (next) => draft.entries.length > 0 && textOf(draft) !== textOf(next);
-
-/** Replace the draft, keeping the old one for Undo. @param {Draft} next @param {string} says */
-function replace(next, says) {
-  const isKept = isWorthKeeping(next);
-  if (isKept) earlier.push(structuredClone(draft));
-  draft = next;
+/** @param {Entry[]} entries */
+function setEntries(entries) {
+  draft.entries = entries;
+  save(true);
   show();
-  if (isKept) say(says, true);
+}
+
+/** Replace the draft's items, keeping the old ones for Undo. @param {Entry[]} entries @param {string} says */
+function replace(entries, says) {
+  earlier.push([...draft.entries]);
+  say(says, true);
+  setEntries(entries);
+}
+
+/** @param {string} id @param {Draft} [content] that of a new draft */
+function edit(id, content) {
+  opened = new OpenDraft(id);
+  [draft, earlier] = [Object.assign(opened.draft, content), []];
+  byId("notice").hidden = true;
+  show();
+}
+
+/** Resolve to whether another draft may take this one's place on the page. */
+async function mayLeave() {
+  const says = "This browser couldn’t store your last changes. To keep them, stay and save a file.";
+  return !isAtRisk() || (await choose("Leave this lecture?", says, ["Stay", "Leave"])) === "Leave";
+}
+
+/** Edit a lecture as a draft of its own. A second click on a link finds the first one's. @param {Draft} next */
+async function editNew(next) {
+  if (!(await mayLeave())) return;
+  const others = storedDrafts();
+  const same = others.find((each) => !isEmpty(next) && textOf(each.draft) === textOf(next));
+  if (isEmpty(next)) history.replaceState(null, "", `${address("teach/new")}#new`);
+  edit(same?.id ?? freshId(), next);
+  if (!same && others.length > 0) say("This is a new lecture. Your others are on the Teach page.");
+}
+
+/** Follow what another tab has done to this draft. */
+function followOtherTab() {
+  if (opened.isUnsaved) return save(); // It may have made room.
+  if (opened.isStale) {
+    edit(opened.id);
+    say("This lecture was changed in another tab. You now see those changes.");
+  } else if (!opened.stored && !isEmpty(draft))
+    say("This lecture was deleted in another tab. Change anything here to keep it after all.");
 }
 
 /** Move the neighbour's row, so that this one keeps the focus. @param {Entry} entry @param {number} by */
@@ -173,7 +224,7 @@ function move(entry, by) {
 function remove(entry) {
   const place = draft.entries.indexOf(entry);
   replace(
-    { ...draft, entries: draft.entries.filter((each) => each !== entry) },
+    draft.entries.filter((each) => each !== entry),
     `Removed “${titleOf(entry)}”.`,
   );
   const row = list.children[place] ?? list.lastElementChild;
@@ -205,6 +256,7 @@ async function add() {
   if (isFull || own.problem) return;
   const entry = { fields, own };
   if (!(await pdfs.insert(entry))) {
+    earlier = []; // Undoing an older change would take this item away too.
     draft.entries.push(entry);
     list.append(rowOf(entry));
     update();
@@ -233,15 +285,23 @@ async function readyFile() {
   return found.file;
 }
 
-/** Open the running order that the address names, and take it out of the address: a reload keeps the edits. */
+/** Open the draft or the running order that the address names. */
 async function openAddress() {
-  const content = (await linked(location.hash, BYTES_MAX)) ?? main.dataset.first;
-  if (content === undefined) return;
-  const next = (await read(content, BYTES_MAX)).draft;
-  if (!isWorthKeeping(next) || (await mayReplace("draft")))
-    replace(next, "This lecture has replaced your earlier draft.");
+  const [{ hash }, { first }] = [location, main.dataset];
+  const [, id] = /^#draft=(\w+)$/.exec(hash) ?? [];
   delete main.dataset.first;
-  history.replaceState(null, "", location.pathname);
+  if (id) {
+    if (id === opened.id || !(await mayLeave())) return;
+    edit(id);
+    if (!opened.stored)
+      say("This browser doesn’t have that lecture. To bring one here, use its file or Copy a link.");
+    return;
+  }
+  if (hash === "#new") return editNew(emptyDraft());
+  const content = (await linked(hash, BYTES_MAX)) ?? first;
+  if (content !== undefined) await editNew((await read(content, BYTES_MAX)).draft);
+  else if (opened.stored || opened.isUnsaved) save();
+  else if (hash === "") edit(currentId());
 }
 
 for (const [kind, [name]] of Object.entries(KINDS))
@@ -249,25 +309,20 @@ for (const [kind, [name]] of Object.entries(KINDS))
 find(adding, "[name=kind]").onchange = offerKind;
 form.onsubmit = () => false;
 adding.onsubmit = () => ((added = saying(add)().then()), false);
-byId("start").onclick = saying(async () => {
-  const { code } = await post("halls", JSON.stringify({ order: await readyFile() }));
-  location.assign(address(`hall/${code}`));
-});
+byId("start").onclick = saying(async () => startLecture({ order: await readyFile() }));
 byId("handout").onclick = saying(async () => {
   find(printed, "input").value = await readyFile();
   if (!globalThis.site) return printed.submit();
   // That page reads the stored draft.
-  if (!storeDrafts([...earlier, draft]))
+  if (opened.isUnsaved || !opened.stored)
     throw new Error(
       "The handout needs this browser’s storage, which is full or turned off. Save a file, and open it in another browser.",
     );
   location.assign(printed.action);
 });
 byId("save").onclick = saying(async () => {
-  const name = (draft.head.title ?? "").toLowerCase().match(/[a-z0-9]+/g) ?? ["lecture"];
-  // JSON is a valid file too, so the draft can be saved even if the server is gone or refuses it.
-  const { file } = await read(textOf(draft), BYTES_MAX).catch(() => ({ file: textOf(draft) }));
-  saveFile(`${name.slice(0, 8).join("-")}.yaml`, new Blob([file], { type: "application/yaml" }));
+  downloaded = textOf(draft);
+  await saveAsFile(draft);
 });
 byId("save").before(makeCopyButton("Copy a link", () => linkTo(draft)));
 byId("open").onchange = saying(async () => {
@@ -275,13 +330,11 @@ byId("open").onchange = saying(async () => {
   const [file] = input.files ?? [];
   if (!file) return;
   const found = await read(file, BYTES_MAX).finally(() => (input.value = ""));
-  byId("notice").hidden = true;
-  replace(found.draft, `${file.name} has replaced your earlier draft.`);
+  await editNew(found.draft);
 });
-byId("clear").onclick = () => replace(emptyDraft(), "Cleared the lecture.");
+byId("new").onclick = () => editNew(emptyDraft());
 byId("undo").onclick = () => {
-  draft = earlier.pop() ?? draft;
-  show();
+  setEntries(earlier.pop() ?? draft.entries);
   say("Undone.", true);
 };
 // The button is at the end of the page, far from a keyboard's focus. A field has its own undo.
@@ -292,12 +345,8 @@ addEventListener("keydown", ({ key, ctrlKey, metaKey, target }) => {
 });
 byId("dismiss").onclick = () => (byId("notice").hidden = true);
 addEventListener("hashchange", saying(openAddress));
-addEventListener("storage", ({ key }) => {
-  if (key !== STORED) return;
-  earlier = storedDrafts(); // Another tab has edited it.
-  draft = /** @type {Draft} */ (earlier.pop());
-  show();
-});
+addEventListener("beforeunload", (event) => isAtRisk() && event.preventDefault());
+onDraftsChange(followOtherTab);
 offerKind();
 show();
 await saying(openAddress)();

@@ -1,9 +1,9 @@
 /** The kinds of item in a running order, and the form fields that each needs. */
-import { byId, make } from "../core/dom.js";
+import { byId, make, makeButton } from "../core/dom.js";
 import { FIRST, ownPickerFor } from "./own-items.js";
 
 /** @import { Fields } from "./draft.js" */
-/** @typedef {{id: string, title: string, group?: string, numbers?: string, steps?: {id: string, title: string}[]}} Offer */
+/** @typedef {{id: string, title: string, group?: string, numbers?: string, steps?: {id: string, title: string, has_vote: boolean}[]}} Offer */
 
 /** This server's materials, by kind. @type {Record<string, Offer[]>} */
 const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
@@ -156,8 +156,24 @@ function stepsFor(fields, changed) {
   const boxes = steps.map(({ id }) =>
     make("input", { type: "checkbox", value: id, checked: fields.steps?.includes(id) ?? true }),
   );
-  const labels = steps.map(({ title }, place) => make("label.check", boxes[place], title));
-  const group = make("fieldset", make("legend", "Steps"), ...labels);
+  const preview = make("div.step-preview");
+  const rows = steps.map(({ id, title, has_vote: hasVote }, place) => {
+    const show = async () =>
+      (await import("./step-preview.js")).drawStep(preview, { ...fields, steps: [id] }, title);
+    boxes[place].onchange = () => boxes[place].checked && show();
+    return make(
+      "div.step-choice",
+      make(
+        "label.check",
+        boxes[place],
+        make("span", title, " ", hasVote ? make("span.has-vote", "vote") : ""),
+      ),
+      makeButton("Show", () => show().then(() => preview.scrollIntoView({ block: "nearest" })), {
+        ariaLabel: `Show: ${title}`,
+      }),
+    );
+  });
+  const group = make("fieldset", make("legend", "Steps"), ...rows, preview);
   group.addEventListener("change", () => {
     const ticked = boxes.filter((box) => box.checked).map((box) => box.value);
     boxes[0].setCustomValidity(ticked.length > 0 ? "" : "Tick at least one step.");

@@ -2,7 +2,8 @@
 import { address, request } from "../core/connection.js";
 import { byId, make, setText } from "../core/dom.js";
 import { writeProse } from "../wall/prose.js";
-import { post, reasonOf, storedDrafts, textOf } from "./draft.js";
+import { post, reasonOf, textOf } from "./draft.js";
+import { currentId, versionsOf } from "./stored.js";
 
 /** The tags and attributes of `templates/teach/sheet.html`, besides those of prose. */
 const KEPT = [
@@ -14,7 +15,7 @@ const KEPT = [
 
 /** Put the handout into the page, or else say why not. Returns whether it's there. */
 export async function fillSheet() {
-  const draft = storedDrafts().pop();
+  const draft = versionsOf(currentId()).pop();
   const { practice } = byId("making").dataset;
   if (!practice && !draft?.entries.length) {
     location.replace(address("teach/new"));

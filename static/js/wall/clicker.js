@@ -1,6 +1,7 @@
 /** Turns keys and the bar of buttons into the speaker's actions. */
 import { isConfirmed, isShortcut } from "../core/dom.js";
 import { isSwitchedOff } from "../core/kept.js";
+import { PageNumber } from "./page-number.js";
 
 /** How long the bar stays after the pointer has moved. */
 const BAR_MS = 5000;
@@ -10,9 +11,13 @@ const ACTIONS = {
   pagedown: "next",
   pageup: "back",
   arrowright: "next",
+  arrowdown: "next",
   " ": "next",
   enter: "next",
   arrowleft: "back",
+  arrowup: "back",
+  backspace: "back",
+  p: "back",
   b: "blank",
   ".": "blank",
   v: "again",
@@ -29,12 +34,17 @@ const ACTIONS = {
 function isForControl({ key, target }) {
   if (!(target instanceof Element) || key === "PageDown" || key === "PageUp") return false;
   if (target.closest("dialog, [popover], [role=menu], input, select, textarea")) return true;
+  if (/^(ArrowUp|ArrowDown|Home|End)$/.test(key)) return target.matches('[tabindex="0"]'); // It scrolls.
   if (key === "Escape") return target.closest("[data-has-menu]") !== null;
   return (key === "Enter" || key === " ") && target.closest("button, a, summary, [role=button]") !== null;
 }
 
-/** @param {HTMLElement} bar @param {(action: string, fields?: object) => unknown} act */
-export function listen(bar, act) {
+/**
+ * @param {HTMLElement} bar @param {(action: string, fields?: object) => unknown} act
+ * @param {import("./presses.js").Presses<any>} [presses] those of a screen that can have pages
+ */
+export function listen(bar, act, presses) {
+  const number = presses && new PageNumber(presses);
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
   const showBar = () => {
@@ -57,13 +67,14 @@ export function listen(bar, act) {
   addEventListener(
     "keydown",
     (event) => {
-      if (isShortcut(event) || isSwitchedOff(event) || isForControl(event)) return;
-      const action = ACTIONS[event.key.toLowerCase()];
+      if (isShortcut(event) || isSwitchedOff(event) || (isForControl(event) && !number?.isTyping)) return;
+      if (number?.take(event.key)) return (event.preventDefault(), event.stopImmediatePropagation());
+      const action = event.key === " " && event.shiftKey ? "back" : ACTIONS[event.key.toLowerCase()];
       const isNumber = /^[1-9]$/.test(event.key);
       if (action === undefined && !isNumber) return void (event.key.length === 1 && showBar());
       event.preventDefault();
       event.stopImmediatePropagation();
-      if (event.repeat) return;
+      if (event.repeat && !presses?.turnsPage(action)) return;
       if (isNumber) act("pick", { option: Number(event.key) });
       else press(action);
     },

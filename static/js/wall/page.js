@@ -22,6 +22,8 @@ const OWN_ACTIONS = {
 };
 
 const wall = new Wall(byId("wall"));
-listen(byId("keys"), (action, fields) =>
-  action in OWN_ACTIONS ? OWN_ACTIONS[action]() : wall.press(action, fields),
+listen(
+  byId("keys"),
+  (action, fields) => (action in OWN_ACTIONS ? OWN_ACTIONS[action]() : wall.press(action, fields)),
+  wall.presses,
 );

@@ -5,22 +5,30 @@ import { joinHall } from "../core/hall.js";
 import { keepImages } from "./images.js";
 import { JoinSlide } from "./join.js";
 import { Picture, prefetch } from "./pictures/picture.js";
-import { nameOf, Position } from "./position.js";
+import { nameOf } from "./position.js";
+import { Presses } from "./presses.js";
 import { SlideView } from "./slide.js";
 import { invitation } from "./vote.js";
 
 /** How often the server hears how far a run has played, so that a reload resumes it. */
 const REPORT_MS = 500;
+/** How long a page of a PDF that's being drawn can hold up the next one. */
+const PAGE_MS = 300;
 
 export class Wall {
   #view;
   #hall;
   #join = new JoinSlide();
-  #position = new Position();
+  /** @type {Presses<WallDocument>} */
+  presses = new Presses(
+    (action, fields) => this.#hall.act(action, fields),
+    () => this.#update(),
+  );
+  #position = this.presses.position;
   #blank = make("div.wall-blank", { hidden: true });
   #liveBox = make("div.wall-live", { hidden: true });
   #live = new Picture(this.#liveBox);
-  #isConnected = false;
+  #isDrawingPage = false;
   /** Names the slide that's drawn, so that news about the vote doesn't start a run again. */
   #drawn = "";
   #hasPlayed = false;
@@ -44,9 +52,9 @@ export class Wall {
         onDocument?.(received);
       },
       status: (/** @type {string} */ state, /** @type {string} */ says) => {
-        this.#isConnected = state === "open";
+        this.presses.setConnected(state === "open");
         document.body.dataset.connection = state;
-        byId("banner").hidden = this.#isConnected;
+        byId("banner").hidden = this.presses.isConnected;
         setText(byId("banner"), says);
         this.#draw();
       },
@@ -59,9 +67,7 @@ export class Wall {
   /** Carry out one of the speaker's actions. Return the server's answer, if it's there. @param {string} action @param {object} [fields] */
   press(action, fields = {}) {
     if (action === "what-if") action = this.#position.shown?.live?.what_if ? "return" : "leave";
-    if (this.#isConnected && !this.#position.isAhead) return this.#hall.act(action, fields);
-    if (this.#position.press(action)) this.#draw();
-    return null;
+    return this.presses.press(action, fields);
   }
 
   /** Tell the server how far the run has played, if that's news to it. */
@@ -75,21 +81,18 @@ export class Wall {
 
   /** @param {WallDocument} received */
   #receive(received) {
-    const missed = this.#position.receive(received);
-    this.#draw();
-    if (missed !== null) void this.#catchUp(missed);
+    this.presses.receive(received);
+    this.#update();
     // The run may have ended while the server was gone.
-    else if (this.#hasPlayed && received.phase === "run") void this.press("ran");
+    if (!this.#position.own && this.#hasPlayed && received.phase === "run") void this.press("ran");
     for (const key of received.ahead) void prefetch(key);
-    keepImages([received.slide, ...received.following.map(({ slide }) => slide)]);
     if (received.pdfs.length > 0) void this.#view.pdfView().then((view) => view?.expect(received));
   }
 
-  /** Take the server to the slide that the clicker reached without it. @param {object} where */
-  async #catchUp(where) {
-    if ((await this.#hall.act("go", { ...where, is_catching_up: true })).ok || !this.#isConnected) return;
-    this.#position.rejoin();
+  #update() {
+    const { received, outline } = this.#position;
     this.#draw();
+    if (received) keepImages([received, ...received.following, ...outline].map(({ slide }) => slide));
   }
 
   #draw() {
@@ -114,11 +117,21 @@ export class Wall {
   /** @param {WallDocument} shown */
   async #drawSlide({ slide, played_ms: playedMs }) {
     const name = nameOf(slide);
-    if (name === this.#drawn) return;
+    if (name === this.#drawn || (slide.pdf && this.#isDrawingPage)) return;
     [this.#drawn, this.#hasPlayed] = [name, false];
-    const isWhole = await this.#view.show(slide, { playedMs });
+    const showing = this.#view.show(slide, { playedMs });
+    if (slide.pdf) void this.#skipPagesDuring(showing);
+    const isWhole = await showing;
     if (!isWhole && this.#drawn === name) this.#drawn = ""; // The next document tries again.
     this.#speak();
+  }
+
+  /** A key that's held down passes pages faster than they can be drawn. @param {Promise<unknown>} showing */
+  async #skipPagesDuring(showing) {
+    this.#isDrawingPage = true;
+    await Promise.race([showing, new Promise((resolve) => setTimeout(resolve, PAGE_MS))]);
+    this.#isDrawingPage = false;
+    this.#draw();
   }
 
   /** Write how to answer, and where, under an open question; at the end, where the runs are. @param {WallDocument} shown */
@@ -128,8 +141,9 @@ export class Wall {
     const hasRuns = isLast && shown.address !== null;
     const closing = hasRuns ? "Every run from today" : shown.ended ? "This lecture has ended." : "";
     if (!closing && (shown.phase !== "open" || shown.vote === null)) return foot.replaceChildren();
-    const what = closing ? [closing] : invitation(shown, this.#isConnected);
-    const where = shown.address && this.#isConnected ? [`${shown.address} `, make("code", shown.code)] : [];
+    const what = closing ? [closing] : invitation(shown, this.presses.isConnected);
+    const where =
+      shown.address && this.presses.isConnected ? [`${shown.address} `, make("code", shown.code)] : [];
     foot.replaceChildren(make("p", ...what), make("p", ...where));
   }
 

@@ -62,13 +62,17 @@ def expect_page(host: Locator, number: int, word: str = "Slide") -> None:
 
 
 def click_on(page: Page, key: str = "PageDown") -> None:
-    """Press a clicker's key on the wall until it takes: the hall ignores a double press."""
+    """Press a clicker's key on the wall: once, or near a vote until it no longer counts as a double press."""
     place = "({ dataset: { itemsLeft, slide, phase } }) => `${itemsLeft} ${slide} ${phase}`"
     page.wait_for_function(
-        f"""([key, before]) => {{
+        f"""(given) => {{
+          const [key, before, isPressed] = given;
           const wall = document.querySelector(".wall");
           if (wall.ariaBusy) return false;
           if (({place})(wall) !== before) return true;
+          const isGuarded = /ask|run|result/.test(wall.dataset.kind) || wall.dataset.slide === "left-out";
+          if (isPressed && !isGuarded) return false;
+          given[2] = true;
           dispatchEvent(new KeyboardEvent("keydown", {{ key }}));
         }}""",
         arg=[key, page.locator(".wall").evaluate(place)],

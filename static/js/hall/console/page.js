@@ -5,6 +5,7 @@ import { byId, isShortcut, setText } from "../../core/dom.js";
 import { isSwitchedOff } from "../../core/kept.js";
 import { joinHall } from "../../core/hall.js";
 import { listen } from "../../wall/clicker.js";
+import { Presses } from "../../wall/presses.js";
 import { LectureTimer } from "./clock.js";
 import { LiveControls } from "./live.js";
 import { drawNow, fitNotes, Previews } from "./now.js";
@@ -24,11 +25,14 @@ const clock = new LectureTimer(act);
 const selfTest = new SelfTest(act);
 const live = new LiveControls();
 const previews = new Previews();
+/** @type {Presses<ConsoleDocument>} */
+const presses = new Presses((action, fields) => hall.act(action, fields), drawBanner);
 const hall = joinHall("console", {
   document(fresh) {
     if (fresh.ended && !doc?.ended) showTab("results");
     if (fresh.number !== doc?.number) refusal = "";
     doc = fresh;
+    presses.receive(fresh);
     clock.set(doc);
     selfTest.draw(doc);
     live.follow(doc.live);
@@ -37,6 +41,7 @@ const hall = joinHall("console", {
   },
   status(state, says) {
     document.body.dataset.connection = state;
+    presses.setConnected(state === "open");
     outage = state === "open" ? "" : says;
     draw();
   },
@@ -53,7 +58,7 @@ const press = (/** @type {string} */ action, /** @type {object} */ fields = {}) 
   action in OWN_ACTIONS ? OWN_ACTIONS[action]() : act(action, fields);
 
 startAnnouncer();
-listen(byId("keys"), press);
+listen(byId("keys"), press, presses);
 addEventListener("keydown", (event) => {
   const isTyping = event.target instanceof HTMLInputElement && event.target.type === "text";
   if (isTyping || isShortcut(event) || isSwitchedOff(event) || event.repeat) return;
@@ -73,8 +78,7 @@ offerEnding(act);
 
 /** @type {HallAct} */
 async function act(action, fields = {}) {
-  const { error } = await hall.act(action, fields);
-  refusal = error?.says ?? "";
+  refusal = (await presses.press(action, fields))?.error?.says ?? "";
   draw();
 }
 
@@ -91,10 +95,15 @@ function refit() {
   draw();
 }
 
-function draw() {
-  const news = outage || refusal;
+function drawBanner() {
+  const title = presses.position.own?.slide.title;
+  const news = outage && title ? `${outage} On the wall: ${title}` : outage || refusal;
   byId("banner").hidden = news === "";
   setText(byId("banner"), news);
+}
+
+function draw() {
+  drawBanner();
   if (doc === null) return;
   byId("main").hidden = false;
   byId("open-wall").setAttribute("href", address(`hall/${document.body.dataset.hall}`));

@@ -1,0 +1,23 @@
+/** Starts a lecture, and asks first if it has been begun before. */
+import { choose } from "../core/choice.js";
+import { address } from "../core/connection.js";
+import { post } from "./draft.js";
+
+/**
+ * Open a lecture's wall, unless the lecturer cancels. Throws an error whose message is for them.
+ * @param {{order: string} | {address: string}} what @param {string} [wall] the wall's URL, if it has one of its own
+ */
+export async function startLecture(what, wall) {
+  const start = (/** @type {string} */ how) => post("halls", JSON.stringify({ ...what, if_begun: how }));
+  let hall = await start("ask");
+  if (hall.stopped_at) {
+    const code = globalThis.site
+      ? " If you need its counts, resume it and save them from the console first."
+      : ` Students get a new code, and Teach keeps the counts of ${hall.code}.`;
+    const says = `You left “${hall.title}” at ${hall.stopped_at}. Beginning anew ends that lecture.${code}`;
+    const answer = await choose("Resume, or begin anew?", says, ["Cancel", "Begin anew", "Resume"]);
+    if (answer === "" || answer === "Cancel") return;
+    hall = await start(answer === "Resume" ? "resume" : "anew");
+  }
+  location.assign(wall ?? address(`hall/${hall.code}`));
+}

@@ -1,0 +1,172 @@
+"""A lecturer's drafts over a term: nothing replaces one unasked."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from server.lectures.order import parse_order
+from tests.support.browser.editor import add, open_file, press, titles
+from tests.support.browser.pdfs import LONG_MS, click_on, numbered, open_pdf
+
+FILL = """for (let size = 2 ** 22, count = 0; size >= 1; )
+  try { localStorage[count++] = "x".repeat(size); } catch { size /= 2; }"""
+VIOLATIONS = "axe.run().then((found) => found.violations.map((each) => each.id))"
+
+
+def write(page: Page, title: str) -> None:
+    page.goto("/teach/new#new")
+    expect(titles(page)).to_have_count(0)
+    add(page, "end")
+    title_of(page).fill(title)
+
+
+def title_of(page: Page) -> Locator:
+    return page.get_by_placeholder("Untitled lecture")
+
+
+def listed(page: Page) -> Locator:
+    page.goto("/teach")
+    return page.locator("#drafts h3")
+
+
+def press_first(page: Page, name: str) -> None:
+    page.locator("#drafts").get_by_role("button", name=name, exact=True).first.click()
+
+
+def test_drafts_are_listed_copied_saved_and_deleted(page: Page) -> None:
+    write(page, "<b>One")
+    open_file(page, b"title: Two\norder: [show: join]")
+    expect(title_of(page)).to_have_value("Two")
+    expect(names := listed(page)).to_have_text(["Two", "<b>One"])
+    press_first(page, "Copy")
+    with page.expect_download() as download:
+        press_first(page, "Save a file")
+    assert parse_order(download.value.path().read_text("utf-8")).title == "Two (copy)"
+    for answer, left in (("Keep it", 3), ("Delete", 2)):
+        press_first(page, "Delete")
+        page.get_by_role("dialog").get_by_role("button", name=answer).click()
+        expect(names).to_have_count(left)
+    page.get_by_role("link", name="<b>One").click()
+    expect(titles(page)).to_have_text(["The end"])
+
+
+@pytest.mark.night
+def test_a_lecture_that_an_earlier_release_replaced_outlasts_any_number_of_edits(
+    page: Page, axe: str
+) -> None:
+    entry = {"fields": {"end": "Bye"}, "own": {"title": "The end", "minutes": 1}}
+    old = [{"head": {"title": title}, "entries": [entry] * 15} for title in ("Replaced", "Opener")]
+    page.goto("/join")
+    page.evaluate("(text) => (localStorage['lecture-drafts'] = text)", json.dumps(old))
+    page.goto("/teach/new")
+    for _ in range(15):
+        page.locator("[data-do=Remove]").first.click()
+    page.set_viewport_size({"width": 390, "height": 800})
+    expect(names := listed(page)).to_have_text(["Opener"])
+    page.get_by_text("14 earlier versions").click()
+    page.evaluate(axe)
+    assert page.evaluate(VIOLATIONS) == []
+    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+    page.get_by_role("button", name="Restore as a copy").last.press("Enter")
+    expect(names).to_have_text(["Replaced (copy)", "Opener"])
+    page.keyboard.press("Enter")
+    expect(titles(page)).to_have_count(15)
+
+
+@pytest.mark.night
+def test_two_tabs_follow_each_other_and_keep_both_sides_of_a_conflict(page: Page) -> None:
+    write(page, "One")
+    other = page.context.new_page()
+    other.add_init_script(
+        "addEventListener('storage', (event) => event.stopImmediatePropagation())"
+    )  # Frozen.
+    other.goto(page.url)
+    add(other, "join")
+    expect(page.locator("#says")).to_contain_text("changed in another tab")
+    expect(titles(page)).to_have_count(2)
+    title_of(page).fill("Mine")
+    other.wait_for_function("() => Object.values(localStorage).join().includes('Mine')")
+    title_of(other).fill("Theirs")
+    expect(other.locator("#says")).to_contain_text("yours is now a copy")
+    expect(listed(other)).to_have_text(["Theirs (copy)", "Mine"])
+    other.evaluate("localStorage.clear()")
+    expect(page.locator("#says")).to_contain_text("deleted in another tab")
+    title_of(page).fill("Still mine")
+    expect(listed(page)).to_have_text(["Still mine"])
+
+
+@pytest.mark.night
+def test_a_full_storage_says_so_and_loses_nothing(page: Page) -> None:
+    write(page, "One")
+    page.evaluate(FILL)
+    add(page, "join")
+    expect(page.locator("#unsaved")).to_be_visible()
+    press(page, "New lecture")
+    press(page, "Stay")
+    expect(listed(other := page.context.new_page())).to_have_text(["One"])
+    press_first(other, "Copy")
+    expect(other.locator("#drafts-say")).to_contain_text("storage is full")
+    other.evaluate("localStorage.removeItem(0)")
+    press_first(other, "Copy")
+    expect(page.locator("#unsaved")).to_be_hidden()
+    page.reload()
+    expect(titles(page)).to_have_count(2)
+
+
+@pytest.mark.night
+def test_a_pdf_stays_as_long_as_any_draft_shows_it(page: Page) -> None:
+    write(page, "One")
+    open_pdf(page, numbered(1))
+    listed(page)
+    press_first(page, "Copy")
+    for says in ("talk.pdf stays, because “One” shows it.", "Removed talk.pdf"):
+        listed(page)
+        press_first(page, "Delete")
+        page.get_by_role("dialog").get_by_role("button", name="Delete").click()
+        page.get_by_role("link", name="Make your own lecture").click()
+        press(page, "Remove talk.pdf from this browser")
+        expect(page.locator("#says")).to_contain_text(says)
+
+
+@pytest.mark.night
+@pytest.mark.parametrize(
+    "start", ["#drafts .primary", "[data-starts='lessons/sample']", "a.primary[data-starts]"]
+)
+def test_start_asks_whether_to_resume(page: Page, start: str) -> None:
+    write(page, "One")
+    add(page, "join")
+    seen = []
+    for answer in ("", "Resume", "Begin anew"):
+        listed(page)
+        page.locator(start).first.click()
+        if answer:
+            press(page, answer)
+        slide = page.locator(".wall[data-slide]").get_attribute("data-slide", timeout=LONG_MS)
+        seen.append((page.locator("body").get_attribute("data-hall"), slide))
+        if not answer:
+            click_on(page)
+    (code, first), resumed, anew = seen
+    assert (resumed[0] == code, resumed[1] == first, anew[0] == code, anew[1] == first) == (
+        True,
+        False,
+        False,
+        True,
+    )
+
+
+@pytest.mark.night
+def test_choosing_a_step_shows_its_picture_and_its_vote(page: Page, axe: str) -> None:
+    page.goto("/teach/new")
+    page.get_by_label("Which one").select_option("sample")
+    preview, box = page.locator(".step-preview"), page.locator(".step-choice:has(.has-vote) [value=bet]")
+    box.uncheck()
+    box.check()
+    expect(preview).to_contain_text("The room votes:", timeout=LONG_MS)
+    expect(preview.locator(".node").first).to_be_visible()
+    page.locator(".step-choice:not(:has(.has-vote)) button").first.press("Enter")
+    expect(preview).to_contain_text("It has no vote.", timeout=LONG_MS)
+    page.evaluate(axe)
+    assert page.evaluate(VIOLATIONS) == []
