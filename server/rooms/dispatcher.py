@@ -5,7 +5,7 @@ It needs no server: the caller passes in checked requests and sends the deliveri
 
 from __future__ import annotations
 
-from typing import Annotated, Any, Literal, NamedTuple, NotRequired, TypedDict
+from typing import Literal, NamedTuple, NotRequired, TypedDict
 
 from server.cluster.commands import CommandRefused
 from server.guarantees.schema import LifeLine
