@@ -97,6 +97,7 @@ def test_every_sentence_is_short_and_whole(random_stories: list[Story]) -> None:
             assert telling.tone in ("info", "good", "bad", "vote")
     told = {events.EVENT_TYPES[name] for name in kinds}
     seldom = {
+        events.ActorChanged,  # These runs have no actor besides nodes and clients.
         events.LimitReached,
         events.MessageDelayed,
         events.HandOverEnded,
