@@ -246,7 +246,7 @@ class InfoState(TypedDict):
 
 
 class ActorStatus(TypedDict):
-    """What an actor knows or does right now."""
+    """An actor's current view or activity, in a few words."""
 
     says: str
     is_needed: bool

@@ -130,7 +130,7 @@ class SetupEdit(TypedDict):
 
 
 class SetupChange(TypedDict):
-    """What a procedure does to the table."""
+    """A procedure's effect on the table."""
 
     procedure: str
     edits: list[SetupEdit]

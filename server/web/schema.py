@@ -186,7 +186,7 @@ class RubricPoint(TypedDict):
 
 
 class ModelAnswer(TypedDict):
-    """What a candidate's answer is compared with."""
+    """A question's model answer and checklist."""
 
     id: str
     sentences: list[ModelSentence]
@@ -262,7 +262,7 @@ class StartedHall(TypedDict):
     code: str
     title: str
     change: NotRequired[str]
-    """What the request would have done to it, had it not asked first."""
+    """With `asks_first`: the change that was held back, in words."""
     stopped_at: NotRequired[str]
     """Its position in words, if it has begun and the request asked about that."""
 
@@ -283,7 +283,7 @@ class FramedSlides(TypedDict):
 
 
 class DescribedItem(TypedDict):
-    """What the server knows about an item of a running order."""
+    """The title, length and problems of an item in a running order."""
 
     title: str
     minutes: float

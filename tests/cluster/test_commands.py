@@ -55,6 +55,7 @@ EXAMPLES: dict[type[Command], tuple[Sequence[Command], Command, str]] = {
     commands.DuplicateMessage: ((), commands.DuplicateMessage(1), "message.sent"),
     commands.DeliverMessage: ((), commands.DeliverMessage(1), "message.delayed"),
     commands.Promote: ((), commands.Promote("freshest"), "leader.started"),
+    commands.TimeOut: ((), commands.TimeOut("B"), "election.started"),
     commands.Switchover: ((), commands.Switchover("B"), "handover.started"),
     commands.MoveShard: ((), commands.MoveShard(0, "B"), "handover.started"),
     commands.AddShard: ((), commands.AddShard(), "replica.added"),

@@ -221,7 +221,7 @@ interface RubricPoint {
   text: string;
 }
 
-/** What a candidate's answer is compared with. */
+/** A question's model answer and checklist. */
 interface ModelAnswer {
   id: string;
   sentences: ModelSentence[];
@@ -292,7 +292,7 @@ interface StartedHall {
   ok: true;
   code: string;
   title: string;
-  /** What the request would have done to it, had it not asked first. */
+  /** With `asks_first`: the change that was held back, in words. */
   change?: string;
   /** Its position in words, if it has begun and the request asked about that. */
   stopped_at?: string;
@@ -311,7 +311,7 @@ interface FramedSlides {
   vote: FramedVote;
 }
 
-/** What the server knows about an item of a running order. */
+/** The title, length and problems of an item in a running order. */
 interface DescribedItem {
   title: string;
   minutes: number;
@@ -488,7 +488,7 @@ interface SetupEdit {
   name: string;
 }
 
-/** What a procedure does to the table. */
+/** A procedure's effect on the table. */
 interface SetupChange {
   procedure: string;
   edits: SetupEdit[];
@@ -753,7 +753,7 @@ interface InfoState {
   sync_partial_ok: number;
 }
 
-/** What an actor knows or does right now. */
+/** An actor's current view or activity, in a few words. */
 interface ActorStatus {
   says: string;
   /** True if the cluster is waiting for it to act. */

@@ -43,7 +43,7 @@ export class LessonPanel {
   /** @type {LessonState | null} */
   #drawn = null;
   #isAsked = false;
-  /** Whether the address may replace the room's run. @type {"unknown" | "asking" | "yes"} */
+  /** The learner's consent to replacing the room's run. @type {"unknown" | "asking" | "yes"} */
   #consent = isFramed ? "yes" : "unknown";
   /** Set if this page asked for the next step, so that the focus moves with it. */
   #follows = false;

@@ -1,4 +1,4 @@
-"""What a link from another site does to a lesson, alike on a server and on plain files."""
+"""Follows outside links into a lesson. The tests of the server and of plain files share it."""
 
 import re
 

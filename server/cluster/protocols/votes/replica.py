@@ -281,8 +281,10 @@ class RaftReplica(Replica):
         """Return whether elections are by hand, and a request or a vote is on its way to a running node.
 
         A real node can't tell. This stands for the person who holds its timer."""
+        if self.machine.settings.elections != "by-hand":
+            return False
         simulation = self.machine.simulation
-        return self.machine.settings.elections == "by-hand" and any(
+        return any(
             isinstance(each.message, VoteMessage)
             and self.machine.name in (each.link.source, each.link.target)
             and getattr(simulation.nodes.get(each.link.target), "state", "") == "up"
