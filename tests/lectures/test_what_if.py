@@ -133,6 +133,7 @@ def test_a_move_is_refused_out_of_turn() -> None:
 
 
 WORDS = {
+    "timeout B": "Time out B",
     "latency A C 2s; write x 1": "Delay the link A–C by 2 s and write x=1",
     "kill leader; heal; read x": "Kill the leader, heal the network and more",
     "cut A -> client 2": "Cut the link from A to Ed",
