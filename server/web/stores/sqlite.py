@@ -7,7 +7,7 @@ import os
 import sqlite3
 import sys
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from weakref import finalize
 
@@ -19,6 +19,14 @@ FILE = "rooms.sqlite"
 OWN_FOLDER = "Stop that server, or use --data DIR to give this one its own folder."
 _SPACE_BYTES = 256 * 1024
 """With less free space than this, the disk counts as full."""
+
+
+class _Connection(sqlite3.Connection):
+    """Closes itself when its store is dropped. From Python 3.13 on, one that's left open warns."""
+
+    def __del__(self) -> None:
+        with suppress(sqlite3.ProgrammingError):  # It never opened.
+            self.close()
 
 
 class Sqlite:
@@ -37,7 +45,9 @@ class Sqlite:
                 self._unlock = finalize(self, os.close, lock_folder(folder))
             path = ":memory:" if folder is None else folder / FILE
             # Callers hold the registry's lock, so threads can share the connection.
-            self.connection = sqlite3.connect(path, check_same_thread=False, isolation_level=None)
+            self.connection: sqlite3.Connection = sqlite3.connect(
+                path, check_same_thread=False, isolation_level=None, factory=_Connection
+            )
             try:
                 if is_owner:
                     self._prepare()
