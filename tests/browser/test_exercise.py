@@ -22,7 +22,8 @@ def test_what_was_typed_is_kept(visitor: Visitor) -> None:
     enter_logs(visitor, text)
     expect(page.locator("dialog .fault")).to_contain_text("The limit is 9")
     visitor.state()
-    page.locator("#own-logs").click()
+    page.locator("#scenarios").click()
+    page.get_by_role("menuitem", name="Start from given logs").click()
     expect(page.locator("#typed-logs")).to_have_value(text)
     page.locator("#typed-logs").fill(text := "<b>S1</b>: 1 2\nS2: 1\nS3:")
     for key in ("Tab", "3", "Enter"):

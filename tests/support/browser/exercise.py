@@ -26,7 +26,8 @@ def rows_of(page: Page) -> list[str]:
 
 
 def enter_logs(visitor: Visitor, text: str) -> None:
-    visitor.page.locator("#own-logs").click()
+    visitor.scenarios()
+    visitor.page.get_by_role("menuitem", name="Start from given logs").click()
     visitor.page.get_by_role("textbox", name="Logs").fill(text)
     visitor.press("Start")
 
