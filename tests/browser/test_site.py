@@ -236,8 +236,7 @@ def test_the_next_day_another_lesson_opens_in_place_of_the_kept_run(page: Page, 
     learner.open(f"/lessons/{LESSONS[0]}")
     server.gives_engine.set()
     wait_for_engine(page)
-    learner.press(learner.step.get_by_role("button").first)
-    learner.hurry()
+    learner.work()
     expect(page.locator(".steps a").first).to_have_attribute(
         "aria-label", re.compile("done$"), timeout=60_000
     )

@@ -1,6 +1,6 @@
 /** Keeps a link from another site from replacing a run in which the learner is at work. */
 import { address } from "../core/connection.js";
-import { isOutsideLink, mayReplaceRun } from "../links/outside-link.js";
+import { hasOwnWork, isOutsideLink, mayReplaceRun } from "../links/outside-link.js";
 
 const FOLDERS = {
   lesson: "lessons",
@@ -13,14 +13,12 @@ const FOLDERS = {
 /** Return whether the page's address would do that. @param {Page["store"]} store @param {DOMStringMap} wanted of the page's lesson */
 export function wouldReplaceWork({ lesson, undo }, wanted) {
   if (lesson === null || !isOutsideLink()) return false;
-  // A restart of the server leaves nothing to undo.
-  const isAtTask = lesson.has_played && lesson.goal?.reached === false;
   const isSame =
     lesson.id === wanted.lesson &&
     lesson.step === (wanted.step || lesson.step) &&
     (lesson.language ?? "") === (wanted.language ?? "") &&
     !new URLSearchParams(location.search).has("at");
-  return !isSame && (undo.what !== "" || lesson.place === "explore" || isAtTask);
+  return !isSame && hasOwnWork(lesson, undo);
 }
 
 /** Ask, and resolve to whether the link is to open. If not, go to the run's own page. @param {LessonState} lesson @param {DOMStringMap} wanted */

@@ -14,3 +14,10 @@ export async function mayReplaceRun() {
 export async function mayOpen(title, says, keep) {
   return (await choose(title, says, [keep, "Open the link"])) === "Open the link";
 }
+
+/**
+ * Return whether a lesson's run may hold the learner's own commands. A restored one has nothing to undo.
+ * @param {LessonState} lesson @param {RunKeyframe["undo"] | undefined} undo
+ */
+export const hasOwnWork = (lesson, undo) =>
+  Boolean(undo?.what) || lesson.place === "explore" || (lesson.has_played && lesson.goal?.reached === false);

@@ -1,5 +1,5 @@
 /** Opens a page's sockets: chooses what a room shows until the engine is ready, and starts a wall's hall. */
-import { mayOpen } from "../links/outside-link.js";
+import { hasOwnWork, mayOpen } from "../links/outside-link.js";
 import {
   elsewhere,
   isFromOutside,
@@ -35,8 +35,8 @@ async function download() {
   const isSentence =
     document.querySelector(`[data-sentence="${CSS.escape(query.get("at") ?? "")}"]`) !== null;
   const isAnother = isSentence || [...query.keys()].some((field) => RUN_FIELD.test(field));
-  // All lessons share one room, and a recording would hide the work in it from the question before replacing it.
-  if (isFromOutside && !isEmbed && visited.get(`room ${dataset.page}`) !== null) return null;
+  // All lessons share one room, and a recording would replace the work in it without asking.
+  if (isFromOutside && !isEmbed && visited.get(`work in ${dataset.page}`) !== null) return null;
   const file = new Map(Object.entries(here.preludes)).get(namedStep ?? "");
   if (file === undefined || isAnother || !isNewcomer || elsewhere() !== null) return null;
   const response = await request(file).catch(() => null);
@@ -62,10 +62,21 @@ async function openRoom(auth) {
   const kept = parts === null ? still.recall() : null;
   const isStill = kept !== null && fits(kept[0].events[0][2]);
   const hear = (/** @type {string} */ name, /** @type {unknown} */ payload) => {
-    if (name === "keyframe") for (const each of [here.path, `room ${auth.page}`]) visited.set(each, "");
+    if (name === "keyframe") visited.set(here.path, "");
+    if (name === "keyframe" || name === "frame") noteWork(/** @type {Partial<RunKeyframe>} */ (payload));
     still.follow(name, payload);
   };
   return open(auth, { parts: isStill ? kept : parts, isStill, hear });
+}
+
+/** The room's newest lesson and undo. A frame has them only if they've changed. @type {Partial<RunKeyframe>} */
+let known = {};
+
+/** Tell later pages whether this room holds a learner's work. @param {Partial<RunKeyframe>} frame */
+function noteWork({ lesson = known.lesson, undo = known.undo }) {
+  if (lesson === known.lesson && undo === known.undo) return;
+  known = { lesson, undo };
+  visited.set(`work in ${dataset.page}`, lesson && hasOwnWork(lesson, undo) ? "" : null);
 }
 
 /**
