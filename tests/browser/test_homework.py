@@ -495,6 +495,20 @@ def test_three_weeks_with_a_restart_and_a_lost_code(campus: Campus, tmp_path: Pa
 
 
 @pytest.mark.night
+def test_going_back_to_a_filled_form_ticks_no_other_item(campus: Campus) -> None:
+    teacher, _ = campus.set_homework("lab/copy", "lab/wait")
+    for link in ("Change", "Set again"):
+        press(teacher, link, "link")
+        expect(teacher.locator("#listed li")).to_have_count(2)
+        press(teacher, "Cancel", "link")
+        expect(teacher.locator("#sum")).to_be_visible()
+        teacher.go_back()
+        expect(teacher.locator("#listed li")).to_have_count(2)
+        expect(teacher.locator("[name=item]:checked")).to_have_count(2)
+        teacher.go_back()
+
+
+@pytest.mark.night
 def test_a_full_storage_gets_a_sentence_and_loses_nothing(campus: Campus) -> None:
     page = campus.visit("/teach/homework")
     page.evaluate(FILL_STORAGE)

@@ -78,6 +78,8 @@ function drawOwn() {
 
 /** Fill the form from the homework in the address. @param {string[]} words */
 async function open([title, lead]) {
+  // After Back, a browser restores ticks by position, and the listed items would shift them to other boxes.
+  form.autocomplete = "off";
   form.hidden = byId("form-title").hidden = true;
   document.title = `${title} · Follow the Leader`;
   setText(byId("homework-title"), title);
@@ -103,7 +105,7 @@ async function create() {
 async function change(base) {
   try {
     await ask("change", { code, secret, edition: base.edition, choices: { ...read(), ...seed } });
-    location.assign(resultsLink({ code, secret }));
+    location.replace(resultsLink({ code, secret })); // Back would return to an outdated form.
   } catch (/** @type {any} */ problem) {
     if (problem.reason !== "changed") throw problem;
     const { homework } = await ask("outline", { code, secret });
