@@ -209,11 +209,15 @@ def _pairs(answers: Sequence[FirstAnswer]) -> list[tuple[FirstAnswer, FirstAnswe
 class CheckTally:
     """Counts all answers to the first check, and compares those that were given both times."""
 
-    def __init__(self, homework: LoadedHomework) -> None:
+    def __init__(self, library: Library, homework: LoadedHomework) -> None:
         self._topics: dict[str, str] = {}
+        removed = {each.id for each in topics_of(library, homework.removed)}
+        removed -= {each.id for each in topics_of(library, homework.stored.items)}
         for part in homework.versions.values():
             form, _, topic = part["item"].partition("/")
-            for place, (name, each) in enumerate(part["questions"].items() if form in FORMS else (), 1):
+            if form not in FORMS or topic in removed:
+                continue
+            for place, (name, each) in enumerate(part["questions"].items(), 1):
                 number = f" ({place})" if len(part["questions"]) > 1 else ""
                 self._topics[name] = part["title"] + number if topic else each["ask"]
         self._counts = Counter[tuple[str, str]]()
@@ -221,6 +225,9 @@ class CheckTally:
 
     def add(self, answers: Sequence[FirstAnswer]) -> None:
         """Count a student who has handed in a check."""
+        answers = [each for each in answers if each.row.item in PHASES and each.row.question in self._topics]
+        if not answers:
+            return
         counts, pairs, gain = self._counts, _pairs(answers), 0
         for each in answers:
             if each.row.item == BEFORE:

@@ -11,6 +11,7 @@ from server.homework.items import KeptQuestion
 from server.homework.loaded import FirstAnswer, LoadedHomework, checks_of
 from server.homework.schema import HomeworkQuestion, HomeworkStudent
 from server.homework.storage import StoredStudent
+from server.lessons.library import Library
 
 
 @dataclass(slots=True, eq=False)
@@ -51,12 +52,12 @@ class QuestionTally:
 class ClassTally:
     """Adds up students' records, one at a time."""
 
-    def __init__(self, homework: LoadedHomework) -> None:
+    def __init__(self, library: Library, homework: LoadedHomework) -> None:
         self.homework = homework
         self.students: list[HomeworkStudent] = []
         self.answers: list[dict[QuestionTally, FirstAnswer]] = []
         """Each student's first answers."""
-        self.check = CheckTally(homework)
+        self.check = CheckTally(library, homework)
         self._steps = [len(homework.newest(item)["steps"]) for item in homework.stored.items]
         self._tallies: dict[tuple[str, str], QuestionTally] = {}
         """By revision and question."""

@@ -197,7 +197,7 @@ class HomeworkService:
         """Return the sum of all records. They're read a few at a time, so that nobody else waits long."""
 
         def adding() -> Work[ClassTally]:
-            tally = ClassTally(homework)
+            tally = ClassTally(self._library, homework)
 
             def read() -> list[StoredStudent]:
                 last = tally.students[-1]["number"] if tally.students else 0

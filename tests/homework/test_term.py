@@ -119,6 +119,12 @@ def test_three_weeks_of_a_course(stored: School, tmp_path: Path, capsys: pytest.
     assert [(each["before"], each["after"]) for each in check["topics"]] == [(1, 1), (0, 1), (0, 1), (0, 0)]
     assert (check["higher"], check["same"], check["lower"]) == (1, 1, 0)
 
+    teacher.change(items=[SMALL, LOSS, LAB])
+    rest = teacher.results()["check"]
+    assert (rest["topics"], rest["both"], rest["only_before"]) == (check["topics"][2:], 1, 1)
+    teacher.change(items=[SMALL, WAIT, LOSS, LAB])
+    assert teacher.results()["check"] == check
+
 
 def test_an_item_that_is_taken_out_comes_back_with_its_answers_and_its_due_time(school: School) -> None:
     teacher = Teacher(school.app, SMALL, LAB, due={SMALL: school.clock.now + 10})
