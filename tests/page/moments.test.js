@@ -185,6 +185,19 @@ test("a caption stands inside the picture, and covers no client and no hub", () 
     }
 });
 
+test("a caption about one client doesn't point at its neighbour", () => {
+  const [{ states }] = JSON.parse(readFileSync(process.env.STORIES, "utf-8"));
+  const message = { source: "B", target: "1", label: "nothing" };
+  const state = { ...JSON.parse(states[0][1]), messages: { 1: message } };
+  state.clients[2] ??= state.clients[1];
+  for (let height = 360; height < 600; height += 20) {
+    const layout = layOut({ width: 960, height }, { nodes: ["A", "B", "C"], clients: ["1", "2"], lanes: 1 });
+    const { top, bottom, tail } = place(state, layout, { text: "Client 1 gets nothing.", place: ["1", "B"] });
+    const isSideways = tail.includes("v");
+    assert.ok(!isSideways || (top + bottom) / 2 >= layout.busY, `${height}`);
+  }
+});
+
 test("lines are about equally long", () => {
   assert.deepEqual(wrap("one two three four", 1, "600 12px").lines, ["one two three four"]);
   assert.deepEqual(wrap("one two three four", 2, "600 12px").lines, ["one two", "three four"]);

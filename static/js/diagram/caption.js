@@ -86,11 +86,22 @@ export function place(state, layout, { text, place: about }) {
         const left = nearest(gaps(inTheWay, layout.width), wide, at.x);
         if (top < 2 || left === undefined) continue;
         const box = { left, right: left + wide, top, bottom };
-        const bubble = { ...box, lines, size, tail: at.isOne ? tailTo(at.x, box) : "" };
+        const hasTail = at.isOne && !pointsAtOtherClient(layout, about.find(isClient), at.x, box);
+        const bubble = { ...box, lines, size, tail: hasTail ? tailTo(at.x, box) : "" };
         if (!at.isOne || bubble.tail !== "") return bubble;
         distant ??= bubble;
       }
   return distant ?? placeBelow(layout, text, at.x);
+}
+
+/**
+ * Return whether a sideways tail would pass above a client's line, and point at another client.
+ * @param {Layout} layout @param {string | undefined} client @param {number} x the line's @param {Box} box
+ */
+function pointsAtOtherClient({ clients, busY }, client, x, { left, right, top, bottom }) {
+  const own = clients[client ?? ""];
+  if (!own || (x > left && x < right) || (top + bottom) / 2 >= busY) return false;
+  return Object.values(clients).some((other) => (other.x - own.x) * (other.x - x) < 0);
 }
 
 /** Find a place below the logs, for when several candidates fill the strip. @param {Layout} layout @param {string} text @param {number} x @returns {Bubble | null} */
