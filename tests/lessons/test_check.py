@@ -136,6 +136,7 @@ BREACHES: dict[str, tuple[str, int, str]] = {
     "a need nobody teaches": (SMALL.replace("needs: []", "needs: [magic]"), 6, "teaches 'magic'"),
     "a belief without a quiz": (SMALL.replace(QUIZ, ""), 6, "no quiz asks about M-REPL-INSTANT"),
     "too large a scene": (SMALL.replace("scene: plain", "scene: large"), 8, "more than 7 nodes"),
+    "too many logs": (SMALL.replace("scene: plain", "scene: given"), 8, "more than 7 nodes"),
     "a scene in no words": (SMALL.replace("scene: plain", "scene: busy"), 1, "needs a title and an `about`"),
     "a command that is refused": (
         SMALL.replace(RUN, RUN.replace('"write y 1"', '"kill B", "kill B"')), 0, "stopped early",
@@ -150,6 +151,8 @@ def test_every_rule_catches_who_breaks_it(tmp_path: Path, what: str) -> None:
     assert text != SMALL
     (tmp_path / "scenes").mkdir()
     (tmp_path / "scenes/busy.yaml").write_text('title: Busy\nscript: [ "load writes 0.2/s" ]\n')
+    logs = {name: [1] for name in "ABCDEFGH"}
+    (tmp_path / "scenes/given.yaml").write_text(f"title: Given\nabout: Many.\nlogs: {logs}\n")
     (tmp_path / "scenes/large.yaml").write_text("title: Large\nabout: Many.\nsettings: { nodes: 9 }\n")
     found = findings(tmp_path, text, seed_count=2 if "every seed" in says or rule == 4 else 1)
     assert [each for each in found if each.rule == rule and says in each.says], found

@@ -217,7 +217,7 @@ def scenes() -> str:
     def rows(is_used: bool) -> Iterator[tuple[object, ...]]:
         for name, scene in sorted(library.scenarios.items()):
             if (name in used) == is_used and scene.tape is None:
-                yield code(name), scene.settings.get("nodes", 3), scene.title
+                yield code(name), scene.first_settings.nodes, scene.title
 
     return sections((title, table(("id", "nodes", "title"), rows(each))) for title, each in parts.items())
 

@@ -104,7 +104,7 @@ def _shape(library: Library, lesson: Lesson) -> Iterator[BrokenRule]:
         elif scene.title == "Untitled" or not scene.about.strip():
             says = f"the scene {name} needs a title and an `about` that describes it in words."
             yield BrokenRule(file, 1, 1, says)
-        elif int(scene.settings.get("nodes", 3)) > NODES_MAX:
+        elif scene.first_settings.nodes > NODES_MAX:
             yield BrokenRule(file, 1, 8, f"the scene {name} has more than {NODES_MAX} nodes.")
 
 
