@@ -20,7 +20,7 @@ function say(text) {
 function factsOf({ entries, editedAtMs }) {
   const minutes = entries.reduce((sum, { fields, own }) => sum + (fields.minutes ?? own.minutes), 0);
   const time =
-    editedAtMs && new Date(editedAtMs).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });
+    editedAtMs && new Date(editedAtMs).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
   return [counted(entries.length, "item"), `${+minutes.toFixed(1)} min`, time].filter(Boolean).join(" · ");
 }
 
