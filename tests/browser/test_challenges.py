@@ -84,7 +84,7 @@ def test_the_read_menu_sends_one_read_elsewhere(learner: Learner) -> None:
     visitor.say("cut A C")
     visitor.write("x", "1")
     expect(visitor.client("1")).to_contain_text("x=1 OK")
-    for node, says in (("A", "x is 1"), ("C", "x: nothing")):
+    for node, says in (("A", "x is 1"), ("C", "x is 1, then nothing")):
         visitor.options("read").get_by_label("Read from").select_option(node)
         visitor.press("Read")
         expect(visitor.client("1")).to_contain_text(says)

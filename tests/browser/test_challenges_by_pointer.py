@@ -72,7 +72,7 @@ def backwards(player: Player) -> None:
     player.choose("C", "Isolate")
     player.ask("write", "x=1 OK")
     player.ask("read", "x is 1", "A")
-    player.ask("read", "x: nothing", "C")
+    player.ask("read", "then nothing", "C")
 
 
 def nobody_said_ok(player: Player) -> None:
