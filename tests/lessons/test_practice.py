@@ -55,7 +55,7 @@ CLAIMS = {
     r"At index (\d), (\w) had": r"log(\2).kept == \1 - 1 and node(\2).discarded > 0",
     r"index (\d), so they matched up to there\. (\w)'s log ended": r"log(\2).last == \1 + 1",
 }
-"""What an explanation's words claim about the end of its run."""
+"""The conditions that must hold at the end of a run, by the words in its explanation."""
 
 
 def check_reason(found: MeasuredQuestion, reason: str) -> None:

@@ -65,13 +65,13 @@ def test_every_generated_part_is_on_one_page() -> None:
     assert sorted(used) == sorted(reference.PARTS)
 
 
-SECONDS = {"s": 1, "minutes": 60, "hours": 3600, "days": 86_400}
+SECONDS = {"s": 1, "seconds": 1, "minutes": 60, "hours": 3600, "days": 86_400}
 UNITS = {"": 1, "KiB": 1024, "MiB": 1024**2, **SECONDS}
 
 
 def test_limits_are_those_of_the_code() -> None:
-    """Each row of a table in limits.md has the value of the name beside it."""
-    page = (ROOT / "docs/limits.md").read_text("utf-8")
+    """Each row of a table of limits has the value of the name beside it, which is where the row says."""
+    page = "".join((ROOT / "docs" / name).read_text("utf-8") for name in ("limits.md", "database.md"))
     tables = re.findall(r"\| in the code \|\n.*\n((?:\|.*\n)+)", page)
     rows = [line.split(" | ") for table in tables for line in table.splitlines()]
     assert len(rows) > 20
@@ -84,6 +84,8 @@ def test_limits_are_those_of_the_code() -> None:
             assert int(amount) == int(digits), name
             continue
         owner, _, attribute = f"server.{name}".rpartition(".")
+        module = ROOT.joinpath(*filter(str.islower, owner.split(".")))
+        assert module.is_dir() or module.with_suffix(".py").is_file(), f"{name} has moved."
         found = pkgutil.resolve_name(owner)
         value = getattr(found() if isinstance(found, type) else found, attribute)
         scale = 1e-6 if "_us" in attribute.lower() else SECONDS["days"] if "DAYS" in attribute else 1

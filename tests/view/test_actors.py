@@ -1,4 +1,4 @@
-"""What the state says about actors and majorities, so that the page needn't work it out."""
+"""The state lists actors and majorities, so that the page needn't work them out."""
 
 import pytest
 

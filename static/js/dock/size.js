@@ -1,4 +1,4 @@
-/** Where the dock's view opens, and the handle that resizes it: beside the playground's picture on a laptop, or else below. */
+/** Places and resizes the dock's view: beside the playground's picture on a laptop, or else below. */
 import { isShortcut, make, upTo } from "../core/dom.js";
 import { kept } from "../core/kept.js";
 import { clamp } from "../diagram/svg.js";

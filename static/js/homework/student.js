@@ -154,7 +154,7 @@ const refresh = saying("news", async () => {
   if (ownKey() === "") return show(false);
   await enter("record", ownKey()).catch((problem) => {
     if (problem.reason === "gone") return leave("Your record has been removed from this homework.");
-    // What they wrote in this browser stays, until they or somebody else enters.
+    // Keep their work in this browser: they may come back with the new code.
     if (problem.reason === "replaced") show(false);
     throw problem;
   });

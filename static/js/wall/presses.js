@@ -115,7 +115,7 @@ export class Presses {
   async #askOrGoOn(action, fields, atMs) {
     const { position } = this;
     const { item } = position.shown ?? {};
-    /** Where we went without an answer. @type {SpareSlide | null | undefined} */
+    /** The slide that we showed after the timeout. @type {SpareSlide | null | undefined} */
     let guess;
     const asking = this.#inTurn(async () => {
       if (guess !== undefined) return null;
