@@ -119,10 +119,26 @@ def test_three_weeks_of_a_course(stored: School, tmp_path: Path, capsys: pytest.
     assert [(each["before"], each["after"]) for each in check["topics"]] == [(1, 1), (0, 1), (0, 1), (0, 0)]
     assert (check["higher"], check["same"], check["lower"]) == (1, 1, 0)
 
-    teacher.change(items=[SMALL, LOSS, LAB])
+
+@pytest.mark.slow
+def test_an_item_that_is_taken_out_leaves_the_check_until_it_comes_back(school: School) -> None:
+    school.add_our_lessons()
+    teacher = Teacher(school.app, WAIT, has_check=True, check_seed=7)
+    ada, bo = school.student(teacher), school.student(teacher)
+    for each in (ada, bo):
+        hand_in(teacher, each, 0)
+        hand_in(teacher, each.report(WAIT, done=["q1", "q2"]), 2)
+    teacher.change(LOSS)
+    for each in (ada, bo):
+        hand_in(teacher, each, 1)
+    hand_in(teacher, ada.report(LOSS, done=["q1"]), 0)
+    check = teacher.results()["check"]
+    assert (len(check["topics"]), check["both"], check["only_before"]) == (4, 2, 0)
+
+    teacher.change(items=[LOSS])
     rest = teacher.results()["check"]
     assert (rest["topics"], rest["both"], rest["only_before"]) == (check["topics"][2:], 1, 1)
-    teacher.change(items=[SMALL, WAIT, LOSS, LAB])
+    teacher.change(items=[WAIT, LOSS])
     assert teacher.results()["check"] == check
 
 
