@@ -36,7 +36,9 @@ def opening_order(library: Library, title: str, questions: Sequence[HomeworkQues
         step = lesson and lesson.step(question["step"])
         if lesson and step and question["missed"] and not question["is_earlier"] and len(entries) < STEPS:
             item = Item("question" if lesson.kind == "interview" else "lesson", lesson.id, (step.id,))
-            entry = Entry(item, step.title[:TITLE_CHARACTERS_MAX], STEP_MINUTES, _notes(question))
+            # A practice question's own title is only its number.
+            name = f"{step.title}: {lesson.title}" if lesson.kind == "practice" else step.title
+            entry = Entry(item, name[:TITLE_CHARACTERS_MAX], STEP_MINUTES, _notes(question))
             entries.setdefault(item, (place, entry))
     if not entries:
         return None

@@ -13,6 +13,7 @@ from server.__main__ import main
 from server.homework import items, topics
 from server.homework.opening import this_weeks
 from server.lessons.library import Library
+from server.lessons.practice.generation import OPTION_IDS
 from server.lessons.practice.kinds import PRACTICE_KINDS
 from server.rooms.catalogue import Catalogue
 from server.rooms.transfer import DAY_SECONDS
@@ -163,6 +164,15 @@ def test_the_next_lecture_opens_with_this_weeks_questions() -> None:
     for wall in (13, 15):
         found = this_weeks(questions, {"old": 7, "now": 14, "next": 21}, wall)
         assert [each["item"] for each in found] == ["now", "undated"]
+
+
+@pytest.mark.slow
+def test_an_opener_names_the_subject_of_a_practice_question(school: School) -> None:
+    school.add_our_lessons()
+    teacher = Teacher(school.app, WAIT)
+    for option in OPTION_IDS[:2]:
+        school.student(teacher).report(WAIT, answers={"q1": option})
+    assert teacher.results()["opening"]["order"][1]["title"] == "Question 1: How long does the OK wait?"
 
 
 def test_a_bad_due_time_or_a_stale_form_changes_nothing(stored: School) -> None:

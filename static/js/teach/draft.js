@@ -11,6 +11,8 @@ import { saveFile } from "../core/dom.js";
 
 /** The same as in `server/lectures/order.py`. */
 const TITLE_CHARACTERS_MAX = 170;
+/** File systems allow 255 bytes, and a character takes up to four. */
+const FILE_NAME_CHARACTERS_MAX = 55;
 const COPY = " (copy)";
 const LINKED = "#order=";
 
@@ -85,12 +87,17 @@ export async function read(content, bytesMax = Infinity) {
   return { draft: { head, entries }, file };
 }
 
+/** @param {Draft} draft */
+export function fileNameOf({ head }) {
+  const words = (head.title ?? "").toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ["lecture"];
+  return `${[...words.join("-")].slice(0, FILE_NAME_CHARACTERS_MAX).join("")}.yaml`;
+}
+
 /** Download a draft. @param {Draft} draft */
 export async function saveAsFile(draft) {
-  const name = (draft.head.title ?? "").toLowerCase().match(/[a-z0-9]+/g) ?? ["lecture"];
   // JSON is a valid file too, so the draft can be saved even if the server is gone or refuses it.
   const { file } = await read(textOf(draft)).catch(() => ({ file: textOf(draft) }));
-  saveFile(`${name.slice(0, 8).join("-")}.yaml`, new Blob([file], { type: "application/yaml" }));
+  saveFile(fileNameOf(draft), new Blob([file], { type: "application/yaml" }));
 }
 
 /** Return a link that holds the whole draft. It's in the fragment, so no server limits its length. @param {Draft} draft */

@@ -1,5 +1,6 @@
 /** The drafts that this browser keeps. Each has a key of its own, which lists its versions with the current one last. */
 import { Kept, keptInTab } from "../core/kept.js";
+import { textOf } from "./draft.js";
 
 /** @import { Draft } from "./draft.js" */
 /** @typedef {Draft & {editedAtMs?: number}} Version up to 0.3.0, it had no time */
@@ -58,7 +59,8 @@ export function storeDraft(id, draft, keepsLast = false) {
     const kept = versions.filter((each, place) => !each.editedAtMs || place >= versions.length - EARLIER_MAX);
     return storage.set(nameOf(id), JSON.stringify([...kept, { ...draft, editedAtMs }]));
   };
-  return (keepsLast && !!last && !isEmpty(last) && write([...earlier, last])) || write(earlier);
+  const isWorthKeeping = keepsLast && !!last && !isEmpty(last) && textOf(last) !== textOf(draft);
+  return (isWorthKeeping && write([...earlier, last])) || write(earlier);
 }
 
 /** @param {string} id */
