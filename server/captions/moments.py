@@ -176,7 +176,8 @@ class Moments(OperationMoments):
             self._then(missed["text"], missed["place"], end_us(missed) + self._scaled(CRASH_US), tone="bad")
         if self._state["shards"]:
             return  # With several shards, each waits by itself.
-        node = next((name for name in silent if (self._replica(name) or {}).get("role") == "leader"), "")
+        replicas = replicas_of(self._state, 0)  # With a replication factor, a node may have none.
+        node = next((name for name in silent if name in replicas and replicas[name]["role"] == "leader"), "")
         if not node:
             return
         others = [

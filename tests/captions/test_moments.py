@@ -61,6 +61,14 @@ def test_nodes_that_die_together_are_named_together() -> None:
     assert captions("wait 1s, kill B, kill C")[0] == "B and C lose power."
 
 
+@pytest.mark.parametrize(
+    ("script", "says"),
+    [("kill E", "E loses power."), ("pause E", "E freezes."), ("kill E, kill A", "A and E lose power.")],
+)
+def test_a_node_without_a_replica_can_fall_silent(script: str, says: str) -> None:
+    assert captions(f"wait 1s, {script}", "nodes: 5, replication-factor: 3")[0].startswith(says)
+
+
 def test_writes_that_are_dropped_in_two_steps_are_told_once() -> None:
     script = "cut A C, write x 1, write x 2, wait 2s, kill A, wait 1s, promote C"
     told = [text for text in captions(script, "failover: manual, jitter: 0") if "drops" in text]
