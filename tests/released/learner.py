@@ -54,8 +54,9 @@ def choose(page: Page) -> None:
 
 def open_lesson(page: Page, client: Client, address: str) -> Tab:
     """Open a lesson's page, and return a second tab on its room. The page stores what that tab achieves."""
-    open_cluster(page, address)
-    expect(page.locator("#lesson-body")).to_be_visible()
+    page.goto(address)
+    # A step with a poster draws no diagram until something is played.
+    expect(page.locator("body[data-connection=open] #lesson-body")).to_be_visible()
     tab = Tab(client, "lesson")
     tab.until(lambda keyframe: keyframe["lesson"] and address.endswith(f"/{keyframe['lesson']['id']}"))
     return tab
