@@ -61,7 +61,8 @@ def work(page: Page) -> dict[str, Any]:
     explain(page, "It has to <travel> first.")
     pass_stage(page, "/lab/copy", "# My own – “first” try")
 
-    checked = set_and_join(page, "Week 2", "lessons/mine", "has_check")
+    # The check has no question about the author's own lesson.
+    checked = set_and_join(page, "Week 2", "lessons/mine", "lessons/lag", "has_check")
     page.locator("#check fieldset input").first.check()
     begun = set_and_join(page, "Week <3>", "lessons/mine", "lab/copy")
     pass_stage(page, f"{begun}/lab/copy", "# For the homework")
