@@ -484,6 +484,9 @@ def test_three_weeks_with_a_restart_and_a_lost_code(campus: Campus, tmp_path: Pa
 
     press(teacher, "Refresh")
     expect(teacher.locator("#students .verdict")).to_have_text("✓ Finished · late")
+    teacher.emulate_media(media="print")
+    expect(teacher.locator("#student-news code")).to_be_hidden()
+    teacher.emulate_media(media="screen")
     with teacher.expect_download() as download:
         press(teacher, "Marks for a gradebook")
     assert '"s1234567","",33' in Path(download.value.path()).read_text("utf-8")
