@@ -47,6 +47,8 @@ class WhyFrame(TypedDict):
     """The positions of the causes among the run's commands; empty if the room can't play the other run."""
     from_us: int
     until_us: int
+    operation: int | None
+    """The read or write that the answer is about."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +63,7 @@ class Explanation:
     positions: tuple[int, ...] = field(default=(), repr=False)
     from_us: int = field(default=0, repr=False)
     until_us: int = field(default=0, repr=False)
+    operation: int | None = field(default=None, repr=False)
 
     def __str__(self) -> str:
         return self.says
@@ -70,7 +73,7 @@ class Explanation:
         return {
             "says": self.says, "causes": self.causes, "is_proven": self.is_proven,
             "omitted": list(self.positions) if can_branch else [], "from_us": self.from_us,
-            "until_us": self.until_us,
+            "until_us": self.until_us, "operation": self.operation,
         }  # fmt: skip
 
 
@@ -95,13 +98,13 @@ def explain(
     until_us, count = _extent(run, question)
     given = [each for each in run.commands if each.at_us <= until_us]
     if run.feed is not None:
-        return _unproven(run, given, until_us, "Real servers can't be played again")
+        return _unproven(run, question, given, until_us, "Real servers can't be played again")
     if count <= RUN_EVENTS_MAX and len(given) <= COMMANDS_MAX:
         replays = Replays(run.scenario, given, max(200, len(run.state["operations"])))
         with suppress(OverBudget):
             original = yield from replays.original(until_us, run.event_count - 1)
             return (yield from _proven(replays, original, _outcome(original, question), own))
-    return _unproven(run, given, until_us, "This run is too long to play again without each fault")
+    return _unproven(run, question, given, until_us, "This run is too long to play again without each fault")
 
 
 def _extent(run: Run, question: WhyQuestion) -> tuple[int, int]:
@@ -159,6 +162,7 @@ def _proven(
     return Explanation(
         " ".join(filter(None, (cause, say(outcome.rule), result))), [each.text for each in given], True,
         tuple(positions), given[0].at_us if given else 0, max(outcome.until_us, run.now_us),
+        outcome.operation,
     )  # fmt: skip
 
 
@@ -239,7 +243,9 @@ def _other_settings(scenario: Scenario) -> Iterator[dict[str, str | int | bool]]
 # --- without a proof ---
 
 
-def _unproven(run: Run, given: Sequence[TimedCommand], until_us: int, because: str) -> Explanation:
+def _unproven(
+    run: Run, question: WhyQuestion, given: Sequence[TimedCommand], until_us: int, because: str
+) -> Explanation:
     """Tell the events since the last fault or change."""
     changes = (
         each
@@ -252,4 +258,6 @@ def _unproven(run: Run, given: Sequence[TimedCommand], until_us: int, because: s
         told = [*told[: TOLD_MAX - 1], "…", told[-1]] if last else told[-TOLD_MAX:]
     since = f"since “{last.text}”" if last else "last"
     story = f" This is what happened {since}: {' '.join(told)}" if told else ""
-    return Explanation(f"{because}, so no cause is proven.{story}", is_proven=False)
+    event = None if question.sequence is None else run.event(question.sequence)
+    operation = question.operation or (None if event is None else outcomes.operation_in(run, event))
+    return Explanation(f"{because}, so no cause is proven.{story}", is_proven=False, operation=operation)

@@ -17,6 +17,7 @@ from server.language import compile_condition
 from server.narration import reasons
 from server.narration.words import listed, opening
 from server.run.rerun import Rerun
+from server.run.run import Run
 
 GRACE_US = 15_000_000
 """An event that comes this much later in another run still counts: a delay prevents nothing."""
@@ -43,6 +44,8 @@ class AskedOutcome:
     """A condition that has to watch the other run from its start, in place of `happens`."""
     is_unremarkable: bool = False
     """True if no setting is worth naming for it."""
+    operation: int | None = None
+    """The read or write that it's about."""
 
 
 def of_news(run: Rerun) -> AskedOutcome:
@@ -161,14 +164,15 @@ def of_operation(run: Rerun, operation: Life) -> AskedOutcome:
         operation.called_us,
         grace_us,
         is_unremarkable=fate in ("under way", "read"),
+        operation=operation.operation,
     )
 
 
-def _is_stale(run: Rerun, read: Life) -> bool:
+def _is_stale(run: Run, read: Life) -> bool:
     return (judgement := run.judges.read(read.operation)) is not None and judgement.stale
 
 
-def _fate(run: Rerun, operation: Life) -> str:
+def _fate(run: Run, operation: Life) -> str:
     """Return what has become of an operation, without the details that chance decides."""
     if operation.operation in run.judges.lost:
         return "lost"
@@ -234,7 +238,7 @@ _ANY_NODE = (events.PreVoteStarted, events.ElectionStarted, events.VoteGranted, 
 
 def of_event(run: Rerun, event: Event) -> AskedOutcome:
     """Return the outcome that an event is, or is a step of."""
-    if (operation := run.judges.life(_operation_in(run, event) or 0)) is not None:
+    if (operation := run.judges.life(operation_in(run, event) or 0)) is not None:
         return of_operation(run, operation)
     if isinstance(event, events.LeaderStarted) and run.account.family.has_log:
         return _of_takeover(run, event)
@@ -266,7 +270,7 @@ def _sentences(text: str) -> list[str]:
     return re.split(r'(?<=\.) (?=(?:[^"]*"[^"]*")*[^"]*$)', text)
 
 
-def _operation_in(run: Rerun, event: Event) -> int | None:
+def operation_in(run: Run, event: Event) -> int | None:
     """Return the operation that an event has lost, or is about."""
     if (lost := run.write_lost_at(event.sequence)) is not None:
         return lost

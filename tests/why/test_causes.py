@@ -5,7 +5,9 @@ import re
 import pytest
 
 from server import Cluster, CommandRefused
+from server.run.run import Run
 from server.why import explanation, search
+from server.work import finish
 
 SEMI_SYNC = "set rpl_semi_sync_source_enabled ON"
 
@@ -172,3 +174,16 @@ def test_a_write_that_would_hang_at_the_old_leader_too_keeps_its_own_cause():
     failover = "kill A; wait 1s; promote B; rejoin C; wait 1s; write x 1; wait 1s; restart A; wait 2s"
     split = 'set synchronous_standby_names "ANY 1 (*)"; wait 1s; partition B; wait 1s; write x 2; wait 3s'
     assert "and split B off from the rest." in after(f"{failover}; {split}", "postgresql").why().says
+
+
+@pytest.mark.parametrize("limit", [explanation.RUN_EVENTS_MAX, 0], ids=["proven", "too long"])
+def test_an_answer_names_the_write_that_it_is_about(monkeypatch, limit):
+    """The page offers that write step by step, from its request to its OK."""
+    monkeypatch.setattr(explanation, "RUN_EVENTS_MAX", limit)
+    run = Run()
+    run.command("write y 1")
+    run.command("write x 7")
+    run.advance(800_000)
+    told = [each for each in range(run.event_count) if "x=7" in (run.caption_of(each) or "")]
+    answers = [finish(explanation.explain(run, explanation.WhyQuestion(each))) for each in told]
+    assert [each.frame(can_branch=False)["operation"] for each in answers] == [2, 2, 2, 2]

@@ -2888,6 +2888,8 @@ interface Cause {
   omitted: number[];
   from_us: number;
   until_us: number;
+  /** The read or write that the answer is about. */
+  operation: number | null;
 }
 
 /** The settings for some rows that a person has typed. */

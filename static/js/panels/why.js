@@ -54,16 +54,12 @@ export async function explanation(page, close, sequence, operation) {
     draw();
   };
   const toggle = makeButton("Show indexes and terms", turn, small);
-  const write = writeOf(page, sequence, operation);
   const says = make(
     "p.why-answer",
     { tabIndex: -1 },
     proof ? "Playing the run again to find the cause…" : "",
   );
-  const actions = make(
-    "div.why-actions",
-    ...(write ? [trackWrite(page, write.id, operationWords(write), small.className)] : []),
-  );
+  const actions = make("div.why-actions");
   const list = make("ol.chain");
   const details = make(
     "details.why-details",
@@ -109,7 +105,10 @@ export async function explanation(page, close, sequence, operation) {
     } else {
       says.replaceChildren(...marked(cause.says));
       if (cause.omitted.length > 0 && document.body.dataset.page === "play")
-        actions.prepend(withoutButton(page, cause));
+        actions.append(withoutButton(page, cause));
+      const asked = page.store.newest?.operations[cause.operation ?? ""];
+      if (asked && asked.kind !== "read")
+        actions.append(trackWrite(page, asked.id, operationWords(asked), small.className));
     }
     if (says.isConnected) announce(says.textContent ?? "");
   }
@@ -131,14 +130,6 @@ function withoutButton(page, { omitted, from_us, until_us }) {
     title: "Play the same run without this cause. Undo brings this one back.",
   });
   return button;
-}
-
-/** Return the write that an explanation is about, if it is. @param {Page} page @param {number | null} sequence @param {number} [operation] */
-function writeOf({ store }, sequence, operation) {
-  const changes = store.steps.find((step) => step.sequence === sequence)?.patches ?? [];
-  const id = operation ?? changes.find(([, path]) => path[0] === "operations")?.[1][1] ?? "";
-  const found = store.newest?.operations[id];
-  return found?.kind === "read" ? undefined : found;
 }
 
 /** @param {Reason} reason */
