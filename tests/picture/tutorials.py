@@ -41,7 +41,7 @@ def first_write(app: SteppedApp) -> Iterator[str]:
     press(app, "Write x=2", until="Step 2 of 2")
     yield "write-ok"
     press(app, "Kill leader", until="Told OK, then lost")
-    press(app, "Read x", until="You read x=1")
+    press(app, "Read x", until="You get x=1 from B")
     yield "write-lost"
     press(app, "Try it again with Sync", until="B is the new leader")
     app.advance_until(app.page.locator("#script-result[data-tone=good]"))
