@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, Request, expect
+from playwright.sync_api import Browser, Locator, Page, Request, WebSocketRoute, expect
 
 from server.lab.stages import STAGES
 from tests.support import small_lesson
@@ -24,7 +24,7 @@ from tests.support.browser.lab import LabPage
 from tests.support.browser.learner import LONG_MS, Learner, explain
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.browser.pacing import new_context
-from tests.support.browser.visitor import PATIENCE_MS
+from tests.support.browser.visitor import PATIENCE_MS, until
 from tests.support.serving import Server
 
 OWN_WORDS = "Because of carrier pigeons."
@@ -533,3 +533,32 @@ def test_a_full_storage_gets_a_sentence_and_loses_nothing(campus: Campus) -> Non
     expect(page.locator("#outbox")).to_be_hidden()
     page.locator("#to-homework").press("Enter")
     expect(page.locator("dd")).to_have_text("✗ Wrong: At the same moment")
+
+
+@pytest.mark.night
+def test_an_answer_waits_until_a_new_connection_has_its_room(campus: Campus) -> None:
+    """A server refuses requests while it loads the room, though the socket is connected."""
+    page = campus.visit(campus.set_homework("lessons/small")[1])
+    lines: list[WebSocketRoute] = []
+    held: list[str | bytes] = []
+
+    def relay(line: WebSocketRoute) -> None:
+        def receive(text: str | bytes) -> None:
+            is_held = len(lines) > 1 and str(text).startswith("42") and not is_loaded
+            (held.append if is_held else line.send)(text)
+
+        lines.append(line)
+        line.connect_to_server().on_message(receive)
+
+    is_loaded = False
+    page.route_web_socket(re.compile("socket.io"), relay)
+    press(page, "Begin")
+    open_item(page)
+    lines[0].close()
+    until(page, lambda: held)
+    check(page, "at-once", None)
+    expect(page.locator("body")).to_have_attribute("data-connection", "lost")
+    is_loaded = True
+    for text in held:
+        lines[-1].send(text)
+    expect(page.locator(".quiz")).to_have_attribute("data-result", "wrong")

@@ -116,20 +116,22 @@ export function connect(listener, page = document.body.dataset.page) {
   let isClosed = false;
   /** Why the server has closed the connection, until it shows the run again. */
   let interruption = "";
-  let isLoading = false;
+  /** @type {ConnectionStatus} */
+  let status = "connecting";
+  /** @param {ConnectionStatus} next @param {string} says */
+  const tell = (next, says) => listener.status((status = next), says);
   // Undo takes back everything that one press has sent.
   for (const kind of ["click", "keydown", "change"]) addEventListener(kind, () => press++, true);
   openSocket("/", auth).then(
     (opened) => (isClosed ? opened.disconnect() : listen((socket = opened))),
-    () => listener.status("lost", outageWords()),
+    () => tell("lost", outageWords()),
   );
 
   /** @param {ClientSocket} socket */
   function listen(socket) {
-    socket.on("connect", () => interruption || listener.status("open", ""));
     socket.on("disconnect", (reason) => {
       if (isClosed) return;
-      listener.status("lost", interruption || outageWords());
+      tell("lost", interruption || outageWords());
       // The client library doesn't reconnect by itself after the server has disconnected it.
       if (reason === "io server disconnect") setTimeout(() => isClosed || socket.connect(), 1000);
     });
@@ -137,24 +139,23 @@ export function connect(listener, page = document.body.dataset.page) {
       routeBy(key);
       socket.io.opts.query = routing();
     });
-    socket.on("connect_error", () => listener.status("lost", outageWords()));
+    socket.on("connect_error", () => tell("lost", outageWords()));
     socket.on("room.interrupted", ({ says }) => (interruption = says));
     socket.on("room.loading", ({ says }) => {
       interruption = "";
-      isLoading = true;
-      listener.status("loading", says);
+      tell("loading", says);
     });
     socket.on("keyframe", (keyframe) => {
-      if (interruption || isLoading) listener.status("open", "");
+      // A socket connects before its room is loaded, and until then every request is refused.
+      if (status !== "open" && !isClosed) tell("open", "");
       interruption = "";
-      isLoading = false;
       listener.keyframe(keyframe);
     });
     socket.on("frame", (frame) => listener.frame(frame));
     socket.on("room.closed", ({ says }) => {
       isClosed = true;
       socket.disconnect();
-      listener.status("closed", String(says));
+      tell("closed", String(says));
     });
   }
 
