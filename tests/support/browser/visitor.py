@@ -360,11 +360,11 @@ def keep_messages(page: Page) -> None:
     }""")
 
 
-def until(page: Page, is_so: Callable[[], object]) -> None:
+def until(page: Page, is_so: Callable[[], object], timeout_ms: int = PATIENCE_MS) -> None:
     """Wait until `is_so` returns true, for conditions that no locator can express.
 
     (`wait_for_function` needs `eval`, which our content security policy forbids.)"""
-    end = monotonic() + PATIENCE_MS / 1000
+    end = monotonic() + timeout_ms / 1000
     while not is_so():
         assert monotonic() < end, "this never came true"
         page.wait_for_timeout(30)

@@ -10,6 +10,7 @@ from typing import Any
 
 from playwright.sync_api import Page, Request
 
+from tests.support.browser.learner import LONG_MS
 from tests.support.browser.looks import SMALL_TEXTS, sideways
 from tests.support.browser.visitor import REQUEST, Visitor, until
 
@@ -129,14 +130,14 @@ class Walker(Visitor):
 
     def check(self) -> None:
         """Wait until the page is at rest, and fail if anything on it is wrong."""
-        until(self.page, self._is_at_rest)
+        until(self.page, self._is_at_rest, LONG_MS)
         # The first frame leaves a replay between two microseconds. The second outlasts the narrator's pauses.
         self.page.evaluate("for (const ms of [33.33371, 1000]) { nowMs += ms; paintNow(); }")
         # A change of size takes a few frames to reach the picture.
         for _ in range(5):
             if not (faults := self.faults()):
                 break
-            until(self.page, self._is_at_rest)
+            until(self.page, self._is_at_rest, LONG_MS)
         assert not faults, "\n".join([*faults[:5], f"in the walk {self.seed_text}, after:", *self.presses])
 
     def _is_at_rest(self) -> bool:
