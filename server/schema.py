@@ -229,6 +229,21 @@ class ReplicaState(TypedDict):
     """Only there in a run without leaders, once it has had a request."""
     semi_sync: ConditionState | None
     """The followers that this leader's semi-sync waits for, unless its settings say it."""
+    unsent: NotRequired[UnsentState]
+    """Only there while this leader has writes whose copies wait for the `send-delay`."""
+
+
+class UnsentState(TypedDict):
+    """The entries that a leader hasn't sent yet."""
+
+    first_index: int
+    last_index: int
+    since_us: int
+    """When the first of them was queued."""
+    leaves_us: int
+    """When the first of them will be sent."""
+    dropped_us: int | None
+    """When the leader died with them. They're then shown until it restarts, or another node leads."""
 
 
 class InfoState(TypedDict):

@@ -267,7 +267,7 @@ PEERS = Family(
         "semi-sync-timeout", "cancel", "standby-writes", "apply-delay", "session", "batch", "window",
         "keep-log", "capacity", "retries", "discovery", "fencing", "vote-check", "majority",
         "truncate-on-rejoin", "commit-only-own-term", "lease-step-down", "idempotent-retries", "pre-vote",
-        "log-format",
+        "log-format", "send-delay",
     ),
     unused_because="every node runs a program, and there's no log",
     shards_refusal="With a program, every node has all the keys: it can't have shards.",

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from server.cluster.events import RollingRestartEnded, RollingRestartStarted, ShutdownStarted
 from server.cluster.limits import MILLISECOND, SECOND
 from server.cluster.messages import NodeId
+from server.cluster.role import LeaderRole
 
 if TYPE_CHECKING:
     from server.cluster.machine import Node
@@ -40,6 +41,8 @@ class Shutdown:
         node.shutdown = self
         node.record(ShutdownStarted(node.name))
         for replica in list(node.replicas.values()):
+            if isinstance(replica.role, LeaderRole):
+                replica.role.send_queue.release_all()
             replica.begin_stop()
         self._look()
 

@@ -10,9 +10,11 @@ from server.cluster.messages import (
     AppendEntriesReply,
     ClientRequest,
     InstallSnapshot,
+    LogEntry,
     NodeId,
     RequestVoteReply,
 )
+from server.cluster.send_queue import SendQueue
 
 if TYPE_CHECKING:
     from server.cluster.clock import SpeedChange
@@ -110,6 +112,10 @@ class Role:
         """Return the highest index that may be applied, which makes entries readable here."""
         return 0
 
+    def sendable(self, index: int) -> int:
+        """Return how much of the log up to `index` other nodes may get by now."""
+        return index
+
     def stop(self) -> None:
         """End the role: cancel its timers."""
 
@@ -117,9 +123,25 @@ class Role:
 class LeaderRole(Role):
     """The base of every family's leader."""
 
+    def __init__(self, replica: Replica) -> None:
+        super().__init__(replica)
+        self.send_queue = SendQueue(self)
+
     def start(self, how: str, votes: tuple[NodeId, ...]) -> None:
         """Begin to lead."""
         raise NotImplementedError
+
+    def on_released(self, entries: tuple[LogEntry, ...]) -> None:
+        """Send the followers the entries that have left the send queue."""
+        raise NotImplementedError
+
+    def sendable(self, index: int) -> int:
+        """Return how much of the log up to `index` has left the send queue."""
+        return min(index, self.send_queue.sendable_index)
+
+    def stop(self) -> None:
+        """Cancel the send queue's timer."""
+        self.send_queue.stop()
 
 
 class Retired(Role):

@@ -199,6 +199,7 @@ class Settings:
     logs: str = NO_LOGS
     terms: str = HIGHEST
     elections: str = "automatic"
+    send_delay_us: int = 0
 
     @property
     def routing(self) -> Routing:
@@ -646,6 +647,10 @@ _TABLE = (
             minimum=0, maximum=60 * SECOND, per_node=True),
     Setting("apply", "apply_us", "time", "How long it takes to apply an entry, which makes it readable.",
             minimum=0, maximum=60 * SECOND, per_node=True),
+    Setting("send-delay", "send_delay_us", "time",
+            "How long a leader keeps a write before it sends it to its followers. A copy that hasn't left "
+            "dies with the leader. Heartbeats and votes don't wait.",
+            minimum=0, maximum=60 * SECOND),
     Setting("batch", "batch", "number", "The most entries in one message.",
             minimum=1, maximum=256),
     Setting("window", "window", "number",

@@ -152,6 +152,10 @@ _SENTENCES: dict[type[Event], _Sentence] = {
         else f"{event.node} would vote for {event.candidate}."
     ),
     events.PreVoteEnded: lambda event: f"{event.node} stops asking who would vote for it.",
+    events.CopiesQueued: lambda event: (
+        f"{event.node} will send entry {event.index} in {duration(event.leaves_at_us - event.at_us)}."
+    ),
+    events.CopiesReleased: lambda event: f"{event.node} may now send its log up to entry {event.index}.",
     events.LogsGiven: lambda event: "The nodes start with the given logs.",
     events.ElectionStarted: lambda event: f"{event.node} stands for election in term {event.term}.",
     events.VoteGranted: lambda event: f"{event.node} votes for {event.candidate} in term {event.term}.",

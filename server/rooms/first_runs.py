@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from server.cluster.families import PEERS
 from server.cluster.given_logs import NO_LOGS
+from server.cluster.settings import SECOND, Settings
 from server.playground.recipes import VARIANTS
 from server.run.start import CALM, Start
 from server.run.twin import TWIN
@@ -13,25 +14,31 @@ from server.systems import TEXTBOOK
 
 
 def new_playground(start: Start) -> Start:
-    """Return a start with clients that notice a crash, if it's the textbook's calm start or a recipe.
+    """Return a calm start or a recipe with the settings that suit a person at the buttons.
 
-    Otherwise the first write after a failover goes to the dead leader. The setting is part of the start, so
-    stored rooms, links and lessons keep theirs."""
+    These are part of the start, so stored rooms, links and lessons keep theirs."""
     if start.scenario == CALM and start.settings.get("logs", NO_LOGS) != NO_LOGS:
         start = replace(start, scenario=None)  # Nobody could take a calm start's first write.
     variant = VARIANTS.get(start.scenario or "")
-    if start.scenario != CALM and (variant is None or variant.system != TEXTBOOK.name):
+    if start.scenario != CALM and variant is None:
         return start
-    runs = [start.settings | own for own in start.lanes or [{}]]
-    if any(
-        each.get("system", TEXTBOOK.name) != TEXTBOOK.name or not _OTHER_FAMILY.isdisjoint(each)
-        for each in runs
-    ):
+    system = variant.system if variant else TEXTBOOK.name
+    runs = [{"system": system, **start.settings, **own} for own in start.lanes or [{}]]
+    if any(PEERS.chosen_by in each for each in runs):
         return start
-    return replace(start, settings={"discovery": "connections", **start.settings})
+    settings: dict[str, str | int | bool] = {}
+    is_textbook = all(each["system"] == TEXTBOOK.name and "protocol" not in each for each in runs)
+    if is_textbook:
+        settings["discovery"] = "connections"  # Or the first write after a failover goes to the dead leader.
+    if variant is None:
+        settings["send-delay"] = SEND_DELAY_US
+        if is_textbook and start.settings.get("send-delay", SEND_DELAY_US):
+            settings["operation-timeout"] = Settings().operation_timeout_us + SEND_DELAY_US
+    return replace(start, settings=settings | start.settings)
 
 
-_OTHER_FAMILY = {"protocol", PEERS.chosen_by}
+SEND_DELAY_US = 3 * SECOND
+"""Leaves a person over two seconds between an asynchronous OK and the moment its copies leave."""
 FIRST_COMPARISON = new_playground(
     Start(
         seed=7,

@@ -26,6 +26,7 @@ from server.view.operations import OperationFold
 from server.view.recycling import RecyclingFold
 from server.view.regions import RegionFold
 from server.view.roles import RoleFold
+from server.view.send_queues import SendQueueFold
 from server.view.settings import SettingsFold
 from server.view.shards import ShardSurvey
 
@@ -87,7 +88,7 @@ class StateProjection:
         self._messages = MessageFold(document)
         self._folds = (
             SettingsFold(document), NodeFold(document), LinkFold(document), self._messages, LogFold(document),
-            OperationFold(document), RoleFold(document), RegionFold(document),
+            OperationFold(document), RoleFold(document), RegionFold(document), SendQueueFold(document),
         )  # fmt: skip
         self._shards = ShardSurvey(self.state)
         self._view = ""

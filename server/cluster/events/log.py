@@ -29,6 +29,27 @@ class EntryReceived(Event):
 
 
 @dataclass(slots=True)
+class CopiesQueued(Event):
+    """A leader keeps a new entry from its followers until `leaves_at_us`, because of `send-delay`."""
+
+    name = "copies.queued"
+    node: NodeId
+    shard: int
+    index: int
+    leaves_at_us: int
+
+
+@dataclass(slots=True)
+class CopiesReleased(Event):
+    """The queued entries up to `index` have waited long enough, so their leader may send them."""
+
+    name = "copies.released"
+    node: NodeId
+    shard: int
+    index: int
+
+
+@dataclass(slots=True)
 class LogsGiven(Event):
     """Every replica has received the log that the run starts with, and nobody leads."""
 

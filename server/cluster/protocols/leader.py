@@ -180,12 +180,12 @@ class Leader(LeaderRole):
             index, value = log.last_index + 1, request.value
             if type(value) is FunctionCall:
                 value = self.replica.compute(request.operation, value)
-            self._append(
-                LogEntry(
-                    index, self.replica.term, request.operation_kind,
-                    request.key, value, request.expected, request.operation,
-                )
+            entry = LogEntry(
+                index, self.replica.term, request.operation_kind,
+                request.key, value, request.expected, request.operation,
             )  # fmt: skip
+            self._append(entry)
+            self.send_queue.add(entry)
             self._wait_for_ok(index, source, request)
             self.replica.flush()
 
@@ -273,13 +273,13 @@ class Leader(LeaderRole):
         """Return whether a new node has the whole log, or keeps up with one that grows: it took less than an
         election timeout for what there was when it was last measured (Raft thesis §4.2.1)."""
         progress, log = self.progress[peer], self.replica.log
-        if progress.flushed_index >= log.flushed_index:
+        if progress.flushed_index >= self.sendable(log.flushed_index):
             return True
         if peer not in self.replica.members.learners or progress.flushed_index < progress.goal_index:
             return False
         took_us = self.machine.elapsed_us(progress.goal_set_us)
         was_measured = progress.goal_index > 0
-        progress.goal_index, progress.goal_set_us = log.flushed_index, self.machine.now_us
+        progress.goal_index, progress.goal_set_us = self.sendable(log.flushed_index), self.machine.now_us
         return was_measured and took_us < self.machine.settings.election_timeout_min_us
 
     def _on_rejection(self, source: NodeId, progress: Progress, message: AppendEntriesReply) -> None:
@@ -341,6 +341,11 @@ class Leader(LeaderRole):
             self.replicate_to(peer, progress)
         self._advance()
 
+    def on_released(self, entries: tuple[LogEntry, ...]) -> None:
+        """Send each follower what it may have now."""
+        for peer, progress in self.progress.items():
+            self.replicate_to(peer, progress)
+
     def on_applied(self) -> None:
         """Answer the clients that waited for this entry."""
         self._answer_waiting()
@@ -371,6 +376,7 @@ class Leader(LeaderRole):
     def stop(self) -> None:
         """Cancel the timers. Waiting clients get no answer: this replica can't know whether their writes
         survive."""
+        super().stop()
         if self._heartbeat is not None:
             self._heartbeat.cancel()
         if self._hand_over is not None:
@@ -395,15 +401,17 @@ class Leader(LeaderRole):
         sent."""
         if progress.next_index > self.replica.log.flushed_index:
             return False
+        end_index = self.sendable(self.replica.log.flushed_index)
+        if progress.next_index > end_index:
+            return False
         if progress.next_index <= self.replica.log.snapshot_index and not progress.awaited_index:
             progress.is_probing, progress.awaited_index = True, self.replica.log.snapshot_index
             self.replica.send(peer, self.replica.snapshot())
             return True
         batch = self.machine.settings.batch
-        flushed_index = self.replica.log.flushed_index
         window_end = progress.received_index + self.machine.settings.window
         has_sent = False
-        limit = flushed_index if progress.is_probing or flushed_index < window_end else window_end
+        limit = end_index if progress.is_probing or end_index < window_end else window_end
         while progress.next_index <= limit and not progress.awaited_index:
             batch_end = progress.next_index + batch - 1
             last_index = limit if limit < batch_end else batch_end
@@ -573,6 +581,7 @@ class Leader(LeaderRole):
         self.replica.record(HandOverStarted, successor)
         within_us = self.machine.settings.election_timeout_max_us
         self._hand_over = self.machine.set_timer(within_us, self._end_hand_over)
+        self.send_queue.release_all()
         self._maybe_hand_over()
 
     def _maybe_hand_over(self) -> None:

@@ -75,7 +75,7 @@ class Standbys:
             goal_index = leader.acknowledged_index if self._is_silent(follower) else 0
             if leader.copied_index(follower) < max(goal_index, self._goals.get(follower, 0)):
                 return
-            self._goals[follower] = leader.replica.log.flushed_index
+            self._goals[follower] = leader.sendable(leader.replica.log.flushed_index)
         self._heard_us[follower] = self._machine.now_us
         if self.condition is not None:
             self.review()

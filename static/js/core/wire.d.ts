@@ -738,6 +738,20 @@ interface Replica {
   quorum?: QuorumState;
   /** The followers that this leader's semi-sync waits for, unless its settings say it. */
   semi_sync: ConditionState | null;
+  /** Only there while this leader has writes whose copies wait for the `send-delay`. */
+  unsent?: UnsentState;
+}
+
+/** The entries that a leader hasn't sent yet. */
+interface UnsentState {
+  first_index: number;
+  last_index: number;
+  /** When the first of them was queued. */
+  since_us: number;
+  /** When the first of them will be sent. */
+  leaves_us: number;
+  /** When the leader died with them. They're then shown until it restarts, or another node leads. */
+  dropped_us: number | null;
 }
 
 /** The part of Redis's `INFO` that's about replication. */

@@ -14,7 +14,9 @@ await loadStyles(new URL("../../css/load.css", import.meta.url));
 /** Start a run in which the leader gets more writes than it can handle. @param {Page} page */
 export async function startOverload(page) {
   const system = page.store.newest?.run.system ?? "textbook";
-  if (!(await page.restart({ scenario: CALM, settings: system === "textbook" ? {} : { system } }))) return;
+  // With the playground's wait before sending, the card would measure that instead of the leader.
+  const settings = { ...(system !== "textbook" && { system }), "send-delay": 0 };
+  if (!(await page.restart({ scenario: CALM, settings }))) return;
   const commands = [...OVERLOAD.settings, `load writes ${OVERLOAD.rate}/s by 2`];
   await take(page, { label: "", settings: null, commands, refusal: "" });
 }

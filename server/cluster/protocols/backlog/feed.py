@@ -57,6 +57,12 @@ class Feed:
         self._counted: tuple[tuple[NodeId, ...], tuple[NodeId, ...], int] = (), (), 0
         self._pinged_us = 0
 
+    @property
+    def _end_index(self) -> int:
+        """The end of the stream. It leaves out a master's send queue, unless the snapshot includes that."""
+        log = self.replica.log
+        return max(log.snapshot_index, self.replica.role.sendable(log.last_index))
+
     # --- connecting ---------------------------------------------------------------------------------
 
     def on_psync(self, peer: NodeId, message: Psync) -> None:
@@ -92,7 +98,7 @@ class Feed:
             return
         replica, log = self.replica, self.replica.log
         snapshot = replica.snapshot() if after_index is None else None
-        rest = log.slice((log.snapshot_index if after_index is None else after_index) + 1, log.last_index)
+        rest = log.slice((log.snapshot_index if after_index is None else after_index) + 1, self._end_index)
         link.resync = Resync(link.connection, replica.history, replica.term, snapshot, rest)
         link.is_streaming, link.heard_us = True, self.machine.now_us
         replica.send(peer, link.resync)
@@ -129,7 +135,7 @@ class Feed:
         network = self.machine.simulation.network
         delay_us = RETRANSMIT_US + 2 * network.latency_us(network.link(self.machine.name, peer))
         link.is_checking = True
-        self.machine.set_timer(delay_us, partial(self._check, peer, link, self.replica.log.last_index))
+        self.machine.set_timer(delay_us, partial(self._check, peer, link, self._end_index))
 
     def _check(self, peer: NodeId, link: Downstream, sent_index: int) -> None:
         """Do TCP's job: send again what the network has lost. So a short cut only delays the stream."""
@@ -139,7 +145,7 @@ class Feed:
         received_index = self.replica.peer(peer).received_over(link.connection)
         if received_index is not None:
             link.resync = None
-        if received_index == log.last_index:
+        if received_index == self._end_index:
             link.is_checking = False
             return
         is_held = simulation.network.link(self.machine.name, peer).is_cut or simulation.network.is_by_hand
@@ -150,7 +156,7 @@ class Feed:
                 self.close(peer)
                 return
             elif received_index < sent_index:
-                entries = log.slice(received_index + 1, log.last_index)
+                entries = log.slice(received_index + 1, self._end_index)
                 self.replica.send(peer, StreamedWrites(link.connection, entries, True))
         self._check_later(peer, link)
 

@@ -79,8 +79,14 @@ class Master(LeaderRole):
             self.machine.record(EntryAppended(self.machine.name, replica.shard, entry))
             wait = self._wait_of(request)
             self._unapplied.append(OpenWrite(entry.index, source, request, wait))
+            is_queued = self.send_queue.add(entry)
             replica.on_written()
-            replica.feed.send((entry,), wait is not None)
+            if not is_queued:
+                replica.feed.send((entry,), wait is not None)
+
+    def on_released(self, entries: tuple[LogEntry, ...]) -> None:
+        """Stream the writes, and ask for the replicas' offsets if a client waits for them."""
+        self.replica.feed.send(entries, any(each.wait for each in (*self._waiting, *self._unapplied)))
 
     def _wait_of(self, request: ClientRequest) -> WaitCommand | None:
         settings = self.machine.settings
@@ -179,6 +185,7 @@ class Master(LeaderRole):
 
     def stop(self) -> None:
         """Close the connections of the clients that still wait."""
+        super().stop()
         for write in (*self._waiting, *self._unapplied):
             request = write.request
             self.replica.send(

@@ -106,9 +106,8 @@ class FetchLeader(LeaderRole):
             elif request.replication != "nobody":
                 self._acknowledge(index, source, request)
             self._advance(has_log_changed=True)
-            for node, progress in self.progress.items():
-                if progress.wait is not None:
-                    self._answer_fetch(node)
+            if self._end_index == replica.log.last_index:
+                self._answer_waiting_fetches()
 
     def _append(self, request: ClientRequest) -> int:
         """Append a write and return its index. Only a producer with acks=all can be idempotent."""
@@ -121,6 +120,7 @@ class FetchLeader(LeaderRole):
         entry = LogEntry(index, replica.term, kind, request.key, request.value, None, request.operation)
         log.append(entry)
         replica.record(EntryAppended, entry)
+        self.send_queue.add(entry)
         replica.flush()
         return index
 
@@ -146,6 +146,20 @@ class FetchLeader(LeaderRole):
 
     # --- fetches ----------------------------------------------------------------------------------
 
+    @property
+    def _end_index(self) -> int:
+        """The end of the log, as far as a fetch can see it."""
+        return self.sendable(self.replica.log.last_index)
+
+    def on_released(self, entries: tuple[LogEntry, ...]) -> None:
+        """Answer the fetches that have waited for something new."""
+        self._answer_waiting_fetches()
+
+    def _answer_waiting_fetches(self) -> None:
+        for node, progress in self.progress.items():
+            if progress.wait is not None:
+                self._answer_fetch(node)
+
     def on_fetch(self, node: NodeId, request: Fetch) -> None:
         """Note how far a follower has come, and answer as soon as there's something new for it."""
         replica, log, progress = self.replica, self.replica.log, self.progress[node]
@@ -163,10 +177,10 @@ class FetchLeader(LeaderRole):
             return
         if request != progress.request:
             has_moved = request.last_index != progress.last_index
-            progress.note(request, log.last_index, self.machine.now_us)
+            progress.note(request, self._end_index, self.machine.now_us)
             self._maybe_admit(node)
             self._advance(has_log_changed=has_moved)
-        if request.last_index < log.last_index:
+        if request.last_index < self._end_index:
             self._answer_fetch(node)
         elif progress.wait is None:
             # A higher watermark alone doesn't end the wait, so followers learn of it late (KAFKA-9952).
@@ -184,7 +198,8 @@ class FetchLeader(LeaderRole):
         if index < replica.log.snapshot_index:
             replica.send(node, answer(snapshot=replica.snapshot()))
         else:
-            replica.send(node, answer(replica.log.slice(index + 1, index + self.machine.settings.batch)))
+            last_index = max(index, self.sendable(index + self.machine.settings.batch))
+            replica.send(node, answer(replica.log.slice(index + 1, last_index)))
 
     # --- the high watermark -----------------------------------------------------------------------
 
@@ -235,7 +250,7 @@ class FetchLeader(LeaderRole):
     def _keeps_up(self, node: NodeId) -> bool:
         """Return whether a follower has the whole log, or had caught up within the lag timeout."""
         progress = self.progress[node]
-        if progress.last_index == self.replica.log.last_index:
+        if progress.last_index == self._end_index:
             return True
         since_us = progress.caught_up_us
         return since_us is not None and self.machine.elapsed_us(since_us) <= self._lag_timeout_us
@@ -295,6 +310,7 @@ class FetchLeader(LeaderRole):
 
     def stop(self) -> None:
         """Cancel the timers."""
+        super().stop()
         self.proposal = None
         for timer in (self._lag_check, *(progress.wait for progress in self.progress.values())):
             if timer is not None:

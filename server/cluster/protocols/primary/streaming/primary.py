@@ -82,7 +82,8 @@ class StreamingPrimary(Primary):
             self.replica.retention.confirm(source, message.flushed_index)
         super().on_append_entries_reply(source, message)
         if sender.state == "catchup" and self.is_sending:
-            if message.success and self.progress[source].next_index > self.replica.log.flushed_index:
+            end_index = self.sendable(self.replica.log.flushed_index)
+            if message.success and self.progress[source].next_index > end_index:
                 sender.state = "streaming"
             self.standbys.review()
             self._advance()
