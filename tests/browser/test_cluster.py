@@ -19,7 +19,7 @@ def test_a_read_answers_with_what_was_written(quiet: Visitor) -> None:
     """A client that reads from a follower gets the value that another client wrote."""
     quiet.play()
     quiet.write("k", "7")
-    expect(quiet.log("C")).to_contain_text("readers see k=7")
+    expect(quiet.stored("C")).to_contain_text("k=7")
     options = quiet.options("read")
     options.get_by_label("Client", exact=True).select_option("2")
     options.get_by_label("Read from").select_option("C")
@@ -34,11 +34,11 @@ def test_swap_and_delete(quiet: Visitor) -> None:
     """A swap replaces a key's value, and a delete removes the key from every node."""
     quiet.play()
     quiet.write("k", "1")
-    expect(quiet.log("A")).to_contain_text("readers see k=1")
+    expect(quiet.stored("A")).to_contain_text("k=1")
     quiet.options("write").get_by_label("Only if").fill("1")
     expect(quiet.verb("write")).to_have_text("Write k=2 if 1")
     quiet.press("Write")
-    expect(quiet.log("C")).to_contain_text("readers see k=2")
+    expect(quiet.stored("C")).to_contain_text("k=2")
     quiet.options("write")
     quiet.press("Delete k")
     for node in NODES:

@@ -23,10 +23,10 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     visitor.press("Inspect")  # A low picture leaves out what readers see.
     visitor.say("kill B")
     visitor.write("x", "2")
-    expect(visitor.log("C")).to_contain_text("readers see x=2")
+    expect(visitor.stored("C")).to_contain_text("x=2")
     expect(visitor.log("A").locator(".unreadable:visible")).to_have_text("x=2")
     visitor.press("Cancel x=2")
-    expect(visitor.log("A")).to_contain_text("readers see x=2")
+    expect(visitor.stored("A")).to_contain_text("x=2")
 
     visitor.say("partition A | B C")
     for label in ("Kill primary", "Promote C", "Heal"):

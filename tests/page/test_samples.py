@@ -35,6 +35,7 @@ RUNS: list[tuple[str, dict[str, Any]]] = [
         {},
     ),
     ("system: postgresql\nsettings: {patroni: on, agent-watchdog: on}\nscript: [wait 8s]", {}),
+    ("settings: {send-delay: 3s}\nscript: [write x 1, wait 1500ms]", PLAIN),
     ("settings: {log-format: statements}\nscript: [compute id uuid(), wait 3s]", {}),
     ("system: postgresql\nsettings: {search-index: log}\nscript: [write x 1, wait 1s]", {}),
     ("system: mysql\nscript: [write x 1 to B, wait 1s]", {}),

@@ -7,12 +7,12 @@ import { lastIndex, replicaOf, withoutLosses } from "../core/state.js";
 import { dialectOf, needsSkins, skinOf } from "../core/vocabulary.js";
 import { Clients } from "./clients.js";
 import { ByRoads, Lanes, speakersOf } from "./lanes.js";
-import { fittingCast, layOut, leastHeight, leastWidth } from "./layout.js";
-import { Logs } from "./logs.js";
+import { COLUMNS, COLUMNS_MIN, fittingCast, layOut, leastHeight, leastWidth } from "./layout.js";
 import { hiddenBy } from "./look.js";
 import { Messages } from "./messages.js";
 import { hasWriters, isLimited, Nodes } from "./nodes.js";
 import { Parts } from "./parts.js";
+import { Rows } from "./rows.js";
 import { Sides } from "./sides.js";
 import { askForHeight, keepLegible, Keyed, set, shape } from "./svg.js";
 import { clientsShown } from "./wording.js";
@@ -25,6 +25,9 @@ import { clientsShown } from "./wording.js";
 
 /** With more messages in flight, the logs are drawn a frame after them: together they'd make one long frame. */
 const CROWDED_FROM = 40;
+
+/** The most letters that fit into a narrow cell of a row. */
+const SHORT_LABEL_MAX = 6;
 
 /** Stands in for the logs where they aren't drawn. */
 const NO_LOGS = { draw() {}, boxOf: () => null };
@@ -41,8 +44,8 @@ export class Diagram {
   #areRingsResting = false;
   /** @type {import("./region-row.js").Frame | undefined} */
   #regionFrame;
-  /** How the logs are drawn: as the look asks, once its rows have loaded. @type {Pick<Look, "logs" | "entries">} */
-  #logStyle = { logs: "columns", entries: undefined };
+  /** What `logs` was made for. */
+  #logKind = "";
 
   /** @param {HTMLElement} host @param {() => void} refresh asks for a new setup @param {() => void} redraw asks for another frame */
   constructor(host, refresh, redraw) {
@@ -67,7 +70,7 @@ export class Diagram {
     const [subjects, meters] = [below, above].map((svg) => layer(svg, "subjects"));
     this.logLayer = logs;
     /** @type {LogDrawer} */
-    this.logs = new Logs(logs);
+    this.logs = NO_LOGS;
     const circles = (this.nodes = new Nodes(nodes));
     /** @type {Keyed<RingFigure>} */
     this.rings = new Keyed(makeRing(layer(above, "rings")));
@@ -77,11 +80,14 @@ export class Diagram {
     /** The figures that show the network, which a preview may change. */
     this.network = [new Sides(sides), new Clients(links, clients), new ByRoads(links)];
     this.lanes = new Lanes(links, layer(above, "hubs"));
+    const queues = layer(above, "send-queues");
     this.parts = new Parts(
       {
-        rows: () => import("./rows.js"),
+        columns: () => import("./logs.js"),
+        wholeLogs: () => import("./whole-logs.js"),
         caption: async () => new (await import("./caption.js")).Caption(above),
         pointer: async () => new (await import("./spots.js")).Pointer(glow),
+        unsent: async () => new (await import("./unsent.js")).Unsent(queues),
         flows: async () => new (await import("./flows.js")).Flows(flows),
         work: async () => new (await import("./work.js")).Work(work, circles),
         subjects: async () => new (await import("./subjects/subjects.js")).Subjects(subjects, meters),
@@ -101,7 +107,7 @@ export class Diagram {
   /** Start to load what a look needs. @param {Look} look */
   prepare({ logs, spot, shows, values }) {
     if (shows.length + values.length > 0) this.parts.need("subjects");
-    if (logs === "rows") this.parts.need("rows");
+    if (logs === "columns") this.parts.need("columns");
     if (spot !== null) this.parts.need("pointer");
   }
 
@@ -121,7 +127,8 @@ export class Diagram {
     // The first picture waits for its subjects, because they move everything else.
     const isEarly = hasSubjects(state, setup.look) && !parts.need("subjects") && this.layout === null;
     const isWaiting =
-      (!!state.given && !parts.need("rows")) ||
+      (logsOf(state, setup.look, setup.rowsMax) === "columns" && !parts.need("columns")) ||
+      (!!state.given && !parts.need("wholeLogs")) ||
       (needsSkins(state) && !parts.need("skins")) ||
       (!!state.regions && !parts.need("regions")) ||
       isEarly;
@@ -147,6 +154,7 @@ export class Diagram {
     this.messages.move(timeUs, isPlaying);
     if (!isStill) parts.made.flows?.move(timeUs);
     parts.made.subjects?.move(timeUs);
+    parts.made.unsent?.move(timeUs, isCalm);
     this.#turnRings(view, isCalm);
     return isFinished;
   }
@@ -156,7 +164,7 @@ export class Diagram {
     const { parts, layout: before } = this;
     const state = shownOf(given, setup.look);
     const network = setup.preview?.of(state) ?? state;
-    this.#chooseLogs({ ...setup.look, logs: logsOf(state, setup.look) });
+    this.#chooseLogs(logsOf(state, setup.look, setup.rowsMax), state.given !== undefined);
     const layout = this.#layoutFor(network, setup, isStale);
     parts.made.regions?.figures.draw(state, this.#regionFrame, setup.look);
     for (const figures of [...this.network, this.lanes]) figures.draw(network, layout);
@@ -184,7 +192,10 @@ export class Diagram {
     );
     for (const name of /** @type {const} */ (["work", "flows"]))
       (state.traffic || layout.tray > 0 ? parts.need(name) : parts.made[name])?.draw(state, layout);
-    this.messages.draw(state, layout, isStill, this.lanes.hubsShown(layout), parts.made.subjects);
+    const unsent = hasUnsent(state) ? parts.need("unsent") : parts.made.unsent;
+    unsent?.draw(state, layout);
+    const covers = [...this.lanes.hubsShown(layout), ...(unsent?.boxes ?? [])];
+    this.messages.draw(state, layout, isStill, covers, parts.made.subjects);
     const isCrowded = layout === before && Object.keys(state.messages).length >= CROWDED_FROM;
     if (!isCrowded || this.#areLogsDue) return this.#drawLogs();
     this.#areLogsDue = true;
@@ -192,14 +203,16 @@ export class Diagram {
     return false;
   }
 
-  /** @param {Look} look */
-  #chooseLogs({ logs, entries }) {
-    if (logs === this.#logStyle.logs && entries === this.#logStyle.entries) return;
-    const Drawer = logs === "rows" ? this.parts.need("rows")?.Rows : Logs;
-    if (Drawer === undefined) return;
-    this.#logStyle = { logs, entries };
+  /** @param {Look["logs"]} logs @param {boolean} areGiven */
+  #chooseLogs(logs, areGiven) {
+    const kind = `${logs} ${areGiven}`;
+    if (kind === this.#logKind) return;
+    this.#logKind = kind;
+    const { columns, wholeLogs } = this.parts.made;
     this.logLayer.replaceChildren();
-    this.logs = logs === "none" ? NO_LOGS : new Drawer(this.logLayer);
+    if (logs === "rows") this.logs = new Rows(this.logLayer, areGiven ? wholeLogs : undefined);
+    else if (logs === "columns" && columns) this.logs = new columns.Logs(this.logLayer);
+    else this.logs = NO_LOGS;
   }
 
   /** Finish the picture with the logs and what points at them. */
@@ -237,6 +250,7 @@ export class Diagram {
       clients,
       others: skins?.actors.castOf(state, width),
       subjects: subjects?.castOf(state, look, isExcerpt),
+      hasLongLabels: look.hasRowDetails && hasLongLabels(state),
       positions: hiddenBy(look).includes("positions") ? 0 : skinOf(state)?.positionCount,
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
       hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
@@ -245,13 +259,13 @@ export class Diagram {
   }
 
   /** @param {ClusterState} state @param {Setup} setup @param {boolean} isStale @returns {Layout} */
-  #layoutFor(state, { look, size, isExcerpt }, isStale) {
-    const { logs, entries: columns } = this.#logStyle;
+  #layoutFor(state, { look, size, isExcerpt, rowsMax }, isStale) {
+    const [logs, columns] = [logsOf(state, look, rowsMax), look.entries];
     const replicas = Object.keys(state.nodes).map((id) => replicaOf(state, id));
     const hasRows = logs === "rows" && replicas.some((each) => lastIndex(each) + each.discarded.length > 0);
     // Equal rows would hide what a function is about: the nodes' values.
     const part = look.part ?? (!isExcerpt ? "all" : hasRows && !state.computed ? "rows" : "nodes");
-    const given = state.given && logs === "rows" && this.parts.made.rows?.castOfWhole(state, size.width);
+    const given = state.given && logs === "rows" && this.parts.made.wholeLogs?.castOfWhole(state, size.width);
     const cast = { ...this.#castOf(state, look, size.width, isExcerpt), part, logs, columns, ...given };
     const key = JSON.stringify(cast);
     if (this.layout && !isStale && key === this.#cast) return this.layout;
@@ -292,9 +306,32 @@ export class Diagram {
   }
 }
 
-/** Return how to draw the logs, if the nodes have any. @param {ClusterState} state @param {Look} look */
-const logsOf = (state, { logs }) =>
-  dialectOf(state).hasEquals ? "none" : state.given && logs !== "none" ? "rows" : logs;
+/** Return how to draw the logs, if the nodes have any. @param {ClusterState} state @param {Look} look @param {number} [rowsMax] the most that fit as rows @returns {Look["logs"]} */
+export function logsOf(state, { logs }, rowsMax = Infinity) {
+  if (logs === "none" || dialectOf(state).hasEquals) return "none";
+  if (state.given) return "rows";
+  return Object.keys(state.nodes).length > rowsMax ? "columns" : logs;
+}
+
+/** Return whether copies wait at a leader, or soon will. @param {ClusterState} state */
+const hasUnsent = (state) =>
+  Object.keys(state.nodes).some((node) => replicaOf(state, node).unsent) ||
+  (Number(state.settings["send-delay"]) > 0 &&
+    Object.values(state.messages).some(({ kind }) => kind === "write"));
+
+/** Return whether one of the newest entries has a label that needs a wide cell. @param {ClusterState} state */
+const hasLongLabels = (state) =>
+  Object.keys(state.nodes).some((node) =>
+    replicaOf(state, node)
+      .log.slice(-COLUMNS)
+      .some(({ label }) => label.length > SHORT_LABEL_MAX),
+  );
+
+/** Return whether a log may end before the rows' first column, so that its row needs words. @param {ClusterState} state */
+function hasEarlyEnd(state) {
+  const ends = Object.keys(state.nodes).map((node) => lastIndex(replicaOf(state, node)));
+  return Math.max(...ends) - Math.min(...ends) >= COLUMNS_MIN;
+}
 
 /** Return a state without the losses that a look holds back. @param {ClusterState} state @param {Look} look */
 function shownOf(state, look) {
@@ -318,8 +355,9 @@ function asEquals(state) {
 }
 
 /** Return whether there may be anything for `subjects/` to draw. @param {ClusterState} state @param {Look} look */
-const hasSubjects = (state, { shows, values }) =>
+const hasSubjects = (state, { shows, values, hasRowDetails }) =>
   needsSkins(state) ||
+  (hasRowDetails && hasEarlyEnd(state)) ||
   state.computed !== undefined ||
   shows.length + values.length + Number(state.settings.retries) > 0 ||
   Object.values(state.run.names ?? {}).some((name) => name !== "you") ||

@@ -39,6 +39,10 @@ import { clamp, SCALE_MIN, scaleToFit } from "./svg.js";
  * @property {number} cellRows rows of cells in one log
  * @property {number} columns entries shown of each log, for logs drawn as rows
  * @property {number} aside width beside rows that show whole logs; 0 for others
+ * @property {number} detailsWidth width beside other rows, for their lag and values; 0 if they have none
+ * @property {number} positionsWidth width after that, for a real system's positions
+ * @property {number} rowsHead height above the first row, for the indexes and the clients' answers
+ * @property {number} rowsFoot height below the last row, for a note
  * @property {number} rowPitch from one node's row to the next, for logs drawn as rows; 0 if they aren't
  * @property {number} [sidesY] top of a partition's sides, if each client stands on its own side
  * @property {number} foot height of the regions' names and round trips, below `bottom`; 0 without regions
@@ -124,7 +128,18 @@ export const ANSWERS_HEIGHT = 40;
 const ROWS_NOTE_HEIGHT = 26;
 /** Entries shown of each log, unless a page needs fewer. */
 export const COLUMNS = 8;
+export const COLUMNS_MIN = 3;
 const ROW_PITCH = { least: 24, most: 40 };
+/** Rows with details give up height before the picture is reduced. Indexes and answers share a line. */
+const TIGHT_ROWS = { head: 22, pitch: 20, foot: 18 };
+/** With more tight rows than this, their note gives way too. */
+const NOTED_ROWS_MAX = 4;
+/** The widths beside rows with details: for lag and values, and for each of a real system's positions. */
+const DETAILS_WIDTH = { narrow: 96, wide: 170 };
+const POSITIONS_WIDTH = { one: 170, several: 330, from: 860 };
+/** The least widths of their columns, and the width of the badges and margins. */
+const COLUMN_MIN = { narrow: 56, wide: 74, long: 108 };
+const AROUND_ROWS = 60;
 
 /** @param {number} drop @param {number} ride @param {number} hub @returns {Side} */
 const sideWith = (drop, ride, hub) => ({ drop, ride, hub });
@@ -193,6 +208,7 @@ const BEND = 14;
  * @property {LogStyle} [logs]
  * @property {number} [aside] as in the layout
  * @property {number} [columns] entries to show of each log, for logs drawn as rows
+ * @property {boolean} [hasLongLabels] true if those need wide columns
  */
 /** @typedef {{ meters: number, hasCards: boolean, hasStamps: boolean, hasInside: boolean, hasFaces: boolean, hasIndex: boolean, keyWidth: number }} SubjectCast the room that `subjects/` needs */
 /** @typedef {"columns" | "rows" | "none"} LogStyle a log below each node, all logs as rows below the picture, or neither */
@@ -212,9 +228,10 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
   const inner = Math.max(laneHeight(box, below), below.drop + below.ride + WORDS_REACH);
   const lane = inner + (lanes > 3 ? outerStep(box, below) : 0);
   const details = isBrief ? 0 : LOG_TERMS_HEIGHT + positions * POSITION_PITCH + LOG_LINE_HEIGHT;
+  const rows = rowsOf(cast, size);
   const log = {
     columns: LOG_HEAD_HEIGHT + CELL_PITCH + details,
-    rows: ANSWERS_HEIGHT + rowCount(cast) * ROW_PITCH.least + ROWS_NOTE_HEIGHT,
+    rows: rows.head + rowCount(cast) * rows.pitch + rows.foot,
     none: 0,
   }[part === "nodes" ? "none" : logs];
   const under = Math.max(lanes > 1 ? lane : 0, LABELS_HEIGHT + (hasTrays ? SHARES_HEIGHT : 0));
@@ -227,6 +244,31 @@ function heightsOf(cast, size, lanes, hasOthersRow) {
   const cluster = (hasClients(cast) ? boxes : headroom(cast)) + over + under + foot;
   const sum = 2 * EDGE + log + meters + (part === "rows" ? 0 : cluster);
   return { boxes, over, under, cards, inside, meters, log, sum };
+}
+
+/** Return whether the logs are rows with details. Given logs have their votes in that place. @param {Cast} cast */
+const hasRowDetails = ({ logs, look, aside }) => logs === "rows" && look?.hasRowDetails === true && !aside;
+
+/** Return the least heights of logs as rows. @param {Cast} cast @param {Size} size */
+function rowsOf(cast, { isBrief }) {
+  if (!isBrief || !hasRowDetails(cast))
+    return { head: ANSWERS_HEIGHT, pitch: ROW_PITCH.least, foot: ROWS_NOTE_HEIGHT };
+  return rowCount(cast) > NOTED_ROWS_MAX ? { ...TIGHT_ROWS, foot: 0 } : TIGHT_ROWS;
+}
+
+/**
+ * Divide the width of rows between their columns and their details.
+ * @param {number} width in CSS pixels, so that a picture keeps its columns when it's reduced @param {Cast} cast
+ */
+function divideRows(width, cast) {
+  const { columns = COLUMNS, positions = 0 } = cast;
+  if (!hasRowDetails(cast)) return { columns, detailsWidth: 0, positionsWidth: 0 };
+  const kind = width < NARROW_BELOW ? "narrow" : "wide";
+  const hasPositions = positions > 0 && width >= POSITIONS_WIDTH.from;
+  const positionsWidth = hasPositions ? POSITIONS_WIDTH[positions > 1 ? "several" : "one"] : 0;
+  const room = width - AROUND_ROWS - DETAILS_WIDTH[kind] - positionsWidth;
+  const fitting = Math.floor(room / COLUMN_MIN[cast.hasLongLabels ? "long" : kind]);
+  return { columns: clamp(COLUMNS_MIN, fitting, columns), detailsWidth: DETAILS_WIDTH[kind], positionsWidth };
 }
 
 /** @param {Cast} cast */
@@ -324,7 +366,12 @@ function measure(room, cast) {
   // Only a third lane can make the circles smaller, and only if no size has room for it.
   const crowded = heightOf(SIZES[2]) + circles * SIZES[2].radius <= height ? SIZES[2] : last;
   const free = height + 0.01 - Math.max(steadyHeightOf(steady), heightOf(steady.isBrief ? last : crowded));
-  const growth = clamp(0, free - circles * Math.min(widest, LABELS_INSIDE_FROM), rowsGrowth);
+  // Tight rows get their height back before the circles grow.
+  const tightness = rowCount(cast) * (ROW_PITCH.least - rowsOf(cast, steady).pitch);
+  const growth = Math.max(
+    clamp(0, free - circles * last.radius, tightness),
+    clamp(0, free - circles * Math.min(widest, LABELS_INSIDE_FROM), rowsGrowth),
+  );
   const steadyRadius = Math.floor(circles ? Math.min(widest, (free - growth) / 2) : widest);
   // Roles take their room from the details, and only then from the circles.
   const roleHeight = steadyRadius < LABELS_INSIDE_FROM ? roleHeightOf(width, cast) : 0;
@@ -335,7 +382,7 @@ function measure(room, cast) {
   const taken = circles * radius + roleHeight + growth + (cellRows - 1) * CELL_PITCH;
   const fits = (/** @type {Size} */ each) => heightOf(each) + taken <= height + 0.01;
   const size = sizes.slice(sizes.indexOf(steady)).find(fits) ?? last;
-  const rowPitch = logs === "rows" ? ROW_PITCH.least + Math.floor(growth / rowCount(cast)) : 0;
+  const rowPitch = logs === "rows" ? rowsOf(cast, size).pitch + Math.floor(growth / rowCount(cast)) : 0;
   return {
     scale,
     width,
@@ -357,7 +404,7 @@ function measure(room, cast) {
  * @param {import("./svg.js").Extent} room in CSS pixels @param {Cast} cast @returns {Layout}
  */
 export function layOut(room, cast) {
-  const { nodes, clients, others = [], lanes, logs = "columns", columns = COLUMNS, part = "all" } = cast;
+  const { nodes, clients, others = [], lanes, logs = "columns", part = "all" } = cast;
   const { size, hasOthersRow, span, ...measures } = measure(room, cast);
   const { width, height, column, radius, roleHeight, rowPitch, cellRows } = measures;
   const heights = heightsOf(cast, size, lanes, hasOthersRow);
@@ -365,7 +412,8 @@ export function layOut(room, cast) {
   const foot = cast.row?.foot ?? 0;
   const hasLog = logs === "columns" && part === "all";
   const under = lanes > 1 ? heights.under + roleHeight : gapBelow(radius, column) + shares;
-  const rowsGrowth = rowPitch && part !== "nodes" ? rowCount(cast) * (rowPitch - ROW_PITCH.least) : 0;
+  const rows = rowsOf(cast, size);
+  const rowsGrowth = rowPitch && part !== "nodes" ? rowCount(cast) * (rowPitch - rows.pitch) : 0;
   let log = heights.log + rowsGrowth + (cellRows - 1) * CELL_PITCH;
   let spare = height - (heights.sum - heights.log + log);
   if (part !== "rows") spare -= 2 * radius + under - heights.under;
@@ -424,7 +472,9 @@ export function layOut(room, cast) {
     foot,
     positions: hasLog && !size.isBrief && column >= LABELS_BELOW_FROM ? (cast.positions ?? 0) : 0,
     logLines: size.isBrief ? 0 : secondLine ? 2 : 1,
-    columns,
+    ...divideRows(room.width, cast),
+    rowsHead: rows.head,
+    rowsFoot: rows.foot,
     aside: cast.aside ?? 0,
     nodes: Object.fromEntries(
       nodes.map((id, place) => [

@@ -6,11 +6,20 @@
  * client was told OK. A red, dashed and labelled cell is an acknowledged write that was lost.
  */
 import { assignments, counted } from "../core/phrases.js";
-import { apart, lastIndex, replicaOf, writesAmong } from "../core/state.js";
+import { lastIndex, replicaOf } from "../core/state.js";
 import { skinOf, wordsOf } from "../core/vocabulary.js";
+import {
+  entryWords,
+  hasTicks,
+  isReadable,
+  isRecycled,
+  makeTick,
+  snapshotEnd,
+  termColour,
+} from "./entries.js";
+import { lagsOf, lagWords } from "./lag.js";
 import { CELL_HEIGHT, CELL_PITCH, LOG_LINE_HEIGHT, LOG_TERMS_HEIGHT, POSITION_PITCH } from "./layout.js";
 import { hiddenBy } from "./look.js";
-import { SLOW_APPLY_US } from "./needs.js";
 import {
   clamp,
   fit,
@@ -33,7 +42,6 @@ import {
 /** @typedef {{ root: SVGElement, origin: Point, view: LogWindow | null, title: SVGElement, lag: SVGElement, note: SVGElement, store: SVGElement, trayTitle: SVGElement,
  *   terms: Keyed<{}>, cells: Keyed<CellFigure>, tray: Keyed<TrayFigure> }} LogFigure */
 
-export const TERM_COLOURS = 6;
 const CELL_GAP = 3;
 /** The most discarded entries to draw. */
 const TRAY_MAX = 5;
@@ -178,14 +186,6 @@ function makeCell(layer) {
   };
 }
 
-/** @param {Element} layer */
-export function makeTick(layer) {
-  const tick = shape("g", { class: "tick" }, layer);
-  shape("circle", { r: 6 }, tick);
-  shape("path", { d: "M-2.9,0.2L-0.9,2.4L3,-2.2" }, tick);
-  return tick;
-}
-
 /** @param {LogFigure} figure @param {string} node @param {ClusterState} state @param {Layout} layout @param {LogWindow} common */
 function drawLog(figure, node, state, layout, common) {
   const replica = replicaOf(state, node);
@@ -282,51 +282,13 @@ function logWords(state, replica, first, look) {
   );
 }
 
-/** Return an entry's label as it's spoken. @param {Entry} entry */
-export const entryWords = ({ kind, label }) =>
-  kind === "noop" ? "an empty entry" : kind === "given" ? "an entry" : label;
-
 /** @param {ClusterState} state @param {Entry} entry */
 function isLostEntry({ operations }, { operation, index, term }) {
   const write = operation ? operations[operation] : undefined;
   return write?.lost === true && write.index === index && write.term === term;
 }
 
-/** Return how many received writes a node still has to apply, if applying is slow. @param {ClusterState} state @param {string} node */
-function unapplied(state, node) {
-  const { settings, state: condition } = state.nodes[node];
-  if (condition === "dead" || Number(settings.apply ?? state.settings.apply) < SLOW_APPLY_US) return 0;
-  const replica = replicaOf(state, node);
-  return writesAmong(replica.log, lastIndex(replica) - replica.applied_index);
-}
-
-/**
- * Describe both kinds of lag in writes: `3 behind, 2 extra`, or `1 not received, 38 not applied`. Empty if there is
- * none.
- * @param {ClusterState} state @param {string} node
- */
-export const apartWords = (state, node, isPlain = false) => lagWords(lagsOf(state, node, isPlain));
-
-/** @typedef {{ count: number, what: string }} Lag */
-
-/** @param {Lag[]} lags */
-const lagWords = (lags) => lags.map(({ count, what }) => `${count} ${what}`).join(", ");
-
-/** @param {ClusterState} state @param {string} node @param {boolean} isPlain @returns {Lag[]} */
-function lagsOf(state, node, isPlain) {
-  const entries = apart(state, node);
-  const missing = writesAmong(replicaOf(state, state.leaders[0] ?? node).log, entries.missing);
-  const extra = writesAmong(replicaOf(state, node).log, entries.extra);
-  const waiting = unapplied(state, node);
-  const isOnItsWay = isPlain && waiting > 0 && missing <= 2; // They're only just being sent.
-  return [
-    { count: isOnItsWay ? 0 : missing, what: waiting > 0 ? "not received" : "behind" },
-    { count: waiting, what: "not applied" },
-    { count: extra, what: "extra" },
-  ].filter(({ count }) => count > 0);
-}
-
-/** Return a log's title and its lag, as much of both as fits on one line. @param {string} name @param {string} node @param {Lag[]} lags @param {number} room */
+/** Return a log's title and its lag, as much of both as fits on one line. @param {string} name @param {string} node @param {import("./lag.js").Lag[]} lags @param {number} room */
 function headOf(name, node, lags, room) {
   const late = lagWords(lags);
   const parts = lags.toSorted((a, b) => b.count - a.count).map((lag) => lagWords([lag]));
@@ -375,23 +337,6 @@ function drawTerms(figure, log, view, state) {
     },
   );
 }
-
-/** Return whether an entry is applied, in order or ahead of its turn. @param {Replica} replica @param {Entry} entry */
-export const isReadable = ({ applied_index, store }, { index, key }) =>
-  index <= applied_index || store[key ?? ""]?.index === index;
-
-/** Return whether a node has removed an entry from its log to make room. @param {Replica} replica @param {number} index */
-export const isRecycled = ({ recycled_index = 0 }, index) => index <= recycled_index;
-
-/** Return the last entry that's drawn as a snapshot, or 0. @param {Replica} replica */
-export const snapshotEnd = ({ recycled_index, snapshot_index = 0 }) =>
-  recycled_index === snapshot_index ? snapshot_index : 0;
-
-/** Return whether committed entries get a tick. A real system without votes has other marks. @param {ClusterState} state */
-export const hasTicks = (state) => !skinOf(state) || skinOf(state)?.showsCommits === true;
-
-/** @param {number} term */
-export const termColour = (term) => ((term - 1) % TERM_COLOURS) + 1;
 
 /**
  * @param {LogFigure} figure @param {Replica} replica @param {ClusterState} state @param {Layout} layout @param {LogWindow} view

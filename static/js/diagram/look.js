@@ -10,6 +10,8 @@ export const DEFAULT_LOOK = {
   logs: "columns",
   /** Entries shown of each log, for logs drawn as rows. @type {number | undefined} */
   entries: undefined,
+  /** True if each row of logs also says how far its node lags, what its readers see, and its system's positions. */
+  hasRowDetails: false,
   /** The part to fit into the box. With null, it's all, unless the box has `--excerpt`. @type {import("./layout.js").Part | null} */
   part: null,
   /** True to draw all shards as rows, instead of one in full. */

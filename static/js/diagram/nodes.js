@@ -2,7 +2,7 @@
 import { counted } from "../core/phrases.js";
 import { hasMixedElections, lastIndex, majority, replicaOf } from "../core/state.js";
 import { dialectOf, roleLabels, skinOf } from "../core/vocabulary.js";
-import { apartWords } from "./logs.js";
+import { apartWords } from "./lag.js";
 import { hiddenBy } from "./look.js";
 import { clamp, Keyed, makeGrip, SANS, set, shape, show, textWidth, write } from "./svg.js";
 

@@ -6,11 +6,10 @@ import { counted } from "../core/phrases.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import { operationWords, skinOf } from "../core/vocabulary.js";
 import { ANSWERS_HEIGHT, COLUMNS, rowCount } from "./layout.js";
-import { entryWords, hasTicks, isReadable, isRecycled, makeTick, termColour } from "./logs.js";
+import { entryWords, hasTicks, isReadable, isRecycled, makeTick, termColour } from "./entries.js";
+import { hiddenBy } from "./look.js";
+import { RowDetails } from "./row-details.js";
 import { clamp, fitLabel, Keyed, MONO, offerWhole, SANS, set, shape, show, textWidth, write } from "./svg.js";
-import { Beside, drawTerm, WHOLE_PITCH_MAX } from "./whole-logs.js";
-
-export { castOfWhole } from "./whole-logs.js";
 
 /** @import { Layout } from "./layout.js" */
 /** @import { Box } from "./spots.js" */
@@ -46,10 +45,12 @@ export { castOfWhole } from "./whole-logs.js";
  * @property {Record<string, Cell>} cells by node
  */
 
+/** @typedef {typeof import("./whole-logs.js")} WholeLogs */
 /** @typedef {{ state: ClusterState, layout: Layout, columns: Column[], xs: number[] }} Drawn what was drawn last */
 
 /** The widest that a column gets where there are few of them. */
 const PITCH_MAX = 130;
+const WHOLE_PITCH_MAX = 64;
 /** From this width, a cell has room for a word such as “missing”. */
 const NAMED_FROM = 72;
 /** Below this width, only every fifth column has its index. */
@@ -167,8 +168,9 @@ export function lossWords({ leaders: [leader] }, columns) {
 // --- where they stand --------------------------------------------------------------------------------
 
 /** Return the left edge of the first column, the distance between two, and a cell's size. @param {Layout} layout */
-export function gridOf({ width, isNarrow, rowPitch, columns, subjects, aside = 0 }) {
-  width -= aside;
+export function gridOf(layout) {
+  const { isNarrow, rowPitch, columns, subjects, aside } = layout;
+  const width = layout.width - aside - layout.detailsWidth - layout.positionsWidth;
   const gap = aside && width < 20 * columns ? 1 : isNarrow || aside ? 3 : 6;
   const badge = isNarrow ? 34 : 46;
   const apart = isNarrow ? 8 : 16; // Extra space where entries are left out.
@@ -177,7 +179,8 @@ export function gridOf({ width, isNarrow, rowPitch, columns, subjects, aside = 0
     (aside ? WHOLE_PITCH_MAX : PITCH_MAX) + (subjects?.keyWidth ?? 0),
   );
   const x = Math.round((width + badge - apart + gap - columns * pitch) / 2);
-  return { x, pitch, apart, width: Math.floor(pitch - gap), height: rowPitch - (rowPitch < 32 ? 4 : 6) };
+  const height = rowPitch - (rowPitch < 24 ? 3 : rowPitch < 32 ? 4 : 6);
+  return { x, pitch, apart, width: Math.floor(pitch - gap), height };
 }
 
 /** Return the left edge of each column. @param {Layout} layout @param {Column[]} columns */
@@ -187,11 +190,23 @@ export function edgesOf(layout, columns) {
   return columns.map((_, position) => Math.round(x + position * pitch + (position > 0 ? space : 0)));
 }
 
+/** Return where the details beside the rows end. They keep their place when a gap opens after the first column. @param {Layout} layout */
+export function detailsEnd(layout) {
+  const { x, pitch, apart, width } = gridOf(layout);
+  return Math.round(x + (layout.columns - 1) * pitch + apart + width + layout.detailsWidth);
+}
+
 /** Return whether entries between the first two columns are left out. @param {Column[]} columns */
 const isApart = ([first, second]) => second.index > first.index + 1;
 
 /** Return the top of a row's cells. @param {Layout} layout @param {number} row */
-const rowY = ({ rowPitch }, row) => ANSWERS_HEIGHT + row * rowPitch;
+const rowY = ({ rowsHead, rowPitch }, row) => rowsHead + row * rowPitch;
+
+/** Return whether the indexes stand beside the answers, instead of above them. @param {Layout} layout */
+const isTight = ({ rowsHead }) => rowsHead < ANSWERS_HEIGHT;
+
+/** Return the centre of the answers. @param {Layout} layout */
+const answerY = (layout) => layout.rowsHead - (isTight(layout) ? 11 : 15);
 
 // --- drawing -----------------------------------------------------------------------------------------
 
@@ -199,19 +214,22 @@ export class Rows {
   /** @type {Drawn | null} */
   #drawn = null;
 
-  /** @param {Element} layer */
-  constructor(layer) {
+  /** @param {Element} layer @param {WholeLogs} [whole] draws the rows of a run that starts from given logs */
+  constructor(layer, whole) {
+    this.whole = whole;
     this.root = shape("g", { class: "rows" }, layer);
     this.title = shape("text", { class: "title", "aria-hidden": "true" }, this.root);
     this.apart = shape("path", { class: "apart" }, this.root);
     /** @type {Keyed<BadgeFigure>} */
     this.badges = new Keyed(() => makeBadge(this.root));
+    const columns = shape("g", {}, this.root);
     /** @type {Keyed<ColumnFigure>} */
-    this.columns = new Keyed(() => makeColumn(this.beside.root));
+    this.columns = new Keyed(() => makeColumn(columns));
     /** @type {Keyed<{ root: SVGElement }>} */
     this.frames = new Keyed(() => ({ root: shape("rect", { class: "loss", rx: 8 }, this.root) }));
     this.note = shape("text", { class: "note" }, this.root);
-    this.beside = new Beside(this.root);
+    this.beside = whole && new whole.Beside(this.root);
+    this.details = new RowDetails(this.root);
   }
 
   /** @param {ClusterState} state @param {Layout} layout @param {Spot | null} spot what a text speaks of */
@@ -230,13 +248,13 @@ export class Rows {
     this.root.toggleAttribute("data-partial", columns[1].index > 2);
     const middle = grid.x - (layout.isNarrow ? 19 : 28);
     write(this.title, layout.aside ? "index" : "Logs");
-    set(this.title, { x: middle, y: layout.aside ? ANSWERS_HEIGHT - 8 : ANSWER_Y + 4 });
+    set(this.title, { x: middle, y: layout.aside ? ANSWERS_HEIGHT - 8 : answerY(layout) + 4 });
     show(this.apart, isApart(columns));
     set(this.apart, {
-      d: `M${xs[1] - grid.apart / 2 - (grid.pitch - grid.width) / 2},${ANSWERS_HEIGHT}V${rowY(layout, rowCount(layout))}`,
+      d: `M${xs[1] - grid.apart / 2 - (grid.pitch - grid.width) / 2},${layout.rowsHead}V${rowY(layout, rowCount(layout))}`,
     });
     this.badges.update(nodes, String, (figure, node) => {
-      drawBadge(figure, node, state, Math.min(17, grid.height / 2 - 1));
+      drawBadge(figure, node, state, clamp(9, grid.height / 2 - 1, 17));
       const y = rowY(layout, nodes.indexOf(node)) + grid.height / 2;
       set(figure.root, { transform: `translate(${middle},${y})` });
     });
@@ -251,11 +269,13 @@ export class Rows {
           skinOf(state)?.fetches ? { ...column, index: column.index - 1 } : column,
           layout,
           areMixed,
+          this.whole,
         );
       },
     );
     this.#drawLosses(this.#drawn);
-    this.beside.draw(this.#drawn, grid, lossesOf(columns).length > 0);
+    this.beside?.draw(this.#drawn, grid, lossesOf(columns).length > 0);
+    this.details.draw(state, layout, detailsEnd(layout), rowY(layout, 0) + grid.height / 2);
   }
 
   /** Frame the lost writes, and say below the longest frame what happened. @param {Drawn} drawn */
@@ -266,18 +286,18 @@ export class Rows {
       ([first]) => String(first),
       ({ root }, run) => set(root, { ...frameOf(run, layout, xs) }),
     );
-    show(this.note, runs.length > 0);
+    show(this.note, runs.length > 0 && layout.rowsFoot > 0);
     this.note.toggleAttribute("data-tells-loss", runs.length > 0);
     if (runs.length === 0) return;
     const [longest] = runs.toSorted((a, b) => b[1] - b[0] - (a[1] - a[0]));
     const { x, width, y, height } = frameOf(longest, layout, xs);
     const words = lossWords(state, columns);
-    const size = layout.isNarrow ? 12 : 14;
+    const size = layout.isNarrow || isTight(layout) ? 12 : 14;
     const half = textWidth(words, `600 ${size}px ${SANS}`) / 2;
     write(this.note, words);
     set(this.note, {
       x: clamp(half + 4, x + width / 2, layout.width - half - 4),
-      y: y + height + size + 6,
+      y: y + height + size + (isTight(layout) ? 2 : 6),
       "font-size": size,
     });
   }
@@ -307,18 +327,16 @@ export class Rows {
   }
 }
 
-/** Frames begin below the indexes. */
-const FRAME_Y = 11;
-
 /** Return the frame around some columns. @param {[number, number]} run @param {Layout} layout @param {number[]} xs @returns {Box} */
 function frameOf([first, last], layout, xs) {
   const { width, height } = gridOf(layout);
-  const spread = layout.isNarrow ? 2 : 4;
+  const spread = layout.isNarrow || isTight(layout) ? 2 : 4;
+  const y = isTight(layout) ? 0 : 11; // Below the indexes.
   return {
     x: xs[first] - spread,
-    y: FRAME_Y,
+    y,
     width: xs[last] - xs[first] + width + 2 * spread,
-    height: rowY(layout, rowCount(layout) - 1) + height + spread - FRAME_Y,
+    height: rowY(layout, rowCount(layout) - 1) + height + spread - y,
   };
 }
 
@@ -343,18 +361,17 @@ function drawBadge(figure, node, state, radius) {
   const arm = (radius * 0.72).toFixed(1);
   set(figure.cross, { d: `M-${arm},-${arm}L${arm},${arm}M${arm},-${arm}L-${arm},${arm}` });
   write(figure.letter, node);
-  set(figure.letter, { y: (radius * 0.36).toFixed(1), "font-size": Math.round(radius) });
+  set(figure.letter, {
+    y: Math.max(4, radius * 0.36).toFixed(1),
+    "font-size": Math.max(11, Math.round(radius)),
+  });
 }
 
 // --- one column --------------------------------------------------------------------------------------
 
-/** Centre of the answers; the index stands above them. */
-const ANSWER_Y = 25;
-
-/** @param {Element} above what lies on all columns @returns {ColumnFigure} */
-function makeColumn(above) {
-  const root = shape("g", { class: "column" });
-  above.before(root);
+/** @param {Element} layer @returns {ColumnFigure} */
+function makeColumn(layer) {
+  const root = shape("g", { class: "column" }, layer);
   return {
     root,
     focus: shape("rect", { class: "focus", rx: 8 }, root),
@@ -364,8 +381,8 @@ function makeColumn(above) {
   };
 }
 
-/** @param {ColumnFigure} figure @param {Column} column @param {Layout} layout @param {boolean} areMixed whether to name the terms */
-function drawColumn(figure, column, layout, areMixed) {
+/** @param {ColumnFigure} figure @param {Column} column @param {Layout} layout @param {boolean} areMixed whether to name the terms @param {WholeLogs} [whole] */
+function drawColumn(figure, column, layout, areMixed, whole) {
   const { index, writes, cells } = column;
   const nodes = Object.keys(cells);
   const { width, height } = gridOf(layout);
@@ -374,16 +391,20 @@ function drawColumn(figure, column, layout, areMixed) {
     "data-operation": writes[0]?.operation ?? "",
     role: "img",
     "aria-hidden": String(isEmpty),
-    "aria-label": isEmpty ? "" : columnName(column, areMixed),
+    "aria-label": isEmpty ? "" : columnName(column, areMixed, layout.look),
     tabindex: isEmpty ? -1 : 0,
   });
   set(figure.focus, { x: -3, y: 0, width: width + 6, height: rowY(layout, nodes.length - 1) + height + 3 });
   const isCrowded = width < INDEXED_FROM && index > 1 && index % 5 > 0;
-  write(figure.index, (isEmpty && !layout.aside) || isCrowded ? "" : String(index));
-  // Given entries have no answers between their index and their cells.
-  set(figure.index, { x: width / 2, y: layout.aside && writes.length === 0 ? ANSWERS_HEIGHT - 8 : 8 });
   const isPair = writes.length > 1;
-  const size = (layout.isNarrow ? 12 : 14) - (isPair ? 2 : 0);
+  const size = Math.max(11, (layout.isNarrow || isTight(layout) ? 12 : 14) - (isPair ? 2 : 0));
+  const wide = size * (isPair ? 1.9 : 2.4);
+  const indexWidth = textWidth(String(index), `11px ${SANS}`);
+  const isCovered = isTight(layout) && writes.length * wide + 2 * (indexWidth + 4) > width;
+  write(figure.index, (isEmpty && !layout.aside) || isCrowded || isCovered ? "" : String(index));
+  if (isTight(layout)) set(figure.index, { x: indexWidth / 2 + 2, y: answerY(layout) + 4 });
+  // Given entries have no answers between their index and their cells.
+  else set(figure.index, { x: width / 2, y: layout.aside && writes.length === 0 ? ANSWERS_HEIGHT - 8 : 8 });
   figure.answers.update(
     writes.slice(0, 2),
     ({ operation }) => String(operation),
@@ -391,10 +412,9 @@ function drawColumn(figure, column, layout, areMixed) {
       const aside = isPair ? (each === writes[0] ? -1 : 1) * Math.min(size, width / 4) : 0;
       set(answer.root, {
         class: each.isLost ? "answer lost" : "answer",
-        transform: `translate(${width / 2 + aside},${ANSWER_Y})`,
+        transform: `translate(${width / 2 + aside},${answerY(layout)})`,
         "data-operation": each.operation,
       });
-      const wide = size * (isPair ? 1.9 : 2.4);
       set(answer.pill, { x: -wide / 2, y: -size * 0.75, width: wide, height: size * 1.5, rx: size * 0.75 });
       set(answer.words, { y: (size * 0.36).toFixed(1), "font-size": size });
       show(answer.strike, each.isLost);
@@ -402,19 +422,27 @@ function drawColumn(figure, column, layout, areMixed) {
     },
   );
   figure.cells.update(nodes, String, (cell, node) => {
-    set(cell.root, { transform: `translate(0,${rowY(layout, nodes.indexOf(node))})` });
-    if (layout.aside) drawTerm(cell, cells[node], { width, height });
+    set(cell.root, { transform: `translate(0,${rowY(layout, nodes.indexOf(node))})`, "data-log": node });
+    if (whole) whole.drawTerm(cell, cells[node], { width, height });
     else drawCell(cell, cells[node], layout, hasLoss(column), areMixed);
   });
 }
 
-/** Describe a column for a screen reader, with every label in full: `Entry 6: x=6 on A; nothing on B and C`. @param {Column} column @param {boolean} hasTerms */
-function columnName({ index, writes, cells }, hasTerms) {
+/** Describe a column for a screen reader, with every label in full: `Entry 6: x=6 on A; nothing on B and C`. @param {Column} column @param {boolean} hasTerms @param {Layout["look"]} look */
+function columnName({ index, writes, cells }, hasTerms, look) {
   /** @type {Map<string, string[]>} */
   const holders = new Map();
-  for (const [node, { entry, gone, isLost, isRecycled }] of Object.entries(cells)) {
+  const hasApplied = look.hasRowDetails && !look.isAsked && !hiddenBy(look).includes("replay");
+  for (const [node, { entry, gone, isLost, isRecycled, isFlushed, isApplied }] of Object.entries(cells)) {
     const has = entry && `${entryWords(entry)}${hasTerms ? ` of term ${entry.term}` : ""}`;
-    const words = `${has ?? (gone === null ? "nothing" : `${gone} dropped`)}${isRecycled ? ", recycled," : ""}${isLost ? ", lost," : ""}`;
+    const notes = [
+      isRecycled && "recycled",
+      entry && look.hasRowDetails && !isFlushed && "not on disk",
+      entry && hasApplied && !isApplied && "not applied",
+      isLost && "lost",
+    ].filter(Boolean);
+    const what = has ?? (gone === null ? "nothing" : `${gone} dropped`);
+    const words = notes.length > 0 ? `${what}, ${notes.join(", ")},` : what;
     holders.set(words, [...(holders.get(words) ?? []), node]);
   }
   const held = [...holders].map(
@@ -463,7 +491,8 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const isNamed =
     entry?.kind === "noop" && leads !== "" && textWidth(leads, `${leadsSize}px ${SANS}`) <= width - 6;
   // Among many entries, a new leader's empty one would hide the hole that a lost write has left.
-  const isInTheWay = !isNamed || layout.columns === COLUMNS || (gone !== null && height < 28);
+  const isInTheWay =
+    !isNamed || layout.columns === COLUMNS || layout.detailsWidth > 0 || (gone !== null && height < 28);
   const isEmpty = entry === null || (isInLoss && entry.kind === "noop" && isInTheWay);
   const look = isEmpty
     ? `cell ${gone === null ? "empty" : "dropped"}${isInLoss ? " lost" : ""}`
@@ -481,7 +510,11 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   set(figure.term, { y: isLow ? height / 2 + 3 : 10 });
   const { keyWidth = 0 } = layout.subjects ?? {};
   const key = entry?.operation && width >= 2 * keyWidth ? keyWidth : 0; // Its tag stands at the cell's end.
-  const room = width - key - (isLow ? (hasTerm ? 34 : 14) : 8);
+  const centred = width - key - (isLow ? (hasTerm ? 34 : 14) : 8);
+  // A label that's too long for the middle of a low cell moves away from its term.
+  const label = isNamed ? leads : (entry?.label ?? "");
+  const shift = isLow && hasTerm && textWidth(label, `${size}px ${isNamed ? SANS : MONO}`) > centred ? 7 : 0;
+  const room = centred + 2 * shift;
   const fitted = (/** @type {string} */ label) => fitLabel(label, room, `${size}px ${MONO}`);
   // A replaced entry stands above the one that replaced it.
   const isReplaced = !isEmpty && gone !== null && !isLow;
@@ -496,7 +529,7 @@ function drawCell(figure, cell, layout, isInLoss, areMixed) {
   const whole = isEmpty ? (gone ?? "") : isNamed ? "" : entry.label;
   offerWhole(figure.root, fitted(whole), whole);
   set(figure.label, {
-    x: (width - key) / 2,
+    x: (width - key) / 2 + shift,
     y: height / 2 + size * 0.36 + (isReplaced || (hasTerm && !isLow && width < PITCH_MAX - 20) ? 4 : 0),
     "font-size": isNamed && !isEmpty ? leadsSize : size,
   });

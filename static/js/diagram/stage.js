@@ -10,7 +10,7 @@ import { inPrint } from "./svg.js";
 
 /** @import { Look } from "./look.js" */
 /** @typedef {{ of(state: ClusterState): ClusterState, choose(target: Target): unknown }} Preview */
-/** @typedef {{ look: Look, size: import("./svg.js").Extent, isExcerpt: boolean, preview: Preview | null }} Setup a new one draws everything again */
+/** @typedef {{ look: Look, size: import("./svg.js").Extent, isExcerpt: boolean, rowsMax: number, preview: Preview | null }} Setup a new one draws everything again */
 /**
  * @typedef {object} View a moment to draw
  * @property {ClusterState} state one shard, or all of them for the overview
@@ -123,6 +123,7 @@ export class Stage {
       isExcerpt: look.part
         ? look.part !== "all"
         : getComputedStyle(host).getPropertyValue("--excerpt") !== "",
+      rowsMax: Number(getComputedStyle(host).getPropertyValue("--rows-max")) || Infinity,
       preview: this.#preview,
     });
     if (!look.isOverview) {

@@ -4,7 +4,7 @@
  */
 import { lastIndex, replicaOf } from "../core/state.js";
 import { ANSWERS_HEIGHT } from "./layout.js";
-import { entryWords, TERM_COLOURS, termColour } from "./logs.js";
+import { entryWords, TERM_COLOURS, termColour } from "./entries.js";
 import { clamp, Keyed, MONO, offerWhole, set, shape, show, textWidth, write } from "./svg.js";
 
 /** @import { Cell, CellFigure, Drawn } from "./rows.js" */
@@ -15,7 +15,6 @@ const ASIDE = { next: 38, reason: 128, sign: 20 };
 const AROUND = 52;
 /** The reasons give way if they'd leave a column less than this. */
 const PITCH_ROOMY = 19;
-export const WHOLE_PITCH_MAX = 64;
 /** Logs that grow stay whole up to this length, if there's room. */
 const GROWN_MAX = 24;
 
@@ -95,7 +94,6 @@ export class Beside {
       given,
       leaders: [leader],
     } = state;
-    show(this.root, given !== undefined);
     if (given === undefined) return;
     const nodes = Object.keys(state.nodes);
     const [hasNumbers, hasReasons] = [layout.aside > ASIDE.reason, layout.aside >= ASIDE.reason];

@@ -3,7 +3,8 @@
  * created.
  */
 import { isShortcut, make, setText } from "../core/dom.js";
-import { apartWords, hasTicks } from "../diagram/logs.js";
+import { hasTicks } from "../diagram/entries.js";
+import { apartWords } from "../diagram/lag.js";
 import { trackWrite } from "../panels/why.js";
 import { lastIndex, replicaOf } from "../core/state.js";
 import {

@@ -5,10 +5,12 @@
 export default await Promise.all([
   import("../diagram/legend.js"),
   import("../diagram/regions.js"),
-  import("../diagram/rows.js"),
+  import("../diagram/logs.js"),
+  import("../diagram/whole-logs.js"),
   import("../diagram/caption.js"),
   import("../diagram/spotlight.js"),
   import("../diagram/spots.js"),
+  import("../diagram/unsent.js"),
   import("../dock/dock.js"),
   import("../panels/help.js"),
   import("../panels/menus.js"),

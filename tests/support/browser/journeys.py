@@ -111,7 +111,7 @@ def test_a_write_is_seen_on_every_log(quiet: Visitor) -> None:
         expect(cell).to_have_class(re.compile(r"\bflushed\b"))
         for mark in (".tick", ".applied"):
             expect(cell.locator(mark)).to_be_visible()
-        expect(quiet.log(node)).to_contain_text("readers see k=7")
+        expect(quiet.stored(node)).to_contain_text("k=7")
     expect(quiet.cell("A", "k=7").locator(".told")).to_be_visible()
     expect(quiet.client("1")).to_contain_text(re.compile(r"k=7 OK"))
     expect(quiet.events("Client 1 gets its OK for k=7")).to_have_count(1)

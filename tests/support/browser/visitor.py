@@ -286,12 +286,21 @@ class Visitor:
         return self.page.locator(".client", has=self.page.locator(f'.grip[data-id="{digit}"]'))
 
     def log(self, letter: str) -> Locator:
-        """Return a node's log on the diagram."""
-        return self.page.locator(f'.log[data-log="{letter}"]')
+        """Return a node's log on the diagram, or the words beside its row."""
+        return self.page.locator(f':is(.log, .row-details)[data-log="{letter}"]')
+
+    def stored(self, letter: str) -> Locator:
+        """Return the values that a node's readers see."""
+        return self.log(letter).locator(".stored")
+
+    def cells(self, letter: str) -> Locator:
+        """Return the entries of a node's log, in its row or below the node."""
+        own = f'[data-log="{letter}"]'
+        return self.page.locator(f".cell:is({own}, {own} *):not(.empty):visible")
 
     def cell(self, letter: str, label: str) -> Locator:
         """Return the cells of a node's log with exactly this label."""
-        return self.log(letter).locator(".cell:visible", has_text=re.compile(f"^{re.escape(label)}$"))
+        return self.cells(letter).filter(has_text=re.compile(f"^{re.escape(label)}$"))
 
     def tab(self, name: str) -> Locator:
         """Return a tab of Inspect."""

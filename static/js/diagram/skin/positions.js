@@ -1,5 +1,6 @@
 /** A system's own marks on the logs: a bar for each position, the high watermark, and errant transactions. */
-import { ANSWERS_HEIGHT, CELL_PITCH, POSITION_PITCH } from "../layout.js";
+import { CELL_PITCH, POSITION_PITCH } from "../layout.js";
+import { detailsEnd } from "../rows.js";
 import { clamp, fit, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "../svg.js";
 import { lastIndex, replicaOf } from "../../core/state.js";
 import { skinOf } from "../../core/vocabulary.js";
@@ -12,6 +13,7 @@ import { drawCascade, makeCascade } from "./streams.js";
 const CELLS_MAX = 24;
 /** With less room than this after the high watermark, its name stands before it. */
 const NAME_WIDTH = 140;
+const POSITION_GAP = 12;
 
 export class Positions {
   /** @param {Element} layer */
@@ -42,16 +44,19 @@ export class Positions {
         ({ name }) => name,
         (bar, position) => drawBar(bar, position, positions.indexOf(position), slots),
       );
+      const row = skin && layout.positionsWidth > 0 ? logs.boxOf({ node }) : null;
+      show(figure.beside.root, row !== null);
+      if (skin && row) drawBeside(figure.beside, skin, state, node, layout, row);
       drawWatermark(figure.watermark, skin?.fetches ? slots : [], replica.commit_index);
       const edge = slots.find(({ index }) => index === replica.commit_index);
-      const isNamed = skin?.fetches && layout.rowPitch > 0 && node === subject;
+      const isNamed = skin?.fetches && layout.rowPitch > 0 && layout.rowsFoot > 0 && node === subject;
       const room = edge ? Math.max(...slots.map(({ x }) => x)) - edge.x : 0;
       const isFlipped = room < NAME_WIDTH;
       // It stands below the last row, so it says whose it is.
       const name = `${node}’s high watermark`;
       write(figure.name, !isNamed || !edge ? "" : isFlipped ? `${name} ↑` : `↑ ${name}`);
       figure.name.classList.toggle("flipped", isFlipped);
-      const bottom = layout.logY + ANSWERS_HEIGHT + Object.keys(state.nodes).length * layout.rowPitch;
+      const bottom = layout.logY + layout.rowsHead + Object.keys(state.nodes).length * layout.rowPitch;
       if (edge) set(figure.name, { x: edge.x + edge.width + (isFlipped ? 4 : -4), y: bottom + 12 });
       figure.offsets.update(
         skin?.fetches && layout.rowPitch === 0 ? slots : [],
@@ -83,7 +88,66 @@ function makeMarks(layer) {
     name: shape("text", { class: "watermark-name" }, root),
     offsets: new Keyed(() => ({ root: shape("text", { class: "offset" }, root) })),
     bars: new Keyed(() => makeBar(root)),
+    beside: makeBeside(root),
   };
+}
+
+/** @param {Element} layer */
+function makeBeside(layer) {
+  const root = shape("g", {}, layer);
+  const positions = new Keyed(() => {
+    const own = shape("g", {}, root);
+    return {
+      root: own,
+      name: shape("text", { class: "name" }, own),
+      value: shape("text", { class: "value" }, own),
+    };
+  });
+  return { root, logName: shape("text", { class: "log-name" }, root), positions };
+}
+
+/**
+ * Write a log's name and its positions beside its row, where there's no room for bars.
+ * @param {ReturnType<typeof makeBeside>} figure @param {Dialect} skin @param {ClusterState} state @param {string} node
+ * @param {Layout} layout @param {import("../spots.js").Box} row
+ */
+function drawBeside(figure, skin, state, node, layout, { y, height }) {
+  const x = detailsEnd(layout) + POSITION_GAP;
+  set(figure.root, { transform: `translate(${x},${y + height / 2 + 4})` });
+  // The rows' title already says "Logs".
+  const nameOf = (/** @type {string} */ each) => skin.logName(state, each).replace(/^log$/, "");
+  const names = Object.keys(state.nodes).map(nameOf);
+  const start = Math.max(...names.map((name) => textWidth(name, `600 11px ${SANS}`))) + POSITION_GAP;
+  write(figure.logName, nameOf(node));
+  const pitch = (layout.positionsWidth - start) / skin.positionCount;
+  const positions = skin.positions(state, node);
+  figure.positions.update(
+    positions,
+    ({ name }) => name,
+    (words, position) => {
+      const { name, short = name, index, value = String(index), isReadable } = position;
+      set(words.root, {
+        class: isReadable ? "position readable" : "position",
+        transform: `translate(${start + positions.indexOf(position) * pitch},0)`,
+      });
+      const nameWidth = writeNamed(words, name, short, value, pitch - POSITION_GAP + 4);
+      set(words.value, { x: nameWidth + 4 + textWidth(words.value.textContent ?? "", `11px ${MONO}`) });
+    },
+  );
+}
+
+/**
+ * Write a position's value, and as much of its name as fits beside it. Return the name's width.
+ * @param {Record<"name" | "value", SVGElement>} figure @param {string} name @param {string} short @param {string} value @param {number} width
+ */
+function writeNamed(figure, name, short, value, width) {
+  const shown = fit(value, width * 0.65, `11px ${MONO}`);
+  const room = width - textWidth(shown, `11px ${MONO}`) - 6;
+  const font = `11px ${SANS}`;
+  const fitted = textWidth(name, font) <= room ? name : fit(short, room, font);
+  write(figure.name, fitted);
+  write(figure.value, shown);
+  return textWidth(fitted, font);
 }
 
 /** @param {Element} layer */
@@ -113,11 +177,7 @@ function drawBar(bar, { name, short = name, index, value = String(index), isRead
   });
   set(bar.whole, { width });
   set(bar.part, { width: reach(slots.findLast((slot) => slot.index <= index)) });
-  const shown = fit(value, width * 0.65, `11px ${MONO}`);
-  const room = width - textWidth(shown, `11px ${MONO}`) - 6;
-  const font = `11px ${SANS}`;
-  write(bar.name, textWidth(name, font) <= room ? name : fit(short, room, font));
-  write(bar.value, shown);
+  writeNamed(bar, name, short, value, width);
   set(bar.value, { x: width });
 }
 

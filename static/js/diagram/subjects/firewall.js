@@ -1,6 +1,6 @@
 /** A cut link as a brick wall, for a lesson in which a firewall has cut it. */
 import { speakersOf } from "../lanes.js";
-import { ANSWERS_HEIGHT, landingY, laneY, portOf, rowCount } from "../layout.js";
+import { landingY, laneY, portOf, rowCount } from "../layout.js";
 import { clamp, Keyed, SANS, set, shape, textWidth, write } from "../svg.js";
 
 /** @import { Layout } from "../layout.js" */
@@ -49,7 +49,7 @@ export class Firewalls {
         const at = isBelowRows
           ? [
               (layout.width + wide) / 2,
-              layout.logY + ANSWERS_HEIGHT + rowCount(layout) * layout.rowPitch + 10,
+              layout.logY + layout.rowsHead + rowCount(layout) * layout.rowPitch + 10,
             ]
           : [layout.nodes[node].x + portOf(layout, lane), (top + end) / 2 + 2];
         set(root, { transform: `translate(${at})`, "aria-label": says });

@@ -1,0 +1,34 @@
+/** The facts and marks of a log's entry, which the rows and the logs below the nodes both draw. */
+import { skinOf } from "../core/vocabulary.js";
+import { shape } from "./svg.js";
+
+export const TERM_COLOURS = 6;
+
+/** Return an entry's label as it's spoken. @param {Entry} entry */
+export const entryWords = ({ kind, label }) =>
+  kind === "noop" ? "an empty entry" : kind === "given" ? "an entry" : label;
+
+/** Return whether an entry is applied, in order or ahead of its turn. @param {Replica} replica @param {Entry} entry */
+export const isReadable = ({ applied_index, store }, { index, key }) =>
+  index <= applied_index || store[key ?? ""]?.index === index;
+
+/** Return whether a node has removed an entry from its log to make room. @param {Replica} replica @param {number} index */
+export const isRecycled = ({ recycled_index = 0 }, index) => index <= recycled_index;
+
+/** Return the last entry that's drawn as a snapshot, or 0. @param {Replica} replica */
+export const snapshotEnd = ({ recycled_index, snapshot_index = 0 }) =>
+  recycled_index === snapshot_index ? snapshot_index : 0;
+
+/** Return whether committed entries get a tick. A real system without votes has other marks. @param {ClusterState} state */
+export const hasTicks = (state) => !skinOf(state) || skinOf(state)?.showsCommits === true;
+
+/** @param {number} term */
+export const termColour = (term) => ((term - 1) % TERM_COLOURS) + 1;
+
+/** @param {Element} layer */
+export function makeTick(layer) {
+  const tick = shape("g", { class: "tick" }, layer);
+  shape("circle", { r: 6 }, tick);
+  shape("path", { d: "M-2.9,0.2L-0.9,2.4L3,-2.2" }, tick);
+  return tick;
+}
