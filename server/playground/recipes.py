@@ -65,6 +65,13 @@ class Variant:
     seed: int = 1
     ending: str = ""
     """For a result that no judge finds: its words. The last step's condition must prove them."""
+    earlier_setup: tuple[str, ...] = ()
+    """If it relies on the playground's `send-delay`: the setup of rooms that were stored without one."""
+
+    @property
+    def needs_send_delay(self) -> bool:
+        """True if it relies on the wait before a leader sends its copies."""
+        return bool(self.earlier_setup)
 
     @property
     def name(self) -> str:
@@ -74,8 +81,17 @@ class Variant:
     @cached_property
     def scenario(self) -> Scenario:
         """The cluster and its setup."""
+        return self._with_script(self.setup)
+
+    def scenario_for(self, settings: Mapping[str, object]) -> Scenario:
+        """Return the scenario of a room that began with these settings."""
+        if self.earlier_setup and "send-delay" not in settings:
+            return self._with_script(self.earlier_setup)
+        return self.scenario
+
+    def _with_script(self, setup: tuple[str, ...]) -> Scenario:
         fields = {"version": VERSION, "title": self.title, "system": self.system, "seed": self.seed}
-        return finish(building_scenario({**fields, "settings": self.settings, "script": list(self.setup)}))
+        return finish(building_scenario({**fields, "settings": self.settings, "script": list(setup)}))
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,6 +119,7 @@ def _load(path: Path) -> Recipe:
             name, file["title"], system, file["result"],
             tuple(RecipeStep(**file["steps"][step]) for step in row["steps"]), tuple(row["setup"]),
             row.get("settings", {}), row.get("seed", 1), file.get("ending", ""),
+            tuple(row.get("earlier_setup", ())),
         )
         for row in file["variants"]
         for system in row["systems"]

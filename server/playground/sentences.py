@@ -67,15 +67,14 @@ def survived(
         why = f"{opening(write.noun)} was already on its way to {new} when {old} died"
     else:
         why = f"{opening(write.noun)} reached {new} {duration(died_us - received_us)} before {old} died"
-    return f"{why}, so it survived. Cut the leader's wires first, and try again.", True
+    return f"{why}, so it survived. A copy that was still waiting at {old} would have died with it.", True
 
 
 def fresh(read: Life, write: Life, ahead_us: int) -> str:
     """Say why a follower's answer was fresh: it had applied the write this long before."""
-    node = read.answered_by
     return (
-        f"{node} had applied {write.noun} {duration(ahead_us)} before it answered. Slow the wire to {node}, "
-        "and try again."
+        f"{read.answered_by} had applied {write.noun} {duration(ahead_us)} before it answered. Until then, "
+        "it would have given you the old value."
     )
 
 

@@ -100,7 +100,7 @@ class Catalogue:
         if start.scenario == CALM:
             return calm_scenario(start.version)
         if start.scenario in VARIANTS:
-            return VARIANTS[start.scenario].scenario
+            return VARIANTS[start.scenario].scenario_for(start.settings)
         if start.scenario == OWN:
             if start.file is None:
                 raise CommandRefused("This run wasn't started from your own scenario file.")

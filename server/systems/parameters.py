@@ -91,7 +91,7 @@ class Parameter(ABC):
     is_static: bool = False
     """True if running servers refuse to change it. It stands for one general setting, which still can."""
     is_main: bool = False
-    """True if it comes first on the page while its tool is on."""
+    """True if it comes first on the page. A tool's parameter does so only while that tool is on."""
 
     @abstractmethod
     def to_settings(self, text: str) -> dict[str, Value]:

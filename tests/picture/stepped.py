@@ -106,19 +106,25 @@ class SteppedApp:
 def stepped_app(
     path: str, viewport: ViewportSize, scale: float, catalogue: Catalogue | None = None
 ) -> Iterator[SteppedApp]:
-    """Serve the app on a free port, and open `path` in Chromium."""
-    logging.getLogger("werkzeug").setLevel(logging.CRITICAL)
+    """Start Chromium, and open `path` of the app in it."""
     with sync_playwright() as playwright:
         program = os.environ.get(CHROMIUM) or installed_browser()
         flags = ["--disable-background-networking", "--disable-gpu", "--disable-lcd-text", "--no-sandbox"]
         with closing(playwright.chromium.launch(executable_path=program, args=flags)) as browser:
-            stepped = SteppedApp(
-                browser.new_page(viewport=viewport, device_scale_factor=scale), catalogue or ours()
-            )
-            server = make_server("127.0.0.1", 0, stepped.app, threaded=True)
-            Thread(target=server.serve_forever, daemon=True).start()
-            try:
-                stepped.open(f"http://127.0.0.1:{server.port}{path}")
+            page = browser.new_page(viewport=viewport, device_scale_factor=scale)
+            with serving(page, path, catalogue) as stepped:
                 yield stepped
-            finally:
-                server.shutdown()
+
+
+@contextmanager
+def serving(page: Page, path: str, catalogue: Catalogue | None = None) -> Iterator[SteppedApp]:
+    """Serve the app on a free port, and open `path` in a page."""
+    logging.getLogger("werkzeug").setLevel(logging.CRITICAL)
+    stepped = SteppedApp(page, catalogue or ours())
+    server = make_server("127.0.0.1", 0, stepped.app, threaded=True)
+    Thread(target=server.serve_forever, daemon=True).start()
+    try:
+        stepped.open(f"http://127.0.0.1:{server.port}{path}")
+        yield stepped
+    finally:
+        server.shutdown()

@@ -41,10 +41,12 @@ def first_write(app: SteppedApp) -> Iterator[str]:
     press(app, "Write x=2", until="Step 2 of 2")
     yield "write-ok"
     press(app, "Kill leader", until="Told OK, then lost")
-    press(app, "Read x", until="You get x=1 from B")
+    press(app, "Read x", until="You get x=1 from")
     yield "write-lost"
-    press(app, "Try it again with Sync", until="B is the new leader")
-    app.advance_until(app.page.locator("#script-result[data-tone=good]"))
+    press(app, "Start over", until="Try this")
+    app.page.get_by_role("radio", name="Sync", exact=True).check()
+    press(app, "Write x=2", until="x=2 OK")
+    press(app, "Kill leader", until="The write survived")
     yield "write-sync"
 
 

@@ -54,7 +54,7 @@ def test_an_outage_has_a_way_out(cluster, script, label):
     run = played(cluster, script)
     repair = finish(find_repair(run, run.card.shown))
     assert repair["label"] == label
-    assert played(cluster, "; ".join([script, *repair["commands"], "50; write x 9; 4"])).evaluate(
+    assert played(cluster, "; ".join([script, *repair["commands"], "50; write x 9; 5"])).evaluate(
         "last_write.ok and lost == 0"
     )
 

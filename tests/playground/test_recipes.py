@@ -77,6 +77,8 @@ def test_two_presses_are_enough_in_the_textbook() -> None:
 
 def test_play_lets_time_go_on_and_the_card_admits_that_the_chance_has_passed() -> None:
     player = Player("try-lose-a-write-textbook")
+    player.press("write")
+    player.wait_until(lambda: player.state["recipe"]["press"] == "kill")
     player.wait(1)
     held_us = player.run.now_us
     player.give("set level received")

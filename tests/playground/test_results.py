@@ -73,7 +73,7 @@ def played(lines: list[str], system: str = "textbook", **settings: Any) -> Playe
         ),
         ("raft", {"consistency": "s"}, READ_LATE, "stale", "linearizable reads", "not last_read.stale"),
         ("textbook", {"replication": "sync"}, BLOCK, "waiting", "Quorum", "op(2).acked"),
-        ("textbook", {"replication": "sync"}, [*BLOCK, "wait 6"], "unanswered", "Quorum", "op(2).acked"),
+        ("textbook", {"replication": "sync"}, [*BLOCK, "wait 9"], "unanswered", "Quorum", "op(2).acked"),
         (
             "textbook",
             {"failover": "manual"},
@@ -160,10 +160,10 @@ def test_a_safety_switch_is_the_cure_for_its_own_disaster(scene: str, switch: st
 @pytest.mark.parametrize(
     ("settings", "lines", "words", "recipe"),
     [
-        ({"latency": "1s"}, [*WRITE, *FAIL_OVER], "x=2 was already on its way", "lose-a-write"),
-        ({}, [*WRITE, "wait 2", *FAIL_OVER], " s before A died, so it survived", "lose-a-write"),
+        ({"latency": "1s"}, [*WRITE, "wait 3", *FAIL_OVER], "x=2 was already on its way", "lose-a-write"),
+        ({}, [*WRITE, "wait 5", *FAIL_OVER], " s before A died, so it survived", "lose-a-write"),
         ({"replication": "sync"}, [*WRITE, *FAIL_OVER], "A said OK once B and C had x=2", None),
-        ({}, [*WRITE, "wait 2", "read x from C", "until last_read.ok"], "C had applied x=2", "read-the-past"),
+        ({}, [*WRITE, "wait 5", "read x from C", "until last_read.ok"], "C had applied x=2", "read-the-past"),
     ],
 )
 def test_a_near_miss_says_why(
@@ -218,7 +218,7 @@ def test_a_write_stops_waiting_for_followers_once_its_leader_is_dead() -> None:
 @pytest.mark.parametrize(
     ("lines", "words"),
     [
-        (["write x 2", "kill A", "wait 6", "until leader != none", "restart A"], "gave up on x=2"),
+        (["write x 2", "kill A", "wait 9", "until leader != none", "restart A"], "gave up on x=2"),
         (
             ["kill A,B,C", "write x 2", "wait 6", "restart A,B,C", "until leader != none"],
             "which was dead",
@@ -285,7 +285,7 @@ def test_the_search_pauses_often_and_gives_up_on_a_long_run(monkeypatch: pytest.
 
 
 def test_only_a_broken_promise_of_this_run_can_be_replayed() -> None:
-    player = played([*WRITE, *FAIL_OVER])
+    player = played([*WRITE, "wait 5", *FAIL_OVER])
     for result in (player.state["result"]["id"], 10**9):
         with pytest.raises(CommandRefused, match="can't be replayed"):
             player.rooms.retry("tab", result)

@@ -13,6 +13,7 @@ import { showNode } from "./selected-node.js";
 const LATENCIES_US = [20_000, 100_000, 300_000, 600_000, 1_500_000];
 /** For a run in real time: within a data centre, between zones, across a continent, between two, and worse. */
 const REAL_LATENCIES_US = [300, 1000, 30_000, 100_000, 1_000_000];
+const SEND_DELAYS_US = [0, 100_000, 1_000_000, 3_000_000];
 const LOSSES = [0, 5, 20, 50];
 /** Clock speeds of a node, in percent of real time. */
 const CLOCKS = [50, 80, 100, 125];
@@ -24,6 +25,7 @@ export class Settings {
     const { store } = page;
     onChange("load", (level) => store.state && set(...loadCommands(store.state, level)));
     onChange("latency", (us) => set(`set latency ${Number(us) / 1000}ms`));
+    onChange("send-delay", (us) => set(`set send-delay ${Number(us) / 1000}ms`));
     onChange("loss", (percent) => set(`loss all ${percent}%`));
     onChange("regions", (layout) => store.whole && set(...layoutCommands(store.whole, layout)));
     onChange("clock", (percent) => set(`set clock ${percent} on ${page.subject()}`));
@@ -82,6 +84,10 @@ function drawNetwork(state) {
     state.pace ? REAL_LATENCIES_US : LATENCIES_US,
     Number(state.settings.latency),
     (us) => duration(us, EXACT),
+  );
+  byId("sending").hidden = Boolean(programOf(state));
+  fillNumbers("send-delay", SEND_DELAYS_US, Number(state.settings["send-delay"]), (us) =>
+    us === 0 ? "none" : duration(us, EXACT),
   );
   const loss = Math.max(0, ...Object.values(state.links).map((link) => link.loss_percent));
   fillNumbers("loss", LOSSES, loss, (percent) => (percent === 0 ? "none" : `${percent} %`));
