@@ -6,11 +6,14 @@ from dataclasses import replace
 
 from server.cluster.families import PEERS
 from server.cluster.given_logs import NO_LOGS
-from server.cluster.settings import SECOND, Settings
+from server.cluster.settings import SECOND
 from server.playground.recipes import VARIANTS
 from server.run.start import CALM, Start
 from server.run.twin import TWIN
-from server.systems import TEXTBOOK
+from server.systems import SYSTEMS, TEXTBOOK
+
+SEND_DELAY_US = 3 * SECOND
+"""Leaves a person over two seconds between an asynchronous OK and the moment its copies leave."""
 
 
 def new_playground(start: Start) -> Start:
@@ -27,18 +30,26 @@ def new_playground(start: Start) -> Start:
     if any(PEERS.chosen_by in each for each in runs):
         return start
     settings: dict[str, str | int | bool] = {}
-    is_textbook = all(each["system"] == TEXTBOOK.name and "protocol" not in each for each in runs)
-    if is_textbook:
+    if all(each["system"] == TEXTBOOK.name and "protocol" not in each for each in runs):
         settings["discovery"] = "connections"  # Or the first write after a failover goes to the dead leader.
-    if variant is None:
-        settings["send-delay"] = SEND_DELAY_US
-        if is_textbook and start.settings.get("send-delay", SEND_DELAY_US):
-            settings["operation-timeout"] = Settings().operation_timeout_us + SEND_DELAY_US
+    if (variant is None or variant.needs_send_delay) and "send-delay" not in start.settings:
+        settings |= _send_delay({str(each["system"]) for each in runs})
     return replace(start, settings=settings | start.settings)
 
 
-SEND_DELAY_US = 3 * SECOND
-"""Leaves a person over two seconds between an asynchronous OK and the moment its copies leave."""
+def _send_delay(systems: set[str]) -> dict[str, int]:
+    """Return the wait before sending, and longer timeouts where it would use up over half of one."""
+    settings = {"send-delay": SEND_DELAY_US}
+    system = SYSTEMS.get(systems.pop())
+    if system is None or systems:  # The runs of a comparison share these settings.
+        return settings
+    for name in ("operation-timeout", "semi-sync-timeout"):
+        timeout_us = int(system.defaults.value(name))
+        if 0 < timeout_us < 2 * SEND_DELAY_US:
+            settings[name] = timeout_us + SEND_DELAY_US
+    return settings
+
+
 FIRST_COMPARISON = new_playground(
     Start(
         seed=7,
@@ -51,7 +62,7 @@ OWN_ROOMS: dict[str, Start | None] = {
     "case": None,
     "compare": FIRST_COMPARISON,
     "configuration": None,
-    "home": Start(scenario="first-write"),
+    "home": Start(scenario="unsent-write"),
     "lesson": None,
     "real": Start(scenario=RECORDING),
     "twin": Start(scenario=RECORDING + TWIN),

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, WebSocketRoute, expect
 from tests.browser.conftest import MakeContext
 from tests.support import tiers
 from tests.support.browser import journeys
-from tests.support.browser.journeys import says
+from tests.support.browser.journeys import AT_THE_OK, says
 from tests.support.browser.visitor import QUICKLY, SLOWLY, WHOLE, Visitor, hurry, until
 
 SPLIT = """() => [...document.querySelectorAll('#table td:not(.long), #table th')].filter((cell) => {
@@ -23,7 +23,7 @@ SPLIT = """() => [...document.querySelectorAll('#table td:not(.long), #table th'
 # --- the home page -------------------------------------------------------------------------------------
 
 
-test_five_presses_tell_the_story = journeys.test_five_presses_tell_the_story
+test_the_presses_tell_the_story = journeys.test_the_presses_tell_the_story
 
 
 @pytest.mark.night
@@ -55,7 +55,7 @@ def test_time_stops_at_the_ok_although_the_server_answers_late(page: Page) -> No
     page.route_web_socket(re.compile("socket.io"), connect)
     home = Visitor(page).open("/")
     home.press("Write x=2")
-    says(home, "A has it, and you have your OK.", "What if A loses power right now?")
+    says(home, *AT_THE_OK)
     expect(home.button("Play")).to_be_visible()
     expect(home.cell("B", "x=2")).to_have_count(0)
 
@@ -68,10 +68,10 @@ def test_the_copies_may_arrive_first(home: Visitor) -> None:
     says(
         home,
         "Now it’s safe. All three have x=2, so any one of them can die.",
-        "What if you’d been a second faster?",
+        "What if the power had failed before the copies left?",
     )
     home.press("Go back to the OK")
-    says(home, "A has it, and you have your OK.", "What if A loses power right now?")
+    says(home, *AT_THE_OK)
     expect(home.cell("B", "x=2")).to_have_count(0)
     home.press("Cut A’s power")
     hurry(home.page, "5")

@@ -52,9 +52,9 @@ def test_the_home_page_tells_its_story(window: Window, server: Server) -> None:
     for words in ("Write x=2", "Cut A’s power", "Ask B for x"):
         window.click("#next", words)
     window.see(".cell.lost", "x=2")
-    for words in ("Bring A back", "Replay, but wait for a copy"):
+    for words in ("Bring A back", "Make the OK wait, and write x=3", "Cut B’s power", "Ask C for x"):
         window.click("#next", words)
-    window.see("#says", "This time, you got no OK.")
+    window.see("#says", "x=3 survived")
 
 
 def test_a_write_survives_a_failover(window: Window, server: Server) -> None:

@@ -92,7 +92,7 @@ def seconds(page: Any) -> float:
 
 # --- the server's own tests ----------------------------------------------------------------------------
 
-test_five_presses_tell_the_story = journeys.test_five_presses_tell_the_story
+test_the_presses_tell_the_story = journeys.test_the_presses_tell_the_story
 test_the_story_goes_on_after_a_reload = journeys.test_the_story_goes_on_after_a_reload
 test_a_write_is_seen_on_every_log = journeys.test_a_write_is_seen_on_every_log
 test_back_goes_a_step_back = journeys.test_back_goes_a_step_back_and_changes_no_answer

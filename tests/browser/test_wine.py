@@ -69,7 +69,7 @@ def test_a_class_on_windows(windows: Path, chromium: Browser, tmp_path: Path) ->
             for device in (laptop, phone):
                 device.set_default_timeout(PATIENCE_MS)
             with laptop.new_page() as page:
-                journeys.test_five_presses_tell_the_story(Visitor(page).open("/"))
+                journeys.test_the_presses_tell_the_story(Visitor(page).open("/"))
             Phone(phone, Console(laptop, "lessons/lost-after-ok?notes&step=bet").code).vote(1)
         # This Python's select() takes 2,048 sockets, where python.org's takes 512.
         assert crowd.vote_together(server, 300, 2_200) == [150, 150]

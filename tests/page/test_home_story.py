@@ -107,9 +107,6 @@ class Visit:
             self.go_back(act["at_us"])
         for text in act.get("commands", ()):
             self.command(text)
-        if then := act.get("then"):
-            self.run.advance(then["at_us"])
-            self.act(then)
 
     def command(self, text: str) -> None:
         """Give a command now. Raises `CommandRefused`."""
@@ -125,26 +122,34 @@ class Visit:
 
 
 STORY = [
-    ("x=1 is on three machines. A is the leader. Give it x=2.", "Write x=2", False),
-    ("A has it, and you have your OK. What if A loses power right now?", "Cut A’s power", False),
-    ("B takes over. Does B know x=2?", "Ask B for x", True),
+    ("x=1 is on three machines. A is the leader. Give it x=2.", "Write x=2"),
+    (
+        "You have your OK. The copies of x=2 haven’t left A yet. What if A loses power right now?",
+        "Cut A’s power",
+    ),
+    ("B takes over. Does B know x=2?", "Ask B for x"),
     (
         "No. You were told OK, and x=2 is lost. A still has it on its disk. Will it come back with A?",
         "Bring A back",
-        True,
     ),
     (
-        "No. B is the leader now, so A drops x=2 to match it. So how do you make an OK safe?",
-        "Replay, but wait for a copy",
-        True,
+        "No. B is the leader now, so A drops x=2 to match it. A said OK before anyone had a copy. "
+        "That’s asynchronous replication. What if the OK waits?",
+        "Make the OK wait, and write x=3",
     ),
     (
-        "This time, you got no OK. x=2 still didn’t reach B, but you know that you have to retry.",
+        "That’s synchronous replication. You got your OK only once x=3 had been copied. "
+        "What if B loses power right now?",
+        "Cut B’s power",
+    ),
+    ("C takes over. Does C know x=3?", "Ask C for x"),
+    (
+        "Yes. This time, x=3 survived. The OK took longer, but it was true. "
+        "Asynchronous or synchronous: the playground has that switch.",
         None,
-        False,
     ),
 ]
-"""Each turn: its words, its button, and whether a write with an OK is lost by then."""
+"""Each turn's words and its button."""
 
 
 def words(turn: Turn) -> str:
@@ -153,17 +158,25 @@ def words(turn: Turn) -> str:
 
 
 @tiers.each_seed(range(1, 13), by_day=4)
-def test_five_presses_lose_a_write_and_keep_the_next(reader: Reader, seed: int) -> None:
-    """With every seed, the page's own commands lose a write with an OK, and then break no promise."""
+def test_the_presses_lose_a_write_and_keep_the_next(reader: Reader, seed: int) -> None:
+    """With every seed, a write with an OK is lost and the next one survives. No button cuts a wire."""
     visit = Visit(reader, seed)
-    for told, button, is_lost in STORY:
+    for told, button in STORY:
         turn = visit.wait()
         assert (words(turn), turn.get("next", {}).get("label")) == (told, button)
-        assert any(operation["lost"] for operation in visit.state["operations"].values()) == is_lost
         if "next" in turn:
             visit.act(turn["next"])
-    write = visit.state["operations"]["2"]
-    assert (write["lost"], write["acknowledged_us"]) == (False, None)
+    assert visit.run.evaluate("op(2).acked and op(4).acked and lost == 1 and store(C).x == 3")
+    assert [command.text.split()[0] for command in visit.commands] == [
+        "write", "kill", "read", "restart", "set", "write", "kill", "read",
+    ]  # fmt: skip
+
+
+def test_a_cluster_from_an_earlier_visit_offers_to_start_over(reader: Reader) -> None:
+    """It has no wait before sending, so the story's kill would lose nothing."""
+    run = ours().start_run(Start(scenario="first-write"))
+    run.advance(1_000_000)
+    assert reader.turn(dict(run.state))["restarts"] is True
 
 
 def test_whoever_lets_the_copies_arrive_can_go_back(reader: Reader) -> None:
@@ -174,7 +187,8 @@ def test_whoever_lets_the_copies_arrive_can_go_back(reader: Reader) -> None:
     visit.run.advance(visit.run.now_us + 5_000_000)
     safe = visit.wait()
     assert words(safe) == (
-        "Now it’s safe. All three have x=2, so any one of them can die. What if you’d been a second faster?"
+        "Now it’s safe. All three have x=2, so any one of them can die. "
+        "What if the power had failed before the copies left?"
     )
     visit.act(safe["next"])
     assert visit.turn() == critical
@@ -199,7 +213,10 @@ def false_claims(turn: Turn, state: dict[str, Any]) -> list[str]:
         "is the leader|takes over|leads now|says OK": leading and state["leaders"][0] == leading[1],
         "has no power|is paused": resting and nodes[resting[1]]["state"] != "up",
         "is lost": write["lost"],
-        "you have your OK": write["outcome"] == "ok",
+        "You have your OK": write["outcome"] == "ok",
+        "haven’t left": any("unsent" in each["replicas"][0] for each in nodes.values()),
+        "survived": not write["lost"] and state["leaders"][0] in copies,
+        "only once .* had been copied": len(copies) > 1,
         "never got an OK|doesn’t say OK yet": write["acknowledged_us"] is None,
         "any one of them can die|on three machines": len(copies) == len(nodes),
     }
@@ -219,10 +236,8 @@ def test_the_story_is_true_whatever_happens(reader: Reader, seed: int) -> None:
         if "next" in turn and chance.random() < 0.5:
             visit.act(turn["next"])
             continue
-        line = random_line(chance, list(visit.state["nodes"]))
-        if line != "add D":  # The page may go back to before D joined, and then can't cut its links.
-            with suppress(CommandRefused):
-                visit.command(line)
+        with suppress(CommandRefused):
+            visit.command(random_line(chance, list(visit.state["nodes"])))
 
 
 NODE_LINES = ["kill", "restart", "pause", "resume", "promote"]

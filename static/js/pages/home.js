@@ -1,17 +1,17 @@
 /**
- * The tour on the home page: a write gets its OK and is lost all the same. Then its node returns, and the
- * visitor learns how to prevent the loss. The tour follows the run, not a script: whatever the visitor does,
+ * The tour on the home page: a write gets its OK and is lost all the same. Then the OK waits for the copies,
+ * and the next write survives the same crash. The tour follows the run, not a script: whatever the visitor does,
  * `turnOf` says what is true now, and how to go on from there.
  */
 import { address } from "../core/connection.js";
-import { byId, make, setText, upTo } from "../core/dom.js";
+import { byId, make, setText } from "../core/dom.js";
 import { aroundData, assignment } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
 
 /** The visitor's client and key. */
 const CLIENT = "1";
 const KEY = "x";
-const SCENARIO = "first-write";
+const SCENARIO = "unsent-write";
 const COUNTS = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 /**
@@ -22,7 +22,7 @@ const COUNTS = ["no", "one", "two", "three", "four", "five", "six", "seven", "ei
  */
 /**
  * A button.
- * @typedef {Act & { label: string, isDangerous?: boolean, then?: Act }} Press `then` happens by itself, as soon as it's time
+ * @typedef {Act & { label: string, isDangerous?: boolean }} Press
  */
 /**
  * @typedef {object} Turn
@@ -31,7 +31,7 @@ const COUNTS = ["no", "one", "two", "three", "four", "five", "six", "seven", "ei
  * @property {string} [asks] the next question
  * @property {Press} [next] none while there is only something to watch
  * @property {Press} [instead]
- * @property {[string, string]} [found] a question and its answer, to be kept
+ * @property {boolean} [restarts] whether the only way on is a new cluster
  * @property {boolean} [stops] whether time stops here, so that the visitor can decide
  * @property {boolean} [isSecret] whether the diagram would give away the answer
  * @property {boolean} [isFirst]
@@ -43,6 +43,15 @@ export function turnOf(state) {
   const [leader] = state.leaders;
   const write = latest(state, "write");
   const down = Object.keys(state.nodes).filter((node) => state.nodes[node].state !== "up");
+  // A cluster from an earlier visit may have no wait, and then a kill alone can't lose a write.
+  if (state.settings["send-delay"] === 0 && write !== undefined && write.outcome !== "pending")
+    return { says: "In this cluster, the copies leave too quickly to catch.", restarts: true };
+  if (Object.values(state.links).some(({ cut }) => cut))
+    return {
+      says: "A wire is cut.",
+      asks: "Repair it to go on.",
+      next: { label: "Repair it", commands: ["heal"] },
+    };
   if (leader === null) return withoutLeader(state, down);
   const isNewLeader = replicaOf(state, leader).term !== write?.term;
   // The tour can go on without the old leader, but not without any other.
@@ -53,19 +62,23 @@ export function turnOf(state) {
       asks: "Bring it back to go on.",
       next: bringBack(state, missing),
     };
-  if (write === undefined) return { says: `${leader} is the leader.`, ...offered(`${KEY}=2`) };
+  if (write === undefined) return { says: `${leader} is the leader.`, ...offered(`${KEY}=2`, leader) };
   const what = label(write);
   if (write.index === null)
     return write.outcome === "pending"
       ? { says: asking(write) }
-      : { says: `${what} never got to a leader, and you never got an OK.`, ...offered(what) };
+      : { says: `${what} never got to a leader, and you never got an OK.`, ...offered(what, leader) };
   if (!isNewLeader) return copied(state, leader, write);
   if (write.acknowledged_us === null) return unpromised(state, leader, write);
   if (!holds(state, leader, write)) return lost(state, leader, write);
-  if (down.length === 0) return copied(state, leader, write);
-  return hasAnswered(state, leader, write)
-    ? { ...answered("Yes.", `${leader} had its copy in time.`), ...tooLate(write) }
-    : question(state, leader, write);
+  if (!hasAnswered(state, leader, write)) return question(state, leader, write);
+  if (!hasWaited(state, write))
+    return { ...answered("Yes.", `${leader} had its copy in time.`), ...tooLate(write, leader) };
+  return {
+    ...answered(`Yes. This time, ${what} survived.`, "The OK took longer, but it was true."),
+    asks: "Asynchronous or synchronous: the playground has that switch.",
+    isLast: true,
+  };
 }
 
 /** @param {string} answer @param {string} reason @returns {Turn} */
@@ -98,23 +111,27 @@ function copied(state, leader, write) {
   if (copies === nodes.length && write.outcome !== "pending") {
     if (write.id === 1)
       return {
-        ...offered(`${KEY}=2`),
+        ...offered(`${KEY}=2`, leader),
         asks: `${what} is on ${COUNTS[copies]} machines. ${leader} is the leader. Give it ${KEY}=2.`,
         isFirst: true,
       };
-    if (isAsync(state) && isTold)
+    if (!isTold)
+      return { says: `${what} is safe, but you got no OK in time.`, ...offered(after(write), leader) };
+    if (!hasWaited(state, write))
       return {
         ...answered("Now it’s safe.", `All ${COUNTS[copies]} have ${what}, so any one of them can die.`),
-        ...tooLate(write),
+        ...tooLate(write, leader),
       };
-    const fate = isTold ? "You got your OK only after a copy had arrived." : "But you got no OK in time.";
-    return { ...answered(`${what} is safe.`, fate), isLast: true };
-  }
-  if (isTold && copies === 1)
     return {
-      says: `${leader} has it, and you have your OK.`,
-      asks: `What if ${leader} loses power right now?`,
-      next: { label: `Cut ${leader}’s power`, commands: powerCut(state, leader), isDangerous: true },
+      ...answered("That’s synchronous replication.", `You got your OK only once ${what} had been copied.`),
+      ...crash(leader),
+    };
+  }
+  const isQueued = replicaOf(state, leader).unsent !== undefined;
+  if (isTold && copies === 1 && isQueued)
+    return {
+      ...answered("You have your OK.", `The copies of ${what} haven’t left ${leader} yet.`),
+      ...crash(leader),
       instead: { label: "Let the copies arrive first", commands: [] },
       stops: true,
     };
@@ -122,30 +139,20 @@ function copied(state, leader, write) {
     return {
       says: isAsync(state)
         ? asking(write)
-        : `${leader} takes ${what}, but doesn’t say OK yet. It waits for a copy.`,
+        : `${leader} takes ${what}, but doesn’t say OK yet. It waits for the copies.`,
     };
-  return { says: `${isTold ? "" : `${leader} says OK. `}The copies of ${what} are on their way.` };
+  if (isTold) return { says: `The copies of ${what} are on their way.` };
+  return { says: `${leader} says OK.` };
 }
 
 /** Return the turn once a leader has taken over from one that never said OK. @param {ClusterState} state @param {string} leader @param {Operation} write @returns {Turn} */
 function unpromised(state, leader, write) {
   const what = label(write);
   const isThere = holds(state, leader, write);
-  if (isAsync(state))
-    return {
-      says: `${what} ${isThere ? "made it, although" : "is gone, but"} you never got an OK for it.`,
-      asks: "What if the OK had been faster?",
-      next: { label: "Try again", at_us: write.called_us - 1, commands: [command(what)] },
-    };
   return {
-    ...(isThere
-      ? { says: `${what} made it, although you never got an OK for it.` }
-      : answered(
-          "This time, you got no OK.",
-          `${what} still didn’t reach ${leader}, but you know that you have to retry.`,
-        )),
-    found: ["How do you make an OK safe?", "Let it wait for a copy."],
-    isLast: true,
+    says: `${what} ${isThere ? "made it, although" : "is gone, but"} you never got an OK for it.`,
+    asks: "What if you’d waited for the OK?",
+    next: { label: "Go back to before that write", at_us: write.called_us - 1, commands: [] },
   };
 }
 
@@ -155,18 +162,16 @@ function lost(state, leader, write) {
   if (!hasAnswered(state, leader, write)) return { ...question(state, leader, write), isSecret: true };
   const holder = Object.keys(state.nodes).find((node) => holds(state, node, write));
   const old = authorOf(write) ?? "";
+  if (holder === undefined && state.nodes[old] && state.nodes[old].state !== "up")
+    return { says: `${trouble(state, old)}.`, asks: "Bring it back to go on.", next: bringBack(state, old) };
   if (holder === undefined)
     return {
       ...answered("No.", `${leader} is the leader now, so ${old} drops ${what} to match it.`),
-      asks: "So how do you make an OK safe?",
+      asks: `${old} said OK before anyone had a copy. That’s asynchronous replication. What if the OK waits?`,
       next: {
-        label: "Replay, but wait for a copy",
-        at_us: write.called_us - 1,
-        commands: ["set replication quorum", command(what)],
-        // At the same moment as before.
-        then: { at_us: write.returned_us ?? undefined, commands: powerCut(state, old) },
+        label: `Make the OK wait, and write ${after(write)}`,
+        commands: ["set replication sync", command(after(write), leader)],
       },
-      found: [`Will it come back with ${old}?`, `No, ${old} drops it.`],
     };
   if (state.nodes[holder].state === "up")
     return { says: `${holder} still has ${what}, but ${leader} leads now.` };
@@ -174,7 +179,6 @@ function lost(state, leader, write) {
     ...answered("No.", `You were told OK, and ${what} is lost.`),
     asks: `${holder} still has it on its disk. Will it come back with ${holder}?`,
     next: bringBack(state, holder),
-    found: [`Does ${leader} know ${what}?`, `No, only ${holder} had it.`],
   };
 }
 
@@ -192,44 +196,42 @@ function question(state, leader, write) {
 
 // --- presses -------------------------------------------------------------------------------------
 
-/** @param {string} what such as `x=2` */
-const command = (what) => `write ${what} by ${CLIENT}`;
+/** @param {string} what such as `x=2` @param {string} leader */
+const command = (what, leader) => `write ${what} by ${CLIENT} to ${leader}`;
 
-/** @param {string} what @returns {Turn} */
-const offered = (what) => ({
+/** @param {string} what @param {string} leader @returns {Turn} */
+const offered = (what, leader) => ({
   asks: `Give it ${what}.`,
-  next: { label: `Write ${what}`, commands: [command(what)] },
+  next: { label: `Write ${what}`, commands: [command(what, leader)] },
 });
 
-/** Return how to try again after the copies have arrived. @param {Operation} write @returns {Turn} */
-const tooLate = (write) => ({
-  asks: "What if you’d been a second faster?",
+/** Return how to try again after the copies have left. @param {Operation} write @param {string} leader @returns {Turn} */
+const tooLate = (write, leader) => ({
+  asks: "What if the power had failed before the copies left?",
   next: { label: "Go back to the OK", at_us: write.returned_us ?? 0 },
-  instead: offered(`${KEY}=${Number(write.value) + 1 || 2}`).next,
+  instead: offered(after(write), leader).next,
 });
 
-/** Cut a node's links, so that nothing on its way from or to it arrives. @param {ClusterState} state @param {string} node */
-const cuts = ({ nodes }, node) =>
-  Object.keys(nodes)
-    .filter((other) => other !== node)
-    .map((other) => `cut ${node} ${other}`);
-
-/** @param {ClusterState} state @param {string} leader */
-const powerCut = (state, leader) => [...cuts(state, leader), `kill ${leader}`, "heal"];
+/** @param {string} leader @returns {Turn} */
+const crash = (leader) => ({
+  asks: `What if ${leader} loses power right now?`,
+  next: { label: `Cut ${leader}’s power`, commands: [`kill ${leader}`], isDangerous: true },
+});
 
 /** @param {ClusterState} state @param {string} node @returns {Press} */
 const bringBack = (state, node) => ({
   label: `Bring ${node} back`,
-  commands:
-    state.nodes[node].state === "paused"
-      ? [`resume ${node}`]
-      : [...cuts(state, node), "heal", `restart ${node}`],
+  commands: [`${state.nodes[node].state === "paused" ? "resume" : "restart"} ${node}`],
 });
 
 // --- facts ---------------------------------------------------------------------------------------
 
 /** @param {ClusterState} state */
 const isAsync = ({ settings }) => settings.replication === "async";
+
+/** Return whether a write's OK waited for its copies. The setting may have changed since. @param {ClusterState} state @param {Operation} write */
+const hasWaited = (state, { called_us, acknowledged_us }) =>
+  !isAsync(state) && (acknowledged_us ?? 0) - called_us > Number(state.settings["send-delay"]);
 
 /** Return the node that took a write. @param {Operation | undefined} write */
 const authorOf = (write) => write?.node ?? write?.target;
@@ -243,6 +245,9 @@ const trouble = ({ nodes }, node) =>
 
 /** @param {Operation} write */
 const label = ({ key, value }) => assignment(key, value);
+
+/** Return the write that follows one, such as `x=3`. @param {Operation} write */
+const after = ({ value }) => `${KEY}=${Number(value) + 1 || 2}`;
 
 /** Return the visitor's latest write or read. @param {ClusterState} state @param {"write" | "read"} kind */
 const latest = ({ operations }, kind) =>
@@ -271,58 +276,49 @@ export class HomeTour {
   #shown = "";
   /** How far the run has been looked at. */
   #seenUs = Infinity;
-  /** The act that will happen by itself. @type {Act | null} */
-  #then = null;
   #isActing = false;
   /** The question that is being answered. */
   #asked = "";
-  /** @type {Map<string, string>} questions with their answers */
-  #found = new Map();
 
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    const narrow = upTo("narrow");
-    const arrange = () => page.stage.set({ logs: narrow.matches ? "rows" : "columns", entries: 3 });
-    narrow.addEventListener("change", arrange);
-    arrange();
     document.addEventListener("pointerover", ({ target }) => {
       const isOnWord = target instanceof Element && target.matches('[data-means="leader"]');
       page.stage.set({ pointed: isOnWord ? "leader" : null });
     });
     byId("next").addEventListener("click", () => {
-      const { next, isLast } = this.#turn;
-      if (isLast) location.assign(byId("next").dataset.lesson ?? address("lessons"));
+      const { next, restarts, isLast } = this.#turn;
+      if (isLast) location.assign(`${address("play")}#replication`);
+      else if (restarts) void this.#startOver();
       else if (next) void this.#act(next);
       else if (!page.isPlaying) page.play();
     });
     byId("instead").addEventListener("click", () => this.#turn.instead && void this.#act(this.#turn.instead));
-    // After a command of their own, visitors want to see what comes of that.
-    document.addEventListener("page:act", () => (this.#then = null));
-    byId("start-over").addEventListener("click", async () => {
-      this.#then = null;
-      if (!(await page.restart({ scenario: SCENARIO }))) return;
-      this.#seenUs = 0;
-      this.#asked = "";
-      this.#found.clear();
-      page.playback("play");
-    });
+    byId("start-over").addEventListener("click", () => this.#startOver());
   }
 
-  /** @param {Act & { then?: Act }} press */
-  async #act({ at_us = this.page.store.viewUs ?? undefined, commands, then = undefined }) {
+  async #startOver() {
+    if (!(await this.page.restart({ scenario: SCENARIO }))) return;
+    this.#seenUs = 0;
+    this.#asked = "";
+    this.page.playback("play");
+  }
+
+  /** @param {Act} act */
+  async #act({ at_us, commands }) {
     const { page } = this;
     if (this.#isActing) return;
-    this.#then = null;
     if (commands === undefined) return page.seek(at_us ?? null);
     this.#asked = this.#turn.asks ?? this.#asked;
-    if (commands.length === 0) return page.play();
+    if (commands.length === 0 && at_us === undefined) return page.play();
+    const fromUs = at_us ?? page.store.viewUs;
     this.#isActing = true;
-    this.#seenUs = at_us ?? this.#seenUs;
+    this.#seenUs = fromUs ?? this.#seenUs;
     this.#show({}, false);
     const { connection } = page;
     const requests = [
-      ...(at_us === undefined ? [] : [() => connection.branch(at_us)]),
+      ...(fromUs === null ? [] : [() => connection.branch(fromUs)]),
       // Not `page.command`: until the new branch's first state has come, that would start yet another branch.
       ...commands.map((text) => () => connection.command(text)),
       () => connection.playback("play"),
@@ -331,7 +327,6 @@ export class HomeTour {
     for (const send of requests) isDone = isDone && page.report(await send());
     this.#isActing = false;
     this.#shown = "";
-    if (isDone) this.#then = then ?? null;
     this.change();
   }
 
@@ -339,25 +334,20 @@ export class HomeTour {
     const { page } = this;
     const { state } = page.store;
     // Between two commands, the state means nothing yet.
-    if (state === null || this.#isActing || this.#moves()) return;
+    if (state === null || this.#isActing || this.#stops()) return;
     const turn = (this.#turn = turnOf(state));
     page.stage.set({ losses: turn.isSecret ? "hidden" : "shown" });
-    if (turn.found) this.#found.set(...turn.found);
-    const canGoOn = turn.next === undefined && !turn.isLast && !page.isPlaying;
-    const shown = JSON.stringify([turn, canGoOn, [...this.#found]]);
+    const canGoOn = !hasButton(turn) && !page.isPlaying;
+    const shown = JSON.stringify([turn, canGoOn]);
     if (shown !== this.#shown) this.#show(turn, canGoOn);
     this.#shown = shown;
   }
 
-  /** Do what is due by itself, or stop time where the visitor can decide. Return whether either was the case. */
-  #moves() {
+  /** Stop time where the visitor can decide. Return whether that's now. */
+  #stops() {
     const { store } = this.page;
     const seenUs = this.#seenUs;
     this.#seenUs = store.nowUs;
-    if (this.#then !== null && store.nowUs >= (this.#then.at_us ?? 0)) {
-      void this.#act(this.#then);
-      return true;
-    }
     // The OK may have come a while ago: a busy server answers late.
     const okUs = (store.newest && latest(store.newest, "write")?.returned_us) ?? -1;
     const state = okUs > seenUs ? store.stateAt(okUs) : null;
@@ -368,8 +358,9 @@ export class HomeTour {
   }
 
   /** @param {Turn} turn @param {boolean} canGoOn */
-  #show({ says = "", answer = says, asks = "", next, instead, isFirst, isLast }, canGoOn) {
-    const isWatched = next === undefined && !isLast;
+  #show(turn, canGoOn) {
+    const { says = "", answer = says, asks = "", next, instead, restarts, isFirst, isLast } = turn;
+    const isWatched = !hasButton(turn);
     const box = byId("turn");
     box.toggleAttribute("data-watched", isWatched);
     box.toggleAttribute("data-sending", this.#isActing); // A press's commands would each flash a caption.
@@ -383,16 +374,23 @@ export class HomeTour {
     );
     byId("asks").replaceChildren(...marked(asks));
     const button = byId("next");
-    setText(button, isLast ? "Start the first lesson" : (next?.label ?? (canGoOn ? "Go on" : "Watch…")));
+    setText(button, buttonLabel(turn, canGoOn));
     button.setAttribute("aria-disabled", String(isWatched && !canGoOn));
     button.toggleAttribute("data-danger", next?.isDangerous === true);
     setText(byId("instead"), instead?.label ?? "");
     byId("instead").hidden = instead === undefined;
-    byId("start-over").hidden = isFirst === true || instead !== undefined;
-    byId("found").replaceChildren(
-      ...[...this.#found].map(([question, answer]) => make("li", `${question} `, make("b", answer))),
-    );
+    byId("start-over").hidden = Boolean(isFirst || restarts || instead);
   }
+}
+
+/** @param {Turn} turn */
+const hasButton = ({ next, restarts, isLast }) => Boolean(next || restarts || isLast);
+
+/** @param {Turn} turn @param {boolean} canGoOn */
+function buttonLabel({ next, restarts, isLast }, canGoOn) {
+  if (isLast) return "Try both in the playground";
+  if (restarts) return "Start over";
+  return next?.label ?? (canGoOn ? "Go on" : "Watch…");
 }
 
 /** Turn a sentence into nodes. Words that mean something on the diagram look like it. @param {string} text @returns {(Node | string)[]} */
@@ -401,7 +399,7 @@ const marked = (text) =>
     place % 2 === 1
       ? make("span", piece.includes("=") ? { "data-means": "entry" } : {}, piece)
       : piece
-          .split(/\b(OK|leader|lost)\b/)
+          .split(/\b(OK|leader|lost|[Aa]?synchronous)\b/)
           .map((part, at) =>
             at % 2 === 0 ? part : make("span", { "data-means": part.toLowerCase() }, part),
           ),

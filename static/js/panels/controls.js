@@ -34,6 +34,7 @@ export class Controls {
         void this.#set(`set ${target.name} ${target.value}`);
     });
     this.#offerDrawer();
+    if (location.hash === "#replication") pointAtReplication();
     document
       .getElementById("system")
       ?.addEventListener("click", () =>
@@ -146,4 +147,12 @@ function drawChoices(page, { settings }) {
     }
     group.hidden = radios.every((radio) => radio.hasAttribute("data-kept"));
   }
+}
+
+/** Mark the switch that the home page has spoken of, until it's first used. */
+function pointAtReplication() {
+  const choice = /** @type {HTMLElement} */ (document.querySelector("[data-setting=replication]"));
+  choice.toggleAttribute("data-pointed", true);
+  choice.addEventListener("change", () => choice.removeAttribute("data-pointed"), { once: true });
+  history.replaceState(null, "", location.pathname + location.search);
 }

@@ -13,6 +13,8 @@ from tests.support.browser.visitor import QUICKLY, Visitor, hurry
 
 # --- the home page --------------------------------------------------------------------------------------
 
+AT_THE_OK = ("You have your OK. The copies of x=2 haven’t left A yet.", "What if A loses power right now?")
+
 
 def says(visitor: Visitor, answer: str, question: str = "") -> None:
     """Wait until the story answers the last question and asks the next."""
@@ -31,13 +33,13 @@ def press(visitor: Visitor, name: str) -> None:
     visitor.page.keyboard.press("Enter")
 
 
-def test_five_presses_tell_the_story(home: Visitor) -> None:
-    """By keyboard alone, a newcomer loses a write with an OK, and learns how to prevent that."""
+def test_the_presses_tell_the_story(home: Visitor) -> None:
+    """By keyboard alone, a newcomer loses a write with an OK, and sees the next one survive."""
     page = home.page
     lost = page.locator(".cell.lost")
     press(home, "Write x=2")
     # Time stops by itself while only A has the write.
-    says(home, "A has it, and you have your OK.", "What if A loses power right now?")
+    says(home, *AT_THE_OK)
     expect(home.cell("A", "x=2")).to_have_count(1)
     expect(home.cell("B", "x=2")).to_have_count(0)
     expect(home.button("Play")).to_be_visible()
@@ -53,42 +55,33 @@ def test_five_presses_tell_the_story(home: Visitor) -> None:
     )
     expect(lost).to_have_text("x=2")
     press(home, "Bring A back")
-    says(home, "No. B is the leader now, so A drops x=2 to match it.", "So how do you make an OK safe?")
-    expect(home.cell("A", "x=2")).to_have_count(0)
-    press(home, "Replay, but wait for a copy")
-    says(
-        home,
-        "This time, you got no OK. x=2 still didn’t reach B, but you know that you have to retry.",
-    )
-    expect(lost).to_have_count(0)
-    expect(page.locator("#found li")).to_have_text(
-        [
-            "Does B know x=2? No, only A had it.",
-            "Will it come back with A? No, A drops it.",
-            "How do you make an OK safe? Let it wait for a copy.",
-        ]
-    )
-    for name in ("Open the playground", "Practise for interviews"):
-        expect(page.get_by_role("link", name=name)).to_be_visible()
-    press(home, "Start the first lesson")
-    expect(page).to_have_url(re.compile("/lessons/one-writer"))
+    expect(page.locator("#asks")).to_contain_text("That’s asynchronous replication.")
+    press(home, "Make the OK wait, and write x=3")
+    expect(page.locator("#says")).to_contain_text("That’s synchronous replication.")
+    press(home, "Cut B’s power")
+    press(home, "Ask C for x")
+    expect(page.locator("#says")).to_contain_text("x=3 survived")
+    expect(home.cell("C", "x=3")).to_have_count(1)
+    for name in ("Start the first lesson", "Practise for interviews"):
+        expect(page.get_by_role("link", name=name)).to_be_in_viewport()
+    press(home, "Try both in the playground")
+    expect(page.locator("[data-setting=replication][data-pointed]")).to_be_in_viewport()
 
 
 @pytest.mark.night
 def test_the_story_goes_on_after_a_reload(home: Visitor) -> None:
     """After a reload, the story says what's true of the same run, and can be started over."""
     home.press("Write x=2")
-    says(home, "A has it, and you have your OK.", "What if A loses power right now?")
+    says(home, *AT_THE_OK)
     home.page.reload()
     home.press("Cut A’s power")
     hurry(home.page, "5")
     says(home, "B takes over.", "Does B know x=2?")
     home.page.reload()
     home.press("Ask B for x")
-    expect(home.page.locator("#found li")).to_have_count(1)
+    expect(home.page.locator("#says")).to_contain_text("x=2 is lost")
     home.press("Start over")
     expect(home.button("Write x=2")).to_be_visible()
-    expect(home.page.locator("#found li")).to_have_count(0)
     home.open()
     expect(home.page.locator(".node.dead")).to_have_count(0)  # The playground has its own run.
 
