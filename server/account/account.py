@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, Vacancy
+from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, UnsentWrite, Vacancy
 from server.account.history import History
 from server.account.rules import Rules
 from server.cluster import commands, events
@@ -41,6 +41,10 @@ class Account(History):
         """How each leader took over, by its first event."""
         self.confirmations: BoundedCache[int, Grounds] = BoundedCache(KEPT_MAX)
         """The grounds for the OK of each write that a command started."""
+        self.died_unsent: dict[NodeId, list[str]] = {}
+        """By node: the writes whose copies were still waiting there when it was last killed."""
+        self.missed_unsent: BoundedCache[int, UnsentWrite] = BoundedCache(KEPT_MAX)
+        """For a read that a command started: the acknowledged write that it missed as unsent."""
         self._targets: dict[int, NodeId] = {}
         """The node to which each pending operation was last sent."""
         self._setbacks: dict[int, Obstacle] = {}
@@ -76,6 +80,37 @@ class Account(History):
         replica = shard.replica(node)
         held = (each for each in reversed(write.records) if shard.holds(replica, each))
         return next(held, None) or replica.errant.get(write.operation)
+
+    def unsent_at(self, write: Life) -> NodeId | None:
+        """Return the leader at which a write's copies are waiting, if they are."""
+        if not self.queued or not write.records:
+            return None
+        record = write.records[-1]
+        node = record.created_by
+        if record.index not in self.queued.get((node, write.shard), ()):
+            return None
+        return node if self.having(write) == [node] else None  # A snapshot may have taken it along.
+
+    def unsent(self, node: NodeId) -> list[Life]:
+        """Return the writes whose copies are waiting at a node, oldest first."""
+        records = (
+            self.replica(node, shard).log.get(index)
+            for (leader, shard), indexes in self.queued.items()
+            if leader == node
+            for index in indexes
+        )
+        writes = (self.operations.get(each.entry.operation or 0) for each in records if each)
+        return [each for each in writes if each and self.unsent_at(each) == node]
+
+    def unsent_for(self, read: events.ReadAnswered) -> UnsentWrite | None:
+        """Return the newest acknowledged write that a command's read misses because its copies wait."""
+        leader = self.leader(read.shard)
+        if read.operation not in self.asked or leader is None:
+            return None
+        if leader == read.node and not self.family.followers_fetch:
+            return None  # Only a high watermark hides a leader's own writes until they're copied.
+        missed = [each for each in self.unsent(leader) if each.key == read.key and each.is_acknowledged]
+        return UnsentWrite(missed[-1].noun, leader) if missed else None
 
     # --- what it waits for ---
 
@@ -219,6 +254,8 @@ class Account(History):
         if type(event) is events.LeaderStarted:
             takeover = self.rules.takeover(event, self.leadership.newest.get(event.shard, (None,))[0])
             self.takeovers.put(event.sequence, takeover._replace(was_vacant=self.leader(event.shard) is None))
+        elif type(event) is events.NodeKilled:
+            self.died_unsent[event.node] = [each.noun for each in self.unsent(event.node)]
         elif type(event) is events.WaitCancelled:
             self.confirmations.put(event.operation, Grounds(event.node, (), reason="cancelled"))
         elif type(event) is events.ErrantWritten and event.entry.operation is not None:
@@ -256,6 +293,10 @@ class Account(History):
             self._setbacks[event.operation] = Obstacle(
                 "deferred", event.node, getattr(event, "reason", "apply")
             )
+
+    def _note_read(self, event: events.ReadAnswered) -> None:
+        if missed := self.unsent_for(event):
+            self.missed_unsent.put(event.operation, missed)
 
     def confirmation(self, event: events.WriteAcknowledged) -> Grounds:
         """Return the grounds for an OK that a node is giving."""

@@ -41,10 +41,12 @@ VacancyReason = Literal[
     "nobody runs", "manual", "no majority", "no safe replica", "no controller", "no store", "agents paused",
     "not synchronous", "unfit", "too few sentinels", "sentinels apart", "sentinels resting", "old leader",
     "election", "elections fail", "hand-over", "controller", "agents", "sentinels", "by hand", "candidate",
+    "tie",
 ]  # fmt: skip
 _PASSING = (
     "election",
     "candidate",
+    "tie",
     "elections fail",
     "hand-over",
     "controller",
@@ -69,6 +71,22 @@ class Vacancy(NamedTuple):
     def is_stuck(self) -> bool:
         """False if the cluster may get a leader by itself."""
         return self.reason not in _PASSING
+
+
+class Tie(NamedTuple):
+    """An election in which every vote that can be cast has been, and the front-runners are level."""
+
+    candidates: tuple[NodeId, ...]
+    votes: int
+    """How many each of them has."""
+    needed: int
+
+
+class UnsentWrite(NamedTuple):
+    """A write whose copies were still waiting at its leader."""
+
+    noun: str
+    node: NodeId
 
 
 TakeoverReason = Literal[

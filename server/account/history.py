@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from typing import Any, TypeVar, cast
 
-from server.account.answers import Trouble
+from server.account.answers import Tie, Trouble
 from server.cluster import events
 from server.cluster.acknowledge import Condition
 from server.cluster.commands import Command, TimeOut
@@ -79,6 +79,8 @@ class History:
         """How often each shard's nodes have asked for votes since its last leader, or the last command."""
         self.indexed: dict[Address, int] = {}
         """The position that the search index has last confirmed to each leader."""
+        self.queued: dict[tuple[NodeId, int], range] = {}
+        """The indexes of the entries whose copies wait at each leader, by node and shard."""
         self._newest: dict[tuple[type[Event], str | None, int], Event] = {}
 
     # --- facts ---
@@ -149,6 +151,27 @@ class History:
             or (kind is events.PreVoteStarted and (node, shard) in self._polling)
         )
 
+    def tie(self, shard: int) -> Tie | None:
+        """Return the tie that the newest election has ended in, for as long as its candidates stand."""
+        started = self.newest(events.ElectionStarted, None, shard)
+        led = self.newest(events.LeaderStarted, None, shard)
+        if started is None or (led and led.term >= started.term):
+            return None
+        voters, standing = self.full_members(shard), self.standing(shard)
+        ballots = {node: self._vote_of(node, shard, started.term) for node in voters}
+        counts = Counter(candidate for candidate in ballots.values() if candidate is not None)
+        most, needed = max(counts.values(), default=0), len(voters) // 2 + 1
+        level = tuple(node for node in standing if counts[node] == most)
+        if len(level) < 2 or not most < needed <= counts.total() or not self.setting("majority"):
+            return None
+        is_open = any(not self.trouble(each, node) for each in counts for node in voters if not ballots[node])
+        is_split = any(self.trouble(one, other) for one in level for other in level)
+        return None if is_open or is_split else Tie(level, most, needed)
+
+    def _vote_of(self, node: NodeId, shard: int, term: int) -> NodeId | None:
+        vote = self.newest_of((events.ElectionStarted, events.VoteGranted), node, shard)
+        return getattr(vote, "candidate", node) if getattr(vote, "term", None) == term else None
+
     def was_timed_out(self, election: events.ElectionStarted) -> bool:
         """Return whether `timeout` started an election, or the pre-vote before it."""
         return self.timed_out is not None and (
@@ -196,11 +219,23 @@ class History:
                 self._reported_us[event.source, event.target, sent.shard] = sent.at_us
         elif kind in _OF_OPERATIONS:
             self._note_operation(event)
+        elif kind is events.CopiesQueued:
+            waiting = self.queued.get(key := (event.node, event.shard))
+            self.queued[key] = range(waiting.start if waiting else event.index, event.index + 1)
+        elif kind is events.CopiesReleased:
+            if rest := range(event.index + 1, self.queued.pop(key := (event.node, event.shard)).stop):
+                self.queued[key] = rest
+        elif kind is events.ReadAnswered and self.queued:
+            self._note_read(event)
         elif kind not in _SKIPPED or (kind is events.EntryAppended and event.entry.members):
             self._note(event)
 
     def _note_operation(self, event: Any) -> None:
         """Take in an event that every request or lost message has."""
+        raise NotImplementedError
+
+    def _note_read(self, event: events.ReadAnswered) -> None:
+        """Take in a read that's answered while copies wait."""
         raise NotImplementedError
 
     def _note(self, event: Any) -> None:
@@ -215,6 +250,10 @@ class History:
             self.timed_out = event if self.caused_by_command(event, TimeOut) else self.timed_out
             (self._polling.discard if self.has_election_timers else self._polling.add)((event.node, shard))
         self._note_members(event)
+        if kind in (events.NodeKilled, events.NodeRemoved):
+            self.queued = {key: each for key, each in self.queued.items() if key[0] != event.node}
+        elif kind in (events.LeaderStepped, events.LeaderStarted, events.ReplicaRemoved):
+            self.queued.pop((event.node, shard), None)
         match event:
             case events.CommandAccepted():
                 self.command, self.command_sequence = event.command, event.sequence

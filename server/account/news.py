@@ -16,6 +16,7 @@ _OF_OPERATION = _OF_ENTRY | {
     events.OperationStarted, events.OperationRetried, events.OperationEnded, events.RequestRefused,
     events.WriteBlocked, events.ReadDeferred, events.WriteAcknowledged,
 }  # fmt: skip
+_OF_COPIES = frozenset({events.CopiesQueued, events.CopiesReleased})
 _OF_MACHINE = frozenset({
     events.NodeKilled, events.ShutdownStarted, events.DiskErased, events.NodeRestarted, events.NodePaused,
     events.NodeResumed,
@@ -30,7 +31,7 @@ _LATE_EFFECTS = frozenset({
 """Events that are news although they come some time after the command behind them."""
 NEWSWORTHY = frozenset({
     events.CommandAccepted, events.RegionSwitched, events.MessageDropped, events.NodeAdded, *CHANGES_WAITS,
-    *_OF_OPERATION, *_OF_MACHINE, *_LATE_EFFECTS,
+    events.VoteGranted, *_OF_OPERATION, *_OF_COPIES, *_OF_MACHINE, *_LATE_EFFECTS,
 })  # fmt: skip
 """The events that can change the news without a finding, unless it `awaits_effect`."""
 
@@ -58,12 +59,18 @@ class News:
         self.is_aside = False
         """True if the last command was neither an operation nor a fault."""
         self._command: events.CommandAccepted | None = None
+        self._unsent: int | None = None
+        """The `write`, while its copies wait at the leader."""
 
     def observe(self, event: Any, findings: Sequence[Finding], is_narrated: bool) -> bool:
         """Take in an event after the account and the judges. Return whether the news may have changed."""
         kind, has_losses = type(event), bool(findings) and self._note_losses(findings)
         if kind in _OF_OPERATION:
             return self._follows(event) or has_losses
+        if kind in _OF_COPIES:
+            before, write = self._unsent, self._account.operations.get(self.write or 0)
+            self._unsent = self.write if write and self._account.unsent_at(write) else None
+            return self._unsent != before
         if kind is events.CommandAccepted:
             self._on_command(event, is_narrated)
         elif kind is events.LogsGiven or event is self._account.timed_out:

@@ -102,6 +102,8 @@ class Rules:
         if not self.history.has_election_timers:
             return Vacancy("by hand")
         is_long = self.history.candidacy_counts[shard] > USUAL_CANDIDACIES * len(self.history.placed[shard])
+        if not is_long and (tie := self.history.tie(shard)):
+            return Vacancy("tie", tie.candidates)
         return Vacancy("elections fail" if is_long else "election")
 
     def _supporters(self, node: NodeId, shard: int) -> set[NodeId]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from server.captions.base import CRASH_US
-from server.captions.cues import end_us
 from server.captions.moments import Moments
 from server.captions.operations import CONFIRMING, COPYING, SAVING
 from server.cluster import events
@@ -64,7 +63,7 @@ class BacklogMoments(Moments):
             return
         length_us = self._scaled(CRASH_US)
         if self.cue is not None and self.cue["from_us"] == event.at_us and self._is_about_cluster:
-            self._then(telling.plain, place, end_us(self.cue) + length_us, tone=telling.tone)
+            self._add(telling.plain, place, length_us, telling.tone)
         else:
             until_us = event.at_us + length_us
             self._show(event, telling.plain, place, until_us, tone=telling.tone, is_about_cluster=True)

@@ -45,6 +45,8 @@ class CaptionBase:
         """The shard of the event being followed; None if it's about a whole machine."""
         self._is_about_cluster = False
         """True if the cue is about the cluster rather than an operation."""
+        self._wait_text = ""
+        """The text of the last quiet cue."""
         self._gathering: tuple[Any, ...] = ()
         self._gathered: list[str] = []
         """The names in a caption that grows while more nodes do the same."""
@@ -74,8 +76,30 @@ class CaptionBase:
         self._is_about_cluster = is_about_cluster and not is_quiet
         self.topic = topic or self._topic_of(event, tone, is_about_cluster)
         texts = spellings(sentence, self._state["run"].get("names", {}))
-        times = event.at_us, until_us
-        self.cue = make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
+        self.cue = self._made(event.sequence, texts["text"], place, event.at_us, until_us, tone, is_quiet)
+        self.cue |= texts
+
+    def _made(
+        self,
+        sequence: int,
+        text: str,
+        place: Iterable[str],
+        from_us: int,
+        until_us: int,
+        tone: str,
+        is_quiet: bool,
+    ) -> Cue:
+        """Return a cue. Time isn't sped up while a person can still lose an acknowledged write."""
+        if is_quiet:
+            self._wait_text = text
+        may_hurry = is_quiet and not self._has_unsent_ok()
+        return make_cue(sequence, self._shard, text, place, from_us, until_us, tone, may_hurry)
+
+    def _has_unsent_ok(self) -> bool:
+        """Return whether a running leader has said OK to a write whose copies haven't left."""
+        account = self._account
+        leaders = (node for node, _ in account.queued if account.state(node) == "up")
+        return any(write.confirmed_by for node in leaders for write in account.unsent(node))
 
     def _topic_of(self, event: Event, tone: str, is_about_cluster: bool) -> Topic:
         """Return the topic of a cue that doesn't name its own."""
@@ -88,8 +112,17 @@ class CaptionBase:
         cues = remaining(self.cue, -1)
         sequence, from_us = cues[-1]["sequence"], cues[-1]["until_us"]
         if until_us > from_us:
-            cue = make_cue(sequence, self._shard, text, place, from_us, until_us, tone, is_quiet)
-            self.cue = chained([*cues, cue])
+            self.cue = chained([*cues, self._made(sequence, text, place, from_us, until_us, tone, is_quiet)])
+
+    def _add(self, text: str, place: Iterable[str], length_us: int, tone: str) -> None:
+        """Add news of the same moment after the newest cue, but ahead of a wait, which would make it old."""
+        *cues, last = remaining(self.cue, -1)
+        is_wait = bool(cues) and last["text"] == self._wait_text
+        if is_wait:
+            self.cue = chained(cues)
+        self._then(text, place, last["from_us" if is_wait else "until_us"] + length_us, tone=tone)
+        if is_wait:
+            self._then(last["text"], last["place"], last["until_us"], tone=last["tone"], is_quiet=True)
 
     def _gather(self, topic: tuple[Any, ...], *names: str) -> list[str]:
         """Add names to those already told about the same topic, and return them all."""

@@ -42,7 +42,7 @@ class FetchMoments(Moments):
                 self._tell_loss(event, watermark_truncation(event), [event.node])
                 self._on_findings(event, findings)
             case events.NodeKilled(reason=None):
-                self._tell_silence(event, event.node, f"{event.node} crashes.")
+                self._tell_death(event, [event.node], "crashes")
                 self._on_findings(event, findings)
             case events.EntryAppended() if self._followed(event.entry.operation):
                 self._phase = SAVING  # Nobody waits for a disk, so that needs no cue.

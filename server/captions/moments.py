@@ -19,8 +19,9 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from server.account.account import Account
+from server.account.answers import Tie
 from server.captions.base import CRASH_US, HOLD_US, LOSS_US, Topic
-from server.captions.cues import chained, end_us, make_cue, remaining
+from server.captions.cues import chained, end_us, remaining
 from server.captions.operations import OperationMoments
 from server.captions.status import different_results
 from server.cluster import events
@@ -155,7 +156,16 @@ class Moments(OperationMoments):
             if is_process or "real" in self._state
             else f"{verb_for('lose', dead)} power"
         )
-        self._tell_silence(event, event.node, f"{some(dead, f'{len(dead)} nodes')} {die}.")
+        self._tell_death(event, dead, die)
+
+    def _tell_death(self, event: events.NodeKilled, dead: Sequence[str], verb: str) -> None:
+        """Say that nodes die, and which copies die with them."""
+        text = f"{some(dead, f'{len(dead)} nodes')} {verb}"
+        for node in dead:
+            if copies := reasons.unsent_copies(self._account, node):
+                text += f", and {copies} die with {'it' if len(dead) == 1 else node}"
+                break
+        self._tell_silence(event, event.node, f"{text}.")
 
     def _on_node_paused(self, event: events.NodePaused) -> None:
         self._tell_silence(event, event.node, f"{event.node} freezes. To the others, it looks dead.")
@@ -202,10 +212,8 @@ class Moments(OperationMoments):
             return
         if (ring_us := self._first_timeout_us(wait["place"]) or 0) > wait["until_us"]:
             times = max(wait["from_us"], event.at_us), ring_us
-            longer = make_cue(
-                event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", True
-            )
-            self.cue = chained([*cues, longer])
+            longer = self._made(event.sequence, self._waiting, wait["place"], *times, "info", True)
+            self.cue = chained([*cues, longer | {"shard": wait["shard"]}])
 
     def _on_network_changed(self, event: events.NetworkPartitioned | events.NetworkHealed) -> None:
         self._is_healed = isinstance(event, events.NetworkHealed)
@@ -213,6 +221,18 @@ class Moments(OperationMoments):
         text = "The network is repaired." if self._is_healed else split
         until_us, topic = event.at_us + self._scaled(HOLD_US), Topic(event.name, event.at_us)
         self._show(event, text, self._state["nodes"], until_us, topic=topic)
+
+    def _on_link_changed(self, event: events.LinkCut | events.LinkHealed) -> None:
+        """End an earlier command's caption if the link may have made it untrue."""
+        if self.cue is None or self.cue["sequence"] > self._command:
+            return
+        if isinstance(event, events.LinkCut):
+            is_over = self.topic.kind == events.NetworkHealed.name
+        else:
+            is_stuck = self._operation is not None and self.cue["text"] == self._wait_text
+            is_over = is_stuck or self.topic.kind == events.NetworkPartitioned.name
+        if is_over:
+            self.cue = None
 
     def _caption_first_contact(self, event: events.MessageSent, message: AppendEntries) -> None:
         """Follow the first message that will tell an old leader about the new one."""
@@ -276,7 +296,7 @@ class Moments(OperationMoments):
         elif len(asking) > 1:
             text = f"{some(asking, f'{len(asking)} candidates')} ask for votes at the same time."
         elif first_term < term:
-            text = f"{source} tries again in term {term}. The old votes no longer count."
+            text = f"{source} tries again in a new election (term {term}). The old votes no longer count."
         until_us = self._arrival_us(event, lambda each: each["kind"] == "vote-request")
         topic = Topic("pre-vote", event.at_us) if message.is_trial else Topic("election", term)
         self._show(event, text, [source], until_us, tone="vote", is_about_cluster=True, topic=topic)
@@ -305,9 +325,9 @@ class Moments(OperationMoments):
             return  # A vote that's given at the same time matters more.
         else:
             because = {
-                "already voted": "it has voted in this term already",
+                "already voted": "it has already voted in this election",
                 "rebuilding": "it's still being rebuilt",
-                "older term": f"{candidate}'s term is over",
+                "older term": "a newer election has begun",
             }
             why = because.get(self._refusal)
             text = f"{voter} doesn't vote for {candidate}{f': {why}' if why else ''}."
@@ -321,6 +341,15 @@ class Moments(OperationMoments):
         self._show(
             event, text, [*place, candidate], until_us, tone="vote", is_about_cluster=True, topic=topic
         )
+        if tie := self._counted_tie(event.shard):
+            self._then(reasons.tied(tie), tie.candidates, until_us + self._scaled(CRASH_US), tone="vote")
+
+    def _counted_tie(self, shard: int) -> Tie | None:
+        """Return the election's tie, once the candidates have counted their votes."""
+        tie = self._account.tie(shard)
+        if tie and all(len(self._replica(node)["votes"]) == tie.votes for node in tie.candidates):
+            return tie
+        return None
 
     def _ballots(self, event: events.MessageSent, term: int, objectors: list[str]) -> str:
         """Say who has voted for a candidate so far, and who has found its log behind."""
@@ -332,7 +361,7 @@ class Moments(OperationMoments):
             return f"{yes} {no}" if votes else no
         if (stepped := self._stepped) and stepped.node in votes and stepped.at_us == event.at_us:
             if stepped.was != "leader":
-                return f"It's a new term, so {stepped.node} can vote again. {yes}"
+                return f"It's a new election, so {stepped.node} can vote again. {yes}"
             steps_down = f"{stepped.node} steps down"
             return f"{steps_down}. {yes}" if len(votes) > 1 else f"{steps_down} and votes for {candidate}."
         if len(votes) == 1 and len(self._candidates(term)) > 1:
@@ -353,8 +382,10 @@ class Moments(OperationMoments):
             until_us = self._arrival_us(
                 event, lambda each: each["kind"] == "vote" and each["target"] == event.node
             )
-            topic = Topic("election", self._replica(event.node)["term"])
-            self._show(event, text, [event.node], until_us, tone="vote", is_about_cluster=True, topic=topic)
+            topic, place = Topic("election", self._replica(event.node)["term"]), [event.node]
+            if tie := self._counted_tie(event.shard):
+                text, place = reasons.tied(tie), list(tie.candidates)
+            self._show(event, text, place, until_us, tone="vote", is_about_cluster=True, topic=topic)
 
     def _on_leader_started(self, event: events.LeaderStarted) -> None:
         self._campaigns.clear()
@@ -453,7 +484,7 @@ class Moments(OperationMoments):
     def _tell_loss(self, event: Event, text: str, place: list[str]) -> None:
         """Tell of a loss, after its cause if that happened at the same moment."""
         if self.cue is not None and self.cue["from_us"] == event.at_us and self._is_about_cluster:
-            self._then(text, place, end_us(self.cue) + self._scaled(LOSS_US), tone="bad")
+            self._add(text, place, self._scaled(LOSS_US), "bad")
         else:
             self._show(
                 event, text, place, event.at_us + self._scaled(LOSS_US), tone="bad", is_about_cluster=True
@@ -467,12 +498,15 @@ _FOLLOWERS: dict[type[Event], Callable[[Moments, Any], None]] = {
     events.OperationEnded: Moments._on_operation_ended,
     events.EntryAppended: Moments._on_entry_appended,
     events.EntryReceived: Moments._on_entry_received,
+    events.CopiesReleased: Moments._on_copies_released,
     events.ReadDeferred: Moments._on_read_deferred,
     events.MessageSent: Moments._on_message_sent,
     events.MessageDelivered: Moments._on_message_delivered,
     events.MessageDropped: Moments._on_message_dropped,
     events.NetworkPartitioned: Moments._on_network_changed,
     events.NetworkHealed: Moments._on_network_changed,
+    events.LinkCut: Moments._on_link_changed,
+    events.LinkHealed: Moments._on_link_changed,
     events.RegionSwitched: Moments._on_region_switched,
     events.NodeResumed: Moments._on_node_resumed,
     events.NodeKilled: Moments._on_node_killed,

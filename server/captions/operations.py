@@ -84,6 +84,8 @@ class OperationMoments(CaptionBase):
         self._phase = 0
         self._target, self._sent_us = "", 0
         """The node that its client last sent it to, and when."""
+        self._unsent: Operation | None = None
+        """The last write whose caption said that it had its OK while its copies were waiting."""
         self._carried: dict[int, tuple[LogEntry, ...]] = {}
         """The entries of each message in flight."""
         self._missed_us = -1
@@ -162,6 +164,23 @@ class OperationMoments(CaptionBase):
             text = f"{receive} {noun_of(operation)} and {verb_for('save', nodes)} it."
             self._show(event, text, nodes, self._flushed_us(event, event.node))
 
+    def _on_copies_released(self, event: events.CopiesReleased) -> None:
+        """Say that the copies of a write leave at last, after its OK."""
+        write = self._unsent
+        if write is None or (write["node"], write["shard"]) != (event.node, event.shard):
+            return
+        if event.index < (write["index"] or 0):
+            return
+        self._unsent = None
+        targets = [name for name in self._voters if name != event.node and self._reaches(event.node, name)]
+        if targets and self._operation is None:
+            text, topic = (
+                f"Now the copies of {noun_of(write)} leave {event.node}.",
+                Topic(event.name, write["id"]),
+            )
+            until_us = event.at_us + self._state["settings"]["latency"]
+            self._show(event, text, [event.node, *targets], until_us, topic=topic)
+
     def _on_read_deferred(self, event: events.ReadDeferred) -> None:
         if (operation := self._followed(event.operation)) is None:
             return
@@ -203,16 +222,24 @@ class OperationMoments(CaptionBase):
             reasons.obstacle(obstacle, life) if obstacle and obstacle.detail == "too few in sync" else ""
         )
 
+        until_us = event.at_us + self._scaled(HOLD_US)
+        if keeper := late and self._account.unsent_at(life):
+            self._unsent = operation
+            until_us = min(until_us, self._replica(keeper)["unsent"]["leaves_us"])
+
         def sentence(name: Naming) -> str:
             who = name(event.client)
             if not late:
                 return ending(who, operation, because)
-            # The caption is still read when they get it, so it must stay true.
-            others = f"{some(late, 'some nodes')} {verb_for('have', late)}"
-            return f"{who.does('get')} {who.its} OK before {others} {noun_of(operation)}."
+            if keeper:
+                copies = f"the copies of {noun_of(operation)} still wait at {keeper}"
+                return f"{who.does('get')} {who.its} OK while {copies}."
+            # The caption is still read when they get it, so only the past tense stays true.
+            others = some(late, "some nodes")
+            return f"{capital(who.name)} got {who.its} OK before {others} had {noun_of(operation)}."
 
         tone = "good" if is_ok and not operation["stale"] else "bad"
-        self._show(event, sentence, [event.client], event.at_us + self._scaled(HOLD_US), tone=tone)
+        self._show(event, sentence, [event.client], until_us, tone=tone)
 
     # --- messages -----------------------------------------------------------------------------------
 
@@ -364,6 +391,8 @@ class OperationMoments(CaptionBase):
         return self._answer_ok(node, operation)
 
     def _answer_not_leader(self, node: str, leader: str | None, client: str) -> Sentence:
+        if self._replica(node)["role"] == "leader":
+            return f"{node} is handing over, so it takes no new writes."
         if leader is None:
             return f"{node} isn't the leader and doesn't know who is."
         if self._state["settings"]["discovery"] in _ASKS_AGAIN:
@@ -371,15 +400,19 @@ class OperationMoments(CaptionBase):
         return lambda name: f"{node} isn't the leader. It tells {name(client).name} to ask {leader}."
 
     def _answer_read(self, node: str, value: str | None, read: Operation) -> str:
+        """Say what a read finds. What the node lacks may arrive meanwhile, so that's in the past tense."""
         key, replica = read["key"], self._replica(node)
+        found = "nothing" if value is None else assignment(key, value)
+        if read["stale"] and (missed := self._account.missed_unsent.get(read["id"])):
+            return f"{node} found {found}, because {reasons.not_left(missed)}."
         unapplied = {each["key"] for each in replica["log"] if each["index"] > replica["applied_index"]}
         if read["stale"] and replica["role"] != "leader" and key in unapplied:
-            found = "nothing" if value is None else assignment(key, value)
-            return f"{node} hasn't applied the newest write yet, so the read finds {found}."
+            return f"{node} hadn't applied the newest write yet, so the read found {found}."
         if value is None:
-            return f"{node} has no value for {mention(key)}."
-        late = " It hasn't seen the newest write." if read["stale"] else ""
-        return f"{node} finds {assignment(key, value)} in its own copy.{late}"
+            return f"{node} finds no value for {mention(key)}."
+        if read["stale"]:
+            return f"{node} found {found} in its own copy. It hadn't seen the newest write."
+        return f"{node} finds {found} in its own copy."
 
     def _answer_ok(self, node: str, operation: Operation) -> str:
         noun = noun_of(operation)

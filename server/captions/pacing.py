@@ -2,7 +2,8 @@
 
 No single speed shows both. So playback slows down while a message with news is on its way or a caption is
 being read, and speeds up while a client waits or no node leads. Heartbeats, repeated messages and background
-traffic never slow it down. The run itself isn't affected.
+traffic never slow it down. While a write's copies wait at the leader, it's never faster than real time:
+that's a person's chance to act. The run itself isn't affected.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from server.captions.cues import Cue, cue_at, pace
 from server.cluster import events
 from server.cluster.events import Event
 from server.cluster.protocols.votes.read_index import ReadIndexReply, ReadIndexRequest
-from server.schema import ClusterState, is_asked
+from server.schema import ClusterState, is_asked, replica_of
 
 Pace = dict[str, Any]
 """A stretch of time with one speed, and those that follow it: see `PaceState` in `schema.py`."""
@@ -56,6 +57,9 @@ class Pacer:
                 self._slow_down(event.at_us, event.arrives_at_us, FLIGHT_SHOWN_US)
             case events.EntryAppended() | events.EntryReceived() if self._is_asked(event.entry.operation):
                 self._slow_down(event.at_us, event.at_us + self._state["settings"]["flush"], FLUSH_SHOWN_US)
+            case events.CopiesQueued() if self._is_asked(self._newest_operation(event)):
+                waiting = _stretch(event.at_us, event.leaves_at_us, 1.0)
+                self._motion = slowest([self._motion, waiting], event.at_us)
             case events.OperationStarted() if self._is_asked(event.operation):
                 self._pending.add(event.operation)
                 self._wait = None
@@ -73,6 +77,10 @@ class Pacer:
     def _is_asked(self, operation: int | None) -> bool:
         """Return whether a person or a script asked for an operation."""
         return is_asked(self._state, operation)
+
+    def _newest_operation(self, event: events.CopiesQueued) -> int | None:
+        log = replica_of(self._state, event.node, event.shard)["log"]
+        return log[-1]["operation"] if log else None
 
     def _is_news(self, event: events.MessageSent) -> bool:
         message = self._state["messages"].get(str(event.message_id))

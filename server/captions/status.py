@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from server.account.account import Account
+from server.account.answers import UnsentWrite
 from server.account.news import News
 from server.cluster.phrases import assignment, capital, counted, mention, plural
 from server.language.facts import replicas_of
@@ -57,8 +58,9 @@ def of_operation(account: Account, state: ClusterState, number: int | None) -> S
         return None
     if life.outcome == "ok":
         if not life.is_mutation:
-            return read_status(state, operation)
-        return written_status(state, operation, account.having(life), account.lacking(life))
+            return read_status(state, operation, account.missed_unsent.get(life.operation))
+        having, lacking = account.having(life), account.lacking(life)
+        return written_status(state, operation, having, lacking, is_unsent=bool(account.unsent_at(life)))
     obstacle = account.obstacle(life)
     because = reasons.obstacle(obstacle, life)
     if life.outcome == "unknown" and because and not account.family.has_log:  # No card gives the reason.
@@ -69,12 +71,22 @@ def of_operation(account: Account, state: ClusterState, number: int | None) -> S
     if obstacle and obstacle.reason == "waiting" and obstacle.wait and obstacle.is_stuck:
         return Status(f"{obstacle.node} has {life.noun}, but {reasons.stuck(obstacle.wait)}.", "bad", number)
     is_stuck = obstacle is not None and obstacle.is_stuck
+    node = account.unsent_at(life)
+    if node and not is_stuck and account.wait(node, life.records[-1].entry, life.shard):
+        return Status(
+            f"The OK has to wait: the copies of {life.noun} haven't left {node} yet.", "info", number
+        )
     request = f"{operation['target']} {request_of(operation)}{f', but {because}' if is_stuck else ''}."
     return Status(lambda name: f"{name(life.client).does('ask')} {request}", "bad" if is_stuck else "info")
 
 
 def written_status(
-    state: ClusterState, operation: Operation, having: list[str], lacking: list[str]
+    state: ClusterState,
+    operation: Operation,
+    having: list[str],
+    lacking: list[str],
+    *,
+    is_unsent: bool = False,
 ) -> Status:
     """Say which nodes have a write that got its OK."""
     client, noun = operation["client"], noun_of(operation)
@@ -88,6 +100,8 @@ def written_status(
     where = (
         f"is on {some(having, f'{len(having)} nodes')}, but not on {others}" if having else "is on no node"
     )
+    if is_unsent:
+        where = f"is only on {having[0]}: its copies haven't left yet"
 
     def sentence(name: Naming) -> str:
         return f"{name(client).does('have')} {name(client).its} OK. {opening(f'{noun} {where}.')}"
@@ -95,11 +109,12 @@ def written_status(
     return Status(sentence, "info", operation["id"])
 
 
-def read_status(state: ClusterState, read: Operation) -> Status:
-    """Say what a read has returned."""
+def read_status(state: ClusterState, read: Operation, missed: UnsentWrite | None = None) -> Status:
+    """Say what a read has returned, and that it `missed` a write if that's why it's out of date."""
     key, value = read["key"], read["result"]
     found = f"no value for {mention(key)}" if value is None else assignment(key, value)
-    late = " That's out of date." if read["stale"] else ""
+    why = f": {reasons.not_left(missed)}" if missed else ""
+    late = f" That's out of date{why}." if read["stale"] else ""
     if other := _other_result(state, read):
         late += f" But {other}, from the same write."
     text = f"{found} from {read['node'] or read['target']}.{late}"
@@ -185,6 +200,11 @@ def _new_leader(account: Account, state: ClusterState, leader: str, number: int 
 def _same_leader(account: Account, leader: str) -> tuple[str, str]:
     if account.state(leader) != "up":
         return f"{leader} is still the leader, but it can't answer.", "bad"
+    if tie := account.tie(0):
+        return (
+            f"{leader} still leads. The vote to replace it is a tie between {listed(tie.candidates)}.",
+            "vote",
+        )
     if apart := [name for name in account.running(0) if account.trouble(leader, name)]:
         return f"{leader} still leads, but it's cut off from {some(apart, f'{len(apart)} nodes')}.", "info"
     return f"{leader} is the leader.", "info"

@@ -79,6 +79,9 @@ class Summarizer:
         if not isinstance(last := action[-1], events.CommandAccepted):
             alike = (each for each in action if _condition(each) == _condition(last))
             names = sorted({getattr(each, "node", None) or named(each.actor) for each in alike})
+            is_one_death = len(names) == 1 and _condition(last) == "dead"
+            if is_one_death and (copies := reasons.unsent_copies(self._account, names[0])):
+                return f"{names[0]} died with {copies}."
             return (
                 f"{capital(some(names, f'{len(names)} nodes'))} {verb_for('are', names)} {_condition(last)}."
             )

@@ -28,9 +28,9 @@ _STEPS = {
     "restarted": (info, "{sentinel} is back, and takes {master} for the leader."),
     "silent": (info, "{sentinel} gets no answer from {master}."),
     "answered": (info, "{sentinel} gets an answer from {master} in time."),
-    "sdown": (vote, "{sentinel} finds {master} down (+sdown). So far, that's only its own opinion."),
-    "odown": (vote, "{sentinel} has the quorum (+odown): {master} is down for {count} of {all} Sentinels."),
-    "up": (info, "{sentinel} hears from {master} again (-sdown)."),
+    "sdown": (vote, "{sentinel} thinks that {master} is down. So far, that's only its own opinion (+sdown)."),
+    "odown": (vote, "{count} of {all} Sentinels find {master} down, enough for {sentinel} to act (+odown)."),
+    "up": (info, "{sentinel} hears from {master} again, so it no longer thinks it's down (-sdown)."),
     "asks": (vote, "{sentinel} asks for votes to run the failover. It needs {needed} of {all}."),
     "votes": (vote, "{sentinel} votes for {subject}."),
     "elected": (good, "{sentinel} has {count} of {all} votes, a majority, so it runs the failover."),
@@ -41,13 +41,13 @@ _STEPS = {
     "times out": (bad, "{sentinel} gives up: {subject} never confirmed its promotion."),
     "switches": (good, "{sentinel} announces {master} (+switch-master). It doesn't tell {subject} yet."),
     "learns": (info, "{sentinel} learns that {master} has replaced {subject}."),
-    "demotes": (info, "{sentinel} sees {subject} still acting as a leader, and sends it REPLICAOF {master}."),
+    "demotes": (info, "{sentinel} sees {subject} still leading, and makes it follow {master} (REPLICAOF)."),
     "repoints": (info, "{sentinel} finds that {subject} copies the wrong node, and points it at {master}."),
 }  # fmt: skip
 _RESYNCS = {
     "backlog": "{node}'s backlog has all that {replica} missed, so a partial resync is enough.",
     "behind": "{node}'s backlog no longer reaches back to {replica}'s offset, so it takes a full resync.",
-    "history": "{replica}'s replication ID and offset don't fit {node}'s history, so it takes a full resync.",
+    "history": "{replica} doesn't share {node}'s history (replication ID), so it takes a full resync.",
 }
 _LINKS = {
     "opened": (good, "{node}'s link to {master} is up."),
@@ -143,7 +143,9 @@ def _leader(memory: Memory, event: events.LeaderStarted) -> Telling | None:
 def _appended(memory: Memory, event: events.EntryAppended) -> Telling | None:
     if event.entry.operation in memory.quiet:
         return None
-    plain = f"{event.node} carries out {entry_text(event.entry)} in memory, and streams it to its followers."
+    is_delayed = memory.setting("send-delay") or (event.node, event.shard) in memory.queued
+    streams = "" if is_delayed else ", and streams it to its followers"
+    plain = f"{event.node} carries out {entry_text(event.entry)} in memory{streams}."
     away = out_of_reach(memory, event.node, event.entry)
     return info(with_more(plain, f"The client waits for {away}." if away else ""))
 
@@ -195,7 +197,7 @@ def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:
 
 
 def _killed(memory: Memory, event: events.NodeKilled) -> Telling | None:
-    if memory.leader() == event.node and memory.settings["watchers"]:
+    if memory.leader() == event.node and memory.settings["watchers"] and not memory.unsent(event.node):
         after = duration(int(memory.settings["down-after"]), EXACT)
         return bad(
             f"{event.node} is dead. It was the leader, and the Sentinels wait {after} before they act."

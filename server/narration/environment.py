@@ -10,6 +10,7 @@ from server.cluster.messages import AppendEntries, LogEntry, Signal, entries_of
 from server.cluster.phrases import EXACT, capital, conjugated, counted, duration, mention
 from server.cluster.settings import SETTINGS
 from server.narration.memory import Memory
+from server.narration.operation_words import writes_of
 from server.narration.regions import cut_off
 from server.narration.replication import Teller
 from server.narration.words import (
@@ -192,6 +193,8 @@ def _killed(memory: Memory, event: events.NodeKilled) -> Telling | None:
         if old := [other for other in others if memory.replica(other).is_leader]:
             still = "still thinks it's the leader" if len(old) == 1 else "still think they're the leader"
             plain = f"{node} is dead. It was the leader. {listed(old)} {still}, but {node} had taken over."
+        elif unsent := _died_unsent(memory, node):
+            plain = f"{node} is dead. It was the leader. {unsent}"
         return bad(with_more(plain, _still_flying(memory, node)), precise)
     if memory.replica(node).is_leader:
         return bad(f"{node} is dead. It thought it was the leader.", precise)
@@ -204,6 +207,12 @@ def _killed(memory: Memory, event: events.NodeKilled) -> Telling | None:
     if leader is not None and memory.voters.get(node) and memory.settings.get("replication") == "sync":
         left += f". Under sync, every write to {leader} now waits for {node}"
     return bad(f"{node} is dead; {left}.", precise)
+
+
+def _died_unsent(memory: Memory, node: str) -> str:
+    """Say which copies die with a leader that's being killed, or return an empty text."""
+    writes = [each.noun for each in memory.unsent(node)]
+    return f"The copies of {writes_of(writes)} hadn't left yet, so they died with it." if writes else ""
 
 
 def _still_flying(memory: Memory, node: str) -> str:

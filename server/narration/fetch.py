@@ -44,11 +44,11 @@ def _election(before: AssignmentChanged, event: AssignmentChanged) -> Telling:
     leader = event.leader
     if leader is None:
         safe = listed(event.in_sync or event.eligible, "or")
-        return bad(f"No replica in the ISR is left, so there's no leader. The controller waits for {safe}.")
+        return bad(f"No replica in the ISR is left, so the controller names no leader. It waits for {safe}.")
     elects = f"The controller elects {leader}"
     if leader in before.in_sync:
         why = {"operator": "as the operator asked", "preferred": "the preferred replica"}
-        return good(f"{elects}, {why.get(event.reason, 'the first assigned replica that is still in sync')}.")
+        return good(f"{elects}, {why.get(event.reason, 'the first node on its list that is still in sync')}.")
     if leader in before.eligible:
         return good(f"{elects}. It isn't in the ISR, but it's eligible: it has every committed record.")
     if not before.in_sync and not before.eligible:

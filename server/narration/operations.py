@@ -205,7 +205,10 @@ def _read(memory: Memory, event: events.ReadAnswered) -> Telling | None:
         source = "the value is from an errant transaction"
     precise = f"{event.node} has applied its log up to {event.applied_index}; {source}."
     found = "nothing" if event.value is None else mention(event.value)
-    return info(f"{event.node} looks up {mention(event.key)} in its own store and finds {found}.", precise)
+    plain = f"{event.node} looks up {mention(event.key)} in its own store and finds {found}."
+    if missed := memory.unsent_for(event):
+        plain = with_more(plain, f"The copies of {missed.noun} haven't left {missed.node} yet.")
+    return info(plain, precise)
 
 
 def _ended(memory: Memory, event: events.OperationEnded) -> Telling | None:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 
 from server.account.account import Account
-from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, Vacancy
+from server.account.answers import AwaitedFollowers, Grounds, Obstacle, Takeover, Tie, UnsentWrite, Vacancy
 from server.cluster import events
 from server.cluster.actor_profiles import ACTORS
 from server.cluster.phrases import EXACT, capital, counted, duration, mention, them
@@ -36,6 +36,7 @@ _VACANCIES = {
     "election": "{none} until one is elected",
     "by hand": "{none} until you time out a node that can win",
     "candidate": "{none} yet: the vote on {needs} [isn't|wasn't] over",
+    "tie": "{none} yet: the vote [is|was] a tie between {needs}",
     "elections fail": "{none} yet: one election after another [has|had] failed",
     "hand-over": "{none} yet: {needs} [hasn't|hadn't] taken over",
     "no majority": "{none}, and no node [can|could] reach the {needed} votes it takes to elect one",
@@ -64,9 +65,15 @@ def no_leader(vacancy: Vacancy, *, is_past: bool = False) -> str:
         template = "there was no running leader"
     none, needs = (
         "there was no leader" if is_past else "there's no leader",
-        listed(vacancy.needs or [""], "or"),
+        listed(vacancy.needs or [""], "and" if vacancy.reason == "tie" else "or"),
     )
     return _tensed(template, is_past).format(none=none, needs=needs, needed=vacancy.needed)
+
+
+def tied(tie: Tie) -> str:
+    """Say that an election has ended in a tie."""
+    who = some(tie.candidates, f"{len(tie.candidates)} candidates")
+    return f"It's a tie: {who} have {counted(tie.votes, 'vote')} each, and a winner needs {tie.needed}."
 
 
 def defeat(account: Account) -> str:
@@ -242,6 +249,17 @@ def stuck(wait: AwaitedFollowers) -> str:
     elif all(wait.missing[each] == "not replicating" for each in wait.silent):
         why = f"{some(silent, f'{len(silent)} followers')} {verb_for('do', silent)}n't copy {wait.leader}"
     return f"{why}, so the OK has to wait"
+
+
+def not_left(write: UnsentWrite) -> str:
+    """Return the clause that says why a read missed a write."""
+    return f"{write.noun} hadn't left {write.node} yet"
+
+
+def unsent_copies(account: Account, node: str) -> str:
+    """Return `the unsent copies of x=2` if any died with a node, or an empty text."""
+    writes = account.died_unsent.get(node)
+    return f"the unsent copies of {writes_of(writes)}" if writes else ""
 
 
 def confirmed(grounds: Grounds, noun: str) -> str:

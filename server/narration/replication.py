@@ -13,6 +13,7 @@ from server.cluster.phrases import conjugated, counted, duration, mention, them
 from server.narration.agents import DEMOTIONS
 from server.narration.ballots import comparison
 from server.narration.memory import Memory
+from server.narration.operation_words import some
 from server.narration.waiting import awaited, out_of_reach, trouble
 from server.narration.words import (
     Telling,
@@ -48,6 +49,9 @@ def _election(memory: Memory, event: events.ElectionStarted) -> Telling:
         return vote(f"{node} times out, so it stands for election in term {term}.", precise)
     if memory.was_timed_out(event):
         return vote(f"Enough nodes would vote for {node}, so it stands for election in term {term}.", precise)
+    if tie := memory.tie(event.shard):
+        between = some(tie.candidates, f"{len(tie.candidates)} candidates")
+        return vote(f"{node} tries again in term {term}: the vote was a tie between {between}.", precise)
     if (node, event.shard) in memory.candidates:
         return vote(f"{node} didn't get a majority in time, so it tries again in term {term}.", precise)
     if (node, event.shard) not in memory.heard_us:
@@ -284,6 +288,26 @@ def _appended(memory: Memory, event: events.EntryAppended) -> Telling | None:
     return info(with_more(plain, f"The OK has to wait for {away}." if away else ""), where)
 
 
+def _queued(memory: Memory, event: events.CopiesQueued) -> Telling | None:
+    record = memory.replica(event.node, event.shard).log.get(event.index)
+    if record is None or _is_routine(memory, record.entry):
+        return None
+    wait = duration(event.leaves_at_us - event.at_us)
+    return info(
+        f"The copies of {entry_text(record.entry)} wait at {event.node} for {wait} before they leave."
+    )
+
+
+def _released(memory: Memory, event: events.CopiesReleased) -> Telling | None:
+    log = memory.replica(event.node, event.shard).log
+    first_index = memory.queued[event.node, event.shard].start
+    records = (log.get(index) for index in range(first_index, event.index + 1))
+    entries = [
+        each.entry for each in records if each and each.entry.key and not _is_routine(memory, each.entry)
+    ]
+    return info(f"The wait is over, so {event.node} can send {labels(entries)}.") if entries else None
+
+
 def _computed(node: str, entry: LogEntry, value: Computed) -> str:
     """Say what the entry for a function carries."""
     if not value.is_statement:
@@ -389,6 +413,8 @@ TELLERS: dict[type[Event], Teller] = {
     events.PreVoteAnswered: _trial_answered,
     events.PreVoteEnded: _trial_ended,
     events.LogsGiven: _given,
+    events.CopiesQueued: _queued,
+    events.CopiesReleased: _released,
     events.ElectionStarted: _election,
     events.VoteGranted: _granted,
     events.VoteRefused: _refused_vote,

@@ -32,6 +32,7 @@ class PlaygroundRun(Run):
     """A run with the result that its card shows."""
 
     _added_to: frozenset[type[events.Event]] | None = frozenset(WATCHED)
+    _explains_jargon = True
 
     def __init__(
         self, scenario: Scenario, scenario_id: str | None = None, client_names: dict[str, str] | None = None

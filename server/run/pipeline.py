@@ -5,11 +5,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any, Protocol
+from typing import Any, Protocol, cast
 
 from server.account.account import CHANGES_WAITS, Account
 from server.account.news import NEWSWORTHY
 from server.captions.cues import Cue
+from server.captions.glossary import Glossary
 from server.captions.moments import Moments
 from server.captions.pacing import Pacer, slowest
 from server.captions.summary import Summarizer
@@ -75,6 +76,8 @@ class Pipeline:
     then `_captions` sees them all, too."""
     _has_captions = True
     """False for a kind of run without key moments and a summary."""
+    _explains_jargon = False
+    """True if captions and the summary explain a real system's jargon. In a lesson, the text does that."""
     keeps_summary = False
     """True if `summarizer` follows the run although it isn't drawn."""
     _is_fast_forwarding = False
@@ -106,6 +109,8 @@ class Pipeline:
         self.account: Account = self.narrator.memory
         self.moments: Moments = load_part(family.captions)(self.state, self.pacer is not None, self.account)
         self._moment: Cue | None = None
+        plain_words = self.system.plain_words if self._explains_jargon else {}
+        self._caption_glossary, self._summary_glossary = Glossary(plain_words), Glossary(plain_words)
         self.summarizer: Summarizer = load_part(family.summary)(
             self.state, self.judges, self._wording, self.account
         )
@@ -314,23 +319,27 @@ class Pipeline:
             patches += meter.observe(event)
         if not self._has_captions:
             return
+        if kind is events.CommandAccepted:
+            self._caption_glossary.forget()
+            self._summary_glossary.forget()
         self.moments.observe(event, findings)
         if self.moments.cue is not self._moment or self.pacer is not None or self._added_to is None:
             patches += self._changed_caption(event)
         is_relevant = findings or kind in NEWSWORTHY or summarizer.news.awaits_effect
         if is_relevant and summarizer.observe(event, findings, telling):
-            patches.append(self.projection.amend(["summary"], summarizer.summary))
+            summary = summarizer.summary and self._summary_glossary.explained(summarizer.summary)
+            patches.append(self.projection.amend(["summary"], summary))
 
     def _changed_caption(self, event: Event) -> list[Patch]:
         """Update the caption and its pace, and return the changes."""
         patches = []
         before, self._moment = self._moment, self._captions(event)
         if has_caption := self._moment is not before:
-            patches.append(self.projection.amend(["moment"], self._reworded(self._moment)))
+            shown = self._caption_glossary.explained_cue(self._reworded(self._moment))
+            patches.append(self.projection.amend(["moment"], shown))
         if self.pacer is not None and (self.pacer.observe(event) or has_caption):
-            patches.append(
-                self.projection.amend(["pace"], slowest([self.pacer.pace, self.moment], event.at_us))
-            )
+            pace = slowest([self.pacer.pace, cast("Cue | None", self.state["moment"])], event.at_us)
+            patches.append(self.projection.amend(["pace"], pace))
         return patches
 
     def _first_names(self) -> dict[str, str]:

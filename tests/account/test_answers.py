@@ -29,8 +29,16 @@ NO_ISR = "kill B,C; 15; write x 2; 1; kill A; restart B,C; 40"
         ("kafka", "set acks 0; write x 2; 1", "sends x=2 and expects no answer, whether it arrives or not."),
         ("kafka", NO_ISR, "the controller waits for A, as the others may lack records."),
         ("patroni", "set synchronous_mode true; 20; kill A,B; 60", "only A or B may take the leader key."),
-        ("postgresql", OWN_STANDBY, "B is listed as its own synchronous standby, so it waits for itself."),
-        ("redis", "kill S1,S2; kill A; 60", "a failover takes 2 Sentinels, and fewer are running."),
+        (
+            "postgresql",
+            OWN_STANDBY,
+            "its own synchronous standby (one that every OK waits for), so it waits for itself.",
+        ),
+        (
+            "redis",
+            "kill S1,S2; kill A; 60",
+            "a failover takes 2 Sentinels (Redis's failover service), and fewer are running.",
+        ),
         (
             "index",
             'set synchronous_standby_names "ANY 2 (*)"; pause B,C; write x 2; 3',

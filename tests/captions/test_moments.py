@@ -49,7 +49,7 @@ def test_a_writes_way_names_the_rule_behind_its_ok(settings: str, says: str) -> 
     told = captions("write x 1", settings)
     assert told[:2] == ["Client 1 asks A to write x=1.", "A starts saving x=1 in its log."]
     assert says in told
-    assert told[-1].startswith("Client 1 gets its OK ")
+    assert told[-1].startswith(("Client 1 gets its OK after", "Client 1 got its OK before"))
     assert ("A sends x=1 to B and C." in told) == ("async" not in settings)
 
 
@@ -101,7 +101,7 @@ def test_in_real_time_a_hopeless_candidate_is_told_once() -> None:
 def test_an_early_ok_names_who_lacks_the_write() -> None:
     """The caption is still read when the write arrives there, so it speaks of what was first."""
     told = captions("cut A B, cut A C, write x 1", "replication: async")
-    assert "Client 1 gets its OK before B and C have x=1." in told
+    assert "Client 1 got its OK before B and C had x=1." in told
 
 
 def test_an_ok_that_waits_names_who_is_missing() -> None:
@@ -143,7 +143,7 @@ def test_the_votes_of_a_contested_election_can_be_counted() -> None:
     told = captions("kill leader", "nodes: 5", 12)
     assert told[0] == "A loses power."
     assert "D and E ask for votes at the same time." in told
-    assert "D doesn't vote for E: it has voted in this term already." in told
+    assert "D doesn't vote for E: it has already voted in this election." in told
     assert "E has 2 votes and D has 1. A winner needs 3." in told
     assert told[-1] == "E has 3 of 5 votes, a majority. It's the new leader."
 
@@ -287,21 +287,21 @@ def test_a_vote_says_who_gives_way() -> None:
 
 def test_a_hand_over_and_a_second_attempt_are_told() -> None:
     assert captions("switchover C", "failover: manual", 3)[0] == "A hands its job over to C."
-    assert "C tries again in term 3. The old votes no longer count." in captions("kill A, kill B", until_s=14)
+    assert "C tries again in a new election (term 3). The old votes no longer count." in captions(
+        "kill A, kill B", until_s=14
+    )
 
 
 def test_a_write_that_has_arrived_but_is_not_applied_is_told_apart() -> None:
     told = captions("set apply 3s on B, write x 1, wait 1s, read x from B")
-    assert "B hasn't applied the newest write yet, so the read finds nothing." in told
+    assert "B hadn't applied the newest write yet, so the read found nothing." in told
 
 
 def test_an_ok_is_not_compared_with_a_node_that_is_cut_off() -> None:
     assert captions("cut A C, write x 1", "replication: quorum", 2)[-1].startswith(
         "Client 1 gets its OK after "
     )
-    assert "Client 1 gets its OK before B and C have x=1." in captions(
-        "cut A followers, write x 1", until_s=2
-    )
+    assert "Client 1 got its OK before B and C had x=1." in captions("cut A followers, write x 1", until_s=2)
 
 
 def test_the_message_that_ends_a_split_brain_is_followed() -> None:

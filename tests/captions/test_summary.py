@@ -58,7 +58,7 @@ def test_a_calm_start_says_where_x_is(settings: Settings) -> None:
         (
             {"system": "postgresql", "patroni": "on", "pause": "true"},
             ["kill A", 60],
-            "A is dead. The agents are paused, so there's no primary until you promote a standby.",
+            "A is dead. The agents (Patroni) are paused, so there's no primary until you promote a standby.",
         ),
         ({"failover": "manual"}, ["kill A", "promote C", 3], "C is the new leader, and it has x=1."),
         ({"failover": "manual"}, ["promote C", 0.01], "C is the new leader, but A still thinks it leads."),

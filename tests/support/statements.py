@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pickle
 import re
+from collections import Counter
 from collections.abc import Callable
 from typing import NamedTuple
 
@@ -16,7 +17,11 @@ from server.work import finish
 
 SECOND = 1_000_000
 NODE, NODES, WRITE = r"\b([A-I])\b", r"\b([A-I](?:(?:, | and | or )[A-I])*)\b", r"([xy]=\d+)"
-NOW = ("summary", "card waiting", "card no_leader", "card rivals")
+STANDING = ("standing caption",)
+"""A caption at any event while it's shown. As a plain `caption`, it's only held against its first moment."""
+SENTENCE = ("summary", *STANDING)
+"""The sources of the one sentence that goes with the picture."""
+NOW = (*SENTENCE, "card waiting", "card no_leader", "card rivals")
 """The sources that speak of the present for as long as they're shown."""
 
 
@@ -157,7 +162,7 @@ def is_on_so_many(run, label, count):
     return len(_holders(run, label)) == int(counts.get(count, count))
 
 
-@claim(rf"{NODE}(?: is the new leader, and it)? has {WRITE}[.,]")
+@claim(rf"{NODE}(?: is the new leader, and it| also)? has {WRITE}[.,]")
 def has(run, node, label):
     return node in _holders(run, label)
 
@@ -172,7 +177,121 @@ def no_running_node_has(run, label):
     return all(_state(run, node) != "up" for node in _holders(run, label))
 
 
+@claim(rf"OK before {NODES} (has|have|had) {WRITE}", STANDING)
+def ok_came_first(run, nodes, verb, label):
+    if verb != "had":
+        return not _names(nodes) & _holders(run, label)
+    number = _started(run, label).operation
+    ended = next(each for each in _past(run, events.OperationEnded) if each.operation == number)
+    received = (each for each in _past(run, events.EntryReceived) if each.sequence < ended.sequence)
+    return not any(each.node in _names(nodes) and each.entry.operation == number for each in received)
+
+
+@claim(
+    rf"{NODE} (?:has no value for|finds [xy]=\d+ in its own copy\. It hasn't seen|hasn't applied)", STANDING
+)
+def still_lacks_it(run, node):
+    return not any(each.node == node and each.at_us == run.now_us for each in _past(run, events.EntryApplied))
+
+
+# --- copies that haven't left ---
+
+
+def is_unsent(run: Run, label: str, node: str) -> bool:
+    """Return whether a write is in a leader's send queue."""
+    write = _started(run, label)
+    if _state(run, node) == "dead":
+        return False
+    replica = run.simulation.nodes[node].replicas[write.shard]
+    own = [each.index for each in replica.log.entries if each.operation == write.operation]
+    return bool(own) and replica.role.sendable(own[-1]) < own[-1]
+
+
+def _was_unsent(run: Run, label: str, node: str, until: events.Event) -> bool:
+    write, index = _started(run, label), 0
+    for each in run.simulation.trace[write.sequence : until.sequence]:
+        if (getattr(each, "node", ""), getattr(each, "shard", 0)) != (node, write.shard):
+            continue
+        if type(each) is events.EntryAppended and each.entry.operation == write.operation:
+            index = each.entry.index
+        elif type(each) is events.CopiesReleased and each.index >= index:
+            index = 0
+    return index > 0
+
+
+@claim(rf"{WRITE} (?:is only on|haven't left|still wait at) {NODE}")
+def has_not_left(run, label, node):
+    return is_unsent(run, label, node) and _holders(run, label) == {node}
+
+
+@claim(rf"{WRITE} is on {NODE}, but not on|{WRITE} is (?:still )?on (?:its|the) way")
+def is_not_held_back(run, label, node, flying):
+    return not any(
+        is_unsent(run, label or flying, each) for each in ([node] if node else run.simulation.nodes)
+    )
+
+
+@claim(rf"{NODE} (?:died with|loses power, and|crashes, and) the unsent copies of {WRITE}", None)
+def died_unsent(run, node, label):
+    return _was_unsent(
+        run, label, node, [each for each in _past(run, events.NodeKilled) if each.node == node][-1]
+    )
+
+
+@claim(rf"{WRITE} hadn't left {NODE} yet", SENTENCE)
+def was_read_unsent(run, label, node):
+    return any(_was_unsent(run, label, node, each) for each in _past(run, events.ReadAnswered))
+
+
+@claim(rf"copies of {WRITE} leave {NODE}", STANDING)
+def has_left(run, label, node):
+    return not is_unsent(run, label, node)
+
+
 # --- nodes and leaders ---
+
+
+@claim(
+    rf"heartbeats come from {NODE}|before they call {NODE} down|{NODE}(?: freezes|'s leader key .*has to)",
+    STANDING,
+)
+def is_silent(run, *nodes):
+    return all(_state(run, node) != "up" for node in nodes if node)
+
+
+@claim(r"No message gets across|The network is (repaired)", STANDING)
+def is_split(run, repaired):
+    ends = [*run.simulation.nodes, *run.simulation.clients]
+    return any(_is_cut(run, one, other) for one in ends for other in ends if one != other) != bool(repaired)
+
+
+@claim(rf"{NODE} (?:is promoted|has \d of \d votes, a majority)\. It's the (?:new )?leader", STANDING)
+def leads_now(run, node):
+    return _leads(run, node)
+
+
+@claim(rf"{NODE} (?:isn't the leader|is a follower,|stops leading)", STANDING)
+def does_not_lead(run, node):
+    return len(run.simulation.placements) > 1 or not _leads(run, node)
+
+
+def _ballots(run: Run) -> list[Counter[str]]:
+    """Return the votes cast in each shard's newest term."""
+    counts = []
+    for placement in run.simulation.placements:
+        replicas = list(run.simulation.replicas(placement.shard))
+        term = max(each.term for each in replicas)
+        counts.append(Counter(each.voted_for for each in replicas if each.term == term and each.voted_for))
+    return counts
+
+
+@claim(rf"a tie(?::| between) {NODES}(?: have (\d) votes? each)?", (*NOW, "why"))
+def is_a_tie(run, nodes, count):
+    return any(
+        {node for node, votes in ballots.items() if votes == int(count or max(ballots.values()))}
+        >= _names(nodes)
+        for ballots in _ballots(run)
+    )
 
 
 @claim(rf"{NODES} (?:is|are) (dead|frozen|back)[.,]")
@@ -287,6 +406,20 @@ def needs_them_all(run, node, label, names):
     )
 
 
+@claim(rf"{NODES} can't answer, so the OK has to wait", SENTENCE)
+def cannot_answer(run, nodes):
+    leaders = [node for node in run.simulation.nodes if _leads(run, node)]
+    return all(
+        _state(run, node) != "up" or any(_is_cut(run, node, leader) for leader in leaders if leader != node)
+        for node in _names(nodes)
+    )
+
+
+@claim(r"so the OK has to wait|so this write waits", STANDING)
+def a_write_waits(run):
+    return any(each["outcome"] == "pending" for each in run.state["operations"].values())
+
+
 @claim(rf"asks [A-I] to write {WRITE}\.$", ("summary",), foretells=True)
 def a_long_wait_has_its_reason(run, label):
     return run.now_us - _started(run, label).at_us < 10 * SECOND
@@ -340,7 +473,7 @@ def has_died(run, *nodes):
     return _names(" ".join(filter(None, nodes))) <= {each.node for each in _past(run, events.NodeKilled)}
 
 
-@claim(rf"gets {WRITE} from {NODE}")
+@claim(rf"(?<!index )gets {WRITE} from {NODE}")
 def has_answered(run, label, node):
     return any(
         (each.node, f"{each.key}={each.value}") == (node, label) for each in _past(run, events.ReadAnswered)

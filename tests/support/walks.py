@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from random import Random
 
+from server.captions.cues import cue_at
 from server.cluster.commands import CommandRefused
 from server.playground.cures import find_cure
 from server.playground.play import PlaygroundRun
@@ -24,7 +25,8 @@ from server.run.start import CALM, Start
 from server.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support.given_logs import random_logs
-from tests.support.statements import Statement, falsehoods
+from tests.support.jargon import Reader
+from tests.support.statements import SENTENCE, Statement, falsehoods
 
 PRESSES = 9
 _PEERS = {"protocol": "primary", "failover": "manual"}
@@ -132,26 +134,50 @@ def _shown(run: PlaygroundRun) -> Iterator[Statement]:
         yield Statement(f"card {card['kind']}", card["says"])
 
 
+def watch(run: PlaygroundRun, time_us: int) -> Iterator[Statement]:
+    """Let time pass, and yield whatever the page says, while the run is at that moment."""
+    until_us, seen = run.now_us + time_us, set()
+    while True:
+        run.advance(run.now_us)
+        steps = run.take_steps()
+        yield from (Statement("narration", step["text"]) for step in steps if step["text"])
+        if (cue := run.state["moment"]) and steps and cue["sequence"] >= steps[0]["sequence"]:
+            while cue:
+                yield Statement("caption", cue["text"])
+                cue = cue["then"]
+        yield from (each for each in _shown(run) if each not in seen)
+        seen = set(_shown(run))
+        next_us = run.next_at_us()
+        if cue := cue_at(run.state["moment"], run.now_us):
+            yield Statement("standing caption", cue["text"])
+            next_us = min(next_us or cue["until_us"], cue["until_us"])  # Another caption may follow.
+            seen = {each for each in seen if each.source != "summary"}  # It comes into view afterwards.
+        if next_us is None or next_us > until_us:
+            break
+        run.advance(next_us)
+    run.advance(until_us)
+
+
+def said(cluster: str, script: str, **settings: object) -> list[str]:
+    """Return the sentences that a new playground shows during a script, which is written as for `played`."""
+    run, shown = new_run(cluster, **settings), [""]
+    for line in script.split("; "):
+        if not line[0].isdigit():
+            run.command(line)
+            continue
+        for statement in watch(run, round(float(line) * 1e6)):
+            is_hidden = statement.source == "summary" and cue_at(run.state["moment"], run.now_us)
+            if statement.source in SENTENCE and not is_hidden and statement.text != shown[-1]:
+                shown.append(statement.text)
+    return shown[1:]
+
+
 def statements(run: PlaygroundRun, cluster: str, draw: Random) -> Iterator[Statement]:
     """Press random buttons, and yield whatever the page says, while the run is at that moment."""
     asks_at = draw.randrange(PRESSES)
     for number in range(PRESSES):
         _press(run, cluster, draw, number)
-        until_us, seen = run.now_us + draw.choice(_WAITS_US), set()
-        while True:
-            run.advance(run.now_us)
-            steps = run.take_steps()
-            yield from (Statement("narration", step["text"]) for step in steps if step["text"])
-            if (cue := run.state["moment"]) and steps and cue["sequence"] >= steps[0]["sequence"]:
-                while cue:
-                    yield Statement("caption", cue["text"])
-                    cue = cue["then"]
-            yield from (each for each in _shown(run) if each not in seen)
-            seen = set(_shown(run))
-            if (next_us := run.next_at_us()) is None or next_us > until_us:
-                break
-            run.advance(next_us)
-        run.advance(until_us)
+        yield from watch(run, draw.choice(_WAITS_US))
         yield from (each._replace(has_settled=True) for each in _shown(run))
         if number == asks_at:
             yield from _answers(run)
@@ -173,12 +199,15 @@ def _answers(run: PlaygroundRun) -> Iterator[Statement]:
 def walk(cluster: str, seed: int, heard: set[tuple[str, str]] | None = None) -> list[str]:
     """Take one walk. Return its first false statement with the commands that led there, or nothing."""
     draw = Random(f"{cluster}/{seed}")
-    run = new_run(cluster, seed, nodes=draw.choice([2, 3, 3, 3, 5]))
+    is_prompt = seed % 3 == 2 and "program" not in CLUSTERS[cluster][1]  # As in an old link.
+    settings = {"send-delay": "0s"} if is_prompt else {}
+    run = new_run(cluster, seed, nodes=draw.choice([2, 3, 3, 3, 5]), **settings)
     run.take_steps()
+    reader = Reader()
     for statement in statements(run, cluster, draw):
         if heard is not None:
             heard.add((statement.source, statement.text))
-        if found := falsehoods(run, statement):
+        if found := falsehoods(run, statement) or reader.unexplained(run, statement):
             given = "; ".join(f"{each.at_us / 1e6:.1f} {each.text}" for each in run.commands)
             where = f"{cluster} {seed}, {run.scenario.settings['nodes']} nodes, at {run.now_us / 1e6:.3f}"
             return [f"{found[0]}: {statement.source}: {statement.text} ({where}: {given})"]

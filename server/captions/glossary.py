@@ -1,0 +1,58 @@
+"""Gives a real system's jargon its plain words, the first time that it's used after a command."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from server.captions.cues import Cue, reading_ms
+from server.cluster.phrases import outside_data
+
+_PARTICULARS = re.compile(r"\b[A-Z]\b|\S*\d\S*|\band\b|\W")
+"""Nodes, numbers and what joins them: all that may differ when a sentence is said again."""
+_OBJECT = r"(?: \d+| [A-Z]\b)?"
+"""A number or a node that belongs to the word before it, as in `offset 3`."""
+
+
+class Glossary:
+    """Explains words in one series of sentences, such as a run's captions.
+
+    The sentence that first used a word keeps its explanation when it's said again, or names more nodes.
+    """
+
+    def __init__(self, plain_words: Mapping[str, str]) -> None:
+        self._plain_words = plain_words
+        self._first_uses: dict[str, str] = {}
+        """By word: the sentence that first used it, without its particulars."""
+
+    def forget(self) -> None:
+        """Explain every word once more. A person may have skipped what came before, or just have arrived."""
+        self._first_uses.clear()
+
+    def explained(self, told: dict[str, Any]) -> dict[str, Any]:
+        """Return a caption or a summary with plain words, in brackets, after the jargon that's new."""
+        shape = _PARTICULARS.sub("", told["text"]) if self._plain_words else ""
+        for word, plain in self._plain_words.items():
+            if word not in told["text"] or self._first_uses.get(word, shape) != shape:
+                continue
+            texts = {
+                field: _with_plain(told[field], word, plain) for field in ("text", "named") if field in told
+            }
+            if texts["text"] != told["text"]:
+                self._first_uses[word], told = shape, told | texts
+        return told
+
+    def explained_cue(self, cue: Cue | None) -> Cue | None:
+        """Return a cue and those that follow it, explained, and with time to read what was added."""
+        if cue is None or not self._plain_words:
+            return cue
+        told = self.explained(cue)
+        rate = cue["rate"] * reading_ms(cue["text"]) / reading_ms(told["text"])
+        return told | {"rate": rate, "then": self.explained_cue(cue["then"])}
+
+
+def _with_plain(text: str, word: str, plain: str) -> str:
+    """Put the plain words after the first use of a word or its plural, outside keys, values and brackets."""
+    pattern = re.compile(rf"(?<![\w.-]){re.escape(word)}s?(?![\w'=-]){_OBJECT}(?![^(]*\))")
+    return outside_data(text, lambda own: pattern.sub(lambda match: f"{match[0]} ({plain})", own, count=1))
