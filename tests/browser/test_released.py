@@ -15,7 +15,7 @@ from tests.released.program import Programs, programs_of_today
 
 
 def case(corpus: Corpus, check: str) -> object:
-    """By day, leave out the long checks, and the older corpora: they have the same formats as the newest."""
+    """By day, leave out the long checks, and the older corpora: the newest repeats their checks."""
     is_at_night = corpus is not NEWEST or check in (*own_work.CHECKS, *site_checks.CHECKS, "stored debrief")
     return pytest.param(corpus, check, id=f"{corpus.name}: {check}", marks=[pytest.mark.night] * is_at_night)
 

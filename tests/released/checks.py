@@ -17,7 +17,7 @@ from tests.released.client import Client, Refused, Tab
 from tests.released.comparing import at_least, fields
 from tests.released.corpus import Corpus, read_json
 from tests.released.engine import launch
-from tests.released.homework import see_homework
+from tests.released.homework import see_changed_homework, see_homework
 from tests.released.lectures import see_hall, see_hall_socket, see_order
 from tests.released.program import Program, Store
 
@@ -59,6 +59,8 @@ def checks(corpus: Corpus) -> Iterator[tuple[str, Check]]:
         yield f"configuration {name}", partial(see_configuration, name=name, link=link)
     if name := given.get("file for advice"):
         yield "advice", partial(see_advice, name=name)
+    if "typed logs" in given:
+        yield "typed logs", see_typed_logs
     if "steps" in given:
         yield "embedded steps", see_embedded_steps
     yield "revisions", see_revisions
@@ -88,6 +90,8 @@ def stored_checks(store: Store, given: dict[str, Any]) -> Iterator[tuple[str, Ch
         yield f"hall {name}", partial(see_hall, store=store, **hall)
     if "homework" in given:
         yield "homework", partial(see_homework, store=store, **given["homework"])
+    if "changed homework" in given:
+        yield "changed homework", partial(see_changed_homework, store=store, **given["changed homework"])
     if code := given.get("progress code"):
         yield "progress code", lambda program: fetch_progress(program.visitor(store, None), code)
 
@@ -301,6 +305,16 @@ def see_advice(program: Program, name: str) -> dict[str, Any]:
     return {"rows": fields(answers[1:-1], 2), "change": fields(answers[-1], 2)}
 
 
+def see_typed_logs(program: Program) -> dict[str, Any]:
+    """Read an exercise's logs, start from them, and ask who can win."""
+    with PausingTab(Client(program.url)) as tab:
+        read = tab.client.json("/logs/read.json", json.dumps(program.corpus.given["typed logs"]))
+        tab.call("restart", settings={"logs": read["logs"], "terms": read["terms"], "elections": "by-hand"})
+        tab.look()
+        chances = tab.client.json("/winners.json")["chances"]
+        return {"read": read, "wins": {each["node"]: each["wins"] for each in chances}}
+
+
 def see_cure(program: Program) -> dict[str, Any]:
     """Lose a write, ask which setting prevents that, and try it."""
     with PausingTab(Client(program.url)) as tab:
@@ -336,7 +350,7 @@ def see_socket(program: Program) -> dict[str, Any]:
 
 def see_route(program: Program, address: str) -> dict[str, Any]:
     """Open an address, in a room with a run if it's about one. Return its fields if it's JSON."""
-    if address.startswith(("/export/", "/history", "/track")):
+    if address.startswith(("/export/", "/history", "/track", "/why", "/winners")):
         with PausingTab(Client(program.url)) as tab:
             tab.call("open", link=program.corpus.given["run for routes"])
             tab.look()

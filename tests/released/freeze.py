@@ -42,12 +42,15 @@ VISITORS_AT_ONCE = 4
 PLANS: dict[str, tuple[str | None, Callable[[Tab], None]]] = {
     "playground with a branch": (None, rooms.fail_over),
     "own file": (None, rooms.upload),
+    "given logs": (None, rooms.elect_from_logs),
+    "without its cause": (None, rooms.remove_cause),
     "comparison": ("compare", rooms.compare),
     "mid-lesson": ("lesson", partial(rooms.learn, address="/lessons/lost-after-ok", step_count=2)),
     "own lesson": ("lesson", partial(rooms.learn, address="/lessons/mine", step_count=2)),
     "question": ("lesson", partial(rooms.learn, address="/interview/sync-or-async", step_count=2)),
     "challenge": ("lesson", partial(rooms.learn, address="/challenges/exactly-one", step_count=1)),
     "own outage": ("lesson", partial(rooms.learn, address="/outages/my-outage", step_count=2)),
+    "practice": ("lesson", rooms.practise),
     "own case": ("case", partial(rooms.design, name="my-case")),
     "mid-case": ("case", partial(rooms.design, name="comments", step=1)),
     "case at a probe": ("case", partial(rooms.design, name="ticket-shop", part="probe")),
@@ -137,6 +140,7 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
         given["links"], scenarios = share_runs(corpus, client, given["rooms"])
         given["progress code"] = make_progress(corpus, client, browser)
         given["homework"] = homework.set_and_do(client)
+        given["changed homework"] = homework.set_and_change(client)
         given |= list_lessons(client)
         given["routes"] = find_routes(client)
         given["configurations"] = {
@@ -149,12 +153,14 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
         write_json(corpus, site_checks.STORAGE_FILE, stored)
     given["postgresql"] = use_postgresql(corpus, checkout, flags)
     (corpus.folder / "data" / "lock").unlink(missing_ok=True)
-    given["uploads"] = [scenarios[0], "lessons/scenes/my-scene.yaml"]
+    given["uploads"] = [scenarios[0], "lessons/scenes/my-scene.yaml", "files/exercise.yaml"]
     given["calls"] = [*(f"run CORPUS/{name} --json" for name in scenarios), *recipe.CALLS]
     given["running orders"] = sorted(
         path.relative_to(corpus.folder).as_posix() for path in corpus.folder.glob("lessons/lectures/*")
     )
     given["file for advice"] = "files/postgresql.conf"
+    given["typed logs"] = recipe.TYPED_LOGS
+    given["hall routes"] = recipe.HALL_ROUTES
     given |= {"messages": recipe.MESSAGES, "hall messages": recipe.HALL_MESSAGES}
     write_json(corpus, "given.json", {**given, "run for routes": recipe.RUN, "run for cures": recipe.LOSS})
 
@@ -191,6 +197,7 @@ def use_postgresql(corpus: Corpus, checkout: Path, flags: list[str]) -> Given:
         with Server(cwd=checkout, flags=flags, database=database) as server:
             given = fill_store(partial(Client, server.url), IN_EVERY_STORE)
             given["homework"] = homework.set_and_do(Client(server.url))
+            given["changed homework"] = homework.set_and_change(Client(server.url))
             sent = Client(server.url).json("/progress", corpus.text("files/progress.json"))
         pg_dump = find_program("postgres", "", *USUAL_FOLDERS).with_name("pg_dump")
         dump = subprocess.check_output([pg_dump, "--inserts", "--no-owner", database], encoding="utf-8")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import json
+import time
 from typing import Any
 
 from tests.released.client import Client
@@ -14,6 +15,8 @@ LESSON = "lessons/mine"
 """The corpus's own lesson, which no later release edits."""
 STUDENTS = {"Finished": "AAAA22223333", "Begun": "BBBB22223333", "Only joined": "CCCC22223333"}
 """Personal codes, by name."""
+
+DUE_SECONDS = 3
 
 
 def ask(client: Client, action: str, **request: object) -> dict[str, Any]:
@@ -46,6 +49,40 @@ def set_and_do(client: Client) -> dict[str, str]:
     ask(client, "report", **finished, item="lab/copy", done=["passed"])
     hand_in_check(client, **finished)
     return {"code": code, "secret": made["secret"]}
+
+
+def set_and_change(client: Client) -> dict[str, str]:
+    """Change a running homework, hand in work after its due time, and replace a code. Return its keys."""
+    choices = {"title": "All term", "asks_names": True}
+    made = ask(client, "create", items=[LESSON, "lab/copy"], **choices)
+    teacher = {"code": made["homework"]["code"], "secret": made["secret"]}
+    student = {"code": teacher["code"], "key": STUDENTS["Begun"]}
+    number = ask(client, "join", **student, name="Late")["record"]["number"]
+    ask(client, "report", **student, item="lab/copy", done=["passed"])
+    changed = {"items": [LESSON, "practice/ok-wait-7-8"], "due": {LESSON: time.time() + DUE_SECONDS}}
+    ask(client, "change", **teacher, edition=0, choices=choices | changed)
+    time.sleep(DUE_SECONDS)
+    ask(client, "report", **student, item=LESSON, done=["bet"], answers=answers(client, 1))
+    ask(client, "report", **student, item="practice/ok-wait-7-8", answers={"q7": "a"})
+    return {**teacher, "key": ask(client, "reissue", **teacher, student=number)["key"]}
+
+
+def see_changed_homework(program: Program, store: Store, code: str, secret: str, key: str) -> dict[str, Any]:
+    """Come back as the teacher, and as the student with the new code and with the replaced one."""
+    client = program.visitor(store, None)
+    outline = ask(client, "outline", code=code, secret=secret)["homework"]
+    marks = ask(client, "marks", code=code, secret=secret)["csv"].removeprefix("\ufeff")
+    old = json.dumps({"code": code, "key": STUDENTS["Begun"]})
+    work = ask(client, "record", code=code, key=key)["record"]["work"]
+    return {
+        "edition": outline["edition"],
+        "due": {each["id"]: each["due_at"] for each in outline["items"]},
+        "removed": [each["id"] for each in outline["removed"]],
+        "work": {str(place): each for place, each in enumerate(work)},
+        "marks": next(csv.DictReader(marks.splitlines())),
+        "old code": json.loads(client.text("/homework/record.json", old))["error"]["reason"],
+        "preview": fields(ask(client, "preview", items=["lessons/lag"], check_seed=1), 2),
+    }
 
 
 def see_homework(program: Program, store: Store, code: str, secret: str) -> dict[str, Any]:

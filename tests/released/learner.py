@@ -126,9 +126,10 @@ def take_case(page: Page) -> None:
 
 
 def draft_lecture(page: Page) -> str:
-    """Open a running order in the editor, and return the link to that draft."""
+    """Begin a draft, and open a running order as a second one. Return the link to that."""
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto("/teach/new", wait_until="networkidle")
+    page.get_by_placeholder("Untitled lecture").fill("Only a <title>")
     file: FilePayload = {"name": "mine.yaml", "mimeType": "text/plain", "buffer": OWN_ORDER.encode()}
     page.locator("#open").set_input_files(file)
     expect(page.locator("#entries h2").first).to_be_visible()

@@ -124,6 +124,8 @@ def see_hall_socket(program: Program) -> dict[str, Any]:
             seen[f"{number} {request['action']}"] = {"ok": console.act(**request)["ok"]}
         for address in ("/hall/{}", "/hall/{}/console", "/join/{}", "/JOIN/{}", "/join?code={}"):
             speaker.text(address.format(code))
+        for name in program.corpus.given.get("hall routes", ()):
+            seen[name] = fields(speaker.json(f"/hall/{code}/{name}"), 2)
     return seen
 
 

@@ -1,18 +1,19 @@
 """Do the work that only a browser keeps, and observe what a program's pages make of it.
 
-That's a learner's code and words, a lecturer's PDF, and each side of a homework."""
+That's a learner's code, words, logs and practice, a lecturer's drafts and PDF, and a homework's two sides."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Any
 
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Locator, Page, expect
 
-from tests.released.browser_checks import STORAGE_FILE, returning_learner
+from tests.released.browser_checks import STORAGE_FILE, open_cluster, returning_learner
 from tests.released.corpus import read_json
 from tests.released.program import Program
-from tests.released.recipe import OWN_PDF, OWN_REPLICA
+from tests.released.recipe import OWN_PDF, OWN_REPLICA, TYPED_LOGS
+from tests.support.browser import practice
 from tests.support.browser.lab import LabPage
 from tests.support.browser.learner import LONG_MS, Learner, explain
 from tests.support.browser.pdfs import choose
@@ -60,6 +61,10 @@ def work(page: Page) -> dict[str, Any]:
     learner.run(learner.step.locator(".experiment"))
     explain(page, "It has to <travel> first.")
     pass_stage(page, "/lab/copy", "# My own – “first” try")
+    for seed, is_right in ((1, False), (2, True)):
+        page.goto(f"/practice/ok-wait?n={seed}")
+        practice.answer(learner, "ok-wait", seed, is_right=is_right)
+    type_logs(page)
 
     # The check has no question about the author's own lesson.
     checked = set_and_join(page, "Week 2", "lessons/mine", "lessons/lag", "has_check")
@@ -73,6 +78,21 @@ def work(page: Page) -> dict[str, Any]:
     page.get_by_role("button", name="Check").click()
     expect(page.locator("#outbox")).to_be_visible()
     return {"databases": databases, "homework": {"in its check": checked, "begun": begun}}
+
+
+def open_logs(page: Page) -> list[Locator]:
+    """Open the dialog of given logs, and return its two fields."""
+    open_cluster(page, "/play")
+    page.locator("#scenarios").dispatch_event("click")  # The button may be in a closed section.
+    page.get_by_role("menuitem", name="Start from given logs").click()
+    return [page.locator("#typed-logs"), page.locator("#typed-terms")]
+
+
+def type_logs(page: Page) -> None:
+    for field, text in zip(open_logs(page), TYPED_LOGS, strict=True):
+        field.fill(text)
+    page.get_by_role("button", name="Start", exact=True).click()
+    expect(page.locator("#given")).to_be_visible()
 
 
 def pass_stage(page: Page, address: str, comment: str) -> None:
@@ -113,6 +133,28 @@ def see_pdf(program: Program, browser: Browser) -> dict[str, Any]:
         page.get_by_role("radio", name="Page 2").scroll_into_view_if_needed()
         expect(page.get_by_role("img", name="Slide 2")).to_be_visible(timeout=LONG_MS)
         return {"files": page.locator("#stored-pdfs li").count()}
+
+
+def see_draft_list(program: Program, browser: Browser) -> dict[str, Any]:
+    with returning_learner(program, browser) as page:
+        page.goto("/teach")
+        expect((titles := page.locator("#drafts h3")).first).to_be_visible()
+        return {"titles": titles.all_text_contents()}
+
+
+def see_logs(program: Program, browser: Browser) -> dict[str, Any]:
+    with returning_learner(program, browser) as page:
+        return {"typed": [field.input_value() for field in open_logs(page)]}
+
+
+def see_practice(program: Program, browser: Browser) -> dict[str, Any]:
+    """Return the streak, and the question that comes next."""
+    with returning_learner(program, browser) as page:
+        page.goto("/practice")
+        expect(entry := page.locator("[data-practice=ok-wait]")).to_have_attribute("data-state", "begun")
+        streak = entry.locator(".meter .done").count()
+        page.goto("/practice/ok-wait")
+        return {"streak": streak, "next": page.locator("[data-question]").get_attribute("data-question")}
 
 
 def see_words(program: Program, browser: Browser) -> dict[str, Any]:
@@ -156,6 +198,9 @@ def see_homework(program: Program, browser: Browser) -> dict[str, Any]:
 
 CHECKS: dict[str, Callable[[Program, Browser], Any]] = {
     "stored PDF": see_pdf,
+    "listed drafts": see_draft_list,
+    "stored logs": see_logs,
+    "stored practice": see_practice,
     "stored words": see_words,
     "stored code": see_code,
     "stored homework": see_homework,

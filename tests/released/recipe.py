@@ -14,6 +14,8 @@ LOSS = (
     "v=1&set=replication:async&do=1000:cut+A+B;1000:cut+A+C;1000:write+x+1;2000:kill+A&end=12000&look=12000"
 )
 """The run whose cure is asked for."""
+TYPED_LOGS = ("S1: 1 1 2\nS2: 1, 1\nS3: 1 1 1 1", "S1: 3")
+"""An exercise's logs and terms, as a person types them."""
 SETTINGS = {
     "five nodes": {"nodes": 5, "replication": "quorum"},
     "shards": {"nodes": 5, "shards": 3, "replication-factor": 3},
@@ -103,6 +105,7 @@ order:
     answer: Two
     why: The other three are a majority.
   - { pdf: talk.pdf, digest: "DIGEST", pages: 1-2 }
+  - lesson: ok-wait-17
   - end: Count the copies.
 """.replace("DIGEST", sha256(OWN_PDF).hexdigest()[:16])
 CONFIGURATIONS = {
@@ -163,6 +166,12 @@ script: [load writes 5/s, wait 3s]
 measure: [write_latency_ms]
 top: 2000
 """,
+    "files/exercise.yaml": """\
+logs: { A: [1, 1, 2], B: [1, 1], C: [1, 1, 1, 1] }
+terms: { A: 3 }
+settings: { elections: by-hand }
+script: [timeout A, wait 3s, expect leader == A and log(C).kept == 2]
+""",
     "files/history.jsonl": """\
 {"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}
 {"process": 0, "type": "ok", "f": "write", "key": "x", "value": 1}
@@ -183,6 +192,7 @@ cluster = Cluster(replication="async", failover="manual")
 cluster.do("cut A followers", "write x 1", "wait 2s", "kill A", "promote B", "wait 2s")
 print(cluster.ask("leader"), cluster.verdicts()["durable"].held, cluster.outcome()["guarantees"]["lost"])
 print(sweep(["write x 1", "wait 3s"], vary={"nodes": [2]}, measure=["write_latency_ms"])[0]["nodes"])
+print(Cluster(logs={"A": [1, 2], "B": [1], "C": []}).who_can_win())
 """,
 }
 """Files that a person writes, by their paths in the corpus."""
@@ -197,6 +207,10 @@ CALLS = (
     " ".join(["lessons check", *(f"CORPUS/lessons/{name}" for name in OWN_LESSONS)]),
     "lab check CORPUS/files/replica.txt --stage 1 --json",
     "lab check CORPUS/files/replica.txt --stage 2 --json",
+    "run CORPUS/files/exercise.yaml --json",
+    "explore --seeds 1 --from 3 --protocol votes --policy quorum --out SCRATCH --json",
+    "lab check CORPUS/files/replica.txt --stage 1 --seed 3 --json",
+    "help run",
     "--version",
 )
 MESSAGES = (
@@ -206,6 +220,8 @@ MESSAGES = (
     ("evidence", {"promise": "durable"}),
     ("why", {"sequence": 3}),
     ("why", {"operation": 1}),
+    ("without", {"omitted": [3], "until_us": 12_000_000}),
+    ("undo", {}),
     ("share", {"look_us": 0}),
     ("branch", {"at_us": 0, "text": "kill B"}),
     ("enter", {"branch": 1}),
@@ -240,6 +256,8 @@ HALL_MESSAGES = (
     *({"action": each} for each in ("end", "resume", "restart")),
 )
 """The fields of `act`, from an open vote onwards."""
+HALL_ROUTES = ("outline.json",)
+"""The documents below a hall's address."""
 ROUTES = (
     "/metrics",
     "/join",
@@ -276,5 +294,14 @@ ROUTES = (
     "/teach/kafka-and-postgresql-in-45-minutes",
     "/teach/my-lecture",
     "/teach/my-lecture/print?answers",
+    "/lessons/lag/read",
+    "/lessons/mine/read",
+    "/practice",
+    "/practice/ok-wait?n=17",
+    "/practice/who-can-win?n=17-18",
+    "/practice/ok-wait/steps.json?n=17",
+    "/practice/ok-wait/print?n=17-18",
+    "/why.json?operation=1",
+    "/winners.json",
 )
 """Addresses that no earlier corpus has and that the home page doesn't link to."""

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
 from typing import Any
 
 from tests.released.client import Refused, Tab
-from tests.released.recipe import OWN_SCENARIO
+from tests.released.recipe import LOSS, OWN_SCENARIO, TYPED_LOGS
 
 QUICKLY = 20.0
 
@@ -46,6 +47,30 @@ def start_with(tab: Tab, settings: dict[str, object]) -> None:
     """Start a run with these settings, and write and kill in it."""
     tab.call("restart", seed=5, settings=settings)
     play(tab, "write x 1", 2, "load writes 2/s", 2, "kill B", 4, "load stop", 2)
+
+
+def elect_from_logs(tab: Tab) -> None:
+    """Start from an exercise's logs, and fire one node's timer."""
+    read = tab.client.json("/logs/read.json", json.dumps(TYPED_LOGS))
+    settings = {"logs": read["logs"], "terms": read["terms"], "elections": "by-hand", "replication": "quorum"}
+    tab.call("restart", seed=5, settings=settings)
+    play(tab, "timeout A", 3, "write x 1", 3)
+
+
+def remove_cause(tab: Tab) -> None:
+    """Lose a write, ask why, and press *Without that*."""
+    tab.call("open", link=LOSS)
+    tab.look()
+    cause = tab.client.json("/why.json?operation=1")
+    tab.call("without", omitted=cause["omitted"], until_us=cause["until_us"])
+    play(tab, 2)
+
+
+def practise(tab: Tab) -> None:
+    tab.call("lesson", action="open", lesson="ok-wait-17")
+    tab.look()
+    tab.call("lesson", action="answer", question="q17", answer="b")
+    tab.call("playback", action="pause")
 
 
 def take_step(tab: Tab, step: dict[str, Any]) -> None:
