@@ -255,6 +255,7 @@ export class Diagram {
       lanes: Math.max(0, ...speakersOf(state).map(({ lane }) => lane)) + 1,
       hasTrays: Object.keys(state.nodes).some((node) => isLimited(state, node)),
       sides: state.groups,
+      lacksClients: look.lacksClients,
     };
   }
 
@@ -279,7 +280,7 @@ export class Diagram {
       leastHeight(size.width, whole),
       leastHeight(size.width, { ...whole, part: given ? "rows" : "nodes" }),
     );
-    this.host.classList.toggle("without-clients", fitting !== whole);
+    this.host.classList.toggle("without-clients", fitting !== whole || look.lacksClients);
     this.#regionFrame = cast.row && this.parts.made.regions?.standInRegions(layout, cast.row);
     for (const svg of [this.below, this.above])
       set(svg, { viewBox: `0 0 ${layout.width} ${layout.height}`, "data-part": layout.part });

@@ -12,8 +12,12 @@ export const DEFAULT_LOOK = {
   entries: undefined,
   /** True if each row of logs also says how far its node lags, what its readers see, and its system's positions. */
   hasRowDetails: false,
+  /** True if rows of logs may be lower than usual, in a box that has no room for them otherwise. */
+  hasTightRows: false,
   /** The part to fit into the box. With null, it's all, unless the box has `--excerpt`. @type {import("./layout.js").Part | null} */
   part: null,
+  /** True to leave the clients and other actors outside the box. */
+  lacksClients: false,
   /** True to draw all shards as rows, instead of one in full. */
   isOverview: false,
   /** A name from `gauges/gauges.js`. */

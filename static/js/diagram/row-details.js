@@ -39,10 +39,12 @@ export class RowDetails {
   /** @param {ClusterState} state @param {import("./layout.js").Layout} layout @param {number} end the right edge @param {number} firstY the middle of the first row */
   draw(state, layout, end, firstY) {
     const nodes = layout.detailsWidth > 0 ? Object.keys(state.nodes) : [];
-    const hasValues = nodes.length > 0 && !hiddenBy(layout.look).includes("replay") && !layout.look.isAsked;
+    const { look } = layout;
+    // A sentence's marks ask only for the lag.
+    const hasValues = nodes.length > 0 && !hiddenBy(look).includes("replay") && !look.isAsked && !look.marks;
     const room = layout.detailsWidth - 4;
     this.rows.update(nodes, String, (figure, node) => {
-      const { lag, stored, values } = detailsOf(state, node, room, layout.look.isPlain);
+      const { lag, stored, values } = detailsOf(state, node, room, look.isPlain);
       const words = [lag, hasValues && stored && `readers see ${stored}`].filter(Boolean).join(", ");
       set(figure.root, {
         transform: `translate(${end - room},${firstY + nodes.indexOf(node) * layout.rowPitch})`,

@@ -206,7 +206,7 @@ const rowY = ({ rowsHead, rowPitch }, row) => rowsHead + row * rowPitch;
 const isTight = ({ rowsHead }) => rowsHead < ANSWERS_HEIGHT;
 
 /** Return the centre of the answers. @param {Layout} layout */
-const answerY = (layout) => layout.rowsHead - (isTight(layout) ? 11 : 15);
+const answerY = (layout) => layout.rowsHead - (isTight(layout) ? 10.5 : 15);
 
 // --- drawing -----------------------------------------------------------------------------------------
 
@@ -254,7 +254,7 @@ export class Rows {
       d: `M${xs[1] - grid.apart / 2 - (grid.pitch - grid.width) / 2},${layout.rowsHead}V${rowY(layout, rowCount(layout))}`,
     });
     this.badges.update(nodes, String, (figure, node) => {
-      drawBadge(figure, node, state, clamp(9, grid.height / 2 - 1, 17));
+      drawBadge(figure, node, state, clamp(8, grid.height / 2 - 1, 17));
       const y = rowY(layout, nodes.indexOf(node)) + grid.height / 2;
       set(figure.root, { transform: `translate(${middle},${y})` });
     });

@@ -3,7 +3,7 @@
 /** The topics of a plain lesson that bring the same marks, if their names differ. @type {Record<string, string | string[]>} */
 const TOPICS = { terms: "term", votes: ["heartbeat", "majority"], lag: "replay" };
 /** More logs than this don't fit as rows. */
-const ROWS_MAX = 5;
+export const ROWS_MAX = 5;
 
 /**
  * Return the look for a sentence. There's room for one gauge or chart: the sentence's own, or else its step's.
@@ -17,14 +17,14 @@ export const sentenceLook = (marks, gauge, state, step) => ({
     marks,
     topics: marks.flatMap((mark) => TOPICS[mark] ?? mark),
     logs: logStyleOf(marks, state, step.logs),
+    hasRowDetails: marks.includes("lag"),
   }),
   dims: false,
 });
 
 /** @param {string[]} marks @param {ClusterState | null} state @param {string} [usual] the step's style */
 export function logStyleOf(marks, state, usual) {
-  if (marks.includes("lag")) return "columns"; // Only these say how far behind they are.
-  if (!marks.includes("logs") || usual === "none") return "none";
+  if (!marks.includes("lag") && (!marks.includes("logs") || usual === "none")) return "none";
   return Object.keys(state?.nodes ?? {}).length > ROWS_MAX ? "columns" : "rows";
 }
 

@@ -52,7 +52,7 @@ export class Evidence {
     }
     delete document.body.dataset.marks;
     if (focus === null) look.logs = logStyleOf(["logs"], store.state);
-    point(stage, { ...look, topics: this.topics(), marks: null });
+    point(stage, { ...look, topics: this.topics(), marks: null, hasRowDetails: false });
   }
 
   /** @param {LessonItem | null} item */

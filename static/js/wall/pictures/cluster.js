@@ -86,7 +86,9 @@ export function lookOf({ is_plain = false, topics = [], focus, marks, below = ""
     topics,
     hidesIdleClients: !is_plain || marks !== undefined || state?.run.names?.[2] === undefined,
     losses: is_plain && isFilm ? "delayed" : "shown",
-    logs: /** @type {Look["logs"]} */ (focus?.logs ?? "columns"),
+    logs: /** @type {Look["logs"]} */ (focus?.logs ?? "rows"),
+    // As in the playground, unless a lesson says what to show.
+    hasRowDetails: focus === undefined,
     entries: focus?.entries ?? undefined,
     gauge: focus?.gauge ?? "",
     shows: focus?.shows ?? [],

@@ -5,26 +5,27 @@ import { COLUMNS } from "../../diagram/layout.js";
 import { denseHeight } from "../../diagram/shards/dense.js";
 import { overviewHeight } from "../../diagram/shards/overview.js";
 import { Stage } from "../../diagram/stage.js";
-import { promiseLines } from "../../diagram/sentence-marks.js";
+import { promiseLines, ROWS_MAX } from "../../diagram/sentence-marks.js";
 import { actorName, reportWords } from "../../diagram/skin/actors.js";
 import { chartOf } from "./charts.js";
 import { sizeOf } from "./print.js";
 
 /** @import { Look } from "../../diagram/look.js" */
-/** @typedef {{ logs: Look["logs"], part: import("../../diagram/layout.js").Part }} Form */
+/** @typedef {{ logs: Look["logs"], hasTightRows?: boolean, lacksClients?: boolean, part: import("../../diagram/layout.js").Part }} Form */
 
 /** The heights that gauges and lines of text need. */
 const HEIGHTS = { ring: 260, outage: 44, chart: 180, line: 20 };
 /** From this width, a chart stands beside the diagram. */
 const BESIDE_FROM = 600;
-/** More logs than this are drawn as rows only if a lesson asks for it. */
-const ROWS_MAX = 5;
 /** Up to these sizes, the cluster and its rows fit beside a slide's words. */
 const NARROW_ENTRIES_MAX = 5;
 const NARROW_ROWS_MAX = 3;
 const NARROW_WIDTH = 444;
 /** An overview that needs more height than this has dense rows rather than the words beside it. */
 const OVERVIEW_HEIGHT_MAX = 420;
+/** The whole picture with its lowest rows, and what a form has unless it says otherwise. @type {Form} */
+const TIGHT = { logs: "rows", part: "all", hasTightRows: true };
+const ROOMY = { hasTightRows: false, lacksClients: false };
 /** Gives a cluster without shards its one row in the overview. @type {ShardState} */
 const ONLY_SHARD = {
   rate: 0,
@@ -83,7 +84,7 @@ export class Fitter {
   /** Return the forms that could be shown, the fullest first. @param {ClusterState} state @returns {Form[]} */
   #formsOf(state) {
     const { nodes } = state;
-    const { logs, isFilm, marks } = this.look;
+    const { logs, isFilm, marks, hasRowDetails } = this.look;
     /** @type {Form[]} */
     const bare = [
       { logs: "none", part: "all" },
@@ -93,25 +94,38 @@ export class Fitter {
     // Given logs are the subject, and their rows show the votes too.
     if (state.given) return [{ logs, part: "all" }, { logs, part: "rows" }, ...bare];
     /** @type {Form[]} */
-    const whole = [
-      { logs, part: "all" },
-      { logs: "columns", part: "all" },
-    ];
+    const whole = [{ logs, part: "all" }];
+    // Up to five logs keep their layout from slide to slide, and in a "what if".
+    if (logs === "rows" && hasManyLogs(state)) whole.push({ logs: "columns", part: "all" });
+    else if (logs === "rows") whole.push(TIGHT);
+    // The rows show the clients' answers too.
+    if (logs === "rows") bare.unshift({ ...TIGHT, lacksClients: true });
     const hasEntries = Object.values(nodes).some(({ replicas: [own] }) => own && lastIndex(own) > 0);
     // Rows alone would hide the messages of a film. A sentence's result keeps its film's form.
     if (state.computed) return [...whole, ...bare]; // Rows alone would also hide the nodes' results.
-    if (isFilm || marks || !hasEntries || (logs !== "rows" && Object.keys(nodes).length > ROWS_MAX))
+    if (isFilm || marks || !hasEntries || ((logs !== "rows" || hasRowDetails) && hasManyLogs(state)))
       return [...whole, ...bare];
-    return [...whole.toSpliced(this.#hasWideRows(state) ? 1 : 2, 0, { logs: "rows", part: "rows" }), ...bare];
+    return [
+      ...whole.toSpliced(this.#hasWideRows(state) && !hasRowDetails ? 1 : 2, 0, {
+        logs: "rows",
+        part: "rows",
+      }),
+      ...bare,
+    ];
   }
 
   /** @param {ClusterState[]} states @param {number} width @param {Form} form */
   #heightOf(states, width, form) {
     const heights = states.map((state) => {
-      const line = form.part !== "all" && state.others.length > 0 ? HEIGHTS.line : 0;
-      return this.stage.leastSize(this.#partOf(state), width, form).height + line;
+      const line = lacksActors(form) && state.others.length > 0 ? HEIGHTS.line : 0;
+      return this.#leastSize(state, width, form).height + line;
     });
     return Math.max(...heights);
+  }
+
+  /** @param {ClusterState} state @param {number} width @param {Form} form */
+  #leastSize(state, width, form) {
+    return this.stage.leastSize(this.#partOf(state), width, { ...ROOMY, ...form });
   }
 
   /** Return the one shard that the diagram shows. @param {ClusterState} state */
@@ -123,7 +137,7 @@ export class Fitter {
   #fits(state, form) {
     this.#drawActors(state, form);
     const { width, height } = sizeOf(this.stage.host);
-    const least = this.stage.leastSize(this.#partOf(state), width, form);
+    const least = this.#leastSize(state, width, form);
     return width === 0 || (least.height <= height && least.width <= width); // Without a width, it's hidden.
   }
 
@@ -134,6 +148,8 @@ export class Fitter {
     // These need the wall's width more than they need the clients.
     const isWide = this.stage.leastSize(this.#partOf(last), 0, { part: "nodes" }).width > NARROW_WIDTH;
     if (this.#hasChart || isWide) return [{ logs: "none", part: "nodes" }];
+    if (this.look.hasRowDetails && !hasManyLogs(last)) return [TIGHT];
+    if (this.look.hasRowDetails) return [{ logs: "columns", part: "all" }];
     if (!this.#hasWideRows(last)) return [{ logs, part: "all" }];
     return [
       { logs, part: "rows" },
@@ -177,7 +193,7 @@ export class Fitter {
     this.#forms = first < 0 ? [] : this.#forms.slice(first);
     const form = this.#forms.at(0);
     this.#drawActors(states[0], form);
-    stage.set({ ...form, isOverview: form === undefined });
+    stage.set({ ...ROOMY, ...form, isOverview: form === undefined });
     const size = sizeOf(stage.host);
     const hasClients = states.every((state) => form || overviewHeight(state, true) <= size.height);
     if (form === undefined) stage.set({ part: hasClients ? "all" : "nodes" });
@@ -200,7 +216,7 @@ export class Fitter {
 
   /** Say what the actors know, if their boxes are left out. @param {ClusterState} state @param {Form | undefined} form */
   #drawActors(state, form) {
-    const isLeftOut = form !== undefined && form.part !== "all";
+    const isLeftOut = form !== undefined && lacksActors(form);
     const lines = state.others.map((actor) => `${actorName(state, actor)} · ${reportWords(state, actor)}`);
     setText(this.#actors, isLeftOut ? lines.join("   ") : "");
   }
@@ -213,6 +229,12 @@ export class Fitter {
     );
   }
 }
+
+/** @param {Form} form */
+const lacksActors = ({ part, lacksClients }) => part !== "all" || lacksClients === true;
+
+/** @param {ClusterState} state */
+const hasManyLogs = ({ nodes }) => Object.keys(nodes).length > ROWS_MAX;
 
 /** @param {ClusterState} state */
 const isSharded = ({ shards }) => (shards?.length ?? 0) > 1;
