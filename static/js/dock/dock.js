@@ -10,6 +10,7 @@ import { ChartsTab } from "./charts.js";
 import { EventsTab } from "./events.js";
 import { PromisesTab } from "./evidence.js";
 import { Feed } from "./feed.js";
+import { hasNews, lastHappening } from "./happening.js";
 import { LedgerTab } from "./ledger.js";
 import { LoadTab } from "./load.js";
 import { LogsTab } from "./logs.js";
@@ -29,6 +30,8 @@ import { TimeView } from "./view.js";
 
 /** The tabs that are drawn from single events. */
 const FED = ["narration", "space-time", "operations", "logs", "charts", "events"];
+/** The tabs that show a window of time. */
+const TIMED = ["space-time", "charts"];
 const NOT_FOR_PROGRAMS = ["logs", "load"];
 
 await Promise.all([
@@ -44,6 +47,8 @@ export class Dock {
   /** The place to return to after an explanation. @type {{ wasOpen: boolean, origin: Element | null } | null} */
   #before = null;
   #isAsked = false;
+  /** True until the window of a tab that has just opened is placed. */
+  #isOpening = false;
   /** The run that was drawn last. */
   #run = -1;
   /** The system or program that the tabs were made for. @type {string | undefined} */
@@ -98,6 +103,7 @@ export class Dock {
     const tab = this.#made.get(this.#name) ?? this.#make(this.#name);
     this.#made.set(this.#name, tab);
     this.#before = null;
+    this.#isOpening = TIMED.includes(this.#name);
     this.#show(tab, true);
     this.remember(this.#name);
     tab.enter?.(subject);
@@ -177,11 +183,26 @@ export class Dock {
       this.#run = page.store.run;
       // Descriptions of a selection don't apply to another run or branch.
       for (const { says } of this.#made.values()) says?.replaceChildren();
+      this.view.wake();
     }
+    this.#placeView();
     const isUpToDate = !FED.includes(this.#name) || this.feed.update();
     const timeUs = page.store.viewUs === null ? page.clock.read(atMs) : page.store.shownUs;
     this.#shown.frame({ timeUs, atMs });
     if (page.isPlaying || !isUpToDate) this.change();
+  }
+
+  /** Open on the last thing that happened, and follow the run again once there's news. */
+  #placeView() {
+    const { store } = this.page;
+    const { restsUs } = this.view;
+    if (restsUs !== null && hasNews(store.steps, restsUs)) this.view.wake();
+    if (!this.#isOpening || store.lacksPast) return;
+    this.#isOpening = false;
+    // A plain lesson places the window itself.
+    if (store.viewUs !== null || document.body.hasAttribute("data-plain")) return;
+    const happening = lastHappening(store);
+    if (happening !== null) this.view.rest(happening, store.isRealTime && this.#name === "space-time");
   }
 
   /** @param {string} name @returns {DockTab} */

@@ -28,6 +28,8 @@ export class TimeView {
   isGrowing = false;
   /** @type {() => void} called when the user has moved it */
   moved = () => {};
+  /** While it rests on the last thing that happened: when that ended. @type {number | null} */
+  #restsUs = null;
   #shownUs = 0;
   #earliestUs = 0;
   #latestUs = 0;
@@ -49,6 +51,7 @@ export class TimeView {
     this.#shownUs = shownUs;
     this.#earliestUs = earliestUs;
     this.#latestUs = Math.max(shownUs, latestUs);
+    if (this.#restsUs !== null && !isLive && (this.at(shownUs) < 0 || this.at(shownUs) > 1)) this.wake();
     if (!this.isFollowing) {
       if (isLonger && this.fromUs === this.#wholeFromUs) this.fit(); // The run's past has just loaded.
       return;
@@ -68,6 +71,35 @@ export class TimeView {
     this.fromUs = Math.max(this.fromUs, this.#leastFrom);
   }
 
+  /**
+   * Show the last thing that happened until there's news, unless the user has moved the window.
+   * @param {{ fromUs: number, toUs: number }} happening @param {boolean} isClose true to show even milliseconds
+   */
+  rest({ fromUs, toUs }, isClose) {
+    if (!this.isFollowing && this.#restsUs === null) return;
+    this.isFollowing = false;
+    this.#restsUs = toUs;
+    this.spanUs = Math.max(isClose ? CLOSE_SPAN_US : SPAN_US, 1.3 * (toUs - fromUs));
+    this.fromUs = Math.max(-0.015 * this.spanUs, (fromUs + toUs - this.spanUs) / 2);
+  }
+
+  /** The end of what the window rests on, or null if it doesn't. */
+  get restsUs() {
+    return this.#restsUs;
+  }
+
+  /** Follow the moment shown again, if the window rests. */
+  wake() {
+    if (this.#restsUs === null) return;
+    [this.#restsUs, this.isFollowing, this.spanUs] = [null, true, SPAN_US];
+  }
+
+  /** Note that the user has moved the window. */
+  #move() {
+    this.#restsUs = null;
+    this.moved();
+  }
+
   /** Leave a small margin before the start of the run. */
   get #leastFrom() {
     return this.#earliestUs - 0.015 * this.spanUs;
@@ -81,7 +113,7 @@ export class TimeView {
     this.spanUs = Math.max(SPAN_US_MIN, Math.min(SPAN_US_MAX, this.spanUs * factor));
     this.fromUs = us - anchor * this.spanUs;
     this.#hold();
-    this.moved();
+    this.#move();
   }
 
   /** Pan to earlier or later times. @param {number} share of the window, above 0 for later */
@@ -89,7 +121,7 @@ export class TimeView {
     this.isFollowing = false;
     this.fromUs += share * this.spanUs;
     this.#hold();
-    this.moved();
+    this.#move();
   }
 
   /** Show the whole known run. */
@@ -98,7 +130,7 @@ export class TimeView {
     const length = Math.max(1_000_000, this.#latestUs - this.#earliestUs);
     this.spanUs = Math.min(SPAN_US_MAX, length * 1.04);
     this.fromUs = this.#wholeFromUs = this.#earliestUs - 0.02 * length;
-    this.moved();
+    this.#move();
   }
 
   /** Close in while a run in real time plays in slow motion, unless the user has zoomed or panned. @param {number} rate */
@@ -112,7 +144,7 @@ export class TimeView {
     this.isFollowing = false;
     this.spanUs = Math.max(CLOSE_SPAN_US, 1.3 * (toUs - fromUs));
     this.fromUs = fromUs - 0.1 * this.spanUs;
-    this.moved();
+    this.#move();
   }
 
   /** Bring a time into view. @param {number} us */
@@ -122,13 +154,14 @@ export class TimeView {
     this.isFollowing = false;
     this.fromUs = us - (at < 0 ? 0.2 : 0.8) * this.spanUs;
     this.#hold();
-    this.moved();
+    this.#move();
   }
 
   /** Follow the moment shown again. */
   resume() {
+    this.wake();
     this.isFollowing = true;
-    this.moved();
+    this.#move();
   }
 
   /** Keep part of the run in view. */
