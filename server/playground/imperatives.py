@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import groupby
 
 from server.cluster import commands as c
@@ -32,8 +32,12 @@ def in_words(texts: Sequence[str], system: str, names: Mapping[str, str]) -> str
     return capital(system_named(system).wording.say(" and ".join(phrases)))
 
 
-def in_full_words(texts: Sequence[str], system: str, *, is_past: bool = False) -> str:
-    """Return all that some commands do, or did: `cut the link A–C and killed A and B`."""
+def in_full_words(
+    texts: Sequence[str], system: str, *, is_past: bool = False, inflect: Callable[[str], str] = str
+) -> str:
+    """Return all that some commands do, or did: `cut the link A–C and killed A and B`.
+
+    `inflect` puts each verb into another form, such as `gerund`."""
     phrases = []
     for kind, [*alike] in groupby(
         (each for each in map(parse_saved, texts) if isinstance(each, c.Command)), type
@@ -49,9 +53,20 @@ def in_full_words(texts: Sequence[str], system: str, *, is_past: bool = False) -
         for verb, _, rest in (each.partition(" ") for each in own):
             rest = rest if verb == "set" else system_named(system).wording.say(rest)
             past = _PAST.get(verb) or f"{verb.removesuffix('e')}ed"
-            phrases.append(f"{past if is_past else verb} {rest}")
+            phrases.append(f"{past if is_past else inflect(verb)} {rest}")
     is_nested = len(phrases) > 1 and any(" and " in each for each in phrases)
     return f"{', '.join(phrases[:-1])}, and {phrases[-1]}" if is_nested else listed(phrases)
+
+
+def gerund(verb: str) -> str:
+    """Return `killing` for `kill`."""
+    is_doubled = verb in ("cut", "set", "reset", "split", "shut", "let", "drop", "stop", "cancel")
+    return f"{verb}{verb[-1]}ing" if is_doubled else f"{verb.removesuffix('e')}ing"
+
+
+def third_person(verb: str) -> str:
+    """Return `kills` for `kill`."""
+    return f"{verb}es" if verb.endswith("ch") else f"{verb}s"
 
 
 def _split_off(command: c.Command) -> str:

@@ -26,8 +26,10 @@ from server.rooms.slices import Slice, Slices
 from server.rooms.table import SUPERSEDED, RoomTable
 from server.rooms.ticker import Ticker
 from server.rooms.undo import ANOTHER_RUN
+from server.run.frames import Preview
 from server.run.replay import play_again
 from server.run.start import OWN, Start
+from server.sharing import exchange, links
 from server.work import Result, Work, finish
 
 LESSONS_KEPT_MAX = 30
@@ -125,6 +127,32 @@ class Actions:
                 raise CommandRefused("No setting has been found that prevents this.")
             return self.begin(connection, cure.start, max(0, result.from_us - 1), plays=True)
 
+    def open_link(self, connection: str, link: str) -> Work[list[Delivery]]:
+        """Start a link's run: paused where the link says, or else playing from just before its first fault.
+
+        Raises `CommandRefused`."""
+        from server.why import previews  # Most visits open no link.
+
+        start, look_us = exchange.open_link(link)
+        check = exchange.check_link(link, self._table.limits.replayed_events_max)
+        try:
+            preview = yield from self._slices.cut(previews.of_link(links.read_link(link)))
+        except previews.NoPreview:
+            return self.begin(connection, start, look_us, check)
+        if look_us is not None:  # Whoever chose a moment has chosen the pace, too.
+            preview["from_us"], preview["idle"] = min(preview["from_us"], look_us), []
+            return self.begin(connection, start, look_us, check, preview=preview)
+        deliveries = self.begin(connection, start, preview["from_us"], check, plays=True, preview=preview)
+        while True:  # The answer waits until the room takes commands.
+            with self._table.lock:
+                room = self._table.by_connection.get(connection)
+                if room is None or room.replay is None or room.preview is not preview:
+                    return deliveries
+                self._ticker.work_safely(room)
+                if room.replay is None:
+                    return deliveries + self._ticker.flush(room)
+            yield
+
     def begin(
         self,
         connection: str,
@@ -133,12 +161,13 @@ class Actions:
         check: Check | None = None,
         *,
         plays: bool = False,
+        preview: Preview | None = None,
     ) -> list[Delivery]:
         """Start a run from `start`. If `look_us` is given, go to that moment, and pause there unless it
         `plays`. Raises `CommandRefused`."""
         with self._table.lock:
             room = self._begin(self._table.room_for(connection), start)
-            room.check = check
+            room.check, room.preview = check, preview
             self._ticker.check_safely(room, self._slices.begin(self._table.limits.command_seconds / 2))
             if look_us is not None:
                 room.replay, room.playing = Replay(play_again(room.run, (), look_us), playing=plays), False
@@ -166,6 +195,7 @@ class Actions:
             and old.run.real_now_us is None
         ):
             old.undo.push(old.undo_point(ANOTHER_RUN, press), old.start)
+            old.undo.keep(old.checkpoints)
             room.undo = old.undo
         self._table.replace(old, room)
         self._saver.space.used_bytes += growth_bytes

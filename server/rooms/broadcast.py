@@ -18,7 +18,7 @@ from server.rooms import slow_motion
 from server.rooms.limits import RoomLimits
 from server.rooms.rate_limit import Bucket, Pace
 from server.run.encoded import EncodedSteps
-from server.run.frames import Frame, Keyframe, Narrated, StepFrame, UndoFrame
+from server.run.frames import Frame, Keyframe, Narrated, Preview, StepFrame, UndoFrame
 
 if TYPE_CHECKING:
     from server.rooms.room import Replay, Room
@@ -75,6 +75,7 @@ class Broadcaster:
     """The lesson progress last sent to the tabs."""
     shown_undo: UndoFrame | None = None
     shown_report: CaseReport | None = None
+    shown_preview: Preview | None = None
     recent: deque[Narrated] = field(default_factory=deque)
     """The narrated events for the next keyframe."""
     _kinds: list[str] = field(default_factory=list)
@@ -123,6 +124,8 @@ class Broadcaster:
             changes["case"] = report
         if undo != self.shown_undo:
             changes["undo"] = undo
+        if room.preview is not self.shown_preview:
+            changes["preview"] = self.shown_preview = room.preview
         self.shown_lesson, self.shown_report, self.shown_undo = lesson, report, undo
         return changes
 
@@ -194,6 +197,8 @@ class Broadcaster:
         }
         if (report := _report(room)) is not None:
             keyframe["case"] = report
+        if room.preview is not None:
+            keyframe["preview"] = room.preview
         _add_notes(room, keyframe)
         return Delivery(tab.connection, "keyframe", keyframe)
 

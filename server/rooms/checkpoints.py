@@ -23,6 +23,8 @@ STRETCH_BYTES = 1_000_000
 STRETCH_MAX = 10
 """A large run is copied less often, or copying would take longer than playing: one spacing more for each
 `STRETCH_BYTES`, up to this many."""
+UNDO_SPACING = 0.6
+"""*Undo* replays at most this part of a spacing, which takes about a third of a second."""
 COPY_BYTES_MAX = 16_000_000
 """A larger run isn't copied again: `pickle` would grow and free its table in steps of over 0.1 s."""
 
@@ -67,24 +69,43 @@ class Checkpoints:
         A replay passes how many events are still to come, and makes no copy that it would let go of."""
         if run.event_count < self.first_at or self.taking is not None:
             return
-        newest = list(self._until(branches, branches.shown, run.now_us))[-1:]
-        if any(each.copy is not None and each.copy.size_bytes > COPY_BYTES_MAX for each in newest):
-            return
-        before = [each.events for each in newest]
+        before = [each.events for each in self._newest(run, branches)]
         if self._given_up_at is not None and self._given_up_at <= run.event_count:
             before.append(self._given_up_at)  # Or the run would stay paused for somebody who keeps clicking.
         if before and run.event_count - max(before) < self.spacing * self._stretch:
             return
-        commands = branches.commands(branches.shown)
-        if any(each.at_us == run.now_us for each in commands):
-            return  # It isn't certain which of them have been given. The next moment will do.
-        given = sum(each.at_us < run.now_us for each in commands)
-        checkpoint = Checkpoint(run.event_count, run.now_us, given, None)
+        if (checkpoint := self._now(run, branches)) is None:
+            return
         own = self.taken.get(branches.shown, [])
         if len(own) % NEWEST_KEPT and events_ahead > (NEWEST_KEPT + 1) * self.spacing * self._stretch:
             own.append(checkpoint)
-            return
-        self.taking = self._take(branches.shown, checkpoint, copying())
+        else:
+            self._begin(branches.shown, checkpoint, copying())
+
+    def prepare_undo(self, run: Playable, branches: Branches, copying: Callable[[], Work[RunCopy]]) -> None:
+        """Begin `taking` a checkpoint unless there's a recent one, because the visitor is about to do
+        something that *Undo* can take back."""
+        events = max((each.events for each in self._newest(run, branches) if each.copy), default=0)
+        is_due = self.taking is None and run.event_count - events >= self.spacing * UNDO_SPACING
+        if is_due and (checkpoint := self._now(run, branches)) is not None:
+            self._begin(branches.shown, checkpoint, copying())
+
+    def _newest(self, run: Playable, branches: Branches) -> list[Checkpoint]:
+        return list(self._until(branches, branches.shown, run.now_us))[-1:]
+
+    def _now(self, run: Playable, branches: Branches) -> Checkpoint | None:
+        """Return the present as a checkpoint without its copy, or None if it can't be one."""
+        if any(each.copy and each.copy.size_bytes > COPY_BYTES_MAX for each in self._newest(run, branches)):
+            return None
+        commands = branches.commands(branches.shown)
+        if any(each.at_us == run.now_us for each in commands):
+            return None  # It isn't certain which of them have been given. The next moment will do.
+        return Checkpoint(
+            run.event_count, run.now_us, sum(each.at_us < run.now_us for each in commands), None
+        )
+
+    def _begin(self, branch: int, checkpoint: Checkpoint, work: Work[RunCopy]) -> None:
+        self.taking = self._take(branch, checkpoint, work)
         next(self.taking, None)  # From here on, the copy notices if the run moves.
 
     def _take(self, branch: int, checkpoint: Checkpoint, work: Work[RunCopy]) -> Iterator[None]:
@@ -128,7 +149,7 @@ class Checkpoints:
     def before(self, branches: Branches) -> Checkpoints:
         """Return the checkpoints that still apply after the branches have gone back to an earlier state."""
         taken = {
-            number: [each for each in self.taken.get(number, ()) if each.now_us < branch.now_us]
+            number: [each for each in self.taken.get(number, ()) if each.now_us <= branch.now_us]
             for number, branch in branches.records.items()
         }
         return replace(self, taken=taken, taking=None)

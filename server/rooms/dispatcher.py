@@ -24,6 +24,11 @@ from server.sharing import exchange
 from server.systems import TEXTBOOK, system_named
 from server.work import Work
 
+_UNDOABLE = (
+    requests.CommandRequest, requests.RestartRequest, requests.BranchRequest, requests.EnterRequest,
+    requests.RetryRequest, requests.WithoutRequest, requests.OpenRequest,
+)  # fmt: skip
+
 
 class Refusal(TypedDict):
     """The reason a request was refused, and the invalid word if there is one."""
@@ -91,6 +96,8 @@ class Dispatcher:
         answer: Answer = {"ok": True}
         if _needs_cluster(request, room := rooms.table.by_connection.get(connection)):
             yield from rooms.own(room)
+        if room is not None and isinstance(request, _UNDOABLE):
+            yield from rooms.ticker.prepare_undo(room)
         match request:
             case requests.CommandRequest():
                 deliveries = rooms.command(connection, request.text, request.press)
@@ -116,8 +123,7 @@ class Dispatcher:
             case requests.UndoRequest():
                 deliveries = yield from rooms.undo(connection)
             case requests.OpenRequest():
-                check = exchange.check_link(request.link, rooms.limits.replayed_events_max)
-                deliveries = rooms.begin(connection, *exchange.open_link(request.link), check)
+                deliveries = yield from rooms.open_link(connection, request.link)
             case _:
                 answer |= self._look_up(connection, request)
         return Done(answer, deliveries)

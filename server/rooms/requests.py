@@ -154,6 +154,8 @@ class WithoutRequest:
 
     omitted: Annotated[list[Whole], Len(1, 500)]
     until_us: Moment
+    operation: Whole | None = None
+    """The read or write that *Why?* was about."""
 
 
 Request = (

@@ -30,7 +30,7 @@ from server.rooms.undo import UndoPoint, UndoStack
 from server.run.branches import Branches, TimedCommand
 from server.run.calm import settle
 from server.run.comparison import AnyRun, canonical_line
-from server.run.frames import BranchFrame, UndoFrame
+from server.run.frames import BranchFrame, Preview, UndoFrame
 from server.run.playable import Playable
 from server.run.replay import fast_forward, play_again
 from server.run.run import Run
@@ -96,6 +96,8 @@ class Room:
     replay: Replay | None = None
     check: Check | None = None
     """Finds out whether the link that started this run still shows the run that was shared."""
+    preview: Preview | None = None
+    """What the run is about to show, if it came from a link or from *Without that*."""
     number: int = 0
     """The run's number, unique on this server."""
     asked: int = 0
@@ -169,6 +171,9 @@ class Room:
             self.target_us = start_us + elapsed * rate(self, start_us) * MICROSECONDS
             if cue is not None:
                 self.target_us = min(self.target_us, cue["until_us"])
+            for from_us, until_us in self.preview["idle"] if self.preview else ():
+                if from_us <= start_us < until_us:
+                    self.target_us = max(self.target_us, until_us)
 
     def work(self, time_slice: Slice) -> None:
         """Advance the run towards its target time until it gets there or the slice is over.
@@ -208,9 +213,10 @@ class Room:
             and 0 <= silence_us - self.limits.idle_us < self.limits.skipped_us_max
         )
 
-    def _advance_to_telling(self, time_slice: Slice, within_us: int) -> bool:
+    def _advance_to_telling(self, time_slice: Slice, within_us: int, events_max: float = math.inf) -> bool:
         """Advance until an event is narrated, by `within_us` at most. Return whether any event happened."""
         told_count, results = self.run.told_count, self.run.results
+        until_events = self.run.event_count + events_max
         until_us = min(self.run.now_us + within_us, RUN_LIMITS.time_us_max)
         has_stepped = False
         while (next_us := self.run.next_at_us()) is not None and next_us <= until_us:
@@ -218,7 +224,7 @@ class Room:
             if self.run.told_count > told_count:
                 self.told_at_us = self.run.now_us
                 break
-            if self._has_stopped(results) or time_slice.is_over():
+            if self._has_stopped(results) or time_slice.is_over() or self.run.event_count >= until_events:
                 break
         return has_stepped
 
@@ -382,6 +388,7 @@ class Room:
         self._finish_moment(time_slice)
         at_us, moment = self.run.now_us, pacing_cue(self)
         self._play_on(lambda run: run.command(text))
+        self.preview = None
         if self.explained is not None:
             self.explained.is_skipping = False
         if pacing_cue(self) is not moment:
@@ -406,7 +413,9 @@ class Room:
         self.playing = self.is_held = False
         if self.run.next_at_us() is None:
             raise CommandRefused("Nothing more will happen in this run by itself. Give a command.")
-        if not self._advance_to_telling(time_slice, self.limits.step_us_max):
+        # A longer step wouldn't fit into a frame. The page would get a keyframe, and ask for its past again.
+        events_max = self.limits.steps_per_frame_max * 3 // 4
+        if not self._advance_to_telling(time_slice, self.limits.step_us_max, events_max):
             self._play_on(lambda run: run.step())
         self.target_us = float(self.run.now_us)
         self._note_progress()
@@ -451,7 +460,7 @@ class Room:
 
     def take_run(self, run: Playable, branches: Branches, number: int) -> None:
         """Switch to another branch's run. Every tab gets a new keyframe."""
-        self.run, self.branches, self.number = run, branches, number
+        self.run, self.branches, self.number, self.preview = run, branches, number, None
         self.playing, self.is_held, self.is_over, self.notice = False, False, False, None
         self.commands_count = len(self.commands())
         self.target_us, self.told_at_us = float(run.now_us), run.now_us

@@ -11,6 +11,7 @@ from functools import partial
 from heapq import nsmallest
 from itertools import takewhile
 
+from server.playground.play import PlaygroundRun
 from server.rooms.broadcast import Delivery
 from server.rooms.copies import RunCopy
 from server.rooms.persistence import RoomSaver
@@ -18,6 +19,7 @@ from server.rooms.room import Room
 from server.rooms.shares import Shares, visitor_of
 from server.rooms.slices import Slice, Slices
 from server.rooms.table import RoomTable
+from server.work import Work
 
 log = logging.getLogger(__name__)
 
@@ -212,29 +214,40 @@ class Ticker:
             log.exception("A link couldn't be checked.")
             room.check = None
 
-    def _keep_checkpoint(self, room: Room) -> None:
+    def _keep_checkpoint(self, room: Room, *, is_for_undo: bool = False) -> None:
         """Work on a checkpoint for a slice, if one is due. If that fails, the run goes on without it."""
 
         def place() -> object:
             return id(room.run), room.number, room.commands_count, room.start
 
+        def copying() -> Work[RunCopy]:
+            return self._slices.cut(self._slices.paused(partial(RunCopy, room.simulated, place=place)))
+
         checkpoints = room.checkpoints
         if checkpoints.taking is None and room.replay is not None and room.start.lesson is not None:
             return  # It may still be playing the earlier steps, which a copy would skip.
         try:
-            if checkpoints.taking is None:
-                checkpoints.keep_up(
-                    room.run,
-                    room.branches,
-                    lambda: self._slices.cut(
-                        self._slices.paused(partial(RunCopy, room.simulated, place=place))
-                    ),
-                    0 if room.replay is None else room.replay.events - room.run.event_count,
-                )
-            else:
+            if checkpoints.taking is not None:
                 next(checkpoints.taking, None)
+            elif is_for_undo:
+                checkpoints.prepare_undo(room.run, room.branches, copying)
+            else:
+                events_ahead = 0 if room.replay is None else room.replay.events - room.run.event_count
+                checkpoints.keep_up(room.run, room.branches, copying, events_ahead)
         except Exception:
             log.exception("A run couldn't be copied.")
+
+    def prepare_undo(self, room: Room) -> Work[None]:
+        """Take a checkpoint before a press in a busy playground, or *Undo* would replay for seconds."""
+        while True:
+            with self._table.lock:
+                is_own = isinstance(room.run, PlaygroundRun) and room.run.feed is None
+                if not is_own or room.replay is not None or room.is_over or not self._is_current(room):
+                    return
+                self._keep_checkpoint(room, is_for_undo=True)
+                if room.checkpoints.taking is None:
+                    return
+            yield
 
 
 def _is_due(room: Room, wall: float) -> bool:

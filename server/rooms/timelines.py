@@ -18,6 +18,7 @@ from server.rooms.table import RoomTable
 from server.rooms.ticker import Ticker
 from server.run.branches import BRANCHES_MAX, TimedCommand
 from server.run.comparison import AnyRun, canonical_line
+from server.run.frames import Preview
 from server.run.rerun import Rerun
 from server.run.scenario_reader import LINES_MAX
 from server.work import Work
@@ -67,6 +68,7 @@ class Timelines:
         own: Sequence[TimedCommand],
         *,
         plays: bool,
+        preview: Preview | None = None,
     ) -> list[Delivery]:
         """Show a run as a new branch. It has had its own commands already."""
         self._saver.save_position(room)
@@ -76,7 +78,7 @@ class Timelines:
             self._saver.save_whole(room)
         room.branches.add(name, at_us)
         room.take_run(run, room.branches, self._table.take_number())
-        room.playing = plays and not room.is_over
+        room.playing, room.preview = plays and not room.is_over, preview
         self._saver.save_position(room)
         for accepted in own:
             room.branches.own[room.branches.shown].append(accepted)
@@ -88,6 +90,8 @@ class Timelines:
         """Show the run up to a moment without some of its commands. Raises `CommandRefused`.
 
         It's a branch, unless a script gave commands from there on: every branch has those."""
+        from server.why import previews  # Most visits never ask.
+
         with self._table.lock:
             room = self._ticker.caught_up(connection)
             room.check_ready()
@@ -97,7 +101,8 @@ class Timelines:
             given = [each for each in run.commands if each.at_us <= until_us]
             if max(request.omitted) >= len(given) or len(given) >= LINES_MAX - 1:
                 raise CommandRefused("That answer doesn't fit this run any more. Ask “Why?” again.")
-            omitted = [given[at] for at in sorted(set(request.omitted))]
+            omission = previews.Omission(sorted(set(request.omitted)), until_us, request.operation)
+            omitted = [given[at] for at in omission.positions]
             name, at_us = f"Without {', '.join(each.text for each in omitted)}", omitted[0].at_us - 1
             own = [each for each in room.commands() if each.at_us <= until_us]
             earlier = [each for each in own if each.at_us <= at_us]
@@ -107,17 +112,22 @@ class Timelines:
         other = Rerun(run.scenario)
         work = other.play_without(given, set(request.omitted), self._table.limits.events_kept)
         yield from self._replayer.sliced(room, work)
+        try:
+            telling = previews.of_omission(other, given, omission, self._table.limits.events_kept)
+            preview = yield from self._replayer.sliced(room, telling)
+        except previews.NoPreview:
+            raise CommandRefused("This run is too long to play again without a command.") from None
         if not is_branch:
             with self._table.lock:
                 self._table.check_unchanged(room, number)
                 start = other.as_start("Without that", f"{name}.", until_us)
-                return actions.begin(connection, start, max(0, at_us), plays=True)
+                return actions.begin(connection, start, preview["from_us"], plays=True, preview=preview)
         later = [each for each in other.commands if each.at_us > at_us]
         played = yield from self._replayer.played(room, None, earlier + later, until_us)
         with self._table.lock:
             self._table.check_unchanged(room, number)
             room.undo.push(room.undo_point("the new timeline"))
-            return self._add_branch(room, played, name, at_us, later, plays=False)
+            return self._add_branch(room, played, name, at_us, later, plays=False, preview=preview)
 
     def enter(self, connection: str, request: EnterRequest) -> Work[list[Delivery]]:
         """Switch to another branch, at the point where it was left. Raises `CommandRefused`."""
@@ -154,8 +164,8 @@ class Timelines:
                 old.key, point.start or old.start, old.run, self._table.limits, wall, wall, tabs=old.tabs
             )
             room.branches, room.undo = point.branches(), old.undo
-            if point.start is None:
-                room.checkpoints = old.checkpoints.before(room.branches)
+            if (checkpoints := old.checkpoints if point.start is None else point.checkpoints) is not None:
+                room.checkpoints = checkpoints.before(room.branches)
         run, rest = yield from self._replayed_branch(room, room.branches.shown)
         with self._table.lock:
             self._table.check_unchanged(old, number)

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections import deque
 from dataclasses import dataclass, field, replace
 
+from server.rooms.checkpoints import Checkpoints
 from server.run.branches import Branch, Branches, TimedCommand
 from server.run.frames import UndoFrame
 from server.run.start import Start
@@ -37,6 +38,8 @@ class UndoPoint:
     """Each branch's list of commands, which only ever grows, and how long it was."""
     was_playing: bool = True
     was_held: bool = False
+    checkpoints: Checkpoints | None = None
+    """Those of the run that was left. Only the last such run keeps them."""
 
     @classmethod
     def of(cls, branches: Branches, what: str, press: int | None) -> UndoPoint:
@@ -76,6 +79,13 @@ class UndoStack:
         if newest is not None and point.press is not None and point.press == newest.press:
             point = self.points.pop()
         self.points.append(replace(point, start=point.start or start))
+
+    def keep(self, checkpoints: Checkpoints) -> None:
+        """Give the newest point the checkpoints of the run that it left, and let go of any earlier run's."""
+        *earlier, newest = self.points
+        self.points.clear()
+        self.points.extend(replace(each, checkpoints=None) for each in earlier)
+        self.points.append(replace(newest, checkpoints=newest.checkpoints or checkpoints))
 
     def rebuild(self, branches: Branches) -> None:
         """Add a point before each moment at which the branch that's shown got commands."""

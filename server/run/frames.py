@@ -104,6 +104,21 @@ class UndoFrame(TypedDict):
     """Why it can't be used; empty if it can."""
 
 
+class Preview(TypedDict):
+    """What a run that the visitor didn't make is about to show. It holds until they give a command."""
+
+    title: str
+    says: str
+    label: NotRequired[str]
+    """How the run differs from the visitor's own, in a few words."""
+    from_us: int
+    """The moment to start watching."""
+    until_us: int
+    """The moment by which it has all happened."""
+    idle: list[list[int]]
+    """The start and end of each stretch that playback skips."""
+
+
 class Frame(TypedDict):
     """The changes since the previous frame."""
 
@@ -132,6 +147,8 @@ class Frame(TypedDict):
     """Sent when it changed."""
     case: NotRequired[CaseReport]
     """The report of a design case, when it changed."""
+    preview: NotRequired[Preview | None]
+    """Sent when it changed."""
 
 
 class Keyframe(TypedDict):
@@ -162,6 +179,7 @@ class Keyframe(TypedDict):
     """Missing in a recording."""
     case: NotRequired[CaseReport]
     """The report, when the room is in a design case."""
+    preview: NotRequired[Preview]
     notice: NotRequired[str]
     slowed: NotRequired[float]
     """Only while `notice` says that the run is slowed: the fraction of `rate` that it reaches."""

@@ -15,7 +15,8 @@ such as `/play?v=1&seed=7&set=nodes:5,replication:quorum&do=1000:write+x+1;2500:
     end       The time that the run had reached. Required with `do`, and never before the last command, so
               that a truncated link is detected.
     look      The time at which the run is paused when it's opened, at most `end`. The reader can step through
-              the events before it, or play on from there. Default: the run plays from the start.
+              the events before it, or play on from there. Default: the run plays from just before its first
+              fault.
     digest    How the run had turned out at `end`, as `digest.py` works it out. If it now turns out
               differently, the page says so. Optional.
 

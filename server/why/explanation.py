@@ -44,7 +44,7 @@ class WhyFrame(TypedDict):
     causes: list[str]
     is_proven: bool
     omitted: list[int]
-    """The positions of the causes among the run's commands; empty if the room can't play the other run."""
+    """The positions of the commands that *Without that* leaves out; empty if the room can't play that run."""
     from_us: int
     until_us: int
     operation: int | None
@@ -159,11 +159,23 @@ def _proven(
     say = run.system.wording.say
     result = outcome.result if outcome.result.startswith("So “") else say(outcome.result)
     given = [replays.given[at] for at in positions]
+    omitted = yield from _fewest(replays, outcome, groups)
     return Explanation(
         " ".join(filter(None, (cause, say(outcome.rule), result))), [each.text for each in given], True,
-        tuple(positions), given[0].at_us if given else 0, max(outcome.until_us, run.now_us),
-        outcome.operation,
+        tuple(omitted), replays.given[omitted[0]].at_us if omitted else 0,
+        max(outcome.until_us, run.now_us), outcome.operation,
     )  # fmt: skip
+
+
+def _fewest(replays: Replays, outcome: AskedOutcome, groups: Sequence[Sequence[int]]) -> Work[list[int]]:
+    """Return the causes to leave out: a single one if that's enough, and a fault rather than a setting."""
+    positions = sorted({at for group in groups for at in group})
+    if len(groups) == 1 and len(positions) > 1:
+        with suppress(OverBudget):
+            for at in sorted(positions, key=lambda at: isinstance(replays.actions[at], commands.SetSetting)):
+                if not (yield from replays.happens(outcome, {at})):
+                    return [at]
+    return positions
 
 
 def _deeds(replays: Replays, run: Rerun, group: Sequence[int], own: Container[tuple[int, str]] | None) -> str:
@@ -172,14 +184,14 @@ def _deeds(replays: Replays, run: Rerun, group: Sequence[int], own: Container[tu
     for is_own, positions in groupby(
         group, lambda at: own is None or (replays.given[at].at_us, replays.given[at].text.split()[0]) in own
     ):
-        texts = [_with_names(run, replays.sequences[at], replays.given[at].text) for at in positions]
+        texts = [with_names(run, replays.sequences[at], replays.given[at].text) for at in positions]
         clauses.append(
             f"{'you' if is_own else 'the script'} {in_full_words(texts, run.scenario.system, is_past=True)}"
         )
     return ", and ".join(clauses)
 
 
-def _with_names(run: Rerun, sequence: int, text: str) -> str:
+def with_names(run: Rerun, sequence: int, text: str) -> str:
     """Return `kill A` for `kill leader`: the leader may be another node by now."""
     action = parse(text, run.system)
     if not isinstance(action, commands.Kill | commands.Pause) or not action.node.islower():

@@ -79,7 +79,7 @@ def of_condition(run: Rerun, text: str) -> AskedOutcome:
     if "last_read" in words or "last_write" in words:
         subjects += [each for each in newest if each.is_mutation != ("last_read" in words)]
     if "stale" in words:
-        subjects += [each for each in newest if _is_stale(run, each)]
+        subjects += [each for each in newest if is_stale(run, each)]
     told = of_operation(run, subjects[0]) if subjects else None
     if (
         told is None
@@ -168,7 +168,8 @@ def of_operation(run: Rerun, operation: Life) -> AskedOutcome:
     )
 
 
-def _is_stale(run: Run, read: Life) -> bool:
+def is_stale(run: Run, read: Life) -> bool:
+    """Return whether an operation is a read that missed an acknowledged write."""
     return (judgement := run.judges.read(read.operation)) is not None and judgement.stale
 
 
@@ -187,7 +188,7 @@ def _fate(run: Run, operation: Life) -> str:
         judgement = run.judges.read(operation.operation)
         return (
             "stale"
-            if _is_stale(run, operation)
+            if is_stale(run, operation)
             else "misses a loss"
             if judgement and judgement.lost_label
             else "read"

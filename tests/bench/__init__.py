@@ -8,6 +8,7 @@ aren't tests: a missed target shows up as ✗ in the table and in the exit statu
 - `core.py`: the cost of an event, compared with `peer.py`, the same protocol on SimPy.
 - `pipeline.py`: what the picture, the judges and the narrator add to that.
 - `replaying.py`: how fast a stored room comes back, compared with the command `run`.
+- `undoing.py`: how long *Undo* and a step take under the heaviest load.
 - `starting.py`: how soon a new server sends its first page, compared with bare Flask-SocketIO.
 - `checking.py`: how long the linearizability checker takes.
 - `browser.py`: time from click to paint and frames per second, compared with the bare pages of `echo.py`.
@@ -65,6 +66,7 @@ from . import (
     sweeping,
     turning,
     typing_ahead,
+    undoing,
     workers,
 )
 from .report import Row, format_table
@@ -75,6 +77,7 @@ PARTS: dict[str, Callable[[], list[Row]]] = {
     "memory": core.memory,
     "pipeline": pipeline.pipeline,
     "replay": replaying.replay,
+    "undo": undoing.undo,
     "start": starting.start,
     "check": checking.check,
     "page": lambda: [*browser.page(), *typing_ahead.find()],

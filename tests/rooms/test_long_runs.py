@@ -19,8 +19,9 @@ from server.lessons.play import LessonPlay
 from server.rooms import checkpoints
 from server.rooms.catalogue import ours
 from server.rooms.checkpoints import RunCopy
+from server.rooms.dispatcher import Dispatcher
 from server.rooms.registry import Rooms
-from server.rooms.requests import PlaybackRequest
+from server.rooms.requests import CommandRequest, PlaybackRequest, Request, RestartRequest
 from server.rooms.room import Room
 from server.run.comparison import Lanes
 from server.run.run import Run
@@ -354,3 +355,30 @@ def test_a_long_branch_can_be_entered_without_checkpoints() -> None:
     harness.tick()
     assert (play(harness).now_us, play(harness).state) == (before.now_us, before.state)
     assert before.event_count > 2_000
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("press", [CommandRequest("kill leader"), RestartRequest()])
+def test_undo_in_a_busy_run_starts_from_the_press(press: Request) -> None:
+    """A run that has no regular checkpoint yet gets one before a press, so *Undo* needn't replay it all."""
+    harness = long_harness(20, events_kept=100_000)
+    main = play(harness)
+    main.advance(main.now_us)
+    state, events = copy.deepcopy(main.state), main.event_count
+    assert (events > 1_000, room_of(harness).checkpoints.taken) == (True, {})
+    finish(Dispatcher(harness.rooms).carry_out("tab", press))
+    finish(harness.rooms.undo("tab"))
+    assert (play(harness).state, play(harness).event_count) == (state, events)
+    assert play(harness).simulation.first_sequence == events
+
+
+def test_a_step_in_a_busy_run_fits_into_a_frame() -> None:
+    """After a keyframe, the page would ask for the run's past again."""
+    harness = real_harness()
+    harness.open()
+    for line in ("set outstanding none", "load writes 5000/s"):
+        harness.command(line)
+    for _ in range(12):
+        [delivery] = harness.rooms.playback("tab", PlaybackRequest(action="step"))
+        assert delivery.event == "frame"
+    assert play(harness).event_count > 1_000

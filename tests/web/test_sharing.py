@@ -116,12 +116,12 @@ def let_pass(rooms: Rooms, seconds: float) -> None:
 
 
 def test_a_link_begins_a_new_run_with_its_commands(rooms: Rooms, tab: SocketIOTestClient) -> None:
-    """Opening a link starts a new run at time zero and shows the link's commands as a script."""
+    """Opening a link starts a new run just before its first fault. The link's commands are its script."""
     let_pass(rooms, 2)
     assert ask(tab, "open", link=LINK) == {"ok": True}
     frame = keyframe(tab)
     assert (frame["start"]["seed"], frame["start"]["settings"]) == (7, {"fencing": False})
-    assert (frame["now_us"], frame["playing"]) == (0, True)
+    assert (frame["now_us"], frame["playing"]) == (1_500_000, True)
     assert frame["state"]["run"]["modified"] == ["fencing"]
     assert [line["text"] for line in frame["script"]["lines"]] == ["write x 1", "kill A", "wait 1.5s"]
     ask(tab, "playback", action="steady")
@@ -227,10 +227,11 @@ def test_a_bad_link_leaves_the_run_as_it_was(
 
 def test_what_is_shared_is_the_run_as_it_is(rooms: Rooms, tab: SocketIOTestClient) -> None:
     """A shared link includes the script's and the visitor's commands, and replays to the same trace."""
-    assert ask(tab, "open", link=LINK)["ok"]
-    let_pass(rooms, 1.33)
+    assert ask(tab, "open", link=f"{LINK}&look=2s")["ok"]
+    let_pass(rooms, 1)
+    assert ask(tab, "playback", action="play")["ok"]
     assert ask(tab, "command", text="write y 2 by 2")["ok"]
-    let_pass(rooms, 4)
+    let_pass(rooms, 10)
     answer = ask(tab, "share")
     assert "fencing off" in answer["says"]
     shared = sharing.read_link(answer["link"])

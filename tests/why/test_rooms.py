@@ -14,13 +14,17 @@ def ask(player, sequence=None, at_us=None):
 
 
 def without(player, answer):
-    finish(player.rooms.without("tab", WithoutRequest(answer["omitted"], answer["until_us"])))
+    finish(
+        player.rooms.without(
+            "tab", WithoutRequest(answer["omitted"], answer["until_us"], answer["operation"])
+        )
+    )
     player.wait(0.25)
 
 
 def test_without_that_is_a_branch_that_keeps_the_other_commands():
     player = Player()
-    player.give("cut A B", "write x 2", "wait 1", "read x from B", "until last_read.ok")
+    player.give("cut A B", "write x 2", "wait 5", "read x from B", "until last_read.ok")
     without(player, ask(player))
     room = player.rooms.room_for("tab")
     assert [each.text for each in room.commands()] == ["write x 2", "read x from B"]
@@ -31,7 +35,9 @@ def test_without_that_is_a_branch_that_keeps_the_other_commands():
 
 
 def test_a_scripts_cause_is_left_out_in_a_new_run_that_can_be_undone():
-    player = Player("try-lose-a-write-postgresql", "postgresql")
+    player = Player()
+    finish(player.rooms.open_link("tab", "v=1&system=postgresql&do=2s:cut+A+B&end=2s"))
+    player.wait(2)
     player.give("write x 2", "wait 1", "kill A", "promote B", "until lost > 0")
     answer = ask(player)
     assert answer["says"].startswith("The script cut the link A–B, and you promoted B.")

@@ -225,7 +225,7 @@ export function connect(listener, page = document.body.dataset.page) {
     cause: (sequence, operation, atUs) =>
       replay(`why.json?sequence=${sequence ?? ""}&operation=${operation ?? ""}&at_us=${atUs}&`),
     winners: (atUs) => replay(`winners.json?at_us=${atUs === null ? "" : whole(atUs)}&`),
-    without: (omitted, until_us) => ask("without", { omitted, until_us }),
+    without: (omitted, until_us, operation) => ask("without", { omitted, until_us, operation }),
     retry: (result) => ask("retry", { result }),
     async track(operation) {
       const track = await replay(`track.json?operation=${operation}&`);

@@ -287,8 +287,10 @@ export class Playback {
     return store.shownUs;
   }
 
-  /** Return where to continue: after an idle stretch, if the visitor chose to skip those. @param {number} us */
+  /** Return where to continue: after an idle stretch, if the preview or the visitor skips it. @param {number} us */
   #pastIdle(us) {
+    const idle = this.store.preview?.idle.find(([fromUs, untilUs]) => fromUs <= us && us < untilUs);
+    if (idle) return idle[1];
     const toldUs = this.store.skipsIdle ? this.#nextTold(us) : null;
     return toldUs !== null && toldUs - us > IDLE_US ? toldUs - IDLE_US / 2 : us;
   }

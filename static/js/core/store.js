@@ -145,6 +145,8 @@ export class Store {
   lesson = null;
   /** The report on the run of a design case. @type {CaseReport | null} */
   case = null;
+  /** What the run is about to show, if somebody else made it. @type {Preview | null} */
+  preview = null;
   /** The server's notice about the room, such as why it is paused; empty if there is none. */
   notice = "";
   /** @type {Step[]} */
@@ -228,6 +230,7 @@ export class Store {
     this.notice = keyframe.notice ?? "";
     this.lesson = keyframe.lesson ?? null;
     this.case = keyframe.case ?? null;
+    this.preview = keyframe.preview ?? null;
     this.run = keyframe.run;
     this.branches = keyframe.branches;
     this.branch = keyframe.branch;
@@ -281,6 +284,7 @@ export class Store {
     this.notice = frame.notice ?? "";
     if (frame.lesson !== undefined) this.lesson = frame.lesson;
     if (frame.case !== undefined) this.case = frame.case;
+    if (frame.preview !== undefined) this.preview = frame.preview;
     this.#tickScript(frame.script_done ?? 0, frame.script_broken ?? []);
     this.newest = this.#fold(this.newest, frame.steps);
     if (this.steps.length > STEPS_MAX) this.#forgetOldest();

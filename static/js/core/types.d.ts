@@ -89,7 +89,7 @@ interface Connection {
     atUs: number,
   ): Promise<Cause | { error: Refusal } | null>;
   /** Play the run again without the commands at these positions. */
-  without?(omitted: number[], untilUs: number): Promise<Answer>;
+  without?(omitted: number[], untilUs: number, operation: number | null): Promise<Answer>;
   /** Replay a write under each replication policy. */
   track(operation: number): Promise<Answer & { track?: WriteTrack }>;
 }

@@ -1462,6 +1462,20 @@ interface UndoFrame {
   why_not: string;
 }
 
+/** What a run that the visitor didn't make is about to show. It holds until they give a command. */
+interface Preview {
+  title: string;
+  says: string;
+  /** How the run differs from the visitor's own, in a few words. */
+  label?: string;
+  /** The moment to start watching. */
+  from_us: number;
+  /** The moment by which it has all happened. */
+  until_us: number;
+  /** The start and end of each stretch that playback skips. */
+  idle: number[][];
+}
+
 /** The changes since the previous frame. */
 interface Frame {
   number: number;
@@ -1489,6 +1503,8 @@ interface Frame {
   undo?: UndoFrame;
   /** The report of a design case, when it changed. */
   case?: CaseReport;
+  /** Sent when it changed. */
+  preview?: Preview | null;
 }
 
 /** The whole visible state, for a page that has just opened. */
@@ -1518,6 +1534,7 @@ interface RunKeyframe {
   undo?: UndoFrame;
   /** The report, when the room is in a design case. */
   case?: CaseReport;
+  preview?: Preview;
   notice?: string;
   /** Only while `notice` says that the run is slowed: the fraction of `rate` that it reaches. */
   slowed?: number;
@@ -2898,7 +2915,7 @@ interface Cause {
   says: string;
   causes: string[];
   is_proven: boolean;
-  /** The positions of the causes among the run's commands; empty if the room can't play the other run. */
+  /** The positions of the commands that *Without that* leaves out; empty if the room can't play that run. */
   omitted: number[];
   from_us: number;
   until_us: number;

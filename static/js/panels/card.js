@@ -17,6 +17,9 @@ export class Card {
   /** The newest result; null until the run has arrived. @type {string | null} */
   #newest = null;
   #dismissed = "";
+  /** The run whose preview was last shown. */
+  #previewed = 0;
+  #isPreviewDismissed = false;
   #system = "";
   #aim = { run: 0, options: "" };
   /** @type {Element | null} */
@@ -32,16 +35,20 @@ export class Card {
       item.addEventListener("click", item.id === "own-logs" ? edit : () => this.#start(item.dataset.recipe));
     press("repeat-recipe", () => this.#start(page.store.whole?.recipe?.id));
     for (const id of ["end-recipe", "end-script"]) press(id, () => page.startOver());
-    press("dismiss-result", () => {
-      this.#dismissed = keyOf(page.store.whole?.result);
-      this.change();
-    });
+    press("dismiss-result", () => this.#dismiss());
     const unlisted = this.#items.filter(({ hidden }) => hidden);
     for (const id of ["scenarios", "other-scenarios"]) press(id, () => this.#showMenu(unlisted, byId(id)));
     press("more-tries", () => this.#showMenu(this.#items.slice(2), byId("more-tries")));
     press("close-card", () => this.#setOpen(false, byId("open-card")));
     press("open-card", () => this.#setOpen(true, byId("close-card")));
     this.#setOpen(kept.get(CLOSED) !== "yes");
+  }
+
+  #dismiss() {
+    const { store } = this.page;
+    this.#dismissed = keyOf(store.whole?.result);
+    this.#isPreviewDismissed = true;
+    this.change();
   }
 
   /** @param {boolean} isOpen @param {HTMLElement} [focused] */
@@ -69,7 +76,7 @@ export class Card {
   }
 
   change() {
-    const { whole, newest, script } = this.page.store;
+    const { whole, newest, script, preview, run } = this.page.store;
     if (whole === null || newest === null) return;
     const key = keyOf(newest.result);
     if (this.#newest !== null && key !== this.#newest) {
@@ -77,15 +84,26 @@ export class Card {
       if (newest.result?.is_broken) this.#setOpen(true);
     }
     this.#newest = key;
+    if (preview !== null && run !== this.#previewed) {
+      [this.#previewed, this.#isPreviewDismissed] = [run, false];
+      this.#setOpen(true);
+    }
+    const hasPreview = preview !== null && !this.#isPreviewDismissed;
     const hadFocus = byId("card").contains(document.activeElement);
     const recipe = whole.recipe ?? null;
-    const hasResult = recipe === null && !["", this.#dismissed].includes(keyOf(whole.result));
+    const isOld = hasPreview && (whole.result?.at_us ?? 0) < preview.from_us;
+    const hasResult = recipe === null && !isOld && !["", this.#dismissed].includes(keyOf(whole.result));
     const hasLoad = recipe === null && Boolean(whole.traffic?.demand);
     // A script without expectations only gives commands, so it has nothing left to tell once they're given.
     const isTelling = script?.lines.some(({ text, done }) => !done || text.startsWith("expect ")) ?? false;
     this.#show("result", hasResult, async () => {
       const { Result } = await import("./result.js");
       return new Result(this.page, (id) => this.#start(id));
+    });
+    // A link's result says more than its preview. Only a preview compares two runs.
+    this.#show("preview", hasPreview && (!hasResult || "label" in preview), async () => {
+      const { PreviewCard } = await import("./preview.js");
+      return new PreviewCard(this.page, () => this.#dismiss());
     });
     this.#show("load", hasLoad, async () => new (await import("./overload.js")).LoadCard(this.page));
     this.#show(
@@ -95,7 +113,7 @@ export class Card {
     );
     this.#show(
       "script",
-      isTelling,
+      isTelling && !hasPreview,
       async () => new (await import("./scenarios.js")).Progress(this.page),
       script !== null,
     );

@@ -67,7 +67,7 @@ export function openShare(page) {
 
 // --- the link ------------------------------------------------------------------------------------
 
-/** Create the section with the link. It starts at the beginning or, if the past is shown, at that moment. @param {Page} page */
+/** Create the section with the link. It starts before the first fault or, if the past is shown, at that moment. @param {Page} page */
 function linkSection(page) {
   const { viewUs, nowUs } = page.store;
   const momentUs = viewUs ?? nowUs;
@@ -109,7 +109,7 @@ function linkSection(page) {
       says.textContent = answer.error?.says ?? answer.says ?? NO_ANSWER;
       return;
     }
-    says.textContent = `${answer.says} ${isThere ? "It opens paused at that moment. Press Play to continue." : "It starts the run from the beginning."}`;
+    says.textContent = `${answer.says} ${isThere ? "It opens paused at that moment. Press Play to continue." : "It says what happens, and starts just before that."}`;
     row.field.value = address(`play?${link}`);
     const [query, width] = large.checked ? [`${link}&size=wall`, 1200] : [link, 760];
     frame.field.value = `<iframe src="${address("embed")}?${query.replaceAll("&", "&amp;")}" width="${width}" height="620" title="A replication cluster"></iframe>`;

@@ -36,6 +36,8 @@ const BANDS_MAX = 400;
 const TERM_COLOURS = 6;
 /** How often a live run is shown anew: it only creeps, and moving the slider costs a layout. */
 const LIVE_EVERY_MS = 200;
+/** From this many requests a second, the past that the server sends is only a moment long. Working it out takes seconds, and *Undo* would wait for that. */
+const BUSY_RATE = 300;
 const RANGE_US_MIN = 100_000;
 
 export class Timeline {
@@ -101,7 +103,8 @@ export class Timeline {
     const { store } = this.page;
     const { viewUs, shownUs } = store;
     if (store.newest === null) return;
-    if (!document.body.hasAttribute("data-plain")) void this.page.recall(); // Plain pages hide the timeline.
+    // Plain pages hide the timeline.
+    if (!document.body.hasAttribute("data-plain") && !isTooBusy(store.newest)) void this.page.recall();
     const [isLive, atMs] = [store.isPlaying && viewUs === null, performance.now()];
     if (isLive && this.#live?.run === store.run && atMs - this.#live.atMs < LIVE_EVERY_MS) return;
     this.#live = isLive ? { run: store.run, atMs } : null;
@@ -111,12 +114,15 @@ export class Timeline {
     const now = seconds(store.newest, store.nowUs);
     const moment = {
       min: Math.floor(fromUs / 1000) * 1000,
-      max: store.nowUs,
+      max: endUs(store),
       ...(this.#isDragged ? {} : { value: viewUs ?? store.nowUs }),
       ariaValueText: viewUs === null ? `now, ${now}` : `${seconds(store.newest, shownUs)} of ${now}`,
     };
     moveSlider(scrub, moment, this.page.isPlaying && viewUs !== null);
     document.body.classList.toggle("past", viewUs !== null);
+    const stage = /** @type {HTMLElement | null} */ (document.querySelector(".stage"));
+    const label = store.preview?.label ?? "The past";
+    if (stage && stage.dataset.past !== label) stage.dataset.past = label;
     // A button that appeared now would move the timeline under the pointer.
     if (!this.#isDragged) byId("live").hidden = byId("branch-here").hidden = viewUs === null;
     this.#listBranches();
@@ -200,7 +206,7 @@ export class Timeline {
       store.sequence,
       store.steps.length,
       store.shard,
-      Math.round((shownUs / store.nowUs) * width),
+      Math.round((shownUs / endUs(store)) * width),
       Math.round(store.nowUs / 1e5),
       isDark(),
       termWords(store.newest, 1),
@@ -215,7 +221,7 @@ export class Timeline {
     context.scale(scale, scale);
     const colour = (/** @type {string} */ name) => this.#colour(name);
     const from = store.earliestUs;
-    const span = Math.max(1, store.nowUs - from);
+    const span = Math.max(1, endUs(store) - from);
     // Align the picture with the middle of the slider's thumb.
     const x = (/** @type {number} */ us) => 8 + ((us - from) / span) * (width - 16);
     const middle = height / 2;
@@ -268,6 +274,15 @@ export class Timeline {
     }
   }
 }
+
+/** Return whether a run's past is only loaded on demand. @param {ClusterState} state */
+const isTooBusy = (state) =>
+  Object.values(state.clients ?? {}).some(({ load }) =>
+    [load.write, load.read].some((everyUs) => everyUs !== null && everyUs <= 1e6 / BUSY_RATE),
+  );
+
+/** Return where the timeline ends. A shared run has some way to go. @param {Page["store"]} store */
+const endUs = ({ nowUs, preview }) => Math.max(nowUs, preview?.until_us ?? 0);
 
 /** Return a branch's distance from the original run. @param {Branch[]} branches @param {Branch} branch @returns {number} */
 function depth(branches, branch) {

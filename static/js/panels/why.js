@@ -115,15 +115,16 @@ export async function explanation(page, close, sequence, operation) {
 }
 
 /** Create the button that plays the run without its causes. @param {Page} page @param {Cause} cause */
-function withoutButton(page, { omitted, from_us, until_us }) {
+function withoutButton(page, { omitted, until_us, operation }) {
   const play = async () => {
     block(button, "That run is on its way.");
     const { run } = page.store;
-    const answer = await page.connection.without?.(omitted, until_us);
+    const answer = await page.connection.without?.(omitted, until_us, operation);
     block(button, "");
     if (!answer || !page.report(answer) || page.store.run === run) return;
     // A branch has been played to its end. Any other run plays by itself.
-    if (page.store.branches.length > 1 && (await page.jump(() => from_us))) page.play();
+    const { branches, preview } = page.store;
+    if (branches.length > 1 && (await page.jump(() => preview?.from_us))) page.play();
   };
   const button = makeButton("Without that", play, {
     className: "button small primary",
