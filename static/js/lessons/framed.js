@@ -3,10 +3,12 @@
  * The host may be anyone, so messages contain nothing that isn't already on screen.
  */
 
-import { upTo } from "../core/dom.js";
+import { byId, make, upTo } from "../core/dom.js";
 
 /** The cluster's least height when it is next to the lesson. */
 const HEIGHT_MIN = 640;
+/** With less of the frame in sight, the footer would cover all that there is to read. */
+const SEEN_PX_MIN = 320;
 
 /** @param {string} lesson */
 export function tellParent(lesson) {
@@ -16,6 +18,7 @@ export function tellParent(lesson) {
     link.setAttribute("rel", "noopener");
   }
   if (window.parent === window) return;
+  keepFootInSight();
   // If the host asked for a step that has moved, it still listens for the names that it asked for.
   /** @type {{ lesson: string, step: string, successor: string } | null} */
   const alias = JSON.parse(document.body.dataset.alias ?? "null");
@@ -46,6 +49,36 @@ export function tellParent(lesson) {
       say({ event: "completed", step, done: steps.filter((each) => done.includes(each)), steps });
   });
   measure();
+}
+
+/**
+ * Raise the footer to the part of the frame that's in the host's window. In a narrow frame, also raise it to
+ * just below the words.
+ */
+function keepFootInSight() {
+  const frame = make("div", { "aria-hidden": "true" });
+  frame.style.cssText = "position: fixed; inset: 0; pointer-events: none";
+  document.body.append(frame);
+  let seenBottomPx = innerHeight;
+  const lift = () => {
+    const wordsBottomPx = upTo("narrow").matches ? byId("lesson").getBoundingClientRect().bottom : Infinity;
+    const bottomPx = Math.min(Math.max(seenBottomPx, SEEN_PX_MIN), wordsBottomPx || Infinity);
+    const restPx = upTo("narrow").matches ? innerHeight : byId("lesson").getBoundingClientRect().bottom;
+    document.body.style.setProperty("--lift", `${Math.max(0, Math.round(restPx - bottomPx))}px`);
+  };
+  // An observer without a root measures against the host's window, even from another site.
+  const threshold = Array.from({ length: 201 }, (_, step) => step / 200);
+  new IntersectionObserver(
+    (entries) => {
+      const { isIntersecting, intersectionRect } = entries[entries.length - 1];
+      seenBottomPx = isIntersecting ? intersectionRect.bottom : Infinity;
+      lift();
+    },
+    { threshold },
+  ).observe(frame);
+  const sizes = new ResizeObserver(lift);
+  for (const part of [frame, byId("lesson")]) sizes.observe(part);
+  addEventListener("scroll", lift);
 }
 
 /** Return the height at which nothing scrolls. It must not depend on the frame's height, or both would keep growing. */

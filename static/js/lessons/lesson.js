@@ -10,6 +10,7 @@ import { Limits } from "./controls.js";
 import { drawExperiments, drawPlayed } from "./experiments.js";
 import { drawExplains } from "./explains.js";
 import { drawItems } from "./items.js";
+import { placeMainAction } from "./main-action.js";
 import { followFilms, setPlain } from "./plain-mode.js";
 import { markAll, offerPointing } from "../core/word-marks.js";
 import { mayLeave, wouldReplaceWork } from "./own-run.js";
@@ -22,6 +23,7 @@ import { reveal } from "./reveal.js";
 import { offerSkip } from "./skip.js";
 import { drawAbsence, drawBar, drawFoot, drawNotices } from "./surroundings.js";
 import { drawTask } from "./task.js";
+import { drawTools, offerTools } from "./tools.js";
 
 /** A step's plan, with its position from 0 and its element. @typedef {PlannedStep & { place: number, element: HTMLElement }} ShownStep */
 
@@ -84,6 +86,8 @@ export class LessonPanel {
     setPlain(page, this.isPlain);
     if (this.isPlain) followFilms(page);
     if (this.isPlain) offerSkip(page);
+    placeMainAction();
+    offerTools();
     this.#listen();
     this.#loadOptionalParts();
   }
@@ -353,6 +357,7 @@ export class LessonPanel {
     drawPlayed(element, isInterview ? null : lesson.playing);
     drawFoot(this, lesson, isOpening);
     this.drawMore(lesson);
+    drawTools(element);
     void this.#drawProof(element, lesson);
     // A question that appears after a run may be below the fold, where *Skip* seems to be the only way on.
     const news = fresh ?? waiting.find((each) => !each.hasAttribute("hidden"));

@@ -1,6 +1,6 @@
 /**
  * A lesson's picture for those who can't see it. The diagram comes after the lesson's words, so each question
- * and task gets a description ahead of its options, and the footer gets a button for the tables.
+ * and task gets a description ahead of its options, and the panel's menu gets a button for the tables.
  */
 import { byId, makeButton, setText } from "../core/dom.js";
 

@@ -47,17 +47,20 @@ function decision(interview) {
     input.value = option.id;
     input.addEventListener("change", () => {
       why.hidden = false;
+      why.scrollIntoView({ block: "nearest" });
       interview.update(redesign(interview.attempt, { ...interview.attempt.design, [id]: option.id }));
     });
     return make("label", input, make("span", ...words(option.text)));
   });
   const group = { className: "design-options", role: "radiogroup", "aria-label": ask.replaceAll("`", "") };
   const back = quietButton("← Change my last choice", () => interview.update({ choice: place - 1 }));
+  const footer = talkEnd(paragraph("talk-text", `${place + 1} of ${choices.length}`));
+  if (place > 0) footer.prepend(back);
   return [
     ...interviewer(needs !== null && unasked && !asked.includes(needs) ? unasked : ask),
     make("div", group, ...labels),
     why,
-    talkEnd(place > 0 ? back : "", paragraph("talk-text", `${place + 1} of ${choices.length}`)),
+    footer,
   ];
 }
 

@@ -1,0 +1,82 @@
+/**
+ * Keeps a step's next press in one place, at the right end of the footer, and says when more words follow.
+ * The button stays in its block, so its place in the reading order doesn't change: `foot.css` moves it.
+ */
+import { byId, setText } from "../core/dom.js";
+import { counted } from "../core/phrases.js";
+
+const ACTIONS = ".answer-buttons > .primary, .run-it.primary, .check, #claim";
+const OPTIONS = ".option, .tries li";
+/** A little padding may be hidden without anything being missed. */
+const SLACK_PX = 6;
+/** How far the button for more reaches above the footer. */
+const MORE_PX = 22;
+
+/** Follow the panel from now on. */
+export function placeMainAction() {
+  const body = byId("lesson-body");
+  let frame = 0;
+  const offerMoreSoon = () => {
+    cancelAnimationFrame(frame);
+    frame = requestAnimationFrame(offerMore);
+  };
+  const watcher = new MutationObserver(() => {
+    markMain();
+    offerMoreSoon();
+  });
+  const attributeFilter = ["hidden", "class", "disabled", "aria-disabled", "data-asking"];
+  watcher.observe(byId("lesson"), { subtree: true, childList: true, attributeFilter });
+  watcher.observe(document.body, { attributes: true });
+  for (const name of ["scroll", "resize"]) addEventListener(name, offerMoreSoon, { capture: true });
+  const sizes = new ResizeObserver(offerMoreSoon);
+  for (const part of [body, ...body.children]) sizes.observe(part);
+  byId("more-below").addEventListener("click", showMore);
+  // A prediction can be changed until it runs, so nobody runs one without having seen every option.
+  body.addEventListener("change", ({ target }) => {
+    const options = target instanceof Element ? target.closest(".options") : null;
+    if (options) hiddenOptions(options).at(-1)?.scrollIntoView({ block: "end" });
+  });
+  markMain();
+}
+
+/** Give `data-main` to the step's own button that comes next. Without one, the footer's way on has the place. */
+function markMain() {
+  const actions = [...byId("lesson-body").querySelectorAll(ACTIONS)].filter((each) => each.checkVisibility());
+  const ready = actions.find((each) => !each.matches(":disabled, [aria-disabled=true]"));
+  const main = ready ?? (byId("go-on").matches(".primary") ? undefined : actions[0]);
+  for (const each of document.querySelectorAll("[data-main]"))
+    if (each !== main) each.removeAttribute("data-main");
+  main?.toggleAttribute("data-main", true);
+  byId("lesson").toggleAttribute("data-has-main", main !== undefined);
+}
+
+/** Return the parts that the footer hides, in whole or in part. @param {Element} root @param {string} selector @param {number} marginPx how far above the footer they must end */
+function below(root, selector, marginPx) {
+  const edge = byId("lesson-foot").getBoundingClientRect().top - marginPx;
+  return [...root.querySelectorAll(selector)].filter(
+    (each) => each.checkVisibility() && !isOnStage(each) && each.getBoundingClientRect().bottom > edge,
+  );
+}
+
+/** Return whether a part lies over the picture, although it's among the words. @param {Element} part */
+const isOnStage = (part) => part.getBoundingClientRect().left >= byId("lesson").getBoundingClientRect().right;
+
+const hiddenWords = () => below(byId("lesson-body"), "p, li, textarea, button:not([data-main])", -SLACK_PX);
+
+/** Return the options that are behind the footer, or behind the button above it. @param {Element} root */
+const hiddenOptions = (root) => below(root, OPTIONS, hiddenWords().length > 0 ? MORE_PX : 0);
+
+function offerMore() {
+  const button = byId("more-below");
+  const options = hiddenOptions(byId("lesson-body")).length;
+  const isHidden = options === 0 && hiddenWords().length === 0;
+  if (button.hidden !== isHidden) button.hidden = isHidden;
+  setText(button, options > 0 ? `${counted(options, "more option")} ↓` : "More ↓");
+}
+
+function showMore() {
+  const [option] = hiddenOptions(byId("lesson-body"));
+  const last = option && hiddenOptions(option.parentElement ?? option).at(-1);
+  if (last) last.scrollIntoView({ block: "end" });
+  else hiddenWords()[0]?.scrollIntoView({ block: "center" });
+}
