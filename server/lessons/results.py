@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 Measured = Mapping[str, Mapping[str, Any]]
 PASSED_OVER = "You skipped this question."
-OTHER_WAY = "This run didn't match any of the answers. Restore the scene and run it again."
+OTHER_WAY = "This run didn't match any of the answers. Restore the scene, under Tools, and run it again."
 
 
 def is_measured(question: Question, measured: Measured) -> bool:

@@ -352,7 +352,7 @@ class Session:
         word = locked(self.step.setup, text)
         if word is not None:
             raise CommandRefused(
-                f"You can't use {word} in this step yet. Choose “Explore freely” to use it now."
+                f"You can't use {word} in this step yet. To use it now, choose “Explore freely” under Tools."
             )
         task = self.step.task
         if task is None:

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 
 from server.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
-from tests.support.browser.learner import LONG_MS
+from tests.support.browser.learner import LONG_MS, lesson_tool
 from tests.support.browser.visitor import WHOLE, Visitor, hurry, until
 
 LOCKED = "Locked: solve this one without it."
@@ -231,7 +231,7 @@ def test_what_a_challenge_forbids_is_locked_and_says_why(page: Page) -> None:
     expect(kill).to_be_disabled()
     expect(kill).to_have_attribute("data-locked", "")
     page.keyboard.press("Escape")
-    player.press("Explore freely")
+    lesson_tool(player.page, "Explore freely").click()
     expect(page.locator("[data-locked]")).to_have_count(0)
     expect(capacity).to_be_enabled()
     assert player.wire.answers_to("command") == []

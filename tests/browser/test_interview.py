@@ -15,7 +15,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import MakeContext
 from tests.support.browser import journeys
 from tests.support.browser.journeys import TYPED, button, result_of
-from tests.support.browser.learner import LONG_MS, Learner
+from tests.support.browser.learner import LONG_MS, Learner, lesson_tool
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.browser.visitor import hurry, until
 from tests.support.serving import ROOT, Server
@@ -127,7 +127,7 @@ def test_a_question_starts_bare_and_can_be_started_over(page: Page) -> None:
     learner.open("/interview/usual")
     field = page.get_by_role("textbox", name="Your answer")
     field.fill(TYPED)
-    button(page, "Start over").click()
+    lesson_tool(page, "Start over").click()
     with page.expect_navigation():
         button(page, "Clear all answers?").click()
     expect(field).to_have_value("")
@@ -172,7 +172,7 @@ def test_an_older_file_opens_whatever_the_order_of_its_steps(page: Page) -> None
 def test_a_sentence_is_played_again_after_exploring(page: Page) -> None:
     Learner(page).open("/interview/usual?step=answer")
     result_of(page, "A follower can lag.")
-    button(page, "Explore freely").click()
+    lesson_tool(page, "Explore freely").click()
     expect(button(page, "Kill leader")).to_be_visible()
     button(page, "Back to the question").click()
     result_of(page, "A follower can lag.")

@@ -14,7 +14,7 @@ from tests.support import tiers
 from tests.support.browser import journeys
 from tests.support.browser.course import shipped
 from tests.support.browser.journeys import place_bet
-from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner
+from tests.support.browser.learner import CURRENT, LESSONS, LONG_MS, Learner, lesson_tool
 from tests.support.browser.looks import VIOLATIONS, sideways
 from tests.support.browser.visitor import each_look, until
 
@@ -184,7 +184,7 @@ def test_a_step_opens_although_the_connection_drops_on_the_way(learner: Learner)
 def test_exploring_is_free_and_leads_back(learner: Learner) -> None:
     """Exploring freely doesn't count towards the goal, and going back restores the lesson's cluster."""
     learner.open("/lessons/sample")
-    learner.press(learner.page.get_by_role("button", name="Explore freely"))
+    learner.press(lesson_tool(learner.page, "Explore freely"))
     expect(learner.page.locator("#away:visible")).to_contain_text("You’re exploring")
     learner.visitor.say("latency A -> B 400ms", "latency A -> C 400ms", "kill A", "promote freshest")
     expect(learner.visitor.node("A")).to_have_class(re.compile("dead"))
@@ -356,7 +356,7 @@ def test_on_a_phone_lesson_and_cluster_take_turns(phone: Learner) -> None:
     page.get_by_role("button", name="See what happened").tap()
     expect(phone.step.locator("h2")).to_be_visible()
     assert sideways(page) <= 0
-    page.get_by_role("button", name="Explore freely").tap()
+    lesson_tool(page, "Explore freely").tap()
     page.get_by_role("tab", name="Cluster").tap()
     expect(phone.visitor.verb("write")).to_be_in_viewport()
     assert sideways(page) <= 0

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import MakeContext
-from tests.support.browser.learner import LONG_MS
+from tests.support.browser.learner import LONG_MS, lesson_tool
 from tests.support.browser.visitor import Visitor
 
 OTHERS = (
@@ -33,7 +33,7 @@ def test_a_step_hides_what_it_keeps_for_later(page: Page) -> None:
     expect(page.get_by_text("You can't use kill in this step yet.").first).to_be_visible()
     page.keyboard.press("Escape")
     expect(page.get_by_role("dialog")).to_have_count(0)
-    page.get_by_role("button", name="Explore freely").click()
+    lesson_tool(page, "Explore freely").click()
     for control in others:
         expect(control).to_be_visible()
     expect(visitor.settings().locator("#switches")).to_be_visible()
@@ -78,7 +78,7 @@ def test_a_step_without_a_task_shows_no_controls(page: Page) -> None:
     Visitor(page).open("/lessons/controls?step=watch")
     expect(page.locator("body[data-bare]")).to_be_attached()
     expect(page.locator("#verbs")).to_be_hidden()
-    page.get_by_role("button", name="Explore freely").click()
+    lesson_tool(page, "Explore freely").click()
     expect(page.locator("#verbs")).to_be_visible()
 
 

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 
 from tests.browser.conftest import MakeContext
 from tests.support.browser.course import as_shown, shipped
-from tests.support.browser.learner import explain
+from tests.support.browser.learner import explain, lesson_tool
 from tests.support.browser.looks import sideways
 from tests.support.browser.visitor import QUICKLY, WHOLE, hurry, until
 
@@ -159,7 +159,7 @@ def test_the_ring_agrees_with_the_verdict(page: Page) -> None:
     expect(page.locator(".outcome:visible .detail")).to_contain_text(re.compile(r"\b34\b"))
     expect(held).to_be_visible()
     expect(page.locator(".overview")).to_be_hidden()
-    page.get_by_role("button", name="Explore freely").click()
+    lesson_tool(page, "Explore freely").click()
     expect(held).to_be_hidden()
     expect(page.locator(".overview")).to_be_visible()
 
@@ -186,7 +186,7 @@ def test_a_story_only_shows_the_messages_it_explains(page: Page) -> None:
     expect(page.locator("#diagram .message:visible", has_text="x=6 to C")).to_have_count(1)
     others = page.locator("#diagram .message:is(.reply, .heartbeat):visible")
     expect(others).to_have_count(0)
-    page.get_by_role("button", name="Explore freely").click()
+    lesson_tool(page, "Explore freely").click()
     expect(others.first).to_be_visible()
 
 
@@ -207,7 +207,7 @@ def test_a_second_press_on_next_does_not_skip_a_step(page: Page) -> None:
     run_option(page, "one-writer?step=bet")
     page.locator("#go-on").evaluate("button => { button.click(); button.click(); }")
     # Requests are answered in order, so a second step would have opened before this one is.
-    page.get_by_role("button", name="Explore freely").click()
+    lesson_tool(page, "Explore freely").click()
     expect(page.locator("#verdicts")).to_be_visible()
     expect(page.locator(".step:not([hidden])")).to_have_attribute("data-step", "roles")
 
@@ -276,7 +276,7 @@ def test_only_what_the_lesson_needs_is_there(page: Page) -> None:
     expect(page.locator("#diagram .node")).to_have_count(3)
     others = page.locator(".side, .legend, .verdicts, #dock-tabs")
     expect(others.locator("visible=true")).to_have_count(0)
-    page.get_by_role("button", name="Explore freely").click()
+    lesson_tool(page, "Explore freely").click()
     expect(page.get_by_role("radiogroup", name="Replication")).to_be_visible()
     expect(page.locator("#verdicts")).to_be_visible()
 

@@ -23,7 +23,7 @@ from server.rooms.catalogue import ours
 from server.web.site import folder
 from server.web.site.engine_files import NPM_FLAGS
 from server.web.site.folder import Files
-from tests.support.browser.learner import CURRENT, LONG_MS, Learner
+from tests.support.browser.learner import CURRENT, LONG_MS, Learner, lesson_tool
 from tests.support.browser.pacing import new_context
 from tests.support.browser.site import FileHost, hosted
 from tests.support.browser.visitor import PATIENCE_MS, until
@@ -198,7 +198,7 @@ def test_a_lesson_is_resumed_completed_and_scored(page: Page) -> None:
     }  # Three answers about runs, and one of two tasks and three quizzes.
 
     with learner.page.expect_navigation():
-        learner.page.locator("#again").click()
+        lesson_tool(learner.page, "Start over").click()
         learner.page.locator("#again").click()
     until(page, lambda: core(page, "lesson_location") == "gap")
     assert not learner_in(page).is_done(1)

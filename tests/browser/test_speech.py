@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import MakeContext
 from tests.support.browser.hall import BET, CONSOLE, PHONE, Console, Phone
 from tests.support.browser.hearing import Hearing
-from tests.support.browser.learner import LESSONS, LONG_MS, Learner, explain
+from tests.support.browser.learner import LESSONS, LONG_MS, Learner, explain, lesson_tool
 from tests.support.browser.visitor import QUICKLY, SLOWLY, Visitor
 
 VERDICTS = ":is(.outcome-title, .outcome .says, .try-says, .explain > p, .tally):visible"
@@ -36,7 +36,7 @@ def test_a_prediction_is_heard_from_its_premise_to_its_verdict(learner: Learner,
     hearing.forget()
     explain(page, "Only A takes writes.")
     hearing.once(step.locator(".strong-answer p"))
-    learner.press(page.get_by_role("button", name="Tables"))
+    learner.press(lesson_tool(page, "Tables"))
     expect(page.get_by_role("table", name="Nodes").get_by_role("rowheader")).to_have_text(["A", "B", "C"])
 
 

@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser.learner import LONG_MS, Learner
 from tests.support.browser.looks import OVERLAPS
+from tests.support.browser.student import expect_in_sight
 from tests.support.browser.visitor import QUICKLY, Visitor, hurry
 
 # --- the home page --------------------------------------------------------------------------------------
@@ -30,6 +31,7 @@ def press(visitor: Visitor, name: str) -> None:
     if name == "Write x=2":
         button.focus()
     expect(button).to_be_focused()
+    expect_in_sight(button)
     visitor.page.keyboard.press("Enter")
 
 

@@ -27,6 +27,13 @@ def explain(page: Page, words: str = "") -> None:
     expect(field).to_be_hidden()
 
 
+def lesson_tool(page: Page, name: str) -> Locator:
+    """Open the menu in the lesson's head, and return one of its buttons."""
+    if not page.locator("#lesson-tools").is_visible():
+        page.locator("#open-tools").press("Enter")
+    return page.locator("#lesson-tools").get_by_role("button", name=name)
+
+
 class Learner:
     """A learner who uses only the keyboard."""
 

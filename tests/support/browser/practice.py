@@ -18,7 +18,7 @@ def answer(learner: Learner, kind: str, seed: int, *, is_right: bool) -> None:
     page, right = learner.page, finish(measured_question(ours().library, kind, seed)).right
     question = page.locator(f"[data-question=q{seed}]")
     expect(question).to_have_attribute("data-result", "", timeout=LONG_MS)
-    expect(page.locator("#explore")).to_be_hidden()
+    expect(page.locator("#explore")).to_have_css("display", "none")
     question.locator(f"[value={right if is_right else OPTION_IDS.replace(right, '')[0]}]").press("Space")
     for button in learner.step.locator(".run-it").all():
         learner.start(button)
