@@ -1,7 +1,7 @@
 title: The node with the fullest log loses the election
 about: >-
-  Only B gets x=1 before A dies. Another node asks for votes first. C, D and E are a majority, so the acknowledged
-  write is lost.
+  The network splits, so only B gets x=1 before A dies. Another node asks for votes first. C, D and E are a
+  majority, so the acknowledged write is lost.
 settings: { nodes: 5 }
 script:
   - set election-timeout-max 20s on B

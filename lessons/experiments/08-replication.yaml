@@ -1,7 +1,7 @@
 title: Waiting for more followers
 about: >-
   Four followers are 50, 100, 150 and 400 ms from the leader. A client writes 40 times a second. Then the leader
-  loses power, and the freshest follower takes over.
+  loses its power and its network, and the freshest follower takes over.
 ask: How long does a write take under each kind of replication?
 axis: replication
 vary: { replication: [async, semi-sync, quorum, sync] }

@@ -75,7 +75,7 @@ order:
     title: What real databases do
     minutes: 4
     notes: |
-      Here's the power cut again, on four real systems with their default settings.
+      Here's a leader that's cut off and dies, on four real systems with their default settings.
       Before the crash, give each quarter of the room one system to watch. Did it say OK to x=2?
       The point isn't which one is best. Each default is a choice that somebody made for you.
 

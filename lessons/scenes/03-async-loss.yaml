@@ -1,7 +1,7 @@
 title: The write that was acknowledged and then vanished
 about: >-
-  Replication is async. The leader stores x=3, says OK, and dies before the write reaches a follower. The
-  new leader never had it, so one acknowledged write is lost.
+  Replication is async. The leader stores x=3 and says OK. It loses its power and its links while the copies
+  are on their way. The new leader never got x=3, so one acknowledged write is lost.
 seed: 11
 settings: { replication: async }
 script:

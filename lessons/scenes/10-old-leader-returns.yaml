@@ -1,6 +1,6 @@
 title: The old leader returns and drops its extra entries
 about: >-
-  A added two entries that nobody else received, then died. B and C carried on in term 2. When A returns,
+  A was cut off, added two entries, and died. B and C carried on in term 2. When A returns,
   it sees the newer term, becomes a follower, and drops the two entries, which no majority ever had.
 seed: 6
 settings: { replication: quorum }

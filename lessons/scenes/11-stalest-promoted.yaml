@@ -1,6 +1,6 @@
 title: The operator promotes the wrong node
 about: >-
-  Failover is manual. C is behind when A dies, and C is the node that the operator promotes. Two
+  Failover is manual. C's link is cut, so it's behind when A dies. The operator promotes C, and two
   acknowledged writes are lost. B still has them for a moment, but then it has to copy the new leader's
   log.
 seed: 10

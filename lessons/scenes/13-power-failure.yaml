@@ -1,4 +1,4 @@
-title: The leader loses power
+title: The leader loses its power and its network
 about: >-
   Three orders have reached the leader, and their copies are still on the way. Then the power fails, and
   the leader and its network are gone at the same moment. With async replication, all three customers had

@@ -1,6 +1,6 @@
 title: Semi-sync stops waiting, and an order is lost
 about: >-
-  The leader waits for one follower before it says OK, but only for two seconds. When no follower answers, it
+  The leader waits for one follower before it says OK, but only for two seconds. When it's cut off from both, it
   goes on alone, as MySQL does. The customer gets an OK, the leader dies, and the order is gone.
 seed: 3
 settings: { replication: semi-sync, semi-sync-timeout: 2s }

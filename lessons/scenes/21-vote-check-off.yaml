@@ -1,6 +1,6 @@
 title: Without the vote check, an outdated node wins and erases a committed write
 about: >-
-  A and B have x=1, and the client was told OK. C missed it. Voters don't compare logs here, so C wins the
+  A and B have x=1, and the client was told OK. C was cut off, and missed it. Voters don't compare logs here, so C wins the
   election, and B has to copy its empty log.
 seed: 1
 settings: { replication: quorum, vote-check: off }

@@ -1,6 +1,6 @@
 title: Without truncation, the old leader keeps its extra entry
 about: >-
-  A added x=2 to its log and died before any other node had it. When it returns, it follows the new
+  A was cut off, added x=2 to its log, and died. When it returns, it follows the new
   leader, but it keeps its own entry where the leader has a different one. Now the same index means two
   different writes.
 seed: 6

@@ -2,7 +2,7 @@ title: An entry from an older term is committed too early
 about: >-
   This is the situation from figure 8 of the Raft paper. A leads term 3, and its entry from term 1 is on
   three of five nodes. A counts it as committed, but it isn't safe yet: E has an entry from term 2, so it
-  can still win and overwrite it.
+  can still win and overwrite it. Cut links decide who gets which entry.
 seed: 1
 settings:
   nodes: 5

@@ -1,6 +1,6 @@
 title: The old leader returns
 about: >-
-  A said OK to y=1, and died before anyone else got that write. B leads now and has x=2.
+  A was cut off, said OK to y=1, and died. B leads now and has x=2.
   **Then A comes back.**
 footnote: In production, make sure that an old primary can't take writes before you start it.
 topic: return

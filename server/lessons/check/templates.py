@@ -153,7 +153,7 @@ sentences:
     say: "If the leader dies first, the write is lost. Waiting for a follower is safer, but slower."
     covers: [failure, trade-off]
     set: { replication: async }
-    before: [ "cut A B", "cut A C" ]
+    before: [ "set send-delay 2s" ]
     play: [ "write x 1", "wait until last_write.ok", "kill A", "wait until leader != none within 60s" ]
     expect: "lost == 1"
     number: "{lost} {write|writes}"

@@ -50,7 +50,7 @@ function keySection(keys, keysAreOn) {
 const diagramSection = () =>
   listSection("The diagram", [
     "Click a node, link, message or client, or press Enter on it, to see what you can do to it.",
-    "To lose an acknowledged write: choose Async, cut the leader’s links, write, then kill the leader. Slow links aren’t enough: copies already sent still arrive.",
+    "To lose an acknowledged write: choose Async, write, and kill the leader before its copies leave. Copies that have left still arrive, unless you cut their links.",
   ]);
 
 function markSection() {
