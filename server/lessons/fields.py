@@ -17,11 +17,11 @@ from server.cluster.commands import CommandRefused
 from server.files.text import UnreadableFile
 from server.files.yaml_reader import Entries, Lines, as_number, as_written, reading_yaml
 from server.files.yaml_repairs import without_curly_quotes
-from server.language import Wait, WaitUntil, parse_saved, read_time, script_text
+from server.language import parse_saved, read_time, script_text
 from server.language.cursor import without_comment
 from server.language.expressions import compile_condition, compile_expression
 from server.language.words import TwoReadings
-from server.run.scenario import ScriptLine
+from server.run.scenario import ScriptLine, caption_in
 from server.run.scenario_reader import GIVEN, read_given, read_settings
 from server.work import finish
 
@@ -301,8 +301,8 @@ def _script_line(text: str) -> ScriptLine:
     """Read a line. A wait may end with a caption: `wait 2s # Nobody answers.`"""
     command = without_comment(text)
     action = parse_saved(command)
-    caption = text[len(command) :].strip().partition("# ")[2] if isinstance(action, Wait | WaitUntil) else ""
-    return ScriptLine(script_text(command if caption else text, action), action, 0, caption=caption.strip())
+    caption = caption_in(text, action)
+    return ScriptLine(script_text(command if caption else text, action), action, 0, caption=caption)
 
 
 def _compiled(text: str, compiler: Callable[[str], T], place: Place, called: str) -> T:

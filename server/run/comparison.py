@@ -19,12 +19,12 @@ from server.captions.pacing import slowest
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital
 from server.guarantees.schema import LifeLine
-from server.language import parse_saved, print_command
+from server.language import Wait, WaitUntil, parse_saved, print_command
 from server.narration import describe
 from server.run.frames import FindingFrame, Reason, StartFrame, StepFrame
 from server.run.run import Run
 from server.run.start import Start
-from server.run.verdict import Figures, verdict
+from server.run.verdict import Figures, LastWrite, verdict
 from server.view.abridged import abridged
 
 LANES_MIN, LANES_MAX = 2, 3
@@ -64,6 +64,7 @@ class Lane:
     latencies_us: list[int] = field(default_factory=list)
     leaderless_us: int = 0
     leaderless_since_us: int | None = None
+    last_write: LastWrite | None = None
 
     def watch(self, step: StepFrame) -> None:
         """Add an event to the figures."""
@@ -97,6 +98,8 @@ class Lane:
             return
         self.ended += 1
         is_read = operation["kind"] == "read"
+        if not is_read:
+            self._note_write(operation["id"])
         if operation["outcome"] != "ok":
             found_another_value = operation["kind"] == "cas" and operation["node"] is not None
             self.unanswered_reads += is_read
@@ -108,6 +111,15 @@ class Lane:
         else:
             self.latencies_us.append((operation["returned_us"] or 0) - operation["called_us"])
             del self.latencies_us[:-LATENCIES_MAX]
+
+    def _note_write(self, number: int) -> None:
+        account = self.run.account
+        if (write := account.operations.get(number)) is None:
+            return
+        is_ok = write.outcome == "ok"
+        obstacle = None if is_ok else account.obstacle(write)
+        silent = obstacle.wait.silent if obstacle and obstacle.wait and obstacle.is_stuck else []
+        self.last_write = {"label": write.noun, "is_ok": is_ok, "waited_for": silent}
 
     def _count_leaderless(self, at_us: int) -> None:
         leader = self.run.state["leaders"][0]
@@ -144,6 +156,7 @@ class Lane:
             "leaderless_us": self.leaderless_us,
             "leaderless_since_us": since_us,
             "messages": self.messages,
+            "last_write": self.last_write,
         }
 
 
@@ -157,7 +170,7 @@ class Lanes:
         self.given = start
         self.notice: str | None = None
         self.moment: Cue | None = None
-        """A comparison has no captions, because its runs have their key moments at different times."""
+        """A comparison has no cues, because its runs have their key moments at different times."""
         # A comparison has no script, and it's part of no lesson.
         self.script_frame, self.script_done, self.script_broken = None, 0, list[int]()
         self.lesson, self.results, self.memory = None, 0, dict[str, Any]()
@@ -169,6 +182,8 @@ class Lanes:
                 Start(start.seed, settings, start.scenario, file=start.file, version=start.version)
             )
             self.lanes.append(Lane(str(number), run))
+        self._has_story = any(line.caption for line in self.lanes[0].run.script.script)
+        """False once a person has acted, because the script's captions may then be untrue."""
         self._steps: list[StepFrame] = []
         self._event_count = 0
         self._blank = self._document([lane.run.blank_state() for lane in self.lanes])
@@ -183,6 +198,7 @@ class Lanes:
             "figures": figures,
             "verdict": verdict(figures),
             "difference": None,
+            "story": "",
         }
 
     # --- the interface of a run ---------------------------------------------------------------------
@@ -307,6 +323,8 @@ class Lanes:
                 lane.run.command(line)
             except CommandRefused as problem:
                 refused[lane.name] = problem
+        if len(refused) < len(wanted):
+            self._has_story = False
         self._collect()
         if len(refused) == len(wanted):
             raise next(iter(refused.values()))
@@ -341,7 +359,20 @@ class Lanes:
             paces = [each.run.pacer.pace for each in self.lanes if each.run.pacer is not None]
             self.state["pace"] = slowest(paces, step["at_us"])
             patches.append(["=", ["pace"], self.state["pace"]])
+        if (story := self._story()) != self.state["story"]:
+            self.state["story"] = story
+            patches.append(["=", ["story"], story])
         return {**step, "sequence": sequence, "cause": cause, "patches": patches, "lane": lane.name}
+
+    def _story(self) -> str:
+        """Return the caption of the wait that the slowest lane's script is in."""
+        if not self._has_story:
+            return ""
+        players = [lane.run.script for lane in self.lanes if not lane.run.script.is_done]
+        if not players:
+            return ""
+        line = players[0].script[min(each.next_line for each in players)]
+        return line.caption if isinstance(line.action, Wait | WaitUntil) else str(self.state["story"])
 
     def _tally(self, lane: Lane) -> list[Any]:
         """Update a lane's figures and the verdict. Return the patches."""

@@ -12,9 +12,11 @@ from server.language import (
     Directive,
     Expect,
     Expression,
+    Wait,
     WaitUntil,
     print_value,
 )
+from server.language.cursor import without_comment
 from server.run.recording import Recording
 from server.systems import system_of
 from server.systems.versions import FIRST_VERSION, settings_in
@@ -32,7 +34,7 @@ class ScriptLine:
     after: int | None = None
     """The event right after which it's due, if there are several at `at_us`."""
     caption: str = ""
-    """In a plain lesson, the author's words about this wait."""
+    """The author's words about this wait. A plain lesson and a comparison show them."""
     refusal: str = ""
     """If the line stands for a change that real servers refuse, the reason. It changes nothing."""
 
@@ -40,6 +42,13 @@ class ScriptLine:
     def condition(self) -> Expression | None:
         """Its condition, or None if it's a command or a plain wait."""
         return self.action.expression if isinstance(self.action, WaitUntil | Expect) else None
+
+
+def caption_in(text: str, action: Command | Directive) -> str:
+    """Return the caption that a wait may end with: `wait 2s # Nobody answers.`"""
+    if not isinstance(action, Wait | WaitUntil):
+        return ""
+    return text[len(without_comment(text)) :].strip().partition("# ")[2].strip()
 
 
 @dataclass(frozen=True, slots=True)

@@ -34,7 +34,7 @@ from server.language import (
 from server.language.given_logs import read_logs, read_terms
 from server.language.settings import StaticSetting
 from server.language.words import TwoReadings
-from server.run.scenario import Scenario, ScriptLine
+from server.run.scenario import Scenario, ScriptLine, caption_in
 from server.systems import TEXTBOOK, System, system_named, system_of
 from server.systems.versions import FIRST_VERSION, VERSION, read_version, settings_in
 from server.work import Work, finish
@@ -306,7 +306,8 @@ def _lines(number: int, entry: Any, lines_max: int, read: Parser) -> Work[list[S
         try:
             command = without_curly_quotes(text)
             action = read(command)
-            line = ScriptLine(script_text(command, action), action, number, at_us, after)
+            caption = caption_in(command, action)
+            line = ScriptLine(script_text(command, action), action, number, at_us, after, caption)
             condition = line.condition
             if condition is not None and condition.weight > WEIGHT_MAX:
                 raise CommandRefused(

@@ -14,6 +14,15 @@ SENTENCES_MAX = 2
 """How many groups of runs the detail speaks of. The figures have the rest."""
 
 
+class LastWrite(TypedDict):
+    """The write of a run that ended last."""
+
+    label: str
+    is_ok: bool
+    waited_for: list[str]
+    """If it got no OK, the followers that it needed and that couldn't answer."""
+
+
 class Figures(TypedDict):
     """The costs and losses of one run of a comparison so far."""
 
@@ -33,6 +42,7 @@ class Figures(TypedDict):
     """The length of all periods without a running leader that are over."""
     leaderless_since_us: int | None
     messages: int
+    last_write: LastWrite | None
 
 
 class ComparisonVerdict(TypedDict):
@@ -70,7 +80,9 @@ def verdict(figures: Mapping[str, Figures]) -> ComparisonVerdict:
     # Differences come first. A cost that all runs share isn't worth telling beside bad news.
     bad = [*losses, *_leaderless(runs), *sorted(failures, key=lambda each: len(each.titles) == len(runs))]
     costs = [each for each in (*_outages(runs), *_latencies(runs)) if not bad or len(each.titles) < len(runs)]
-    if bad:
+    if losses and not _leaderless(runs) and (endings := _endings(runs)):
+        headline, detail = _sentences(losses[:1], runs), _sentences(endings, runs)
+    elif bad:
         headline, detail = _sentences(bad[:1], runs), _sentences([*bad[1:], *costs], runs)
         if not losses:
             detail = f"No acknowledged write was lost. {detail}".strip()
@@ -104,6 +116,24 @@ def _losses(runs: _Runs) -> list[_Clause]:
         return f"lost {run['lost']:,}" if run["lost"] else _LOST_NONE
 
     return _clauses(sorted(runs, key=lambda run: -run["lost"]), predicate_of) if most else []
+
+
+def _endings(runs: _Runs) -> list[_Clause]:
+    """Return how the last write went in the runs that lost nothing, if a follower held it up in any."""
+    safe = [run for run in runs if not run["lost"]]
+    if not any(run["last_write"] and run["last_write"]["waited_for"] for run in safe):
+        return []
+
+    def predicate_of(run: Figures) -> str:
+        write = run["last_write"]
+        if write is None:
+            return _LOST_NONE
+        if write["is_ok"]:
+            return f"{_LOST_NONE}, and {write['label']} got its OK"
+        reason = f", because it waited for {listed(write['waited_for'])}" if write["waited_for"] else ""
+        return f"{_LOST_NONE}, but {write['label']} got no OK{reason}"
+
+    return _clauses(safe, predicate_of)
 
 
 def _leaderless(runs: _Runs) -> list[_Clause]:

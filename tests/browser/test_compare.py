@@ -69,8 +69,8 @@ def test_one_press_shows_what_async_loses(make_context: MakeContext, axe: str, s
     visitor = arrive(page)
     visitor.go_at(QUICKLY)
     visitor.press("Play: the leader loses power")
-    expect(page.locator("#verdict")).to_contain_text("Quorum and Sync lost none, but gave no OK for 3 writes")
-    expect(figures(page, LOST)).to_have_text(["3", "0", "0"])
+    expect(page.locator("#verdict")).to_contain_text("x=3 got no OK, because it waited for A")
+    expect(figures(page, LOST)).to_have_text(["1", "0", "0"])
     visitor.hold()
     whole = ".lane .node, #figures" if size[0] > 900 else ".lane:nth-child(-n + 2) .node"
     for part in page.locator(f"{whole}, #verdict, .verbs, .bar").all():

@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from itertools import pairwise
 from typing import Any
 
 import pytest
 
+from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
+from server.rooms.first_runs import FIRST_COMPARISON
 from server.run.start import Start
+from tests.support import tiers
 from tests.support.comparison import THREE, lanes
 from tests.support.real_rooms import fold
 
@@ -38,6 +43,50 @@ def test_the_power_failure_ends_in_a_verdict() -> None:
         "No run has lost a write.",
         "All three runs are without a leader.",
     ]
+
+
+@pytest.mark.slow
+@tiers.seeds(by_day=3, at_night=31)
+def test_one_crash_ends_differently_for_each_setting(seeds: range) -> None:
+    """Each of the story's captions stands long enough to be read, and then the verdict has its place."""
+    for seed in seeds:
+        run = ours().start_run(replace(FIRST_COMPARISON, seed=seed, scenario="copies-not-sent"))
+        run.advance(90_000_000)
+        assert "{headline} {detail}".format(**run.state["verdict"]) == (
+            "Async lost 1 write that was told OK. Quorum lost none, and x=3 got its OK. "
+            "Sync lost none, but x=3 got no OK, because it waited for A."
+        ), f"seed {seed}"
+        steps = run.take_steps()
+        told = [
+            (each["at_us"], text) for each in steps for _, path, *text in each["patches"] if path == ["story"]
+        ]
+        shown_us = [end_us - at_us for (at_us, [text]), (end_us, _) in pairwise(told) if text]
+        assert (len(shown_us), run.state["story"]) == (4, "")
+        assert min(shown_us) > 2_500_000, f"seed {seed}"
+
+
+def test_the_story_falls_silent_once_a_person_acts() -> None:
+    """Its captions are about the script's run. A refused command leaves that as it is."""
+    run = ours().start_run(replace(FIRST_COMPARISON, scenario="copies-not-sent"))
+    run.advance(2_000_000)
+    with pytest.raises(CommandRefused):
+        run.command("kill Q")
+    run.advance(3_000_000)
+    assert run.state["story"].startswith("The client writes x=1.")
+    run.command("kill B")
+    for until_us in (3_000_000, 14_000_000):
+        run.advance(until_us)
+        assert run.state["story"] == ""
+
+
+@pytest.mark.parametrize(("wait_us", "lost"), [(2_000_000, [1, 0, 0]), (6_000_000, [0, 0, 0])])
+def test_a_write_and_a_kill_by_hand_show_the_difference(wait_us: int, lost: list[int]) -> None:
+    run = ours().start_run(FIRST_COMPARISON)
+    run.advance(6_000_000)  # The calm start's own write reaches every node.
+    for line, then_us in (("write x 2", wait_us), ("kill leader", 20_000_000)):
+        run.command(line)
+        run.advance(run.now_us + then_us)
+    assert [each["lost"] for each in run.state["figures"].values()] == lost
 
 
 @pytest.mark.parametrize(

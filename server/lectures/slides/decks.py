@@ -35,7 +35,7 @@ from server.systems import SYSTEMS
 from server.work import Work
 
 COMPARED = ("power-failure", "async,quorum,sync")
-"""The scenario and the runs of a comparison that names none."""
+"""The scenario and the runs of a comparison that names none. Old lectures rely on them."""
 MINUTES = {
     "scenario": 4, "link": 3, "compare": 4, "story": 5, "playground": 5, "join": 2, "end": 1,
     "slide": 2, "poll": 2,
@@ -166,7 +166,7 @@ class Decks:
         name = fields.pop("scenario", None)
         if fields and (name is not None or "v" not in fields):
             raise CommandRefused(
-                "Write a comparison as scenario=power-failure&runs=async,quorum, or add runs to a link."
+                "Write a comparison as scenario=copies-not-sent&runs=async,quorum, or add runs to a link."
             )
         link = "&".join(f"{name}={value}" for name, value in fields.items())
         scenario = _linked(link) if link else self._named(name or COMPARED[0])

@@ -1603,6 +1603,14 @@ interface WriteTrack {
   policies: PolicyTrack[];
 }
 
+/** The write of a run that ended last. */
+interface LastWrite {
+  label: string;
+  is_ok: boolean;
+  /** If it got no OK, the followers that it needed and that couldn't answer. */
+  waited_for: string[];
+}
+
 /** The costs and losses of one run of a comparison so far. */
 interface Figures {
   /** Its name in a sentence, such as `Quorum` or `Kafka`. */
@@ -1621,6 +1629,7 @@ interface Figures {
   leaderless_us: number;
   leaderless_since_us: number | null;
   messages: number;
+  last_write: LastWrite | null;
 }
 
 /** The most important result of a comparison, and the rest. */

@@ -23,13 +23,14 @@ import { Undo } from "../../panels/undo.js";
 import { narrow, showFigures } from "../../panels/compared-figures.js";
 import { buttonOf, isDead, Verbs } from "./verbs.js";
 
-/** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, verdict: ComparisonVerdict, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
+/** @typedef {{ lanes: Record<string, ClusterState>, figures: Record<string, Figures>, verdict: ComparisonVerdict, story: string, difference: { at_us: number, says: Record<string, string> } | null }} Comparison */
 /** @typedef {{ root: HTMLElement, stage: Stage, choice: HTMLSelectElement, told: HTMLElement }} Lane */
 
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
 const THIRD = { replication: "sync" };
-/** The scenario in which async loses acknowledged writes with any seed, while quorum and sync don't. */
-const STORY = "power-failure";
+/** With any seed, async loses a write in this scenario, quorum goes on, and sync waits for the dead leader. */
+const STORY = "copies-not-sent";
+const VALUE_AFTER_STORY = "4";
 /** Under load, the verdict changes faster than a screen reader can say it. */
 const SPOKEN_EVERY_MS = 3000;
 
@@ -137,7 +138,7 @@ const isTextbook = (settings) => settings.every(({ system }) => system === undef
 /** Restart all runs with some things changed. @param {{ lanes?: Record<string, SettingValue>[], seed?: number, scenario?: string }} changes */
 function begin({ lanes = laneSettings(), seed = store.start.seed, scenario = store.start.scenario ?? CALM }) {
   if (!isTextbook(lanes)) scenario = CALM;
-  field("value").value = field("value").defaultValue;
+  field("value").value = scenario === STORY ? VALUE_AFTER_STORY : field("value").defaultValue;
   void connection.restart({ seed, scenario, settings: store.start.settings, lanes }).then(report);
 }
 
@@ -223,18 +224,23 @@ function change() {
   painter.request();
 }
 
-/** Return the address that presents these runs. Nothing happens in a calm scenario, so the wall then chooses one. @param {Comparison} comparison */
+/** Return the address that presents these runs. Nothing happens in a calm scenario, so the wall then gets the story. @param {Comparison} comparison */
 function presentation({ lanes }) {
   const { scenario } = store.start;
   const runs = Object.values(lanes).map(
     ({ settings }, place) => laneSettings()[place]?.system ?? settings.replication,
   );
-  return `?present${scenario && scenario !== CALM ? `&scenario=${scenario}` : ""}&runs=${runs.join()}`;
+  const presented = scenario && scenario !== CALM ? scenario : STORY;
+  return `?present&scenario=${presented}&runs=${runs.join()}`;
 }
 
+/** Return the verdict, or in its place what the scenario says is happening. @param {Comparison} comparison @returns {ComparisonVerdict} */
+const wordsOf = ({ story, verdict }) => (story ? { headline: story, detail: "", is_bad: false } : verdict);
+
 /** @param {Comparison} comparison */
-function showVerdict({ verdict }) {
-  const difference = firstDifference();
+function showVerdict(comparison) {
+  const verdict = wordsOf(comparison);
+  const difference = comparison.story ? null : firstDifference();
   byId("verdict").classList.toggle("bad", verdict.is_bad);
   setText(byId("verdict-headline"), verdict.headline);
   setText(byId("verdict-detail"), verdict.detail);
@@ -266,7 +272,8 @@ store.subscribe(() => {
 });
 narrow.addEventListener("change", change);
 setInterval(() => {
-  const verdict = shown()?.verdict;
+  const comparison = shown();
+  const verdict = comparison && wordsOf(comparison);
   if (verdict) setText(byId("spoken"), `${verdict.headline} ${verdict.detail}`);
 }, SPOKEN_EVERY_MS);
 
