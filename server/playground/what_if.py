@@ -71,6 +71,8 @@ class WhatIfRun(PlaygroundRun):
         """How many moves have been made."""
         self._is_exact = True
         """True while it's the recorded run, so that the numbers of its events still apply."""
+        self._is_overruled = False
+        """True once the speaker has chosen a leader in place of the slide. Its moves no longer apply."""
         opening = (*lines[:given], _wait_until(from_us))
         super().__init__(replace(scenario, script=opening), None, client_names)
 
@@ -85,6 +87,7 @@ class WhatIfRun(PlaygroundRun):
         if not text.startswith(MOVE_LINE):
             super().command(text)
             self._is_exact = False
+            self._is_overruled |= text.startswith("promote ") and self._promotes_next
             return
         if text != f"{MOVE_LINE}{self._made + 1}" or self._made == len(self._moves):
             raise c.CommandRefused("That isn't what happens next on the slide.")
@@ -100,6 +103,12 @@ class WhatIfRun(PlaygroundRun):
         )
         self.script = ScriptPlayer(self, tuple(lines))
         self._play_script(self.now_us, len(move.lines))
+
+    @property
+    def _promotes_next(self) -> bool:
+        """Whether the next move promotes a node."""
+        coming = self._moves[self._made :]
+        return bool(coming) and any(isinstance(line.action, c.Promote) for line in coming[0].lines)
 
     def _play_script(self, until_us: int, steps_max: int | None = None) -> None:
         """Play the script, without commands that no longer apply, such as killing a dead node."""
@@ -131,5 +140,7 @@ class WhatIfRun(PlaygroundRun):
 
     @property
     def script_done(self) -> int:
-        """How many of those lines are done."""
+        """How many of those lines are done, or no longer offered."""
+        if self._is_overruled:
+            return 2 * len(self._moves)
         return min(2 * self._made + self.script.is_done, 2 * len(self._moves))

@@ -19,7 +19,7 @@ def test_a_read_answers_with_what_was_written(quiet: Visitor) -> None:
     """A client that reads from a follower gets the value that another client wrote."""
     quiet.play()
     quiet.write("k", "7")
-    expect(quiet.stored("C")).to_contain_text("k=7")
+    expect(quiet.cell("C", "k=7")).to_be_visible()
     options = quiet.options("read")
     options.get_by_label("Client", exact=True).select_option("2")
     options.get_by_label("Read from").select_option("C")
@@ -32,6 +32,7 @@ def test_a_read_answers_with_what_was_written(quiet: Visitor) -> None:
 
 def test_swap_and_delete(quiet: Visitor) -> None:
     """A swap replaces a key's value, and a delete removes the key from every node."""
+    quiet.show_every_mark()
     quiet.play()
     quiet.write("k", "1")
     expect(quiet.stored("A")).to_contain_text("k=1")
@@ -42,7 +43,7 @@ def test_swap_and_delete(quiet: Visitor) -> None:
     quiet.options("write")
     quiet.press("Delete k")
     for node in NODES:
-        expect(quiet.log(node)).not_to_contain_text("store")
+        expect(quiet.stored(node)).to_have_text("")
 
 
 test_killing_the_leader_makes_another = journeys.test_killing_the_leader_makes_another
@@ -96,7 +97,7 @@ def test_sync_blocks_when_a_follower_is_dead(quiet: Visitor) -> None:
     quiet.play()
     expect(quiet.cell("B", "k=1")).to_have_class(re.compile(r"\bflushed\b"))
     quiet.hold()
-    expect(quiet.cell("A", "k=1").locator(".told")).not_to_be_visible()
+    expect(quiet.page.locator("#diagram .answer:visible")).to_have_count(0)
     expect(quiet.client("1")).to_contain_text("k=1 …")
 
 

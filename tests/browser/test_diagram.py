@@ -12,7 +12,7 @@ from server import paths
 from tests.browser.conftest import MakeContext
 from tests.support import tiers
 from tests.support.browser.looks import OVERLAPS
-from tests.support.browser.visitor import QUICKLY, Visitor, hurry, until
+from tests.support.browser.visitor import QUICKLY, WHOLE, Visitor, hurry, until
 
 SCENES = sorted((paths.folder("lessons") / "scenes").glob("[0-9]*.yaml"))[1:]
 """All stories; the first scene is the one that the playground opens with."""
@@ -249,3 +249,25 @@ def test_the_keyboard_reaches_a_copy_that_another_stands_for(quiet: Visitor) -> 
     expect(hidden).to_be_visible()
     hidden.blur()
     expect(hidden).to_be_hidden()
+
+
+def test_a_phone_shows_the_waiting_copy_and_keeps_its_rows_through_the_loss(
+    make_context: MakeContext,
+) -> None:
+    """The card and the repair that follow take no row, and push no button out of the window."""
+    page = make_context(viewport={"width": 390, "height": 664}).new_page()
+    link = "v=1&set=send-delay:3s&do=0:write+x+1;5000:write+x+2&end=6000&look=6000"
+    visitor = Visitor(page).open(f"/play?{link}")
+    expect(page.get_by_role("img", name="x=2, still at A, waiting to be sent")).to_contain_text("waits 3 s")
+    expect(visitor.log("B")).to_have_text("1 behind")
+    visitor.hold()
+    visitor.command("kill A")
+    expect(page.get_by_role("img", name="x=2, never sent: A died first")).to_be_in_viewport()
+    visitor.go_at(QUICKLY)
+    visitor.play()
+    expect(page.locator("#result-title")).to_be_visible()
+    expect(page.locator(".unsent:visible")).to_have_count(0)
+    expect(page.locator(".rows .note")).to_contain_text("x=2 got an OK, but")
+    for name in ("Restart A", "Start over"):
+        expect(visitor.button(name)).to_be_in_viewport(ratio=WHOLE)
+    assert page.evaluate("document.scrollingElement.scrollHeight") <= 664

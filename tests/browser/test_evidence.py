@@ -24,12 +24,6 @@ def promise(visitor: Visitor, key: str) -> Locator:
     return visitor.page.locator(f'[data-promise="{key}"]')
 
 
-def cell(visitor: Visitor, node: str, label: str) -> Locator:
-    """Return an entry in a node's log on the diagram."""
-    title = visitor.page.locator(".title", has_text=f"{node}’s log")
-    return visitor.page.locator(".log", has=title).locator(".cell", has_text=re.compile(f"^{label}$"))
-
-
 @pytest.mark.night
 def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
     """Selecting a broken guarantee highlights the lost entry; Escape clears it and restores the focus."""
@@ -41,12 +35,12 @@ def test_a_lost_write_is_shown_and_told(visitor: Visitor) -> None:
     steps = drawer.get_by_role("list", name="Operations, oldest first").get_by_role("listitem")
     expect(steps).to_have_count(1)
     expect(steps).to_contain_text("then LOST")
-    expect(cell(visitor, "A", "x=1")).to_have_css("opacity", "0.28")
-    expect(cell(visitor, "A", "x=3")).to_have_css("opacity", "1")
+    expect(visitor.cell("A", "x=1")).to_have_css("opacity", "0.28")
+    expect(visitor.cell("A", "x=3")).to_have_css("opacity", "1")
     visitor.page.keyboard.press("Escape")
     expect(drawer).to_have_count(0)
     expect(chip(visitor)).to_be_focused()
-    expect(cell(visitor, "B", "x=1")).to_have_css("opacity", "1")
+    expect(visitor.cell("B", "x=1")).to_have_css("opacity", "1")
     expect(visitor.events("x=3").filter(has_text="LOST").first).to_have_class(re.compile(r"\blost\b"))
 
 
@@ -99,10 +93,10 @@ def test_the_ledger_says_where_every_write_went(visitor: Visitor) -> None:
     expect(rows.last).to_contain_text("survived")
     expect(rows.last.get_by_role("cell", name=re.compile("received .* on disk .* applied"))).to_have_count(3)
     rows.first.get_by_role("button", name=re.compile("^x=3")).click()
-    expect(cell(visitor, "A", "x=2")).to_have_css("opacity", "0.28")
+    expect(visitor.cell("A", "x=2")).to_have_css("opacity", "0.28")
     visitor.page.keyboard.press("Escape")
     expect(visitor.button("Inspect")).to_be_focused()
-    expect(cell(visitor, "B", "x=1")).to_have_css("opacity", "1")
+    expect(visitor.cell("B", "x=1")).to_have_css("opacity", "1")
 
 
 @pytest.mark.night

@@ -126,7 +126,7 @@ def test_the_bar_keeps_to_one_line(quiet: Visitor) -> None:
 
 LOW = """() => {
   const floor = document.querySelector('#diagram').getBoundingClientRect().bottom;
-  return [...document.querySelectorAll('.network-side rect, .log text, .discarded rect')].filter((part) => part.checkVisibility())
+  return [...document.querySelectorAll('.network-side rect, .log text, .discarded rect, .rows .box')].filter((part) => part.checkVisibility())
     .filter((part) => part.getBoundingClientRect().bottom > floor).map((part) => part.outerHTML);
 }"""
 
@@ -156,7 +156,7 @@ def test_a_partition_is_seen_whole(page: Page, nodes: int) -> None:
 @pytest.mark.night
 def test_every_term_of_a_log_in_two_rows_is_named(page: Page) -> None:
     """The label above a log lists all of its terms, even those that begin in the second row."""
-    page.set_viewport_size({"width": 1440, "height": 900})
+    page.set_viewport_size({"width": 1440, "height": 715})  # Too low for nine rows.
     link = "v=1&seed=5&set=nodes:9&do=100:write+x+100;200:write+y+200;1500:kill+A&end=9000&look=8500"
     visitor = Visitor(page).open(f"/play?{link}")
     expect(visitor.cell("B", "–")).to_have_count(1)

@@ -179,7 +179,7 @@ def test_background_load_is_somebody_elses(quiet: Visitor) -> None:
     quiet.settings()
     quiet.radio("Background load", "Gentle").check()
     expect(quiet.page.locator("#load-hint")).to_contain_text("Client 2")
-    expect(quiet.log("C")).to_contain_text(re.compile(r"y=\d"))
+    expect(quiet.cells("C").filter(has_text=re.compile(r"y=\d")).first).to_be_visible()
     quiet.radio("Background load", "Off").check()
     expect(quiet.page.locator("#load-hint")).to_contain_text("No background traffic")
     operations = quiet.state()["operations"].values()
@@ -221,7 +221,7 @@ def test_the_table_breaks_no_word(make_context: MakeContext, width: int) -> None
     page = visitor.page
     visitor.go_at(QUICKLY)
     visitor.command("load writes 2/s on y by 2", "load reads 2/s on y by 2")
-    expect(visitor.log("C")).to_contain_text(re.compile(r"y=\d\d"))
+    expect(visitor.cells("C").filter(has_text=re.compile(r"y=\d\d")).first).to_be_visible()
     visitor.hold()
     page.keyboard.press("t")
     expect(page.get_by_role("table")).to_have_count(3)

@@ -61,7 +61,7 @@ def test_a_write_survives_a_failover(window: Window, server: Server) -> None:
     open_cluster(window, server, "/play")
     window.click("[data-verb=write]", "Write x=2")
     for node in "ABC":
-        window.see(f".log[data-log={node}] .cell", "x=2")
+        window.see(f".cell[data-log={node}]", "x=2")
     window.click("[data-verb=kill]")
     window.see(".node.dead .grip[data-id=A]")
     window.run(HURRY)

@@ -57,7 +57,7 @@ def test_the_server_goes_and_comes_back(chromium: Browser, tmp_path: Path) -> No
         visitor.go_at(QUICKLY)
         visitor.write("k", "7")
         visitor.play()
-        expect(visitor.stored("C")).to_contain_text("k=7")
+        expect(visitor.cell("C", "k=7")).to_be_visible()
         visitor.hold()
         until(visitor.page, lambda: visitor.page.evaluate(IS_AT_REST))
         # The page pauses at once; the answer to a step shows that the server has paused too.

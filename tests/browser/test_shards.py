@@ -39,7 +39,7 @@ def test_a_running_cluster_gets_a_second_shard_and_gives_it_up(quiet: Visitor) -
     quiet.show_every_mark()
     quiet.say("write y 1")
     quiet.play()
-    expect(page.locator("#diagram .cell .told").first).to_be_visible()
+    expect(page.locator("#diagram .answer").first).to_be_visible()
     quiet.settings()
     page.locator("#sharding summary").click()
     quiet.press("Add a shard on these nodes")

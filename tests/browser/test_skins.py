@@ -20,11 +20,12 @@ def test_a_commit_hangs_in_postgresql_until_it_is_cancelled(page: Page) -> None:
     expect(visitor.radio("Replication", "Async")).to_be_hidden()
 
     visitor.tool("Slow down at key moments")  # Without slow motion, a write takes a millisecond.
-    visitor.press("Inspect")  # A low picture leaves out what readers see.
+    visitor.press("Inspect")
     visitor.say("kill B")
     visitor.write("x", "2")
+    visitor.show_every_mark()
     expect(visitor.stored("C")).to_contain_text("x=2")
-    expect(visitor.log("A").locator(".unreadable:visible")).to_have_text("x=2")
+    expect(visitor.cells("A").and_(page.locator(".unreadable"))).to_have_text("x=2")
     visitor.press("Cancel x=2")
     expect(visitor.stored("A")).to_contain_text("x=2")
 

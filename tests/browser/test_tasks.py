@@ -47,7 +47,7 @@ class Newcomer(Visitor):
 
 def write(person: Newcomer) -> None:
     person.click("Write x=2")
-    person.sees('.log[data-log="C"] .cell', "x=2")
+    person.sees('.cell[data-log="C"]', "x=2")
 
 
 def stale_read(person: Newcomer) -> None:
@@ -91,7 +91,7 @@ def partition(person: Newcomer) -> None:
 
 def five_nodes(person: Newcomer) -> None:
     person.click("Add a node", "Add a node")
-    person.sees('.log[data-log="E"]', "x=1")
+    person.sees('.cell[data-log="E"]', "x=1")
 
 
 def undo_and_start_over(person: Newcomer) -> None:
@@ -113,7 +113,7 @@ def kafka_failover(person: Newcomer) -> None:
     person.click("Behaves like", "Kafka")
     person.sees("#system", "Kafka")
     failover(person)
-    person.sees('.log[data-log="B"] .cell', "x=1")
+    person.sees('.cell[data-log="B"]', "x=1")
 
 
 def overload(person: Newcomer) -> None:

@@ -22,13 +22,13 @@ def test_keys_and_values_stay_text(visitor: Visitor, tmp_path: Path) -> None:
     page = visitor.open("/play?v=1&system=postgresql").page
     visitor.go_at(QUICKLY)
     visitor.write("שם", "7")
-    expect(visitor.log("B").locator(".cell:not(.empty)")).to_have_count(1)
-    key, equals, value = visitor.log("B").locator(".cell text").first.evaluate(LETTER_PLACES, ["ש", "=", "7"])
+    expect(visitor.cells("B")).to_have_count(1)
+    key, equals, value = visitor.cells("B").locator(".label").first.evaluate(LETTER_PLACES, ["ש", "=", "7"])
     assert key <= equals < value
 
     visitor.write("__proto__", MARKUP)
-    expect(visitor.log("B").locator(".cell title")).to_have_text(SHOWN)
-    expect(visitor.log("B").locator(".cell", has=page.locator("title")).locator("text")).to_contain_text("…")
+    expect(visitor.cells("B").locator("title")).to_have_text(SHOWN)
+    expect(visitor.cells("B").filter(has=page.locator("title")).locator(".label")).to_contain_text("…")
     visitor.say("write node leader")
     expect(visitor.client("1")).to_contain_text("node=leader OK")
     visitor.say("read node")
@@ -47,4 +47,4 @@ def test_keys_and_values_stay_text(visitor: Visitor, tmp_path: Path) -> None:
         "aria-valuetext", re.compile("of")
     )
     replay.get_by_role("slider", name="Moment shown").press("End")
-    expect(Visitor(replay).log("B").locator(".cell title").first).to_have_text(SHOWN)
+    expect(Visitor(replay).cells("B").locator("title").first).to_have_text(SHOWN)

@@ -157,7 +157,7 @@ def test_a_page_that_came_late_goes_back_to_the_beginning(quiet: Visitor) -> Non
     slider.press("Home")
     expect(quiet.page.locator("#time")).to_have_text("0.00 s")
     expect(quiet.page.locator(".node.dead")).to_have_count(0)
-    expect(quiet.log("A").locator(".cell:not(.empty)")).to_have_count(0)
+    expect(quiet.cells("A")).to_have_count(0)
 
 
 LEFT_END = """() => {

@@ -196,6 +196,11 @@ def test_a_what_if_needs_no_console(page: Page) -> None:
     expect(live.locator("button").first).to_have_text("Cut A off and kill A")
     expect(live.get_by_role("button", name="Kill leader")).to_have_count(0)
     expect(live.locator(".node.dead")).to_have_count(0)
+    for label in ("Cut A off and kill A", "Promote…", "Promote C"):
+        live.get_by_role("button", name=label).click()
+    page.evaluate("window.plays = true")
+    expect(live.locator(".rows .answer.lost:visible")).to_have_count(5)
+    expect(live.locator(".log")).to_have_count(0)
     page.keyboard.press("w")
     expect(live).to_be_hidden()
     assert projector.data("kind") == "run"

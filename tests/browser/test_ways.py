@@ -18,13 +18,13 @@ def test_reload_comes_back_to_the_same_room(quiet: Visitor) -> None:
     """Reloading the page returns to the same run, paused or playing as before."""
     quiet.write("k", "7")
     quiet.play()
-    expect(quiet.stored("C")).to_contain_text("k=7")
+    expect(quiet.cell("C", "k=7")).to_be_visible()
     quiet.hold()
     quiet.state()
     time = quiet.page.locator("#time").text_content() or ""
     quiet.page.reload()
     quiet.wait()
-    expect(quiet.stored("C")).to_contain_text("k=7")
+    expect(quiet.cell("C", "k=7")).to_be_visible()
     expect(quiet.button("Play")).to_be_visible()
     expect(quiet.page.locator("#time")).to_have_text(time)
     quiet.play()
@@ -32,7 +32,7 @@ def test_reload_comes_back_to_the_same_room(quiet: Visitor) -> None:
     quiet.page.reload()
     quiet.wait()
     expect(quiet.button("Pause playback")).to_be_visible()
-    expect(quiet.stored("C")).to_contain_text("k=7")
+    expect(quiet.cell("C", "k=7")).to_be_visible()
 
 
 def test_second_tab_shows_and_steers_the_same_run(quiet: Visitor) -> None:
@@ -67,7 +67,7 @@ def test_everything_by_keyboard_alone(quiet: Visitor) -> None:
     expect(page.locator("#time")).not_to_have_text("0.00 s")
     page.keyboard.press("Space")
     expect(quiet.button("Pause playback")).to_be_attached()
-    expect(quiet.log("C")).to_contain_text("=9")
+    expect(quiet.cells("C").last).to_contain_text("=9")
     page.keyboard.press("g")
     expect(quiet.client("1")).to_contain_text("is 9")
     quiet.radio("Replication", "Async").focus()

@@ -113,6 +113,15 @@ def test_another_candidate_gives_another_result() -> None:
     assert run.evaluate("lost") == 5
 
 
+def test_the_slides_promotion_isnt_offered_after_the_speakers_own() -> None:
+    run = what_if(LOST, RESULT)
+    press(run)
+    run.command("write y 1")
+    assert buttons(run) == ["Promote the freshest follower"]
+    run.command("promote C")
+    assert buttons(run) == []
+
+
 def test_a_late_press_comes_late_and_skips_what_no_longer_applies() -> None:
     run = what_if(LOST, RESULT)
     run.advance(run.now_us + 2_000_000)

@@ -130,10 +130,10 @@ const ROWS_NOTE_HEIGHT = 26;
 export const COLUMNS = 8;
 export const COLUMNS_MIN = 3;
 const ROW_PITCH = { least: 24, most: 40 };
-/** The lowest rows, in which indexes and answers share a line. */
+/** Tight rows, in which indexes and answers share a line. */
 const TIGHT_ROWS = { head: 22, pitch: 20, foot: 18 };
-/** From this many, they're lower still, and their note gives way. */
-const MANY_TIGHT_ROWS = { from: 5, head: 20, pitch: 18, foot: 0 };
+/** If there are many, or the nodes have queues, they're lower still, and their note gives way. */
+const CROWDED_ROWS = { from: 5, head: 20, pitch: 18, foot: 0 };
 /** The widths beside rows with details: for lag and values, and for each of a real system's positions. */
 const DETAILS_WIDTH = { narrow: 96, wide: 170 };
 const POSITIONS_WIDTH = { one: 170, several: 330, from: 860 };
@@ -253,7 +253,7 @@ const hasRowDetails = ({ logs, look, aside }) => logs === "rows" && look?.hasRow
 function rowsOf(cast, { isBrief }) {
   if (!isBrief || !cast.look?.hasTightRows || cast.aside)
     return { head: ANSWERS_HEIGHT, pitch: ROW_PITCH.least, foot: ROWS_NOTE_HEIGHT };
-  return rowCount(cast) >= MANY_TIGHT_ROWS.from ? MANY_TIGHT_ROWS : TIGHT_ROWS;
+  return rowCount(cast) >= CROWDED_ROWS.from || cast.hasTrays ? CROWDED_ROWS : TIGHT_ROWS;
 }
 
 /**

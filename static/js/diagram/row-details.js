@@ -1,4 +1,4 @@
-/** The words beside each row of logs: how far its node lags, and what its readers see. */
+/** The words beside each row of logs: how far its node lags, what it has dropped, and what its readers see. */
 import { assignments } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
 import { lagsOf, lagWords } from "./lag.js";
@@ -13,7 +13,8 @@ const GAP = 8;
 const VALUES_FROM = 20;
 
 /**
- * Return the words beside a node's row, as far as they fit. The lag comes first, and the values get the rest.
+ * Return the words beside a node's row, as far as they fit. The lag comes first, then the values, and then the
+ * entries that it has dropped, which a low cell can't show once another has taken their place.
  * @param {ClusterState} state @param {string} node @param {number} room
  */
 export function detailsOf(state, node, room, isPlain = false) {
@@ -22,7 +23,11 @@ export function detailsOf(state, node, room, isPlain = false) {
   const lag = [lagWords(lags), ...parts].find((words) => textWidth(words, LAG_FONT) <= room) ?? "";
   const stored = state.nodes[node].state === "dead" ? "" : assignments(replicaOf(state, node));
   const left = lag === "" ? room : room - textWidth(lag, LAG_FONT) - GAP;
-  return { lag, stored, values: left < VALUES_FROM ? "" : fit(stored, left, VALUES_FONT) };
+  const values = left < VALUES_FROM ? "" : fit(stored, left, VALUES_FONT);
+  const gone = replicaOf(state, node).discarded.filter(({ kind }) => kind !== "noop");
+  const dropped = gone.length === 0 ? "" : `${gone.length === 1 ? gone[0].label : gone.length} dropped`;
+  const hasRoom = textWidth(dropped, LAG_FONT) + GAP + textWidth(values, VALUES_FONT) <= room;
+  return { lag: lag || (hasRoom ? dropped : ""), stored, values };
 }
 
 export class RowDetails {

@@ -2,13 +2,10 @@
  * The copies that a leader hasn't sent yet, in a box that's attached to it. They look like the message that they'll
  * become. Words and a shrinking bar say how long they still wait. If the leader dies, they're struck out.
  */
-import { loadStyles } from "../core/dom.js";
 import { counted, duration } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
 import { landingY, rowCount } from "./layout.js";
 import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write } from "./svg.js";
-
-await loadStyles(new URL("../../css/diagram/unsent.css", import.meta.url));
 
 /** @import { Layout } from "./layout.js" */
 /** @import { Box } from "./spots.js" */

@@ -107,7 +107,7 @@ def test_a_write_is_seen_on_every_log(quiet: Visitor) -> None:
         for mark in (".tick", ".applied"):
             expect(cell.locator(mark)).to_be_visible()
         expect(quiet.stored(node)).to_contain_text("k=7")
-    expect(quiet.cell("A", "k=7").locator(".told")).to_be_visible()
+    expect(quiet.page.locator("#diagram .answer:visible")).to_have_count(1)
     expect(quiet.client("1")).to_contain_text(re.compile(r"k=7 OK"))
     expect(quiet.events("Client 1 gets its OK for k=7")).to_have_count(1)
 
@@ -143,10 +143,10 @@ def test_a_lost_write_is_red_and_explained(visitor: Visitor) -> None:
     visitor.scenario("The write that was acknowledged and then vanished")
     chip = page.locator("#verdicts")
     expect(chip).to_contain_text("✗ 1 write lost")
-    lost = page.locator(".cell.lost")
+    lost = page.locator(".cell.lost:not(.empty)")
     expect(lost).to_have_count(1)
     expect(lost).to_contain_text("x=3")
-    expect(visitor.log("A")).to_contain_text("OK, then lost")
+    expect(page.locator(".rows .note")).to_contain_text("x=3 got an OK, but")
     expect(page.locator("#script-lines li:not(.done)")).to_have_count(0)
     visitor.hold()
     chip.click()
@@ -296,7 +296,7 @@ def test_a_question_is_answered_compared_and_played(page: Page) -> None:
 
     button(page, "Play this answer").press("Enter")
     expect(result_of(page, "A follower can lag.").locator("b")).to_have_text("2 writes")
-    expect(page.locator('.log[data-log="C"] .lag')).to_have_text("2 behind")
+    expect(page.locator('.row-details[data-log="C"] .lag')).to_have_text("2 behind")
     expect(page.locator(".client:visible")).to_have_count(1)
     button(page, "Next sentence").press("Enter")
     result_of(page, "A leader can die.")

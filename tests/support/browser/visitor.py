@@ -300,7 +300,9 @@ class Visitor:
 
     def cell(self, letter: str, label: str) -> Locator:
         """Return the cells of a node's log with exactly this label."""
-        return self.cells(letter).filter(has_text=re.compile(f"^{re.escape(label)}$"))
+        return self.cells(letter).filter(
+            has=self.page.locator(".label", has_text=re.compile(f"^{re.escape(label)}$"))
+        )
 
     def tab(self, name: str) -> Locator:
         """Return a tab of Inspect."""

@@ -1,0 +1,72 @@
+/** The copies that wait at a leader: their words, and where their box stands. `tests/page/test_modules.py` runs this. */
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { laneY, layOut } from "../../static/js/diagram/layout.js";
+import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
+import { placeOf, queuesOf, waitWords } from "../../static/js/diagram/unsent.js";
+
+const log = [1, 2, 3].map((index) => ({ index, label: `x=${index}` }));
+/** Return the queue of a leader whose entries from 2 wait from 1 s to 4 s. */
+function queueOf(changes = {}, state = "up", isSketch = false) {
+  const unsent = {
+    first_index: 2,
+    last_index: 2,
+    since_us: 1e6,
+    leaves_us: 4e6,
+    dropped_us: null,
+    ...changes,
+  };
+  const nodes = { A: { state, replicas: [{ log, unsent }] }, B: { state: "up", replicas: [{ log }] } };
+  const [queue, ...others] = queuesOf({ nodes }, isSketch);
+  assert.deepEqual([queue.node, others], ["A", []]);
+  return queue;
+}
+
+test("one copy has its entry's label, and several are counted", () => {
+  assert.equal(queueOf().label, "x=2");
+  assert.equal(queueOf({ last_index: 41 }).label, "40 writes");
+  assert.equal(queueOf({}, "up", true).label, "1 write");
+});
+
+test("the wait counts down, and never reaches zero while the copy is there", () => {
+  const said = [1e6, 2e6, 2.1e6, 3.9e6, 4e6].map((timeUs) => waitWords(queueOf(), timeUs));
+  assert.deepEqual(
+    said,
+    [3, 2, 2, 1, 1].map((seconds) => `leaves in ${seconds} s`),
+  );
+  assert.equal(waitWords(queueOf({ leaves_us: 1.05e6 }), 1.025e6), "leaves in 30 ms");
+  assert.equal(waitWords(queueOf({ last_index: 3 }), 2e6), "next in 2 s");
+});
+
+test("a dead or paused leader's copies have no countdown", () => {
+  assert.equal(waitWords(queueOf({ dropped_us: 2e6 }, "dead"), 2e6), "never sent");
+  assert.equal(waitWords(queueOf({}, "paused"), 9e6), "on hold");
+});
+
+test("the box is inside the picture, and covers no node, vote or log", () => {
+  const look = { ...DEFAULT_LOOK, hasTightRows: true };
+  for (const [width, height] of [
+    [1010, 369],
+    [945, 297],
+    [390, 264],
+    [390, 400],
+    [1600, 760],
+  ])
+    for (let count = 2; count <= 9; count++)
+      for (const lanes of [1, 2]) {
+        const nodes = [..."ABCDEFGHI".slice(0, count)];
+        const layout = layOut({ width, height }, { nodes, clients: ["1"], lanes, logs: "rows", look });
+        for (const node of nodes) {
+          const box = placeOf(layout, node, { tall: 130, flat: 125 });
+          const where = `${node} of ${count}, in ${width}×${height}`;
+          assert.ok(box.x >= 0 && box.x + box.width <= layout.width, where);
+          assert.ok(box.y >= laneY(layout, 0) + layout.box / 2 && box.y + box.height <= layout.logY, where);
+          for (const { x, y } of Object.values(layout.nodes)) {
+            const across = Math.max(box.x - x, 0, x - box.x - box.width);
+            const down = Math.max(box.y - y, 0, y - box.y - box.height);
+            assert.ok(Math.hypot(across, down) >= layout.radius, where);
+          }
+        }
+      }
+});
