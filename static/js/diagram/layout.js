@@ -338,8 +338,9 @@ function measure(room, cast) {
       ? Math.max(heightOf(size, 1), heightOf(size === SIZES[0] ? SIZES[1] : size, 2))
       : heightOf(size);
   const circles = part === "rows" ? 0 : 2;
+  // Under load, the circles need the room, and nobody can read the logs.
   const rowsGrowth =
-    logs === "rows" && part !== "nodes"
+    logs === "rows" && part !== "nodes" && !(cast.hasTrays && hasRowDetails(cast))
       ? rowCount(cast) * (rowPitchFor(rowCount(cast)) - ROW_PITCH.least)
       : 0;
   const roomy = {

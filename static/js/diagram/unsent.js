@@ -145,8 +145,8 @@ function makeQueue(layer) {
     bar: shape("rect", { class: "left", x: 6, height: 3, rx: 1.5 }, inner),
     pill: shape("rect", { class: "pill", height: PILL_HEIGHT, rx: PILL_HEIGHT / 2 }, inner),
     label: shape("text", { class: "label", "font-size": 12 }, inner),
-    where: shape("text", { class: "words", "font-size": 11 }, inner),
-    wait: shape("text", { class: "words wait", "font-size": 11 }, inner),
+    where: shape("text", { class: "unsent-words", "font-size": 11 }, inner),
+    wait: shape("text", { class: "unsent-words", "font-size": 11 }, inner),
   };
 }
 

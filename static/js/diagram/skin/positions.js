@@ -103,7 +103,7 @@ function makeBeside(layer) {
       value: shape("text", { class: "value" }, own),
     };
   });
-  return { root, logName: shape("text", { class: "log-name" }, root), positions };
+  return { root, logName: shape("text", { class: "name-of-log" }, root), positions };
 }
 
 /**
