@@ -328,7 +328,7 @@ def _goal(session: Session) -> dict[str, Any] | None:
         "reached": watch.reached_us is not None,
         "reached_us": watch.reached_us,
         "late": watch.is_late,
-        "shown": session.is_shown or session.step.id in session.memory.shown,
+        "shown": session.is_shown,
     }
 
 

@@ -109,6 +109,20 @@ def test_hints_come_one_at_a_time_and_a_wrong_way_is_named(learner: Learner) -> 
 
 
 @pytest.mark.night
+def test_the_learners_own_attempt_is_judged_after_our_solution(learner: Learner) -> None:
+    """The scene has two leaders, so *Kill leader* asks which."""
+    page, task = learner.open("/lessons/split-brain?step=task").page, learner.step.locator(".task")
+    learner.start(page.locator("#show-me"))
+    expect(task).to_contain_text("This is our solution", timeout=LONG_MS)
+    learner.press(page.locator("#restore"))
+    expect(task.locator(".tally")).to_have_text("0 of 3 done")
+    expect(task.locator(".task-note")).to_be_hidden()
+    learner.press(page.locator("[data-verb=kill]"))
+    expect(page.get_by_role("menuitem")).to_have_text(["Kill A", "Kill B"])
+    learner.press(page.get_by_role("menuitem", name="Kill A"))
+    expect(task.locator("[data-clause=one]")).to_have_class("held")
+
+
 def test_what_stepped_back_comes_forward_when_the_learner_acts(learner: Learner) -> None:
     """Dimmed nodes return to full opacity when the learner gives a command."""
     learner.open("/lessons/sample?step=fix")

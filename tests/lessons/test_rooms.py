@@ -384,6 +384,9 @@ def test_show_me_begins_at_the_steps_beginning(harness: Harness) -> None:
     harness.pass_time(4)
     assert shown(harness)["goal"]["reached"]
     assert shown(harness)["goal"]["shown"]
+    say(harness, "restore")
+    assert not shown(harness)["goal"]["reached"]
+    assert not shown(harness)["goal"]["shown"]
 
 
 def test_a_room_comes_back_in_the_same_place(small: Library, tmp_path: Path) -> None:

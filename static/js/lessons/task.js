@@ -16,8 +16,8 @@ export function drawTask(step, lesson) {
   const { goal, nudge, hints, hints_left: left } = lesson;
   const part = (/** @type {string} */ name) =>
     /** @type {HTMLElement} */ (step.querySelector(`.task .${name}`));
-  // A challenge starts over each time, so earlier successes don't count.
-  const isDone = (lesson.challenge === null && lesson.done.includes(lesson.step)) || goal?.reached === true;
+  // Each attempt is judged anew. An earlier success only shows while the stage has another run.
+  const isDone = goal?.reached ?? (lesson.challenge === null && lesson.done.includes(lesson.step));
   if (goal === null) setText(part("tally"), isDone ? "done" : "");
   else setText(part("tally"), `${isDone ? goal.of : goal.held} of ${goal.of} done`);
   for (const row of step.querySelectorAll("[data-clause]")) {

@@ -102,11 +102,20 @@ export function leadersOf({ store }) {
   return [...new Set(leaders.filter((node) => node !== null))].sort();
 }
 
+/** Return those nodes, and each replaced leader that hasn't found out yet. @param {Acting} page */
+export function actingLeadersOf(page) {
+  const { showsAll, whole, state } = page.store;
+  const acting = Object.entries((showsAll ? whole : state)?.nodes ?? {})
+    .filter(([, node]) => node.state !== "dead" && node.replicas.some((each) => each?.role === "leader"))
+    .map(([name]) => name);
+  return [...new Set([...leadersOf(page), ...acting])].sort();
+}
+
 /** Return the nodes that *Kill* chooses from, and what they're called. Under a program, they're all alike. @param {Acting} page */
 function victimsOf(page) {
   const { state } = page.store;
   const noun = programOf(state) === "quorums" ? "replica" : wordsOf(state).leader;
-  if (!state || !programOf(state)) return { nodes: leadersOf(page), noun };
+  if (!state || !programOf(state)) return { nodes: actingLeadersOf(page), noun };
   return { nodes: Object.keys(state.nodes).filter((node) => state.nodes[node].state !== "dead"), noun };
 }
 
@@ -119,7 +128,7 @@ function firstCopy(state) {
 
 /** Return the verb that takes the place of *Kill* in a step that only offers to wipe the leader. @param {Page} page @returns {Repair[]} */
 const destruction = (page) =>
-  leadersOf(page)
+  actingLeadersOf(page)
     .filter((node) => page.offers(`wipe ${node}`) && !page.offers(`kill ${node}`))
     .map((node) => ({ verb: "wipe", label: `Destroy ${node}`, commands: [`wipe ${node}`] }));
 

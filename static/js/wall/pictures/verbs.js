@@ -1,7 +1,7 @@
 /** The few verbs of a live cluster on the wall. */
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
 import { actionsOf, isolationCommands } from "../../panels/node-actions.js";
-import { isCut, leadersOf, neededRepairs, promotions } from "../../panels/verbs.js";
+import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "../../panels/verbs.js";
 
 /** @import { Store } from "../../core/store.js" */
 
@@ -14,8 +14,9 @@ export function verbsOf(store) {
   if (state === null || whole === null) return [];
   const page = { store, nodeActions: (/** @type {string} */ node) => actionsOf(store, node) };
   const value = nextValue(whole);
-  const leaders = leadersOf(page).filter((node) => whole.nodes[node].state !== "dead");
-  const [leader] = leaders;
+  const isAlive = (/** @type {string} */ node) => whole.nodes[node].state !== "dead";
+  const leaders = actingLeadersOf(page).filter(isAlive);
+  const leader = leadersOf(page).find(isAlive);
   const move = nextMove(store);
   // Beside the slide's own fault, a verb that only resembles it would seem to prove another answer.
   const isFree = (/** @type {string} */ verb) => !move?.verbs.includes(verb);
