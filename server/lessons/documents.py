@@ -48,6 +48,11 @@ def summary(lesson: Lesson) -> dict[str, Any]:
         "needs": list(lesson.needs),
         "concepts": list(lesson.concepts),
         "steps": [{"id": step.id, "title": step.title} for step in lesson.steps],
+        "added": [
+            {"id": step.id, "title": step.title, "rev": lesson.added[step.id]}
+            for step in lesson.steps
+            if step.id in lesson.added
+        ],
     }
 
 
@@ -138,7 +143,16 @@ def page_plan(lesson: Lesson) -> PagePlan:
     first = steps[0]["open"].copy()
     if not screens:  # A learner goes on where they stopped, but a candidate starts with the bare question.
         del first["step"]
-    return {"open": first, "steps": steps, "screens": screens}
+    return {"open": first, "steps": steps, "screens": screens, "hard_numbers": _hard_numbers(lesson)}
+
+
+def _hard_numbers(lesson: Lesson) -> list[int]:
+    questions = set_of(lesson.id) if lesson.kind == "practice" else None
+    if questions is None:
+        return []
+    from server.lessons.practice.generation import hard_numbers  # Most visits don't need it.
+
+    return list(hard_numbers(questions))
 
 
 def _planned_step(plan: StepPlan, screens: list[QuestionScreen]) -> PlannedStep:

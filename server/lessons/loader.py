@@ -55,14 +55,15 @@ def read_lesson(text: str, file: str, kind: str) -> Lesson:
     version_of(front_matter(text, file)[0])
     front, raw = split(text, file, BLOCKS[kind], {name for each in BLOCKS.values() for name in each})
     steps = tuple(_step(each, BLOCKS[kind]) for each in raw)
-    named = re.match(r"(\d+)-", file)
+    named, rev = re.match(r"(\d+)-", file), front.whole("rev", 1, 10_000)
     lesson = Lesson(
         kind=kind,
         id=front.identifier(),
         number=int(named[1]) if named else 0,
         file=file,
         revision=hashlib.sha256(text.encode()).hexdigest()[:16],
-        rev=front.whole("rev", 1, 10_000),
+        rev=rev,
+        added=_added(front, steps, rev),
         title=front.text("title"),
         minutes=front.whole("minutes", 1, 180),
         level=front.whole("level", 1, 4),
@@ -97,6 +98,19 @@ def read_lesson(text: str, file: str, kind: str) -> Lesson:
     if kind == "assessment":
         _check_form(lesson)
     return replace(lesson, is_legacy=not lesson.has_version and looks_legacy(lesson))
+
+
+def _added(front: Fields, steps: tuple[Step, ...], rev: int) -> dict[str, int]:
+    added = front.mapping("added")
+    if added is None:
+        return {}
+    if rev == 1:
+        raise front.error("added", "raise `rev` when you add a step: the first one can't have added any.")
+    found = {step.id: added.whole(step.id, 2, rev) for step in steps if step.id in added}
+    for name in added.values:
+        if name not in found:
+            raise added.error(name, f"there's no such step. Steps: {', '.join(step.id for step in steps)}.")
+    return found
 
 
 def _seeds(front: Fields) -> tuple[int, ...]:

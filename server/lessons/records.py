@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 
@@ -136,6 +136,8 @@ class Lesson:
     """True for the interview questions to practise first."""
     course: str | None = None
     """The name of an author's own course, under which a lesson is listed apart from ours."""
+    added: dict[str, int] = field(default_factory=dict)
+    """The `rev` that added a step, by the step's id. Somebody who finished an earlier one stays finished."""
 
     @cached_property
     def plan(self) -> dict[str, StepPlan]:

@@ -50,7 +50,7 @@ class LessonGoal(TypedDict):
     reached_us: int | None
     late: bool
     shown: bool
-    """True if the solution was played."""
+    """True if the solution was played in this run."""
 
 
 class LessonNudge(TypedDict):
@@ -221,3 +221,5 @@ class PagePlan(TypedDict):
     steps: list[PlannedStep]
     screens: list[QuestionScreen]
     """Empty unless it's an interview question."""
+    hard_numbers: list[int]
+    """The practice questions with their kind's hard case: those on the page, then the next few."""

@@ -114,6 +114,9 @@ class PracticeRow:
     answer: Name
     streak: Count | None
     at: Count
+    text: Annotated[str, MaxLen(60)] | None = None
+    hard: bool | None = None
+    mastered: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,8 @@ from typing import Any
 
 from playwright.sync_api import Page, expect
 
+from tests.support.browser.learner import LONG_MS
+
 DONE = {"done": True, "tries": 0, "hints": 0, "prediction": None, "seen": 1, "at": 1}
 
 
@@ -46,6 +48,22 @@ def test_progress_from_before_a_rewording(page: Page) -> None:
     gone.get_by_role("button", name="Remove it from my reviews").click()
     expect(gone).to_be_hidden()
     assert list(saved(page)["quizzes"]) == [reworded]
+
+
+def test_a_lesson_opens_where_the_learner_stopped(page: Page) -> None:
+    """The server has never heard of this learner. A finished lesson opens at the step that it has gained."""
+    finished = ("tail", "bet", "yours", "recall", "task", "keep")
+    steps = {f"old-leader-returns/{step}@3": DONE for step in finished}
+    steps |= {"split-brain/keep@3": DONE, "split-brain/task@3": {**DONE, "done": False, "at": 2}}
+    open_with(page, {"version": 1, "steps": steps})
+    entry = page.locator('[data-entry="old-leader-returns"]')
+    expect(entry).to_contain_text("✓ done · new step: “")
+    entry.locator(".entry-head a").click()
+    expect(page.locator("[data-step=recover] .whats-new")).to_be_visible(timeout=LONG_MS)
+    expect(page.locator(".steps .done")).to_have_count(len(finished))
+    page.goto("/lessons/split-brain")
+    expect(page.locator(".steps [aria-current]")).to_have_attribute("data-to", "task", timeout=LONG_MS)
+    expect(page.locator("[data-to=keep]")).to_have_class("done")
 
 
 def test_progress_from_a_newer_version(page: Page) -> None:

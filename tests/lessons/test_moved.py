@@ -9,13 +9,18 @@ from pathlib import Path
 import pytest
 
 from server.lessons.check.rules import check_course
+from server.lessons.fields import LessonError
 from server.lessons.library import Library
+from server.lessons.loader import read_lesson
 from server.rooms.catalogue import ours
 from tests.support.serving import ROOT
 from tests.support.small_lesson import SMALL, folder
 from tests.support.web_client import browser_of
 
 RELEASED = json.loads((ROOT / "tests/released/c73e251/lesson-ids.json").read_text(encoding="utf-8"))
+NUMBERED_RELEASES = sorted(
+    {path.parent.name for path in ROOT.glob("tests/released/*/expected.json")} - {"c73e251", "2c5d221"}
+)
 
 
 def with_moves(path: Path, table: str) -> Library:
@@ -39,6 +44,36 @@ def test_every_released_step_and_quiz_leads_somewhere() -> None:
     quizzes = [f"{name}#{quiz}" for name, ids in RELEASED.items() for quiz in ids["quizzes"]]
     assert (len(steps), len(quizzes)) == (187, 50)
     assert [each for each in steps + quizzes if not (library.has(each) or library.successor(each))] == []
+
+
+@pytest.mark.parametrize("release", NUMBERED_RELEASES)
+def test_a_lesson_names_each_step_that_it_has_gained(release: str) -> None:
+    """Otherwise, somebody who finished it in that release would find it unfinished."""
+    expected = json.loads((ROOT / "tests/released" / release / "expected.json").read_text(encoding="utf-8"))
+    library, revs = ours().library, expected["revisions"]["rev"]
+    had = {str(library.successor(each) or each) for each in expected["embedded steps"]["at least"]}
+    unnamed = [
+        f"{lesson.id}/{step.id}"
+        for lesson in library.lessons.values()
+        for step in lesson.steps
+        if lesson.id in revs
+        and f"{lesson.id}/{step.id}" not in had
+        and lesson.added.get(step.id, 1) <= revs[lesson.id]
+    ]
+    assert unnamed == []
+
+
+@pytest.mark.parametrize(
+    ("front", "says"),
+    [
+        ("rev: 1\nadded: {bet: 2}", "raise `rev`"),
+        ("rev: 2\nadded: {bet: 3}", "2 to 2"),
+        ("rev: 2\nadded: {bat: 2}", "there's no such step"),
+    ],
+)
+def test_an_added_step_must_exist_in_its_rev(front: str, says: str) -> None:
+    with pytest.raises(LessonError, match=says):
+        read_lesson(re.sub(r"rev: \d+", front, SMALL), "01-small.md", "lesson")
 
 
 def test_every_released_sentence_can_still_be_played() -> None:

@@ -13,8 +13,8 @@ from server.cluster.commands import CommandRefused
 from server.language import compile_condition
 from server.lectures.slides.lesson_runs import LessonRuns
 from server.lessons.practice.answers import MeasuredQuestion, measured_question
-from server.lessons.practice.generation import OPTION_IDS, situation_of
-from server.lessons.practice.kinds import PRACTICE_KINDS, SEED_MAX, kinds_taught_by
+from server.lessons.practice.generation import OPTION_IDS, hard_numbers, situation_of
+from server.lessons.practice.kinds import PRACTICE_KINDS, SEED_MAX, kinds_taught_by, read_set
 from server.lessons.premises import CHARACTERS_MAX
 from server.rooms import actions
 from server.rooms.catalogue import ours
@@ -101,6 +101,22 @@ def test_no_fixed_answer_pays_and_no_question_changes(kind: str) -> None:
         for each in situations
     ]
     assert sha256(json.dumps(facts).encode()).hexdigest()[:12] == PINNED[kind]
+
+
+@every_kind
+def test_the_hard_case_is_common_and_has_no_fixed_answer(kind: str) -> None:
+    """A learner is led to a hard case, so knowing that it's one mustn't settle the answer."""
+    situations = [situation_of(PRACTICE_KINDS[kind], seed) for seed in COUNTED]
+    answers = Counter(each.expected for each in situations if each.is_hard)
+    assert len(COUNTED) / 5 < answers.total() < len(COUNTED)
+    assert max(answers.values()) < answers.total() * 2 / 3
+
+
+def test_a_page_knows_its_hard_cases_and_the_next() -> None:
+    """In the first three questions about surviving entries, none is dropped."""
+    assert hard_numbers(read_set("surviving-entries", "1")) == (4, 5, 6)
+    assert hard_numbers(read_set("surviving-entries", "3-4")) == (4, 5, 6, 7)
+    assert hard_numbers(read_set("surviving-entries", str(SEED_MAX)))[-3:] == (4, 5, 6)
 
 
 def test_each_kind_follows_a_lesson() -> None:

@@ -24,13 +24,51 @@ const LAG = { id: "lag", rev: "3", steps: ["moved", "bet", "flat", "keep"], form
 test("steps count under any rev, each once", () => {
   const steps = { "lag/bet@1": done(), "lag/bet@2": done(7), "lag/flat@2": done(), "other/keep@3": done(9) };
   save({ steps: { ...steps, "lag/moved@2": { ...done(), done: false }, "lag/gone@2": done() } });
-  assert.deepEqual(progress.summaryOf(load(), LAG), { done: ["bet", "flat"], at: 7, isUpdated: true });
+  const summary = { at: 7, isFinished: false, news: [], stoppedAt: "bet" };
+  assert.deepEqual(progress.summaryOf(load(), LAG), { ...summary, done: ["bet", "flat"], isUpdated: true });
   finish("lag/keep@3");
   assert.deepEqual(progress.summaryOf(load(), LAG), {
+    ...summary,
     done: ["bet", "flat", "keep"],
-    at: 7,
     isUpdated: false,
   });
+});
+
+const FLAT = { id: "flat", title: "A flat line", rev: 3 };
+const summaryAfter = (steps) => {
+  save({ steps });
+  return progress.summaryOf(load(), { ...LAG, added: [FLAT] });
+};
+const open = (at) => ({ ...done(at), done: false });
+const withoutFlat = (rev) => ({
+  [`lag/moved@${rev}`]: done(1),
+  [`lag/bet@${rev}`]: done(2),
+  [`lag/keep@${rev}`]: done(3),
+});
+
+test("a finished lesson stays finished when it gains a step, and opens there", () => {
+  for (const visit of [{}, { "lag/flat@3": open(4) }]) {
+    const summary = summaryAfter({ ...withoutFlat(2), ...visit });
+    assert.deepEqual([summary.isFinished, summary.news], [true, [FLAT]]);
+    assert.equal(progress.stepToResume(summary, LAG.steps), "flat");
+  }
+  const summary = summaryAfter({ ...withoutFlat(2), "lag/flat@3": done(4), "lag/keep@3": done(5) });
+  assert.deepEqual([summary.news, progress.stepToResume(summary, LAG.steps)], [[], undefined]);
+});
+
+test("skipping a step doesn't finish a lesson that had it", () => {
+  assert.equal(summaryAfter(withoutFlat(3)).isFinished, false);
+  assert.equal(summaryAfter({ ...withoutFlat(3), "lag/moved@2": done() }).isFinished, false);
+  assert.equal(summaryAfter({ "lag/keep@2": done() }).isFinished, false);
+});
+
+test("a lesson opens where the learner stopped, and continues from there", () => {
+  const passed = { ...done(9), seen: 0 };
+  const summary = summaryAfter({ "lag/moved@3": passed, "lag/bet@3": open(2), "lag/flat@3": done(8) });
+  assert.equal(progress.stepToResume(summary, LAG.steps), "flat");
+  assert.equal(progress.stepToContinue(summary, LAG.steps), "keep");
+  assert.equal(progress.stepToContinue(summaryAfter(withoutFlat(3)), LAG.steps), "flat");
+  assert.equal(progress.stepToResume(summaryAfter({}), LAG.steps), undefined);
 });
 
 test("a former step counts for its successor, also from another lesson", () => {
@@ -211,14 +249,52 @@ test("of two versions of a lab's code the later one wins, and a pass is never lo
   }
 });
 
-const practise = (number, answer, correct) =>
-  update((all) => noteAnswer(all, "ok-wait", number, answer, correct, 5));
-const mastery = () => masteryOf(load(), "ok-wait");
+const practise = (number, answer, correct, { text = `After ${number} s`, hard = true } = {}) =>
+  update((all) => noteAnswer(all, "ok-wait", number, { answer, text, hard }, correct, 5));
+const mastery = () => masteryOf(load(), "ok-wait", "a node is down");
+
+test("mastery needs the hard case within the streak, and the next question has it", () => {
+  const next = () => nextNumber(load(), "ok-wait", 2, 500, [1, 9]);
+  practise(1, "a", ["a"]);
+  assert.equal(next(), 3);
+  practise(2, "a", ["b"]);
+  for (const [place, answer] of [..."abc"].entries()) practise(place + 3, answer, [answer], { hard: false });
+  assert.equal(mastery().says, "3 right in a row");
+  assert.equal(mastery().needs, "Mastery also needs one in which a node is down.");
+  assert.equal(next(), 9);
+  practise(9, "a", ["a"]);
+  assert.deepEqual([mastery().isMastered, mastery().needs], [true, ""]);
+});
+
+test("no option earns mastery alone, by its position or by its words", () => {
+  for (let number = 1; number < 9; number++) practise(number, "d", ["d"]);
+  assert.equal(mastery().needs, "Mastery also needs one with a different answer.");
+  storage.clear();
+  for (const [place, answer] of [..."abab"].entries())
+    practise(place + 1, answer, [answer], { text: "Only B" });
+  assert.equal(mastery().isMastered, false);
+  const file = exported();
+  storage.clear();
+  imported(file);
+  assert.equal(mastery().isMastered, false);
+});
+
+test("mastery from a release that only counted the streak stays, also beside other answers", () => {
+  const rows = [1, 2, 3].map((streak) => [`ok-wait-${streak}`, { answer: "d", streak, at: streak }]);
+  const earlier = { version: 1, practice: Object.fromEntries(rows) };
+  save(earlier);
+  practise(4, "a", ["b"]);
+  assert.equal(mastery().says, "✓ Mastered");
+  storage.clear();
+  for (const number of [4, 2, 1, 3]) practise(number, "d", ["d"]);
+  imported(JSON.stringify(earlier));
+  assert.equal(mastery().isMastered, true);
+});
 
 test("a kind is mastered after three right in a row, and stays so on another device", () => {
   for (const [number, answer] of [..."aabaa"].entries()) practise(number + 1, answer, ["a"]);
   assert.equal(mastery().says, "2 of 3 right in a row");
-  practise(6, "a", ["a"]);
+  practise(6, "c", ["c"]);
   practise(7, "b", ["a"]);
   const file = exported();
   storage.clear();

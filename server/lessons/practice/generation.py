@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import json
 from functools import lru_cache
+from itertools import islice
 from pkgutil import resolve_name
 from typing import Any
 
 from server.lessons.loader import read_lesson
-from server.lessons.practice.kinds import PracticeKind, PracticeSet
+from server.lessons.practice.kinds import SEED_MAX, PracticeKind, PracticeSet
 from server.lessons.practice.situation import Draws, PracticeSituation
 from server.lessons.records import Lesson
 
@@ -24,6 +25,8 @@ SETTINGS = {
 }  # fmt: skip
 """These leave nothing to chance, or to a delay that the question doesn't name."""
 LESSONS_CACHED = 200
+HARD_NUMBERS_AHEAD = 3
+"""Enough to find one that the learner hasn't answered. All of a kind would take a second to generate."""
 
 
 def situation_of(kind: PracticeKind, seed: int) -> PracticeSituation:
@@ -36,6 +39,17 @@ def situation_of(kind: PracticeKind, seed: int) -> PracticeSituation:
     situations = resolve_name(f"server.lessons.practice.{kind.generator}")(draws)
     found: PracticeSituation = next(each for each in situations if each.expected == position)
     return found
+
+
+@lru_cache(LESSONS_CACHED)
+def hard_numbers(questions: PracticeSet) -> tuple[int, ...]:
+    """Return the numbers that have their kind's hard case: those in a set, then the next few after it."""
+
+    def is_hard(seed: int) -> bool:
+        return situation_of(questions.kind, seed).is_hard
+
+    following = ((questions.last + place) % SEED_MAX + 1 for place in range(SEED_MAX))
+    return (*filter(is_hard, questions.seeds), *islice(filter(is_hard, following), HARD_NUMBERS_AHEAD))
 
 
 @lru_cache(LESSONS_CACHED)

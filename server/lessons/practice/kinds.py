@@ -24,6 +24,8 @@ class PracticeKind(NamedTuple):
     """The lesson that teaches it."""
     generator: str
     """Its module in this package and its function. It's text, so that it's imported only when it's used."""
+    hard_case: str
+    """The situation that mastery needs, as the end of "a question in which"."""
     explained: tuple[int | None, ...] = (None,)
     """The operations that *Why?* asks about; None for the run's news."""
 
@@ -34,32 +36,34 @@ PRACTICE_KINDS = {
         PracticeKind(
             "ok-wait", "How long does the OK wait?",
             "Work out a write's latency from the followers' distances, and from what the leader waits for.",
-            "what-ok-promises", "writes:ok_wait", (1,),
+            "what-ok-promises", "writes:ok_wait", "a dead follower changes the wait", (1,),
         ),
         PracticeKind(
             "read-result", "What does the read return?",
             "Work out which value a lagging follower returns, with and without read-your-writes.",
-            "my-own-write", "reads:read_result", (5,),
+            "my-own-write", "reads:read_result",
+            "the reader’s own write hasn’t been applied yet", (5,),
         ),
         PracticeKind(
             "failover-loss", "What does the failover lose?",
             "Count the writes that got their OK, but never reached the new leader.",
             "failover", "writes:failover_loss",
+            "the new leader is missing writes with and without an OK",
         ),
         PracticeKind(
             "who-can-win", "Who can win the election?",
             "Compare five Raft logs, and say which candidates can get a majority.",
-            "who-wins", "logs:who_can_win",
+            "who-wins", "logs:who_can_win", "the logs’ lengths are misleading",
         ),
         PracticeKind(
             "surviving-entries", "Which entries survive?",
             "Say what's left of a follower's log once a new leader has repaired it.",
-            "old-leader-returns", "logs:surviving_entries",
+            "old-leader-returns", "logs:surviving_entries", "an entry is dropped",
         ),
         PracticeKind(
             "split-writes", "Which side of the split can write?",
             "Say who still gets an OK during a network partition.",
-            "partitions", "splits:split_writes", (1, 2),
+            "partitions", "splits:split_writes", "the leader can’t reach a majority", (1, 2),
         ),
     )
 }  # fmt: skip

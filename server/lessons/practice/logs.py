@@ -94,6 +94,7 @@ def who_can_win(draws: Draws) -> Iterator[PracticeSituation]:
             ask=f"Which of {pair[0]} and {pair[1]} can win, if it's the first to ask for votes?",
             options=options,
             expected=list(claims.values()).index(winners),
+            is_hard=misleads,
             reason=f"A candidate wins as soon as it has {MAJORITY} votes. "
             + " ".join(_tally(up, each) for each in pair),
             rule=VOTE_RULE,
@@ -148,6 +149,7 @@ def surviving_entries(draws: Draws) -> Iterator[PracticeSituation]:
             f"Which of {node}'s {length} entries survive?",
             options=options,
             expected=offered.index(kept),
+            is_hard=kept < length,
             reason=reason,
             rule=REPAIR_RULE,
             settings=_settings(logs),

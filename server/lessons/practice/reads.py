@@ -49,6 +49,7 @@ def read_result(draws: Draws) -> Iterator[PracticeSituation]:
             ask=f"At {time_text(read_ms)}, Ann reads x from {node}. What does she get?",
             options=options,
             expected=result - 1,
+            is_hard=result > applied,
             reason=reason,
             rule=RULE,
             settings={

@@ -49,6 +49,8 @@ class PracticeSituation:
     options: list[DrawnOption]
     expected: int
     """The position of the option that `reason` argues for. It marks nothing: the run does."""
+    is_hard: bool
+    """True if it's the case that its kind calls `hard_case`."""
     reason: str
     rule: str
     settings: dict[str, Any]

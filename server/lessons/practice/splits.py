@@ -46,6 +46,7 @@ def split_writes(draws: Draws) -> Iterator[PracticeSituation]:
             ask="Once things have settled, Ann and Bob each send a write. Who gets an `OK`?",
             options=[_option(text, *claim, ann, bob) for text, claim in _OUTCOMES.items()],
             expected=list(_OUTCOMES.values()).index((ann, bob)),
+            is_hard=len(near) < majority,
             reason=f"A majority of {len(nodes)} is {majority}. {about_ann} {about_bob}",
             rule=RULE,
             settings={

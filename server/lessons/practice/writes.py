@@ -66,6 +66,7 @@ def ok_wait(draws: Draws) -> Iterator[PracticeSituation]:
             ask="You write `x=1`. When does the `OK` come?",
             options=[_wait_option(each, up_ms, needed, is_quorum) for each in offered_ms],
             expected=offered_ms.index(wait_ms),
+            is_hard=wait_ms != sorted(trips_ms.values())[needed - 1],
             reason=reason,
             rule=WAIT_RULE,
             settings={**policy, "client-latency": "0ms", "operation-timeout": f"{NEVER_MS}ms"},
@@ -119,6 +120,7 @@ def failover_loss(draws: Draws) -> Iterator[PracticeSituation]:
             ask=f"A dies for good, and you promote {chosen}. How many writes that got an `OK` are lost?",
             options=[_loss_option(count, lost, total, copies, chosen) for count in range(4)],
             expected=lost,
+            is_hard=kept < acknowledged < total,
             reason=f"{spread[needed]} the writes up to `x={acknowledged}`, so those got their `OK`. "
             f"{chosen}'s log ended at `x={kept}`, so {gone} {conjugated(lost or 1, 'are')} lost.",
             rule=LOSS_RULE,

@@ -1670,7 +1670,7 @@ interface LessonGoal {
   reached: boolean;
   reached_us: number | null;
   late: boolean;
-  /** True if the solution was played. */
+  /** True if the solution was played in this run. */
   shown: boolean;
 }
 
@@ -1829,6 +1829,8 @@ interface PagePlan {
   steps: PlannedStep[];
   /** Empty unless it's an interview question. */
   screens: QuestionScreen[];
+  /** The practice questions with their kind's hard case: those on the page, then the next few. */
+  hard_numbers: number[];
 }
 
 /** One option of a question. */

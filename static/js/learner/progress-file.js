@@ -1,5 +1,6 @@
 /** Takes progress out of this browser, and adds progress that comes from a file or a transfer code. */
 import { counted } from "../core/phrases.js";
+import { hasMastered } from "./mastery.js";
 import { checked, isNewer } from "./progress-format.js";
 import { fromNewerVersion, load, update } from "./progress.js";
 
@@ -80,11 +81,12 @@ function merge(progress, incoming) {
     const [passed, hints] = [own.passed || record.passed, Math.max(own.hints, record.hints)];
     progress.lab[key] = { ...(record.at > own.at ? record : own), passed, hints };
   }
-  keepBetter(
-    progress.practice,
-    incoming.practice,
-    (record, own) => (record.streak ?? -1) > (own.streak ?? -1),
-  );
+  for (const [key, record] of Object.entries(incoming.practice)) {
+    const own = progress.practice[key] ?? record;
+    const better = (record.streak ?? -1) > (own.streak ?? -1) ? record : own;
+    const mastered = hasMastered(own) || hasMastered(record);
+    progress.practice[key] = own === record ? record : { ...better, mastered };
+  }
   keepBetter(progress.challenges, incoming.challenges, (record, own) => record.best < own.best);
 }
 

@@ -67,7 +67,15 @@ export const CODE_CHARACTERS_MAX = 20_000;
  */
 /** @typedef {{ best: number, at: number }} ChallengeRecord the fewest commands, and the time of that attempt */
 /** @typedef {{ code: string | null, passed: boolean, hints: number, at: number }} LabRecord `at` is when the code last changed */
-/** @typedef {{ answer: string, streak: number | null, at: number }} PracticeRecord `streak` counts the right answers in a row up to this one; null until its run has ended */
+/**
+ * @typedef {object} PracticeRecord
+ * @property {string} answer the option's id, which is its position
+ * @property {number | null} streak the right answers in a row up to this one; null until its run has ended
+ * @property {number} at
+ * @property {string} [text] the option's words
+ * @property {boolean} [hard] true if the question has its kind's hard case
+ * @property {boolean} [mastered] true if this answer earned mastery. Up to 0.4.0, the streak alone decided
+ */
 /** @typedef {{ version: 1, steps: Record<string, StepRecord>, quizzes: Record<string, QuizRecord>, drills: Record<string, DrillRecord>, challenges: Record<string, ChallengeRecord>, cases: Record<string, CaseRecord>, plans: Record<string, PlanRecord>, lab: Record<string, LabRecord>, practice: Record<string, PracticeRecord> }} Progress */
 
 /** @returns {Progress} */
@@ -171,6 +179,9 @@ export function validRows(found, complain = () => {}) {
       answer: String(row.answer).slice(0, 60),
       streak: row.streak === null ? null : Math.floor(count(row.streak)),
       at: count(row.at),
+      ...(typeof row.text === "string" && { text: row.text.slice(0, 60) }),
+      ...(typeof row.hard === "boolean" && { hard: row.hard }),
+      ...(typeof row.mastered === "boolean" && { mastered: row.mastered }),
     })),
     plans: table("plans", ID, (row) =>
       row.date === null || isDate(row.date)

@@ -72,28 +72,74 @@ export function stepRecord(progress, key) {
   return (progress.steps[key] ??= { done: false, tries: 0, hints: 0, prediction: null, seen: 0, at: 0 });
 }
 
+/** A step that a lesson gained, with the `rev` that added it. @typedef {{ id: string, title: string, rev: number }} AddedStep */
+
+/**
+ * @typedef {object} Summary
+ * @property {string[]} done
+ * @property {number} at the time of the last change
+ * @property {boolean} isUpdated true until the learner has seen this `rev`
+ * @property {boolean} isFinished true if all steps are done, or all that an earlier `rev` had
+ * @property {AddedStep[]} news the steps that a finished lesson has gained, until they're done
+ * @property {string | undefined} stoppedAt the step that the learner opened last
+ */
+
 /**
  * Sum up a lesson's progress. A step counts under any `rev`, and so do the former steps that it replaced.
  * @param {Progress} progress
- * @param {{ id: string, rev: string, steps: string[], formerly: Record<string, string> }} lesson `formerly` leads from a former `lesson/step` to its step here
- * @returns {{ done: string[], at: number, isUpdated: boolean }} `isUpdated` is true until the learner has seen this `rev`
+ * @param {{ id: string, rev: string, steps: string[], formerly: Record<string, string>, added?: AddedStep[] }} lesson `formerly` leads from a former `lesson/step` to its step here
+ * @returns {Summary}
  */
-export function summaryOf(progress, { id, rev, steps, formerly }) {
+export function summaryOf(progress, { id, rev, steps, formerly, added = [] }) {
   const rows = Object.entries(progress.steps).flatMap(([key, record]) => {
     const [name, itsRev] = key.split("@");
     const [lesson, step] = name.split("/");
     const isOwn = lesson === id && steps.includes(step);
     if (!isOwn && !(name in formerly)) return [];
-    const at = lesson === id ? record.at : 0; // Nobody continues with a lesson that they've never opened.
-    return [{ ...record, at, step: isOwn ? step : formerly[name], isCurrent: isOwn && itsRev === rev }];
+    // Nobody continues with a lesson that they've never opened, or has finished it.
+    const own = lesson === id ? { rev: Number(itsRev) } : { rev: Infinity, at: 0, seen: 0 };
+    return [{ ...record, ...own, step: isOwn ? step : formerly[name], isCurrent: isOwn && itsRev === rev }];
   });
-  const done = steps.filter((step) => rows.some((row) => row.step === step && row.done));
+  const isDoneBy = (/** @type {string} */ step, /** @type {number} */ itsRev) =>
+    rows.some((row) => row.step === step && row.done && row.rev <= itsRev);
+  const wasFinishedAt = (/** @type {number} */ itsRev) =>
+    steps.every(
+      (step) => isDoneBy(step, itsRev) || added.some((each) => each.id === step && each.rev > itsRev),
+    );
+  const done = steps.filter((step) => isDoneBy(step, Infinity));
+  const isFinished = rows.some((row) => wasFinishedAt(row.rev)) || done.length === steps.length;
+  // A step that asks for nothing is done at the moment when a later one opens.
+  const visits = rows
+    .filter(({ seen }) => seen > 0)
+    .sort((a, b) => a.at - b.at || steps.indexOf(a.step) - steps.indexOf(b.step));
   return {
     done,
     at: Math.max(0, ...rows.map(({ at }) => at)),
     isUpdated: done.length > 0 && !rows.some(({ isCurrent }) => isCurrent),
+    isFinished,
+    news: isFinished ? added.filter((step) => !done.includes(step.id)) : [],
+    stoppedAt: visits.at(-1)?.step,
   };
 }
+
+/**
+ * Return the step at which a lesson opens: where the learner stopped. If that's the end of a finished lesson,
+ * it's the first new step, or else none.
+ * @param {Summary} summary @param {string[]} steps @returns {string | undefined}
+ */
+export function stepToResume({ isFinished, isUpdated, news, stoppedAt }, steps) {
+  return isFinished && (isUpdated || stoppedAt === steps.at(-1)) ? news[0]?.id : stoppedAt;
+}
+
+/** Return the first step that's left to do, from the one where the learner stopped. @param {Summary} summary @param {string[]} steps */
+export function stepToContinue({ done, stoppedAt }, steps) {
+  const ahead = steps.slice(Math.max(0, steps.indexOf(stoppedAt ?? "")));
+  return [...ahead, ...steps].find((step) => !done.includes(step));
+}
+
+/** Name a finished lesson's new steps. @param {AddedStep[]} news */
+export const newsWords = (news) =>
+  `${news.length === 1 ? "new step" : "new steps"}: ${news.map(({ title }) => `“${title}”`).join(", ")}`;
 
 // --- quiz questions ---------------------------------------------------------------------------------
 

@@ -8,7 +8,16 @@ import { countOwnWords, forgetOwnWords } from "./own-words.js";
 import { offerPaths } from "./path-choice.js";
 import { withLanguage } from "./questions.js";
 import { decoded, exported, imported } from "../learner/progress-file.js";
-import { NEWER_VERSION, bestOf, fromNewerVersion, isEmpty, load, summaryOf } from "../learner/progress.js";
+import {
+  NEWER_VERSION,
+  bestOf,
+  fromNewerVersion,
+  isEmpty,
+  load,
+  newsWords,
+  stepToContinue,
+  summaryOf,
+} from "../learner/progress.js";
 import { offerReview } from "./review.js";
 
 const kind = document.body.dataset.page ?? "lessons";
@@ -26,10 +35,12 @@ function showProgress() {
   let latest = null;
   const isOnPath = new URLSearchParams(location.search).has("path");
   for (const [place, entry] of entries.entries()) {
-    const { entry: id = "", rev = "1", steps: names = "", formerly = "{}" } = entry.dataset;
+    const { entry: id = "", rev = "1", steps: names = "", formerly = "{}", added = "[]" } = entry.dataset;
     const steps = names.split(" ");
-    const { done, at, isUpdated } = summaryOf(progress, { id, rev, steps, formerly: JSON.parse(formerly) });
-    const open = steps.find((step) => !done.includes(step));
+    const lesson = { id, rev, steps, formerly: JSON.parse(formerly), added: JSON.parse(added) };
+    const summary = summaryOf(progress, lesson);
+    const { done, at, isUpdated, isFinished, news } = summary;
+    const open = isFinished ? undefined : stepToContinue(summary, steps);
     entry.dataset.state = open === undefined ? "done" : done.length > 0 ? "begun" : "";
     entry.dataset.done = done.join(" ");
     const says = entry.querySelector(".entry-progress");
@@ -38,7 +49,7 @@ function showProgress() {
     const begun = kind === "interview" ? "started" : `${done.length} of ${steps.length} done`;
     const facts = [
       open === undefined ? "✓ done" : done.length > 0 && begun,
-      isUpdated && "updated since then",
+      news.length > 0 ? newsWords(news) : isUpdated && "updated since then",
       drill && `scored ${drill.score} of ${drill.of}`,
     ];
     if (entry.dataset.par !== undefined) showBest(entry, bestOf(progress, id, rev), done.length > 0);

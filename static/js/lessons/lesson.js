@@ -7,6 +7,7 @@ import { byId, isConfirmed } from "../core/dom.js";
 import { keptInTab } from "../core/kept.js";
 import { Controls } from "../panels/controls.js";
 import { Limits } from "./controls.js";
+import { EarlierVisits } from "./earlier-visits.js";
 import { drawExperiments, drawPlayed } from "./experiments.js";
 import { drawExplains } from "./explains.js";
 import { drawItems } from "./items.js";
@@ -72,6 +73,7 @@ export class LessonPanel {
     /** @type {PagePlan} */
     this.plan = JSON.parse(this.root.dataset.plan ?? "");
     this.steps = /** @type {HTMLElement[]} */ ([...this.root.querySelectorAll(".step")]);
+    this.earlier = new EarlierVisits(this);
     for (const root of this.root.querySelectorAll("[data-question]")) {
       const question = new Question(
         /** @type {HTMLElement} */ (root),
@@ -314,7 +316,10 @@ export class LessonPanel {
   #arrive(lesson) {
     this.#isAsked = true;
     if (fromNewerVersion()) this.page.say(NEWER_VERSION);
-    const request = this.#opening();
+    // A room that's still in this lesson knows the learner's step best, such as after *Start over*.
+    const request = this.#opening(
+      this.root.dataset.step || (lesson === null ? this.earlier.step : undefined),
+    );
     const isOtherStep = request.step !== undefined && request.step !== lesson?.step;
     if (lesson !== null && !isOtherStep && (lesson.language ?? undefined) === this.language) return;
     if (isOtherStep) this.#leftStep = lesson?.step;
@@ -333,7 +338,9 @@ export class LessonPanel {
     if (isOpening) this.#showStep(lesson.step);
     const { current } = this;
     const { element } = current;
-    drawBar(this, lesson);
+    const ticks = this.earlier.ticks(lesson);
+    drawBar(this, lesson.step, ticks.done);
+    if (isOpening) this.earlier.drawNews();
     document.body.toggleAttribute("data-film", lesson.playing !== null || this.isReplaying);
     // A question's task needs the controls.
     const needsControls = isInterview && current.has_task && !lesson.place?.startsWith("item:");
@@ -355,7 +362,7 @@ export class LessonPanel {
     drawExplains(this, lesson);
     if (current.has_task) drawTask(element, lesson);
     drawPlayed(element, isInterview ? null : lesson.playing);
-    drawFoot(this, lesson, isOpening);
+    drawFoot(this, lesson, ticks, isOpening);
     this.drawMore(lesson);
     drawTools(element);
     void this.#drawProof(element, lesson);

@@ -6,7 +6,7 @@ import { load, update } from "../learner/progress.js";
 import { LessonPanel } from "./lesson.js";
 import { reveal } from "./reveal.js";
 
-const { practice: kind = "", explained = "[]", numbersMax } = document.body.dataset;
+const { practice: kind = "", explained = "[]", hardCase = "", numbersMax } = document.body.dataset;
 /** False in a homework or a frame, which keep to the questions that they were given. */
 const isOwnPage = numbersMax !== undefined;
 const BUSY = "Couldn’t find the cause right now. Ask again in a moment.";
@@ -15,17 +15,19 @@ const KEPT = "section div span label input button h2 id class role type name hid
 
 /** @param {string} step such as `q17` */
 const numberOf = (step) => Number(step.slice(1));
-/** @param {number} after */
-const unanswered = (after) => nextNumber(load(), kind, after, Number(numbersMax));
+/** @param {number} after @param {number[]} [hardNumbers] */
+const unanswered = (after, hardNumbers) => nextNumber(load(), kind, after, Number(numbersMax), hardNumbers);
 
 class PracticePanel extends LessonPanel {
   remembersSteps = false;
   #streak = make("p.streak", { role: "status" });
+  #needs = make("p.hint.needs", { role: "status" });
   #causes = make("div.prose.causes", { role: "status" });
   #after = make(
     "div.after-practice",
     this.#streak,
     makeButton("Why?", () => void this.#explain()),
+    this.#needs,
     this.#causes,
   );
 
@@ -60,7 +62,8 @@ class PracticePanel extends LessonPanel {
   }
 
   async next() {
-    if (this.#leadsToAnother) location.search = `n=${unanswered(numberOf(this.current.id))}`;
+    if (this.#leadsToAnother)
+      location.search = `n=${unanswered(numberOf(this.current.id), this.plan.hard_numbers)}`;
     else await super.next();
   }
 
@@ -72,16 +75,20 @@ class PracticePanel extends LessonPanel {
   /** @param {LessonState} lesson */
   drawMore({ step, questions, playing, has_played }) {
     const { answer, open, result } = questions[step];
-    if (answer !== null && !open)
-      update((progress) =>
-        noteAnswer(progress, kind, numberOf(step), String(answer), result?.correct, Date.now()),
-      );
     const question = this.questions.get(step)?.root;
+    if (answer !== null && !open) {
+      const text = question?.querySelector(`[data-option="${answer}"] .text`)?.textContent ?? "";
+      const given = { answer: String(answer), text, hard: this.plan.hard_numbers.includes(numberOf(step)) };
+      update((progress) => noteAnswer(progress, kind, numberOf(step), given, result?.correct, Date.now()));
+    }
     const isMoved = this.#after.previousElementSibling !== question;
     if (isMoved) question?.after(this.#after);
     if (isMoved || playing !== null) this.#causes.replaceChildren();
     this.#after.hidden = result === null || playing !== null || !has_played;
-    setText(this.#streak, result === null ? "" : masteryOf(load(), kind).says);
+    const mastery = result === null ? null : masteryOf(load(), kind, hardCase);
+    setText(this.#streak, mastery?.says ?? "");
+    // A homework or a frame has no further question to offer.
+    setText(this.#needs, isOwnPage ? (mastery?.needs ?? "") : "");
     // Exploring would show the answer.
     for (const id of ["explore", "restore"]) byId(id).classList.toggle("locked-away", result === null);
     if (this.#leadsToAnother) setText(byId("go-on"), "Another one like this →");

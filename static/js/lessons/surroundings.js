@@ -7,8 +7,8 @@ import { reveal } from "./reveal.js";
 
 const button = (/** @type {string} */ id) => /** @type {HTMLButtonElement} */ (byId(id));
 
-/** @param {LessonPanel} panel @param {LessonState} lesson */
-export function drawBar({ root }, { done, step }) {
+/** @param {LessonPanel} panel @param {string} step @param {string[]} done */
+export function drawBar({ root }, step, done) {
   for (const link of root.querySelectorAll("[data-to]")) {
     const id = link.getAttribute("data-to") ?? "";
     link.className = done.includes(id) ? "done" : "";
@@ -47,8 +47,12 @@ function placeWords({ current, questions }, { place, playing }) {
   return isAside ? "This is the experiment’s cluster." : "";
 }
 
-/** @param {LessonPanel} panel @param {LessonState} lesson @param {boolean} isOpening true if the step has just appeared */
-export function drawFoot({ current, plan, root, isNew }, lesson, isOpening) {
+/**
+ * @param {LessonPanel} panel @param {LessonState} lesson
+ * @param {{ done: string[], isFinished: boolean }} ticks with those of earlier visits
+ * @param {boolean} isOpening true if the step has just appeared
+ */
+export function drawFoot({ current, plan, root, isNew }, lesson, ticks, isOpening) {
   const { kind, done, challenge, goal, playing, place } = lesson;
   const isLast = current.place === plan.steps.length - 1;
   const isDone = done.includes(current.id);
@@ -58,10 +62,10 @@ export function drawFoot({ current, plan, root, isNew }, lesson, isOpening) {
   const go = button("go-on");
   go.hidden = isLast && "framed" in document.body.dataset;
   go.classList.toggle("primary", isDone);
-  if (!isLast) go.textContent = isDone ? "Next →" : "Skip →";
+  if (!isLast) go.textContent = ticks.done.includes(current.id) ? "Next →" : "Skip →";
   else go.textContent = root.dataset.next ? `Next ${kind === "interview" ? "question" : kind} →` : "Finish";
   const isAgain = challenge !== null && challenge.par !== null && goal?.reached !== true;
-  const isOver = isLast && !isAgain && plan.steps.every(({ id }) => done.includes(id));
+  const isOver = isLast && !isAgain && ticks.isFinished;
   // A summary is read from the top, and so is the report that ends an outage.
   if (isOver && !isOpening && !["challenge", "outage"].includes(kind) && byId("finish").hidden)
     reveal(byId("finish"));

@@ -36,6 +36,7 @@ def test_three_right_in_a_row_master_a_kind(learner: Learner) -> None:
     answer(learner, "ok-wait", 2, is_right=True)
     page.reload()
     expect(streak).to_have_text("1 of 3 right in a row", timeout=LONG_MS)
+    expect(page.locator(".needs")).to_contain_text("needs one in which a dead follower")
     for seed in (3, 4):
         learner.press(page.get_by_role("button", name="Another one like this"))
         answer(learner, "ok-wait", seed, is_right=True)
