@@ -53,6 +53,11 @@ const stage = new Stage(
   },
 );
 const { painter } = stage;
+// The playground's grid measures the box at its least height first. A picture that followed that would be laid out twice for each new sentence.
+if (isPlayground)
+  new ResizeObserver(([{ contentRect }]) =>
+    stage.host.style.setProperty("--box-height", `${contentRect.height}px`),
+  ).observe(stage.host);
 /** @type {{ change(): void }[]} */
 const panels = [];
 let wordsAtMs = 0;
