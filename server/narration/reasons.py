@@ -36,7 +36,7 @@ _VACANCIES = {
     "election": "{none} until one is elected",
     "by hand": "{none} until you time out a node that can win",
     "candidate": "{none} yet: the vote on {needs} [isn't|wasn't] over",
-    "tie": "{none} yet: the vote [is|was] a tie between {needs}",
+    "tie": "{none} yet: [it's|it was] a tie between {needs}",
     "elections fail": "{none} yet: one election after another [has|had] failed",
     "hand-over": "{none} yet: {needs} [hasn't|hadn't] taken over",
     "no majority": "{none}, and no node [can|could] reach the {needed} votes it takes to elect one",

@@ -141,31 +141,44 @@ def test_stages_on_one_page_keep_their_own_looks_and_systems(visitor: Visitor) -
     assert re.fullmatch(r"x=1 OK at \d\.\d\d s", full["says"])
 
 
+NOTE_TIP = """() => {
+  const tip = document.querySelector('.legend');
+  const isCovered = (each) => {
+    const [own, other] = [tip, each].map((element) => element.getBoundingClientRect());
+    return other.width > 0 && own.left < other.right && own.right > other.left
+      && own.top < other.bottom && own.bottom > other.top;
+  };
+  new MutationObserver(() => {
+    const parts = [...document.querySelectorAll('#diagram :is(.node, .cell, .link .box, .still text)')];
+    if (!tip.hidden) window.said ??= [tip.textContent, parts.filter(isCovered).length];
+  }).observe(tip, { attributes: true });
+}"""
+"""JavaScript that notes the first tip, which leaves by itself, and how many parts of the picture it covers."""
+
+
 def test_a_mark_is_explained_once_and_then_on_request(visitor: Visitor) -> None:
-    """A tip stands by a mark that's there. Afterwards, hovering explains it again."""
-    page = visitor.page
+    """A tip comes when its mark decides something, and covers nothing on a phone. Hovering repeats it."""
+    page, ring = visitor.page, "Ring: the election timer. Each heartbeat refills it."
     tip = page.locator(".legend")
     expect(page.locator(".click-hint")).to_be_visible()
     expect(tip).to_be_hidden()
-    # The tip leaves by itself, so note what it said and what was drawn at that moment.
-    page.evaluate("""() => {
-      const tip = document.querySelector('.legend');
-      new MutationObserver(() => {
-        if (!tip.hidden) window.said ??= [tip.textContent, document.querySelectorAll('.cell.flushed').length];
-      }).observe(tip, { attributes: true });
-    }""")
-    visitor.say("set latency 200ms")
-    until(page, lambda: page.evaluate("window.said"))
-    assert page.evaluate("window.said") == ["Solid outline: on disk.", 3]
-    assert ".cell.flushed" in page.evaluate("localStorage['marks-explained']")
+    page.evaluate(NOTE_TIP)
+    visitor.say("set election-timeout-max 60s", "set election-timeout-min 59s")
+    page.set_viewport_size({"width": 390, "height": 664})
+    visitor.command("kill B", "kill C", "restart B", "restart C", "kill A")  # Their timers start anew.
+    visitor.request("playback", action="hurry")
+    until(page, lambda: page.evaluate("localStorage['marks-explained']"))
+    assert page.evaluate("window.said") == [ring, 0]
+    assert page.evaluate("localStorage['marks-explained']") == ".ring"
+    page.set_viewport_size({"width": 1280, "height": 800})
     visitor.hold()
     visitor.show_every_mark()
     visitor.cell("B", "x=1").hover()
     expect(page.locator("#provenance")).to_contain_text("Tick: committed.")
-    expect(page.locator("#provenance")).not_to_contain_text("empty entry")
+    expect(page.locator("#provenance")).not_to_contain_text("Empty entry")
     expect(tip).to_be_hidden()
     visitor.node("B").hover()
-    expect(tip).to_contain_text("Ring: the election timer. Each heartbeat refills it.")
+    expect(tip).to_contain_text(ring)
 
 
 MEANT = """(id) => {

@@ -19,6 +19,8 @@ WATCH = """() => {
     const messages = [...document.querySelectorAll('#diagram .message')]
       .filter((message) => message.getBoundingClientRect().width > 0)
       .map((message) => message.getAttribute('transform')).join();
+    const sentence = document.getElementById('narration-text');
+    if (hasCaption && getComputedStyle(sentence).clipPath === 'none') window.repeated = sentence.textContent;
     window.pictures.push([hasCaption ? bubble.textContent : '', messages,
       parseFloat(document.getElementById('time').textContent)]);
     requestAnimationFrame(look);
@@ -88,7 +90,7 @@ def captions(visitor: Visitor) -> list[str]:
 
 
 def test_a_write_is_told_hop_by_hop(quiet: Visitor) -> None:
-    """Time slows down during a write, and the narrator repeats the caption. The next write isn't slowed."""
+    """Time slows down during a write, and each sentence stands in one place. The next write isn't slowed."""
     page = quiet.page
     page.evaluate(LISTEN)
     page.evaluate(WATCH)
@@ -96,8 +98,12 @@ def test_a_write_is_told_hop_by_hop(quiet: Visitor) -> None:
     texts = page.evaluate("window.texts")
     assert "You ask A to write x=2." in " ".join(texts["spoken"])
     assert "A says OK without waiting for B and C." in texts["narration-text"]
+    assert page.evaluate("window.repeated") is None
     assert any(pace.startswith("0.") for pace in texts["pace"])
-    assert captions(quiet)[-1].startswith("You get your OK")
+    assert captions(quiet)[-2:] == [
+        "You get your OK while the copies of x=2 still wait at A.",
+        "Now the copies of x=2 leave A.",
+    ]
     expect(page.locator("#pace")).to_have_text("1×")
     expect(page.locator("#speed")).to_have_value("1")
     page.evaluate(WATCH)
@@ -157,7 +163,7 @@ def test_a_moment_is_replayed_and_scrubbed_through(quiet: Visitor) -> None:
     expect(quiet.button("Play")).to_be_attached()
     expect(page.locator("#time")).to_have_text(end)
     told = captions(quiet)
-    assert told[-1].startswith("You get your OK")
+    assert told[-1] == "Now the copies of x=2 leave A."
     assert told[0] == "You ask A to write x=2."
     times = [time for _, _, time in page.evaluate("window.pictures")]
     began = times.index(min(times))

@@ -151,7 +151,7 @@ def test_a_mistaken_client_is_shown_as_one(quiet: Visitor) -> None:
     quiet.hold()
     quiet.command("kill A")
     expect(
-        quiet.page.get_by_role("button", name="Link client 1 and A, still believes A leads")
+        quiet.page.get_by_role("button", name="Link client 1 and A, still pointed at A")
     ).to_be_attached()
     quiet.write("k", "2")
     expect(quiet.client("1")).to_contain_text("k=2 … A is dead")
@@ -159,7 +159,7 @@ def test_a_mistaken_client_is_shown_as_one(quiet: Visitor) -> None:
     quiet.play()
     expect(quiet.client("1")).to_contain_text("k=2: no answer")
     expect(
-        quiet.page.locator(".link .tag", has_text="still believes A leads").locator("visible=true")
+        quiet.page.locator(".link .tag", has_text="still pointed at A").locator("visible=true")
     ).to_have_count(0)
 
 

@@ -14,7 +14,7 @@ def test_every_voice_calls_it_a_tie() -> None:
     run = played("textbook", TIE)
     statements = {each.text: each.source for each in watch(run, 12_000_000) if "tie" in each.text}
     assert statements.pop("It's a tie: B and C have 1 vote each, and a winner needs 2.") == "standing caption"
-    summary = "C has timed out. There's no leader yet: the vote is a tie between B and C."
+    summary = "C has timed out. There's no leader yet: it's a tie between B and C."
     assert statements.pop(summary) == "summary"
     assert {(text.split(": ")[1], source) for text, source in statements.items()} == {
         ("the vote was a tie between B and C.", "narration")

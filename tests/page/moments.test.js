@@ -118,6 +118,19 @@ test("a chain of cues starts after the last gap; a wait is a gap", () => {
   assert.deepEqual(chainAt(steps, 9_000_000), { fromUs: 4_000_000, untilUs: 5_000_000 });
 });
 
+test("a write is one chain, although its copies wait at the leader", () => {
+  const steps = [
+    step(0, 0, cue(0, 300_000, 0.1)),
+    step(1, 2_000_000, cue(2_000_000, 2_300_000, 0.1)),
+    { sequence: 2, at_us: 2_300_000, name: "copies.queued", patches: [] },
+    step(3, 2_400_000, cue(2_400_000, 2_900_000, 0.1)),
+    { ...step(4, 5_300_000, cue(5_300_000, 5_600_000, 0.1)), name: "copies.released" },
+    step(5, 9_000_000, cue(9_000_000, 9_300_000, 0.1)),
+  ];
+  assert.deepEqual(chainAt(steps, 8_000_000), { fromUs: 2_000_000, untilUs: 5_600_000 });
+  assert.deepEqual(chainAt(steps, 9_900_000), { fromUs: 9_000_000, untilUs: 9_300_000 });
+});
+
 for (const isPlaying of [true, false])
   test(`a replay returns to the present, ${isPlaying ? "which goes on" : "which stays paused"}`, async () => {
     const { store, playback, asked } = pageWith(

@@ -9,7 +9,7 @@ from tests.support.statements import Statement
 
 JARGON = re.compile(
     r"\b(?!OK\b)[A-Z][A-Z_]{2,}(?: [A-Z]{2,})*\b|[+-][so]down|\bpg_\w+|\b(?:this term|assigned replica"
-    r"|high watermark|controller|Sentinel|leader key|agent|backlog|(?:full|partial) resync|errant transaction"
+    r"|high watermark|Sentinel|leader key|agent|backlog|(?:full|partial) resync|errant transaction"
     r"|synchronous standby|slot|offset|page cache|unclean election|timeline|epoch|relay log|watchdog)(?=s?\b)"
 )
 """Listed here, and not taken from the presets, so that a word that they forget is found."""

@@ -83,20 +83,27 @@ const begunBy = ({ patches }) =>
 
 /**
  * Return the latest chain of cues without a gap that had begun by a time. Cues in which time doesn't slow
- * down are waits, so they count as gaps.
+ * down are waits, so they count as gaps. The time that a write's copies wait at the leader is no gap.
  * @param {Step[]} steps @param {number} us @returns {{ fromUs: number, untilUs: number } | null}
  */
 export function chainAt(steps, us) {
   /** @type {{ fromUs: number, untilUs: number } | null} */
   let chain = null;
+  let areCopiesWaiting = false;
   for (let position = firstAfter(steps, us) - 1; position >= 0; position--) {
+    const { name, at_us } = steps[position];
+    if (name === "copies.released") areCopiesWaiting = (chain?.fromUs ?? at_us) - at_us <= CHAIN_GAP_US;
+    if (name === "copies.queued" && areCopiesWaiting) {
+      areCopiesWaiting = false;
+      if (chain !== null) chain.fromUs = at_us;
+    }
     let cue = begunBy(steps[position]) ?? null;
     const fromUs = cue?.from_us ?? 0;
     let untilUs = 0;
     for (; cue !== null && cue.rate <= 1; cue = cue.then) untilUs = cue.until_us;
     if (untilUs <= fromUs) continue;
     if (chain === null) chain = { fromUs, untilUs };
-    else if (chain.fromUs - untilUs > CHAIN_GAP_US) break;
+    else if (chain.fromUs - untilUs > CHAIN_GAP_US && !areCopiesWaiting) break;
     chain.fromUs = fromUs;
   }
   return chain;

@@ -79,11 +79,7 @@ export function linkOf(state, layout, client) {
   const { isCut, tag } = troubleBetween(state, layout.look, client, node);
   const isWrong = knows === node && isMistaken(state, knows);
   const belief =
-    !isWrong || layout.look.isPlain
-      ? ""
-      : layout.isNarrow
-        ? `still trusts ${node}`
-        : `still believes ${node} leads`;
+    !isWrong || layout.look.isPlain ? "" : `${layout.isNarrow ? "" : "still "}pointed at ${node}`;
   // A request passes the label's place, so good news waits until the client has its answer.
   const address = isWrong || !isPending ? addressWords(state, layout.look, client) : "";
   return {
@@ -214,7 +210,7 @@ function belief(state, id) {
     knows: [knows],
     last,
   } = state.clients[id];
-  return last === null || !isMistaken(state, knows) ? "" : `, still believes ${knows} leads`;
+  return last === null || !isMistaken(state, knows) ? "" : `, still pointed at ${knows}`;
 }
 
 /** Describe briefly why an OK is still pending: `C (dead)`, `B or C`, `2 of B, C, D`. Empty if nothing holds it up. @param {ClusterState} state @param {Operation} operation */

@@ -1,22 +1,35 @@
 /**
- * Explains the diagram one thing at a time: a mark when it first appears, whatever is pointed at or focused,
+ * Explains the diagram one thing at a time: a mark when it first decides something, whatever is pointed at or focused,
  * and in the playground that nodes and wires can be clicked.
  */
 import { loadStyles, make } from "../core/dom.js";
 import { kept } from "../core/kept.js";
+import { isDeciding } from "./deciding.js";
+import { freePlace, touches } from "./free-place.js";
 import { hubAt, hubWidth, laneY } from "./layout.js";
 import { speakersOf } from "./lanes.js";
 import { isDrawn, MARKS, meaningsOf } from "./marks.js";
 
 await loadStyles(new URL("../../css/diagram/legend.css", import.meta.url));
 
+/** @typedef {{ element: Element, selector: string, isAsked: boolean }} Subject `isAsked` if it's pointed at or focused */
+
 /** How long an explanation stays, and how long it is until the next one. */
 const SHOWN_MS = 5000;
 const PAUSE_MS = 10_000;
+/** A tip that had to give way sooner than this comes again. */
+const READ_MS = 1500;
 /** How long the picture has to be without a caption first. */
 const QUIET_MS = 1200;
-/** How far from its mark a tip may stand. */
-const GAPS = [6, 18, 30, 44, 60, 78, 98];
+/** The widths at which a tip is tried, in pixels. A narrow one has more lines, but fits between two nodes. */
+const WIDTHS = [420, 260, 180];
+/** A tip at a narrower width has to be this much nearer to its mark. */
+const NEARER = 60;
+/** What a tip never covers. Votes and copies travel on the wires. */
+const KEPT_CLEAR = [
+  ".node, .ring, .client, .actor, .unsent, .cell, .rows, .log",
+  ".hub, .link .box, .wire, .message:not(.wordless), .still text, .click-hint span",
+].join();
 const STORED_AS = "marks-explained";
 /** Stored among the explained marks once a node or a wire has been clicked. */
 const HINT = "hint";
@@ -33,11 +46,10 @@ export function explainMarks(tip, page) {
 class Legend {
   /** The marks that this browser has had explained. @type {Set<string>} */
   known = new Set(kept.get(STORED_AS)?.split(","));
-  /** The mark that the tip stands by, and the selector that it must keep matching. @type {{ element: Element, selector: string } | null} */
+  /** The mark that the tip stands by, and the selector that it must keep matching. @type {Subject | null} */
   #subject = null;
-  /** The layout for which the tip's side was chosen. @type {import("./layout.js").Layout | null} */
+  /** The layout for which the tip's place was chosen. @type {import("./layout.js").Layout | null} */
   #layout = null;
-  #side = { isAbove: false, gap: GAPS[0] };
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
 
@@ -70,19 +82,31 @@ class Legend {
 
   #introduce() {
     const { host, view } = this.page.stage;
-    if (view?.cue || this.#subject || document.querySelector(":popover-open, .provenance:not([hidden])"))
+    if (
+      !view ||
+      view.cue ||
+      this.#subject ||
+      document.querySelector(":popover-open, .provenance:not([hidden])")
+    )
       return this.#wait(QUIET_MS);
     for (const [selector, words] of MARKS) {
-      if (this.known.has(selector) || selector.startsWith(".message")) continue; // A tip can't follow a message.
+      if (this.known.has(selector) || !isDeciding(selector, view.state)) continue;
       const element = [...host.querySelectorAll(selector)].findLast(isInSight);
       if (!element) continue;
-      this.#show(element, selector, [words]);
+      this.#show({ element, selector, isAsked: false }, [words]);
+      if (this.#subject === null) continue; // There's no room for it now.
       if (!this.tip.checkVisibility()) return this.#hide(); // This page explains its own marks.
-      this.learn(selector);
-      this.#timer = setTimeout(() => this.#wait(PAUSE_MS), SHOWN_MS);
+      this.#timer = setTimeout(() => this.#finish(selector), READ_MS);
       return;
     }
     this.#timer = setTimeout(() => this.#introduce(), QUIET_MS);
+  }
+
+  /** Count a mark as explained if its tip has stayed long enough to be read. @param {string} selector */
+  #finish(selector) {
+    if (this.#subject?.selector !== selector) return this.#introduce();
+    this.learn(selector);
+    this.#timer = setTimeout(() => this.#wait(PAUSE_MS), SHOWN_MS - READ_MS);
   }
 
   /** @param {EventTarget | null} target @param {boolean} isFocus */
@@ -97,32 +121,44 @@ class Legend {
     const own = figure.matches(".node") ? `[data-ring="${id}"]${isFocus ? `, [data-log="${id}"]` : ""}` : "";
     const lines = meaningsOf([figure, ...(own ? this.page.stage.host.querySelectorAll(own) : [])]);
     if (lines.length === 0) return this.#hide();
-    this.#show(figure, `[class="${figure.getAttribute("class")}"]`, lines);
+    this.#show(
+      { element: figure, selector: `[class="${figure.getAttribute("class")}"]`, isAsked: true },
+      lines,
+    );
   }
 
-  /** @param {Element} element @param {string} selector @param {string[]} lines */
-  #show(element, selector, lines) {
-    this.#subject = { element, selector };
+  /** @param {Subject} subject @param {string[]} lines */
+  #show(subject, lines) {
+    this.#subject = subject;
     this.tip.replaceChildren(...lines.map((line) => make("p", line)));
     this.tip.hidden = false;
-    this.#chooseSide(element);
+    this.#place(subject);
   }
 
-  /** Stand as near to a mark as the tip can without covering a text, or else where it covers fewest. @param {Element} element */
-  #chooseSide(element) {
+  /** Stand in the free place that's nearest to the mark. Without one, only a tip that was asked for is shown. @param {Subject} subject */
+  #place({ element, isAsked }) {
     const { layout, host } = this.page.stage;
+    const { tip } = this;
+    const [mark, frame, taken] = [boxOf(element), frameOf(host), takenIn(host)];
     this.#layout = layout;
-    const texts = textBoxes(host);
-    const sides = element.closest(".link") ? [true, false] : [false, true];
-    let fewest = Infinity;
-    let best = { isAbove: sides[0], gap: GAPS[0] };
-    for (const place of GAPS.flatMap((gap) => sides.map((isAbove) => ({ isAbove, gap })))) {
-      this.#place(element, place);
-      const covered = coveredBy(this.tip, texts);
-      if (covered < fewest) [best, fewest] = [place, covered];
-      if (covered === 0) break;
+    let best = null;
+    for (const widthMax of WIDTHS) {
+      tip.style.setProperty("--width", `${widthMax}px`);
+      const place = freePlace(tip.getBoundingClientRect(), mark, frame, taken);
+      if (place && (best === null || place.distance + NEARER < best.distance)) best = { ...place, widthMax };
     }
-    this.#place(element, (this.#side = best));
+    if (best === null && !isAsked) return this.#hide();
+    tip.style.setProperty("--width", `${best?.widthMax ?? WIDTHS[0]}px`);
+    // As a last resort, it stands below the picture.
+    tip.style.left = `${best?.left ?? (frame.left + frame.right - tip.offsetWidth) / 2}px`;
+    tip.style.top = `${best?.top ?? frame.bottom}px`;
+    this.#outline(mark);
+  }
+
+  /** Put the tip's outline around its mark. @param {DOMRect} mark */
+  #outline({ left, top, width, height }) {
+    for (const [name, pixels] of Object.entries({ left, top, width, height }))
+      this.tip.style.setProperty(`--mark-${name}`, `${pixels}px`);
   }
 
   #hide() {
@@ -130,49 +166,35 @@ class Legend {
     this.tip.hidden = true;
   }
 
-  /** Stay with the mark, but give way to a caption, and never explain a mark that has gone. */
+  /** Stay with the mark, but give way to a caption or a new figure, and never explain a mark that has gone. */
   #follow() {
     if (this.#subject === null) return;
     const { element, selector } = this.#subject;
-    const isThere = element.matches(selector) && isInSight(element);
-    if (!isThere || this.page.stage.view?.cue) this.#hide();
-    else if (this.page.stage.layout === this.#layout) this.#place(element);
-    else this.#chooseSide(element);
-  }
-
-  /** Stand below the mark, or above it. @param {Element} element */
-  #place(element, { isAbove, gap } = this.#side) {
-    const mark = (element.closest(".cell") ?? element).getBoundingClientRect();
-    const frame = this.page.stage.host.getBoundingClientRect();
-    const { offsetWidth: width, offsetHeight: height, style } = this.tip;
-    const centre = mark.left + mark.width / 2;
-    const left = Math.max(frame.left + 4, Math.min(centre - width / 2, frame.right - width - 4));
-    this.tip.classList.toggle("above", isAbove);
-    style.left = `${left}px`;
-    style.top = `${isAbove ? mark.top - height - gap : mark.bottom + gap}px`;
-    style.setProperty("--gap", `${gap}px`);
-    style.setProperty("--tail", `${centre - left}px`);
+    const { host, layout, view } = this.page.stage;
+    if (!element.matches(selector) || !isInSight(element) || view?.cue) return this.#hide();
+    const tip = this.tip.getBoundingClientRect();
+    if (layout !== this.#layout || takenIn(host).some((box) => touches(tip, box))) this.#place(this.#subject);
+    else this.#outline(boxOf(element));
   }
 }
 
 /** Return whether a mark is drawn, and not in a part that a low box leaves out. @param {Element} mark */
 const isInSight = (mark) => isDrawn(mark) && mark.checkVisibility({ opacityProperty: true });
 
-/** Return the places of the texts in and below the picture. @param {Element} host */
-const textBoxes = (host) =>
-  [...host.querySelectorAll(".still text, .hub text"), ...document.querySelectorAll(".narration > *")].map(
-    (text) => text.getBoundingClientRect(),
-  );
+/** @param {Element} mark */
+const boxOf = (mark) => (mark.closest(".cell") ?? mark).getBoundingClientRect();
 
-/** Return how many texts an element covers where it stands. @param {Element} element @param {DOMRect[]} texts */
-function coveredBy(element, texts) {
-  const { left, right, top, bottom } = element.getBoundingClientRect();
-  if (top < 0 || bottom > innerHeight) return Infinity;
-  // A line's box is taller than its letters.
-  return texts.filter(
-    (box) => box.left < right && box.right > left && box.top + 3 < bottom && box.bottom - 3 > top,
-  ).length;
+/** Return the part of the picture that's in the window. @param {Element} host */
+function frameOf(host) {
+  const { left, top, right, bottom } = host.getBoundingClientRect();
+  return { left, right, top: Math.max(0, top), bottom: Math.min(innerHeight, bottom) };
 }
+
+/** Return the places of all that a tip mustn't cover. @param {Element} host */
+const takenIn = (host) =>
+  [...host.querySelectorAll(KEPT_CLEAR)]
+    .map((each) => each.getBoundingClientRect())
+    .filter(({ width }) => width > 0);
 
 /** Say that nodes and wires can be clicked, until one has been. @param {Page} page @param {() => void} done */
 function offerHint({ stage, store }, done) {

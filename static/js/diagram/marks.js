@@ -1,4 +1,4 @@
-/** The meaning of each mark on the diagram. Help draws them all, and `legend.js` explains them where they appear. */
+/** The meaning of each mark on the diagram. Help draws them all, and `legend.js` explains each when it first decides something. */
 
 /** Each mark's CSS selector and explanation. Of several new marks, the earlier one is explained first. */
 export const MARKS = Object.entries({
@@ -8,7 +8,7 @@ export const MARKS = Object.entries({
   ".errant": "Errant: the leader doesn’t have this transaction.",
   ".cell.lost": "Red entry: the client was told OK, but the write is lost.",
   ".node .term.usual": "Term: the number of the latest election that this node knows of.",
-  ".cell.noop": "“–”: a new leader’s empty entry.",
+  ".cell.noop": "Empty entry: a new leader begins with one. It holds no write.",
   ".cell.recycled": "No outline: recycled. The data is still there, but no follower can get this entry.",
   ".cell.received": "Dashed outline: only in memory.",
   ".cell.flushed:not(.recycled)": "Solid outline: on disk.",

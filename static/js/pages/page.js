@@ -323,13 +323,13 @@ function paint(atMs) {
   const isSecret = stage.look.losses === "hidden" && cue?.tone === "bad";
   const caption = cue === null || isBrief(cue) || isSecret ? null : cue;
   const told = caption !== null && isHere(caption, state) ? caption : null;
-  narrator.tell(state, caption);
   const shown = told !== null && stillness.matches ? stillOf(state, told) : { state, timeUs };
   const { selected, isPlaying } = page;
   stage.set({ isOverview: store.showsAll });
   if (page.still) stage.draw(stillView(page.still));
   else if (store.showsAll) stage.draw({ state: /** @type {ClusterState} */ (whole), timeUs, isPlaying });
   else stage.draw({ ...shown, selected, cue: told, isPlaying });
+  narrator.tell(state, caption);
   if (!page.isPlaying || atMs - wordsAtMs >= WORDS_EVERY_MS) {
     wordsAtMs = atMs;
     const rate = store.rateIn(cueAt(paceOf(state), timeUs));

@@ -116,7 +116,7 @@ function why(page, path, isTold) {
 /** Describe a client's outdated belief about who leads. @param {ClusterState} state @param {string} client */
 function beliefOf(state, client) {
   const { knows: [knows] = [null], last = null } = state.clients[client] ?? {};
-  return last === null || !isMistaken(state, knows) ? "" : ` · still believes ${knows} leads`;
+  return last === null || !isMistaken(state, knows) ? "" : ` · still pointed at ${knows}`;
 }
 
 /** @param {string} client @param {ClusterState} state @returns {Action[]} @param {Page} page */

@@ -1,6 +1,7 @@
 /**
- * The narrator: the sentence below the picture, and what a screen reader announces. It's the diagram's caption
- * while there is one, and otherwise the server's summary of what was last done.
+ * The narrator: the sentence below the picture, and what a screen reader announces. It's the caption while there
+ * is one, and otherwise the server's summary of what was last done. A caption that the picture shows in a bubble
+ * is only spoken.
  */
 import { announce } from "../core/announcer.js";
 import { byId, make } from "../core/dom.js";
@@ -12,6 +13,8 @@ import { sentenceOf } from "../diagram/wording.js";
 const SPOKEN_EVERY_MS = 1500;
 /** How long a caption stays during playback if no other follows at once. Cues have short gaps between them. */
 const GAP_MS_MAX = 350;
+/** The same after a bubble in slow motion, where a summary in each gap would pull the eye up and down. */
+const SLOW_GAP_MS_MAX = 900;
 /** A text of up to this many characters always fits its box. */
 const SHORT_CHARACTERS = 60;
 /** Controls that leave slow motion alone: they're for watching it, or only open a menu. */
@@ -46,6 +49,7 @@ export class Narrator {
   /** @type {Line} */
   #line = { text: "", tone: "info" };
   #isSlow = false;
+  #isInBubble = false;
   /** @type {Promise<void> | undefined} */
   #remedy;
   /** Other pages follow a script, so there's nothing to skip or to mend. */
@@ -85,12 +89,30 @@ export class Narrator {
     if (target.closest("button, #diagram")) this.page.playback("hurry");
   }
 
-  /** Show the sentence of the moment that's painted. @param {ClusterState} state @param {MomentState | null} cue */
+  /** Show the sentence of the moment that has just been painted. @param {ClusterState} state @param {MomentState | null} cue */
   tell(state, cue) {
+    this.#say(state, cue);
+    this.#hideRepetition();
+  }
+
+  /** Leave out the note below the logs while the sentence in view has the same words. */
+  #hideRepetition() {
+    const { host } = this.page.stage;
+    const note = host.querySelector(".rows .note")?.textContent?.replaceAll("’", "'");
+    const isSame = Boolean(note) && this.#line.text.includes(String(note));
+    const isRepeated =
+      isSame && (this.#isInBubble || byId("narration").checkVisibility({ visibilityProperty: true }));
+    host.classList.toggle("note-repeated", isRepeated);
+  }
+
+  /** @param {ClusterState} state @param {MomentState | null} cue */
+  #say(state, cue) {
     const { store, preparations } = this.page;
     if (cue === null && state.summary?.is_aside && preparations.includes(state.command ?? "")) return;
+    const gapMs = this.#isInBubble && store.rate < store.speed ? SLOW_GAP_MS_MAX : GAP_MS_MAX;
     if (cue !== null) this.#captionAtMs = performance.now();
-    else if (this.page.isPlaying && performance.now() - this.#captionAtMs < GAP_MS_MAX) return;
+    else if (this.page.isPlaying && performance.now() - this.#captionAtMs < gapMs) return;
+    this.#yieldToBubble(cue !== null && hasBubble(this.page.stage.host));
     const isLive = store.viewUs === null && store.isPlaying;
     this.#offerSkip(cue !== null && isLive && this.#isPlayground && store.rate < store.speed);
     const [before, line] = [this.#line, lineOf(state, cue, store.lesson === null, this.page.stage.look)];
@@ -105,6 +127,14 @@ export class Narrator {
     byId("narration-text").replaceChildren(...marked(line.text));
     fit(byId("narration"), line.text);
     if (line.load === undefined || line.load !== before.load) this.#speak(cue !== null);
+  }
+
+  /** Keep the sentence out of sight while the picture shows it. @param {boolean} isInBubble */
+  #yieldToBubble(isInBubble) {
+    if (isInBubble === this.#isInBubble) return;
+    this.#isInBubble = isInBubble;
+    byId("narration-text").classList.toggle("hidden", isInBubble);
+    fit(byId("narration"), this.#line.text);
   }
 
   /** Add the button that helps with heavy load. The card has it too, while that's open. */
@@ -157,6 +187,12 @@ export class Narrator {
     this.#setUp = "";
     announce(this.#line.text);
   }
+}
+
+/** Return whether a picture shows a caption. It may have no room for one, or its page may hide it. @param {HTMLElement} host */
+function hasBubble(host) {
+  const box = host.querySelector('.bubble:not([display="none"]) .box');
+  return box !== null && box.checkVisibility({ visibilityProperty: true }) && box.getClientRects().length > 0;
 }
 
 /** Turn a sentence into nodes, with log entries such as `x=3` set as code. @param {string} text @returns {(Node | string)[]} */

@@ -1,0 +1,68 @@
+/** When a tip comes, and where it stands. `tests/page/test_modules.py` runs this. */
+import assert from "node:assert/strict";
+import test from "node:test";
+
+import { DECIDING, isDeciding } from "../../static/js/diagram/deciding.js";
+import { freePlace, touches } from "../../static/js/diagram/free-place.js";
+import { MARKS } from "../../static/js/diagram/marks.js";
+
+const X = { index: 1, key: "x", operation: 1 };
+
+/** Return three nodes that have x, of which A leads, with changes to some nodes' replicas or states. */
+function cluster(changes = {}, operations = []) {
+  const nodes = {};
+  for (const name of "ABC") {
+    const { state = "up", ...own } = changes[name] ?? {};
+    const role = name === "A" ? "leader" : "follower";
+    const replica = { role, term: 1, log: [X], flushed_index: 1, commit_index: 1, applied_index: 1, ...own };
+    nodes[name] = { state, settings: {}, replicas: [replica] };
+  }
+  const leaders = [nodes.A.state === "dead" ? null : "A"];
+  return { nodes, leaders, links: {}, settings: {}, operations: { ...operations } };
+}
+
+const deciding = (state) => Object.keys(DECIDING).filter((selector) => isDeciding(selector, state));
+const WAITING = { id: 1, kind: "write", outcome: "pending", waits_for: { nodes: ["C"], more: 1 } };
+
+test("every rule belongs to a mark", () => {
+  const selectors = MARKS.map(([selector]) => selector);
+  for (const selector in DECIDING) assert.ok(selectors.includes(selector), selector);
+});
+
+test("no standing mark decides anything in a calm cluster, or when a follower dies", () => {
+  assert.deepEqual(deciding(cluster()), []);
+  assert.deepEqual(deciding(cluster({ C: { state: "dead" } })), []);
+});
+
+test("timers decide once the leader is gone, and terms once they differ", () => {
+  const vacant = deciding(cluster({ A: { state: "dead", commit_index: 0 } }));
+  assert.deepEqual(vacant, [".ring", ".bar-meter.lease", ".helper.agent"]);
+  assert.deepEqual(deciding(cluster({ B: { term: 2 } })), [".node .term.usual"]);
+});
+
+test("ticks and boxes decide while a write waits for a follower, but not while its copies wait", () => {
+  const stuck = { A: { commit_index: 0 }, C: { state: "dead" } };
+  const marks = [".cell .tick", ".link.given .box", ".link.counted.copies .box"];
+  assert.deepEqual(deciding(cluster(stuck, [WAITING])), marks);
+  const unsent = { ...stuck, A: { commit_index: 0, unsent: { first_index: 1 } } };
+  assert.deepEqual(deciding(cluster(unsent, [WAITING])), []);
+});
+
+test("memory decides when a write waits for a disk, and applying when a read misses an entry", () => {
+  assert.ok(isDeciding(".cell.received", cluster({ C: { flushed_index: 0 } }, [WAITING])));
+  assert.ok(!isDeciding(".cell.received", cluster({ C: { flushed_index: 0 } })));
+  const read = { kind: "read", key: "x", node: "C", shard: 0, outcome: "ok" };
+  assert.ok(isDeciding(".cell .applied", cluster({ C: { applied_index: 0 } }, [read])));
+  assert.ok(!isDeciding(".cell .applied", cluster({ B: { applied_index: 0 } }, [read])));
+});
+
+const box = (left, top, width, height) => ({ left, top, right: left + width, bottom: top + height });
+
+test("a tip takes the nearest place that covers nothing, or none", () => {
+  const [frame, mark, size] = [box(0, 0, 390, 300), box(280, 120, 60, 60), { width: 180, height: 40 }];
+  const taken = [box(10, 0, 150, 40), box(0, 60, 390, 130), box(0, 200, 390, 100)];
+  const place = freePlace(size, mark, frame, taken);
+  assert.ok(!taken.some((each) => touches(place, each)));
+  assert.ok(place.left >= 160 && place.right <= 390 && place.bottom <= 60 && place.bottom > 48);
+  assert.equal(freePlace(size, mark, frame, [...taken, box(250, 0, 40, 40)]), null);
+});
