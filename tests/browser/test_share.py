@@ -30,6 +30,23 @@ def choose_file(shown: Locator, name: str, body: bytes) -> None:
 # --- links ---------------------------------------------------------------------------------------
 
 
+def test_a_link_and_its_charts_open_on_what_happens(page: Page) -> None:
+    """The card tells the story, nothing contradicts it meanwhile, and *Inspect* finds it afterwards."""
+    visitor = Visitor(page).open("/play?v=1&set=send-delay:3s&do=60s:write+x+2;62s:kill+A&end=200s&look=59s")
+    expect(page.locator("#preview-says")).to_have_text("Someone kills A, and x=2 is lost after its OK.")
+    expect(page.locator("#verdicts")).to_be_hidden()
+    expect(page.locator("#scrub")).to_have_attribute("max", "200000000")
+    visitor.request("open", link="v=1&do=60s:write+x+2;62s:kill+A&end=100s&look=100s")
+    expect(page.locator("#verdicts")).to_be_visible()
+    visitor.press("Inspect")
+    page.locator("#tab-charts").click()
+    follow = page.get_by_role("button", name="Follow", exact=True)
+    expect(follow).to_have_attribute("aria-pressed", "false")
+    visitor.request("playback", action="play")
+    visitor.press("Restart A")
+    expect(follow).to_have_attribute("aria-pressed", "true")
+
+
 def test_a_link_is_opened_and_not_begun_again(page: Page) -> None:
     """Opening a link plays its commands and names any disabled rule; reloading keeps the run."""
     visitor = Visitor(page).open(f"/play?{LINK}")
