@@ -75,8 +75,8 @@ order:
     title: What real databases do
     minutes: 4
     notes: |
-      Here's a leader that's cut off and dies, on four real systems with their default settings.
-      Before the crash, give each quarter of the room one system to watch. Did it say OK to x=2?
+      Here's a leader that's cut off and dies, on five real systems with their default settings.
+      Before the crash, split the room into five groups, and give each one a system to watch. Did it say OK to x=2?
       The point isn't which one is best. Each default is a choice that somebody made for you.
 
   - show: playground

@@ -206,6 +206,18 @@ def test_a_what_if_needs_no_console(page: Page) -> None:
     assert projector.data("kind") == "run"
 
 
+def test_a_what_if_with_the_mouse_leaves_no_focus_ring(page: Page) -> None:
+    projector = Projector(page, QUESTION)
+    page.keyboard.press("w")
+    page.get_by_role("button", name="Read x").click()
+    expect(page.get_by_role("button", name="From A")).to_be_focused()
+    page.keyboard.press("w")
+    focused = page.locator(".wall > :not(.wall-live) :focus")
+    expect(focused).to_be_attached()
+    projector.press()
+    expect(focused).to_have_css("outline-style", "none")
+
+
 @pytest.mark.night
 def test_lost_messages_dont_pile_up_without_motion(make_context: MakeContext) -> None:
     """They all rest at one point of their path, where their crosses would cover the words."""

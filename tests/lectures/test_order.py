@@ -145,6 +145,19 @@ def test_our_lectures_fill_their_minutes_and_have_notes(path: Path) -> None:
     assert all(entry.notes for entry in order.entries)
 
 
+def test_our_lectures_count_a_storys_systems_right() -> None:
+    numbers = {"two": 2, "three": 3, "four": 4, "five": 5, "six": 6}
+    counts = [
+        (numbers[word], len(ours().library.stories[entry.item.name].panels))
+        for path in paths.folder("lessons").glob("lectures/*")
+        for entry in parse_order(path.read_text("utf-8")).entries
+        if entry.item.kind == "story"
+        for word in re.findall(rf"({'|'.join(numbers)}) (?:real )?(?:systems|groups)", entry.notes)
+    ]
+    assert counts
+    assert all(said == shown for said, shown in counts)
+
+
 @pytest.mark.night
 def test_our_lectures_pass_their_check() -> None:
     assert main(["lessons", "check", *map(str, paths.folder("lessons").glob("lectures/*"))]) == 0

@@ -195,7 +195,7 @@ export class Sketch {
       shape("rect", { class: "box", ...across, height: CELL_HEIGHT, rx: 5 }, group);
       if (cell === undefined) continue;
       const middle = (slot + 0.5) * pitch;
-      text(group, cell.label, "label", middle, 18, 12);
+      condense(text(group, cell.label, "label", middle, 18, 12), across.width - 2, 12);
       if (cell.is_readable)
         shape("rect", { class: "applied", ...across, y: CELL_HEIGHT + 3, height: 3, rx: 1.5 }, group);
       if (cell.mark === "" || cells[slot - 1]?.mark === cell.mark) continue;

@@ -26,15 +26,20 @@ const LAYOUTS = {
   question: { title: [46, 124], text: [32, 84], options: [34, 256] },
   "question-beside": { title: [46, 228], text: [30, 150], options: [34, 580] },
   quiz: { title: [68, 270], text: [40, 160], options: [44, 500] },
+  "quiz-premise": { title: [56, 150], text: [36, 150], options: [40, 400] },
 };
 /** A text that's higher than this goes beside its image. */
 const BELOW_IMAGE_PX = 110;
 const CAPTION = /** @type {TextBudget} */ ([44, 130]);
-const PREMISE = /** @type {TextBudget} */ ([34, 134]);
+/** The type of a premise without options. With them, it has their largest. */
+const PREMISE_PX = 34;
 
 /** @param {Slide} slide */
 function layoutOf({ kind, question, picture, html, number }) {
-  if (kind !== "run" && question?.options.length) return picture ? "question" : "quiz";
+  if (kind !== "run" && question?.options.length) {
+    if (picture) return "question";
+    return question.premise ? "quiz-premise" : "quiz";
+  }
   if (picture === null && html.includes("<img ")) return "image";
   if (picture === null) return kind === "poster" || kind === "end" || html === "" ? "poster" : "prose";
   // A measured number takes the place of its run's caption.
@@ -183,7 +188,8 @@ export class SlideView {
   #fit(layout) {
     const { title, text, options } = LAYOUTS[layout];
     this.root.dataset.layout = layout;
-    fitText(this.#premise, ...PREMISE);
+    // The vote depends on it, so it never shrinks. The server limits its length.
+    this.#premise.style.fontSize = `${options?.[0] ?? PREMISE_PX}px`;
     this.root.style.setProperty("--premise", `${this.#premise.offsetHeight}px`);
     if (options) fitOptions(this.#options, ...options);
     fitText(this.#title, ...title);

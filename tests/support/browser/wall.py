@@ -59,11 +59,16 @@ FAULTS = """() => {
       && points.some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom));
     if (crossed) faults.push(`crossed by a ring: ${crossed.text}`);
   }
+  const styleOf = (selector) => getComputedStyle(wall.querySelector(selector) ?? wall);
+  const isWeaker = (one, other, zoom = 1) => zoom * parseFloat(one.fontSize) < parseFloat(other.fontSize) || one.color !== other.color;
+  const [premise, options] = [".wall-premise:not(:empty)", ".wall-options:not(:empty)"].map(styleOf);
+  if (wall.querySelector(".wall-premise:not(:empty)") && isWeaker(premise, options)) faults.push("the premise is smaller or paler than the options");
+  if (isWeaker(styleOf(".take-note"), getComputedStyle(wall), 2.34)) faults.push("the systems' notes are smaller or paler than the wall's text");
   if (lines.length === 0) faults.push("nothing is shown");
   if (wall.querySelector("[data-missing]")) faults.push("the picture is missing");
   return [...new Set(faults)];
 }"""
-"""JavaScript that lists every text on the wall that's cropped, covered, crossed by a ring or under 28 px."""
+"""JavaScript that lists every text on the wall that's cropped, covered, crossed by a ring or too small."""
 
 FROZEN = """{
   const ask = requestAnimationFrame;

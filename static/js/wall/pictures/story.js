@@ -6,7 +6,7 @@ import { Sketch } from "../../systems/sketch.js";
 import { sizeOf } from "./print.js";
 
 /** A system's name, its sketch and its verdict. With more height, it has a note too. */
-const HEIGHT_MIN = 236;
+const HEIGHT_MIN = 242;
 
 export class StoryScene {
   /** @param {HTMLElement} sheet @param {Film} film @param {import("./picture.js").Showing} showing */
