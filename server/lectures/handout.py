@@ -12,6 +12,7 @@ from server.lectures.order import Entry
 from server.lectures.presses import left_out
 from server.lectures.slides import Deck, Decks, Item, Slide
 from server.lectures.slides.schema import SlidePicture
+from server.lessons.blocks.reflection import ASK
 from server.lessons.records import Lesson
 from server.work import Work
 
@@ -21,6 +22,7 @@ _SEAM = re.compile(
     r"</([uo]l)>\0<\1>|</tbody></table>\0<table>.*?<tbody>|</code></pre>\0<pre><code>|\0", re.S
 )
 """Matches the markup around a null character at which the wall has split a text."""
+_TERM = re.compile(r"\B\*\b[^*]+\*")
 
 
 @dataclass(slots=True)
@@ -42,6 +44,28 @@ class Printed:
     """The run that ends in its picture, or in its result's."""
     heading: str = ""
     """The question that it and the next parts answer."""
+
+    @property
+    def result_picture(self) -> SlidePicture | None:
+        """The picture of its result, unless that's the question's own."""
+        picture = self.result["picture"] if self.result else None
+        if picture and self.picture and picture["recording"] == self.picture["recording"]:
+            return None
+        return picture
+
+    @property
+    def has_own_question(self) -> bool:
+        """True if it asks something more specific than why the run went as it did."""
+        return self.is_open and self.slide["title"] != ASK
+
+    @property
+    def defining_reasons(self) -> list[tuple[str, str]]:
+        """The options that aren't right but whose reasons introduce a *term*, each with its reason."""
+        question, answer = self.slide["question"], self.result["answer"] if self.result else None
+        if question is None or answer is None:
+            return []
+        reasons = enumerate(zip(question["options"], answer["why"], strict=True), 1)
+        return [each for number, each in reasons if number not in answer["right"] and _TERM.search(each[1])]
 
 
 @dataclass(slots=True)
@@ -143,7 +167,9 @@ def _section(deck: Deck, title: str, slides: list[Slide], answers: dict[str, Sli
     # The words of a step come with the picture that its run starts from. On paper, the run's own is enough.
     first_run = next((each for each in slides if each["picture"] and each["kind"] != "words"), None)
     has_run = first_run is not None and not deck.has_own_scene(first_run["id"])
-    for slide in slides:
+    # An answer has every option's reason, which the wall may need further slides for.
+    reasons = tuple(f"{each['id']}/why/" for each in answers.values())
+    for slide in (each for each in slides if not each["id"].startswith(reasons)):
         picture, question = slide["picture"], slide["question"]
         key = picture and (picture["recording"], picture.get("until_ms"))
         is_open = deck.paper(slide["id"]) == "lines"

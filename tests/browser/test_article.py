@@ -5,14 +5,21 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
+from server.rooms.catalogue import ours
 from tests.bench.slow_phone import COUNT_DRAWING
 from tests.support.browser.learner import LONG_MS, Learner
 from tests.support.browser.visitor import hurry, until
+from tests.support.tiers import cases
 
 IS_UNCOVERED = """(element) => {
   const { left, top, bottom } = element.getBoundingClientRect();
   return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 9, y)));
 }"""
+EMPTY_STEPS = """(pictures) => pictures.filter((picture) => {
+  const hasEmptyLogs = picture.querySelector(".cell") && !picture.querySelector(".cell:not(.empty)");
+  const lines = [...picture.querySelectorAll("[data-charts] .gauge path")];
+  return hasEmptyLogs || (picture.querySelector("[data-charts]") && lines.every((line) => line.getBBox().height === 0));
+}).map((picture) => picture.closest("section[id]").id)"""
 
 
 def expect_rest(page: Page) -> None:
@@ -23,10 +30,10 @@ def test_only_the_picture_in_view_plays(page: Page) -> None:
     sockets: list[object] = []
     page.on("websocket", lambda socket: sockets.append(socket))
     page.goto("/lessons/one-writer/read#step-roles")
-    answer, other = page.locator("#step-roles details"), page.locator("#step-bet details")
+    answer, other = page.locator("#step-roles .article-answer"), page.locator("#step-bet .wrong").first
     expect(answer.locator(".node.leader .letter")).to_have_text("C", timeout=LONG_MS)
     expect(page.locator("#title-roles")).to_be_in_viewport()
-    expect(other.locator(".right")).to_be_hidden()
+    expect(other.locator("p")).to_be_hidden()
     answer.get_by_role("button", name="Play").press("Enter")
     expect(answer.locator(".picture-bar p")).not_to_be_empty()
     assert page.evaluate(COUNT_DRAWING, 0.5) > 0
@@ -34,8 +41,16 @@ def test_only_the_picture_in_view_plays(page: Page) -> None:
     expect(answer.locator(".picture-bar button")).to_have_text("Play")
     expect_rest(page)
     other.locator("summary").press("Enter")
-    expect(other.locator(".sheet-picture[data-drawn]")).to_be_visible()
+    expect(other.get_by_text("Not quite.")).to_be_visible()
     assert sockets == []
+
+
+@pytest.mark.parametrize("name", cases(list(ours().library.lessons), by_day=["lag"]))
+def test_no_question_stands_above_empty_logs_or_an_empty_chart(page: Page, name: str) -> None:
+    page.goto(f"/lessons/{name}/read", timeout=4 * LONG_MS)
+    expect(page.locator(".sheet-picture:not([data-drawn])")).to_have_count(0, timeout=4 * LONG_MS)
+    assert page.locator("[data-asked]").count() > 0
+    assert page.locator("[data-asked]").evaluate_all(EMPTY_STEPS) == []
 
 
 @pytest.mark.night
@@ -83,9 +98,9 @@ def test_a_narrow_picture_keeps_labels_that_dots_would_not_shorten(page: Page) -
 
 
 @pytest.mark.night
-def test_paper_has_the_folded_answers_and_a_readable_ok(page: Page) -> None:
+def test_paper_has_the_folded_reasons_and_a_readable_ok(page: Page) -> None:
     page.goto("/lessons/failover/read")
-    answer, ok = page.locator("#step-emergency .right"), page.locator("[data-means=ok]").first
+    answer, ok = page.locator("#step-emergency .right p"), page.locator("[data-means=ok]").first
     assert not answer.evaluate("answer => answer.checkVisibility()")
     page.emulate_media(media="print")
     assert answer.evaluate("answer => answer.checkVisibility()")

@@ -129,7 +129,7 @@ def test_an_article_plays_without_the_engine(page: Page) -> None:
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
     page.goto("lessons/one-writer/read.html")
-    page.get_by_role("link", name="Unfold all answers").click()
+    page.get_by_role("link", name="Unfold all options").click()
     page.locator("#step-bet").get_by_role("button", name="Play").click()
     expect(page.get_by_role("button", name="Play again")).to_be_visible(timeout=LONG_MS)
     page.goto("interview/sheet.html")

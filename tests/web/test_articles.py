@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
+import gzip
+import json
 import re
 from html import unescape
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 from flask.testing import FlaskClient
 
+from server.lessons.blocks.reflection import ASK
+from server.lessons.blocks.run import Experiment
 from server.lessons.blocks.texts import Explain, Prose
+from server.lessons.blocks.tries import Tries
+from server.lessons.records import Lesson
 from server.rooms.catalogue import Catalogue, ours
 from server.web.app import create_app, open_rooms
 from server.web.stores.store import Store
@@ -38,24 +45,85 @@ def tag(html: str, name: str) -> str:
     return unescape(re.findall(rf'="{name}" content="([^"]*)">', html)[0])
 
 
+class Article(NamedTuple):
+    lesson: Lesson
+    html: str
+
+    @property
+    def unfolded(self) -> str:
+        """The HTML that a reader sees without pressing anything, other than the options."""
+        return FOLDED.sub("", self.html)
+
+
+@pytest.fixture(scope="module", params=cases(list(ours().library.lessons), by_day=["lag", "elections"]))
+def article(client: FlaskClient, request: pytest.FixtureRequest) -> Article:
+    return Article(ours().library.find(request.param), client.get(f"/lessons/{request.param}/read").text)
+
+
+def reasons_of(lesson: Lesson) -> list[str]:
+    options = [option.why for each in lesson.questions() for option in each.options]
+    tries = [item.why for each in lesson.blocks() if isinstance(each, Tries) for item in each.items]
+    return [why for why in (*options, *tries) if why]
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("name", cases(list(ours().library.lessons), by_day=["one-writer"]))
-def test_an_article_has_the_whole_lesson_with_its_answers_folded(client: FlaskClient, name: str) -> None:
-    lesson, html = ours().library.find(name), client.get(f"/lessons/{name}/read").text
-    whole, bare = letters(html), FOLDED.sub("", html)
+def test_an_article_has_the_whole_lesson(client: FlaskClient, article: Article) -> None:
+    lesson, html = article
     assert re.findall(r'id="step-([^"]+)"', html) == [step.id for step in lesson.steps]
-    texts = [each.html for each in lesson.blocks() if isinstance(each, Prose | Explain)]
-    texts += [step.reflection.answer for step in lesson.steps if step.reflection]
-    reasons = [option.why for each in lesson.questions() for option in each.options if option.why]
-    assert [text for text in (*texts, *reasons) if letters(text) not in whole] == []
-    assert all(letters(each.ask) in letters(bare) for each in lesson.questions())
-    assert not re.search('class="(right|because)"|What happened', bare)
-    assert " open>" not in html
-    assert "data-run=" in html
+    whole = letters(html)
+    assert [text for text in reasons_of(lesson) if letters(text) not in whole] == []
     for key in set(re.findall(r'"recording": "([^"]+)"', html)):
         assert client.get(f"/recordings/{key}.json").status_code == 200
-    for page in ("/lessons", f"/lessons/{name}"):
-        assert f'href="/lessons/{name}/read"' in client.get(page).text
+    for page in ("/lessons", f"/lessons/{lesson.id}"):
+        assert f'href="/lessons/{lesson.id}/read"' in client.get(page).text
+
+
+@pytest.mark.slow
+def test_no_explanation_or_definition_is_folded(article: Article) -> None:
+    lesson, unfolded = article.lesson, letters(article.unfolded)
+    texts = [each.html for each in lesson.blocks() if isinstance(each, Prose | Explain)]
+    texts += [step.reflection.answer for step in lesson.steps if step.reflection]
+    texts += [each.ask for each in lesson.questions()]
+    texts += [why for why in reasons_of(lesson) if "*" in why or "s called" in why]
+    assert [text for text in texts if letters(text) not in unfolded] == []
+
+
+@pytest.mark.slow
+def test_no_buttons_label_is_a_heading(article: Article) -> None:
+    headings = re.findall(r'<(?:h3|p class="sheet-ask")[^>]*>(.*?)</(?:h3|p)>', article.html)
+    labels = [each.text for each in article.lesson.blocks() if isinstance(each, Experiment) and each.text]
+    assert headings
+    assert set(map(letters, headings)).isdisjoint(map(letters, [*labels, ASK]))
+
+
+@pytest.mark.slow
+def test_a_picture_rests_on_its_result_unless_its_question_is_open(
+    client: FlaskClient, article: Article
+) -> None:
+    def end_us(picture: str) -> int:
+        response = client.get(f"/recordings/{json.loads(picture)['recording']}.json")
+        is_packed = response.content_encoding == "gzip"
+        recording = json.loads(gzip.decompress(response.data) if is_packed else response.data)
+        return int(recording["beats"][-1]["at_us"])
+
+    played = re.findall(r"data-picture='([^']*)' data-run='([^']*)'", article.unfolded)
+    blocks = article.lesson.blocks()
+    assert len(played) >= sum(isinstance(each, Experiment | Tries) for each in blocks) > 0
+    assert all(end_us(still) >= end_us(run) for still, run in played)
+    for question in re.findall(r'"sheet-question">(.*?)<div class="article-answer">', article.unfolded, re.S):
+        assert question.count("<figure") == question.count(" data-asked>")
+        assert not re.search('data-run|"proof"|What happened', question)
+
+
+@pytest.mark.slow
+def test_every_option_can_be_pressed_and_says_whether_its_right(article: Article) -> None:
+    lesson, html = article
+    texts = [option.text for each in lesson.questions() for option in each.options]
+    texts += [item.say for each in lesson.blocks() if isinstance(each, Tries) for item in each.items]
+    pressed = re.findall(r"<summary>(.*?)</summary>\s*<p><b[^>]*>(?:Right|Not quite)\.</b>", html)
+    assert sorted(map(letters, pressed)) == sorted(map(letters, texts))
+    assert html.count('<details class="right">') >= html.count('"article-options"') > 0
+    assert " open>" not in html
 
 
 @pytest.mark.slow

@@ -2,6 +2,8 @@
 import { announce } from "../core/announcer.js";
 import { make, makeButton, setText } from "../core/dom.js";
 import { Figure } from "../teach/figure.js";
+import { recordingOf } from "../wall/pictures/recordings.js";
+import { withoutEmptyParts } from "./empty-parts.js";
 import { markAll, words } from "../core/word-marks.js";
 import "../header/header.js";
 
@@ -26,18 +28,14 @@ class Player {
         void this.#show();
       },
     });
+    this.#caption.append(...words(root.dataset.caption ?? ""));
     root.after(make("div.picture-bar.no-print", root.dataset.run ? this.#button : "", this.#caption));
     const view = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting || this.pause());
     view.observe(root);
   }
 
-  get #isFolded() {
-    return this.root.closest("details:not([open])") !== null;
-  }
-
-  /** Draw the still if it's unfolded, and hasn't been drawn for this width. */
+  /** Draw the still, unless it has been drawn for this width. */
   async update() {
-    if (this.#isFolded) return this.pause();
     const width = this.root.parentElement?.clientWidth ?? 0;
     if (this.#state !== "still" || width === 0 || width === this.#drawnWidth) return;
     this.#drawnWidth = width;
@@ -67,10 +65,15 @@ class Player {
 
   /** @param {SlidePicture} [run] */
   async #show(run) {
-    await this.figure.show(run).catch(() => {
+    const { figure } = this;
+    try {
+      if ("asked" in this.root.dataset)
+        figure.still = withoutEmptyParts(figure.still, (await recordingOf(figure.still.recording)).state);
+      await figure.show(run);
+    } catch {
       this.#enter("still", "Play");
       this.#say(NOT_LOADED);
-    });
+    }
   }
 
   /** @param {string} text */
@@ -92,16 +95,6 @@ function update() {
   for (const player of players) drawing = drawing.then(() => player.update());
 }
 
-// A link to a step is a look-up, so that step's answers are unfolded.
-function unfoldTarget() {
-  for (const fold of document.getElementById(location.hash.slice(1))?.querySelectorAll(":scope > details") ??
-    [])
-    fold.toggleAttribute("open", true);
-}
-
-unfoldTarget();
 update();
-main.addEventListener("toggle", update, true);
 addEventListener("resize", update);
-addEventListener("hashchange", unfoldTarget);
 document.getElementById("print")?.addEventListener("click", () => drawing.then(() => print()));
