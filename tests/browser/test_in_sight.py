@@ -10,12 +10,11 @@ from playwright.sync_api import Browser, Page, expect
 from server.lessons.practice.kinds import PRACTICE_KINDS
 from server.rooms.catalogue import ours
 from tests.browser.conftest import MakeContext
-from tests.browser.test_case import Candidate
-from tests.browser.test_sight import PLAIN_PAGES
 from tests.released.own_work import set_and_join
 from tests.support import tiers
 from tests.support.browser.learner import LESSONS, LONG_MS, Learner
 from tests.support.browser.pacing import new_context
+from tests.support.browser.sight import PLAIN_PAGES
 from tests.support.browser.student import (
     MOODLE_FRAME,
     WINDOWS,
@@ -138,22 +137,24 @@ def test_a_challenge(make_context: MakeContext, window: str, name: str) -> None:
 def test_a_design_case(make_context: MakeContext, window: str) -> None:
     """From its first question to its crash, the main button stays in one place."""
     page = tab(make_context, window, reduced_motion="reduce")
-    candidate, corners = Candidate(page), set()
+    case, corners = page.request.get("/interview/cases/ticket-shop.json").json(), set()
+    page.goto("/interview/cases/ticket-shop")
 
     def go(name: str) -> None:
-        box = candidate.button(name).bounding_box()
+        button = page.get_by_role("button", name=name, exact=True)
+        box = button.bounding_box()
         corners.add((round(box["x"] + box["width"]), round(box["y"])))
-        press(candidate.button(name))
+        press(button)
 
     go("Go on")
     go("I know enough")
-    for choice in candidate.case["choices"]:
+    for choice in case["choices"]:
         expect(page.get_by_role("radio", checked=True)).to_have_count(0)
         page.locator(f"[type=radio][value='{choice['default']}']").check()
         go("Go on")
     page.get_by_role("textbox").fill("900")
     go("Run it")
-    expect(candidate.says).to_contain_text("You said", timeout=LONG_MS)
+    expect(page.locator("#talk h2").first).to_contain_text("You said", timeout=LONG_MS)
     go("Go on")
     go("Show me")
     assert len(corners) == 1

@@ -150,9 +150,7 @@ def test_a_mistaken_client_is_shown_as_one(quiet: Visitor) -> None:
     expect(quiet.client("1")).to_contain_text("k=1 OK")
     quiet.hold()
     quiet.command("kill A")
-    expect(
-        quiet.page.get_by_role("button", name="Link client 1 and A, still pointed at A")
-    ).to_be_attached()
+    expect(quiet.page.get_by_role("button", name="Link client 1 and A, still pointed at A")).to_be_attached()
     quiet.write("k", "2")
     expect(quiet.client("1")).to_contain_text("k=2 … A is dead")
     quiet.go_at(QUICKLY)

@@ -19,27 +19,6 @@ Tour = Callable[[Page], Iterator[str]]
 Size = tuple[int, int]
 
 ORDINARY = [(390, 740), (1100, 800)]
-PLAIN_PAGES = [
-    "/lessons",
-    "/glossary",
-    "/interview",
-    "/interview/sheet",
-    "/interview/drill",
-    "/outages",
-    "/challenges",
-    "/practice",
-    "/practice/failover-loss?n=2",
-    "/experiments",
-    "/systems",
-    "/systems/mistakes",
-    "/compare",
-    "/teach",
-    "/teach/homework",
-    "/homework",
-    "/teach/replication-in-50-minutes",
-    "/manual",
-    "/manual/teaching",
-]
 
 
 def visit(path: str) -> Tour:
@@ -181,7 +160,7 @@ WITH_STEPS = ("/lessons/what-ok-promises", "/lessons/sample", "/outages/cloudfla
 TOURS: dict[str, Tour] = {
     **{tour.__name__: tour for tour in JOURNEYS},
     **{path: steps_of(path) for path in WITH_STEPS},
-    **{path: visit(path) for path in PLAIN_PAGES},
+    **{path: visit(path) for path in sight.PLAIN_PAGES},
 }
 BY_DAY = ["playground", "prediction"]
 

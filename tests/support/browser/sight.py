@@ -10,6 +10,27 @@ SHORT = [(320, 256), (640, 512), (844, 390), (960, 470)]
 """Windows at 400% and 200% of 1280 × 1024, a phone held sideways, and 200% of a large monitor."""
 DIAGRAM_MIN_PX = 180
 STOPS_MAX = 70
+PLAIN_PAGES = [
+    "/lessons",
+    "/glossary",
+    "/interview",
+    "/interview/sheet",
+    "/interview/drill",
+    "/outages",
+    "/challenges",
+    "/practice",
+    "/practice/failover-loss?n=2",
+    "/experiments",
+    "/systems",
+    "/systems/mistakes",
+    "/compare",
+    "/teach",
+    "/teach/homework",
+    "/homework",
+    "/teach/replication-in-50-minutes",
+    "/manual",
+    "/manual/teaching",
+]
 
 NAME = """const name = (each) => `${each.localName}#${each.id}.${each.classList[0] ?? ''} `
   + (each.ariaLabel ?? each.textContent).trim().replace(/\\s+/g, ' ').slice(0, 30);
