@@ -154,6 +154,7 @@ def see_practice(program: Program, browser: Browser) -> dict[str, Any]:
         expect(entry := page.locator("[data-practice=ok-wait]")).to_have_attribute("data-state", "begun")
         streak = entry.locator(".meter .done").count()
         page.goto("/practice/ok-wait")
+        page.wait_for_url("**/ok-wait?n=*")  # The page first has question 1, and then goes on to the next.
         return {"streak": streak, "next": page.locator("[data-question]").get_attribute("data-question")}
 
 
