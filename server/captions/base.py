@@ -76,27 +76,16 @@ class CaptionBase:
         self._is_about_cluster = is_about_cluster and not is_quiet
         self.topic = topic or self._topic_of(event, tone, is_about_cluster)
         texts = spellings(sentence, self._state["run"].get("names", {}))
-        self.cue = self._made(event.sequence, texts["text"], place, event.at_us, until_us, tone, is_quiet)
-        self.cue |= texts
-
-    def _made(
-        self,
-        sequence: int,
-        text: str,
-        place: Iterable[str],
-        from_us: int,
-        until_us: int,
-        tone: str,
-        is_quiet: bool,
-    ) -> Cue:
-        """Return a cue. Time isn't sped up while a person can still lose an acknowledged write."""
-        if is_quiet:
-            self._wait_text = text
-        may_hurry = is_quiet and not self._has_unsent_ok()
-        return make_cue(sequence, self._shard, text, place, from_us, until_us, tone, may_hurry)
+        self._wait_text = texts["text"] if is_quiet else self._wait_text
+        times, may_hurry = (event.at_us, until_us), is_quiet and not self._has_unsent_ok()
+        self.cue = (
+            make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, may_hurry) | texts
+        )
 
     def _has_unsent_ok(self) -> bool:
-        """Return whether a running leader has said OK to a write whose copies haven't left."""
+        """Return whether a running leader has said OK to a write whose copies haven't left.
+
+        Time isn't sped up then, because it's a person's chance to lose that write."""
         account = self._account
         leaders = (node for node, _ in account.queued if account.state(node) == "up")
         return any(write.confirmed_by for node in leaders for write in account.unsent(node))
@@ -112,7 +101,10 @@ class CaptionBase:
         cues = remaining(self.cue, -1)
         sequence, from_us = cues[-1]["sequence"], cues[-1]["until_us"]
         if until_us > from_us:
-            self.cue = chained([*cues, self._made(sequence, text, place, from_us, until_us, tone, is_quiet)])
+            self._wait_text = text if is_quiet else self._wait_text
+            may_hurry = is_quiet and not self._has_unsent_ok()
+            cue = make_cue(sequence, self._shard, text, place, from_us, until_us, tone, may_hurry)
+            self.cue = chained([*cues, cue])
 
     def _add(self, text: str, place: Iterable[str], length_us: int, tone: str) -> None:
         """Add news of the same moment after the newest cue, but ahead of a wait, which would make it old."""

@@ -32,9 +32,12 @@ class Glossary:
 
     def explained(self, told: dict[str, Any]) -> dict[str, Any]:
         """Return a caption or a summary with plain words, in brackets, after the jargon that's new."""
-        shape = _PARTICULARS.sub("", told["text"]) if self._plain_words else ""
+        text = told["text"]
         for word, plain in self._plain_words.items():
-            if word not in told["text"] or self._first_uses.get(word, shape) != shape:
+            if word not in text:
+                continue
+            shape = _PARTICULARS.sub("", next(each for each in text.split(". ") if word in each))
+            if self._first_uses.get(word, shape) != shape:
                 continue
             texts = {
                 field: _with_plain(told[field], word, plain) for field in ("text", "named") if field in told

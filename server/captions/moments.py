@@ -21,7 +21,7 @@ from typing import Any
 from server.account.account import Account
 from server.account.answers import Tie
 from server.captions.base import CRASH_US, HOLD_US, LOSS_US, Topic
-from server.captions.cues import chained, end_us, remaining
+from server.captions.cues import chained, end_us, make_cue, remaining
 from server.captions.operations import OperationMoments
 from server.captions.status import different_results
 from server.cluster import events
@@ -212,8 +212,11 @@ class Moments(OperationMoments):
             return
         if (ring_us := self._first_timeout_us(wait["place"]) or 0) > wait["until_us"]:
             times = max(wait["from_us"], event.at_us), ring_us
-            longer = self._made(event.sequence, self._waiting, wait["place"], *times, "info", True)
-            self.cue = chained([*cues, longer | {"shard": wait["shard"]}])
+            may_hurry = not self._has_unsent_ok()
+            longer = make_cue(
+                event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", may_hurry
+            )
+            self.cue = chained([*cues, longer])
 
     def _on_network_changed(self, event: events.NetworkPartitioned | events.NetworkHealed) -> None:
         self._is_healed = isinstance(event, events.NetworkHealed)

@@ -30,6 +30,11 @@ def test_a_word_is_explained_once() -> None:
     assert ["(the order to lead)" in each for each in uses] == [True, False]
 
 
+def test_a_sentence_keeps_its_explanation_when_the_one_before_it_changes() -> None:
+    summary = played("redis", "wipe A; 1").state["summary"]["text"]
+    assert summary.startswith("A is wiped. There's no master until a Sentinel (Redis's failover service)")
+
+
 def test_there_is_time_to_read_the_explanation() -> None:
     run = played("postgresql", "write x 2; 0.0005")
     cue, pace = cue_at(run.state["moment"], run.now_us), cue_at(run.state["pace"], run.now_us)
