@@ -37,10 +37,12 @@ def test_a_tie_with_other_voters() -> None:
 @pytest.mark.parametrize(
     ("script", "nodes"),
     [
-        ("timeout B; timeout C; 2", 3),  # A has yet to vote, and decides.
-        ("kill A; kill D; kill E; timeout B; timeout C; 2", 5),  # Nobody could have won.
-        ("partition A,B; timeout B; timeout C; 2", 4),  # Each asks only its own side.
+        ("timeout B; timeout C", 3),  # A has yet to vote, and decides.
+        ("kill A; kill D; kill E; timeout B; timeout C", 5),  # Nobody could have won.
+        ("partition A,B; timeout B; timeout C", 4),  # Each asks only its own side.
     ],
 )
 def test_level_counts_alone_are_no_tie(script: str, nodes: int) -> None:
-    assert not [each for each in said("textbook", script, nodes=nodes) if "a tie" in each]
+    assert not [
+        each for each in watch(played("textbook", script, nodes=nodes), 2_000_000) if "a tie" in each.text
+    ]

@@ -1,4 +1,4 @@
-"""A caption stays true when somebody presses another button while it's shown."""
+"""A caption stays true while it's shown: when a copy arrives, or somebody presses another button."""
 
 from __future__ import annotations
 
@@ -51,3 +51,14 @@ def test_a_caption_outlives_no_press(cluster: str, script: str) -> None:
             standing = (each for each in watch(run, 1_000_000) if each.source == "standing caption")
             faults |= {(press, each.text) for each in standing if falsehoods(run, each)}
     assert faults == set()
+
+
+def test_a_caption_outlives_no_copy() -> None:
+    """Without a wait before sending, a copy and the OK race each other."""
+    told = 0
+    for seed in range(10):
+        run = played("textbook", "write x 2", seed, **{"send-delay": "0s"})
+        for each in watch(run, 2_000_000):
+            told += each.source == "standing caption" and "OK before" in each.text
+            assert falsehoods(run, each) == [], each
+    assert told > 0
