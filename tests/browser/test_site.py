@@ -384,6 +384,16 @@ def test_the_list_of_lessons_continues_with_the_latest_lesson(learner: Learner) 
     expect(page).to_have_url(re.compile(r"\d/a/b/lessons/sample\.html\?step=\w+$"))
 
 
+def test_a_lesson_opens_where_the_learner_stopped(page: Page) -> None:
+    """The progress comes from another device, so the page begins with a newcomer's recording."""
+    steps = {"sample/bet@1": {"seen": 1, "at": 2}, "sample/timeout@1": {"done": True, "seen": 1, "at": 1}}
+    page.goto("/lessons")
+    page.evaluate("steps => localStorage.progress = JSON.stringify({ version: 1, steps })", steps)
+    page.goto("/lessons/sample")
+    expect(page.locator(CURRENT)).to_have_attribute("data-to", "bet", timeout=LONG_MS)
+    expect(page.locator("[data-to=timeout]")).to_have_class("done")
+
+
 def test_the_next_page_finds_the_engine_running(page: Page, server: FileHost) -> None:
     Visitor(page).open("/")
     server.gives_engine.clear()
