@@ -251,7 +251,9 @@ const hasRowDetails = ({ logs, look, aside }) => logs === "rows" && look?.hasRow
 
 /** Return the least heights of logs as rows. @param {Cast} cast @param {Size} size */
 function rowsOf(cast, { isBrief }) {
-  if (!isBrief || !cast.look?.hasTightRows || cast.aside)
+  // Under load, the circles need the room, and nobody can read the logs.
+  const isShort = isBrief || cast.hasTrays;
+  if (!isShort || !cast.look?.hasTightRows || cast.aside)
     return { head: ANSWERS_HEIGHT, pitch: ROW_PITCH.least, foot: ROWS_NOTE_HEIGHT };
   return rowCount(cast) >= CROWDED_ROWS.from || cast.hasTrays ? CROWDED_ROWS : TIGHT_ROWS;
 }
@@ -338,9 +340,8 @@ function measure(room, cast) {
       ? Math.max(heightOf(size, 1), heightOf(size === SIZES[0] ? SIZES[1] : size, 2))
       : heightOf(size);
   const circles = part === "rows" ? 0 : 2;
-  // Under load, the circles need the room, and nobody can read the logs.
   const rowsGrowth =
-    logs === "rows" && part !== "nodes" && !(cast.hasTrays && hasRowDetails(cast))
+    logs === "rows" && part !== "nodes" && !(cast.hasTrays && cast.look?.hasTightRows)
       ? rowCount(cast) * (rowPitchFor(rowCount(cast)) - ROW_PITCH.least)
       : 0;
   const roomy = {
