@@ -38,7 +38,7 @@ def press(visitor: Visitor, name: str) -> None:
 def test_the_presses_tell_the_story(home: Visitor) -> None:
     """By keyboard alone, a newcomer loses a write with an OK, and sees the next one survive."""
     page = home.page
-    lost = page.locator(".cell.lost")
+    lost = page.locator(".cell.lost:not(.empty)")
     press(home, "Write x=2")
     # Time stops by itself while only A has the write.
     says(home, *AT_THE_OK)
