@@ -340,10 +340,10 @@ function measure(room, cast) {
       ? Math.max(heightOf(size, 1), heightOf(size === SIZES[0] ? SIZES[1] : size, 2))
       : heightOf(size);
   const circles = part === "rows" ? 0 : 2;
-  const rowsGrowth =
-    logs === "rows" && part !== "nodes" && !(cast.hasTrays && cast.look?.hasTightRows)
-      ? rowCount(cast) * (rowPitchFor(rowCount(cast)) - ROW_PITCH.least)
-      : 0;
+  const leastPitch = rowsOf(cast, SIZES[0]).pitch;
+  const mostPitch = leastPitch < ROW_PITCH.least ? ROW_PITCH.least : rowPitchFor(rowCount(cast));
+  const hasRows = logs === "rows" && part !== "nodes";
+  const rowsGrowth = hasRows ? rowCount(cast) * (mostPitch - leastPitch) : 0;
   const roomy = {
     width: Math.max(
       ROOMY.width,
@@ -369,7 +369,7 @@ function measure(room, cast) {
   const crowded = heightOf(SIZES[2]) + circles * SIZES[2].radius <= height ? SIZES[2] : last;
   const free = height + 0.01 - Math.max(steadyHeightOf(steady), heightOf(steady.isBrief ? last : crowded));
   // Tight rows get their height back before the circles grow.
-  const tightness = rowCount(cast) * (ROW_PITCH.least - rowsOf(cast, steady).pitch);
+  const tightness = hasRows ? rowCount(cast) * (ROW_PITCH.least - rowsOf(cast, steady).pitch) : 0;
   const growth = Math.max(
     clamp(0, free - circles * last.radius, tightness),
     clamp(0, free - circles * Math.min(widest, LABELS_INSIDE_FROM), rowsGrowth),
