@@ -56,6 +56,13 @@ test("memory decides when a write waits for a disk, and applying when a read mis
   assert.ok(!isDeciding(".cell .applied", cluster({ B: { applied_index: 0 } }, [read])));
 });
 
+test("not being waited for decides once a follower lacks a write with an OK", () => {
+  const write = { kind: "write", outcome: "ok", index: 1 };
+  assert.ok(isDeciding(".node.loose", cluster({ C: { log: [] } }, [write])));
+  assert.ok(!isDeciding(".node.loose", cluster({}, [write])));
+  assert.ok(!isDeciding(".node.loose", cluster({ A: { unsent: {} }, C: { log: [] } }, [write])));
+});
+
 const box = (left, top, width, height) => ({ left, top, right: left + width, bottom: top + height });
 
 test("a tip takes the nearest place that covers nothing, or none", () => {

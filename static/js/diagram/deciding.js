@@ -36,6 +36,14 @@ function hidesFromRead(state) {
   return Boolean(replica?.log.some(({ index, key }) => key === read?.key && index > replica.applied_index));
 }
 
+/** Return whether a running follower lacks a write that has its OK, although the copies have left. @param {ClusterState} state */
+function isLeftBehind(state) {
+  const replicas = runningReplicas(state);
+  if (lacksLeader(state) || replicas.some(({ unsent }) => unsent)) return false;
+  const write = asked(state).findLast(({ kind, outcome }) => kind !== "read" && outcome === "ok");
+  return replicas.some(({ log }) => (log.at(-1)?.index ?? 0) < (write?.index ?? 0));
+}
+
 const never = () => false;
 
 /**
@@ -44,6 +52,7 @@ const never = () => false;
  * @type {Record<string, (state: ClusterState) => boolean>}
  */
 export const DECIDING = {
+  ".node.loose": isLeftBehind,
   ".cell.lost": never, // The narrator has just said it.
   ".node .term.usual": (state) => new Set(runningReplicas(state).map(({ term }) => term)).size > 1,
   ".cell.noop": never,

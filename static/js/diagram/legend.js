@@ -73,9 +73,9 @@ class Legend {
     kept.set(STORED_AS, [...this.known].join());
   }
 
-  /** Hide the tip, and look for a new mark later. @param {number} ms */
+  /** Hide the tip unless it was asked for, and look for a new mark later. @param {number} ms */
   #wait(ms) {
-    this.#hide();
+    if (!this.#subject?.isAsked) this.#hide();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#introduce(), ms);
   }
