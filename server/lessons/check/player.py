@@ -6,6 +6,7 @@ Each test of a run counts as one assertion. A lesson without any assertions fail
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -22,6 +23,7 @@ from server.lessons.check.challenges import check_impossible, check_par
 from server.lessons.check.charts import chart_of, has_curve, remedy
 from server.lessons.check.effort import BoundedPlay, Effort, TooLong
 from server.lessons.check.marks import strangers
+from server.lessons.check.pictures import conditions, first_run, unpictured
 from server.lessons.check.rules import ADVICE, BrokenRule
 from server.lessons.check.verdicts import LINGER_US, WHERE, Outcome, Where, said_where, verdicts
 from server.lessons.fields import Commands
@@ -115,7 +117,9 @@ class Player:
         for question in self.lesson.questions():
             if question.measure is not None:
                 self._question(question)
+        self.effort = Effort()
         for step in self.lesson.steps:
+            self._picture(step)
             if (chart := chart_of(step)) and self._has_curve.get(step.id) is False:
                 stages = tuple(act.stage for act in self.lesson.plan[step.id].acts)
                 says = f"{step.id}: {chart} stays empty. {remedy(chart)}"
@@ -361,6 +365,20 @@ class Player:
                     name, order = f"{question.id}.{option.id}", " · ".join(option.replay)
                     says = f"{name}: {WHERE}, its replay doesn't happen in this order: {order}"
                     self.hold(option.line, 4, len(play.session.replays[name].found_us) == 2, says, seed)
+
+    def _picture(self, step: Step) -> None:
+        """Check that a prediction's picture shows how its run begins, on the seed that learners get."""
+        act, seed = first_run(self.lesson, step), self.lesson.seeds[0]
+        if act is None or not (act.place or conditions(act).lines):
+            return
+        picture, run = self.open(step, seed), self.open(step, seed, act.place)
+        if picture is None or run is None:
+            return
+        with suppress(CommandRefused):  # Playing the whole run has reported it.
+            run.perform(conditions(act))
+        if found := unpictured(picture.state, run.state):
+            says = f"the picture beside the question isn't this run's cluster, which has {found[0]}."
+            self.hold(act.line, ADVICE, False, f"{act.name}: {says} Set that up in the step's `scene`.")
 
     def _question(self, question: Question) -> None:
         """Check rule 4: in every run, the measured answer is the one that the file marks as right."""
