@@ -17,7 +17,8 @@ export function clientsShown({ clients, run }, look) {
   const isBusy = (/** @type {ClientState} */ { last, load }) => last !== null || load.write || load.read;
   // A story names the clients that have a part in it.
   const hasPart = (/** @type {string} */ id) =>
-    !look.hidesIdleClients && !(look.isGradual && run?.names?.[1] && !run.names[id]);
+    look.shows.includes("clients") ||
+    (!look.hidesIdleClients && !(look.isGradual && run?.names?.[1] && !run.names[id]));
   return Object.keys(clients).filter((id) => id === "1" || hasPart(id) || isBusy(clients[id]));
 }
 
