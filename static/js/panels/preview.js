@@ -44,6 +44,6 @@ export class PreviewCard {
   /** Tell the style sheet whether the story is still to come. */
   #markPage() {
     const { preview, shownUs } = this.page.store;
-    document.body.classList.toggle("previewing", preview !== null && shownUs < preview.until_us);
+    document.body.toggleAttribute("data-preview-ahead", preview !== null && shownUs < preview.until_us);
   }
 }
