@@ -148,6 +148,13 @@ def test_an_authors_text_stays_text_and_a_long_list_stays_one(tmp_path: Path) ->
     assert own.get("/lessons/nothing/read").status_code == 404
 
 
+def test_a_wrong_options_reason_joins_the_text_if_it_introduces_a_term(tmp_path: Path) -> None:
+    text = SMALL.replace("It must travel.", "That wait is *lag*.", 1)
+    unfolded = FOLDED.sub("", client_of(Catalogue(library(tmp_path, text))).get("/lessons/small/read").text)
+    assert "That wait is" in unfolded
+    assert "It must travel." not in unfolded
+
+
 @pytest.mark.slow
 def test_pages_describe_themselves(client: FlaskClient) -> None:
     menu = client.get("/").text.partition('class="all-pages"')[2].partition("</nav>")[0]
