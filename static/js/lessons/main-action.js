@@ -66,17 +66,23 @@ const hiddenWords = () => below(byId("lesson-body"), "p, li, textarea, button:no
 /** Return the options that are behind the footer, or behind the button above it. @param {Element} root */
 const hiddenOptions = (root) => below(root, OPTIONS, hiddenWords().length > 0 ? MORE_PX : 0);
 
+/** Return the hidden options of the question that's in sight. A later question is only more words. */
+function optionsToCome() {
+  const question = hiddenOptions(byId("lesson-body"))[0]?.closest(".question, .tries");
+  if (!question || below(question, ".ask, .tries-ask", 0).length > 0) return [];
+  return hiddenOptions(question);
+}
+
 function offerMore() {
   const button = byId("more-below");
-  const options = hiddenOptions(byId("lesson-body")).length;
+  const options = optionsToCome().length;
   const isHidden = options === 0 && hiddenWords().length === 0;
   if (button.hidden !== isHidden) button.hidden = isHidden;
   setText(button, options > 0 ? `${counted(options, "more option")} ↓` : "More ↓");
 }
 
 function showMore() {
-  const [option] = hiddenOptions(byId("lesson-body"));
-  const last = option && hiddenOptions(option.parentElement ?? option).at(-1);
+  const last = optionsToCome().at(-1);
   if (last) last.scrollIntoView({ block: "end" });
   else hiddenWords()[0]?.scrollIntoView({ block: "center" });
 }

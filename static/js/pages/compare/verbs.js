@@ -55,6 +55,7 @@ export class Verbs {
   draw(runs = this.#runs) {
     this.#runs = runs;
     const states = Object.values(runs);
+    skipWrittenValue(states);
     const [key, value] = ["key", "value"].map((id) => typed(id) && spelled(typed(id)));
     const missing = (/** @type {string} */ what) => `Type a ${what} under More first.`;
     setText(buttonOf("write"), `Write ${key}=${value}`);
@@ -121,3 +122,14 @@ function joined(verb, general, actions) {
 const hasLeader = ({ leaders }) => leaders[0] !== null;
 /** @param {ClusterState} state @param {string} node */
 export const isDead = ({ nodes }, node) => nodes[node]?.state === "dead";
+
+/** Count the next value up past those that a story has written, unless the person is typing it. @param {ClusterState[]} states */
+function skipWrittenValue(states) {
+  const written = states
+    .flatMap(({ operations }) => Object.values(operations))
+    .filter(({ key, background }) => key === typed("key") && !background)
+    .map(({ value }) => value);
+  const input = field("value");
+  while (input !== document.activeElement && /^\d{1,8}$/.test(input.value) && written.includes(input.value))
+    input.value = String(Number(input.value) + 1);
+}
