@@ -115,10 +115,10 @@ class System:
     """Other names for the system, besides its title."""
     phrases: Mapping[str, str] = field(default_factory=dict)
     """Its names for errors and options, by the neutral phrase that its family's sentences use."""
-    plain_words: Mapping[str, str] = field(default_factory=dict)
-    """The meaning of its jargon. The playground adds it, in brackets, where a sentence first uses a word."""
     labels: Mapping[str, str] = field(default_factory=dict)
     """Its names for actions, views and columns, by the key that the page's dialect looks up."""
+    plain_words: Mapping[str, str] = field(default_factory=dict)
+    """The meaning of its jargon. The playground adds it, in brackets, where a sentence first uses a word."""
 
     @cached_property
     def wording(self) -> Wording:

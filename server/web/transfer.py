@@ -30,7 +30,12 @@ def read_progress(body: bytes) -> str:
         document = read_record(ProgressDocument, payload, "file")
     except CommandRefused as problem:
         raise CommandRefused(f"This isn't a valid progress file. {problem}") from None
-    return json.dumps(asdict(document), separators=(",", ":"), ensure_ascii=False)
+    kept = asdict(document)
+    for row in kept["practice"].values():  # A record from 0.4.0 comes back as it was left.
+        for name in ("text", "hard", "mastered"):
+            if row[name] is None:
+                del row[name]
+    return json.dumps(kept, separators=(",", ":"), ensure_ascii=False)
 
 
 class TransferStore(TransferCodes):

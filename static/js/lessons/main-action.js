@@ -31,12 +31,23 @@ export function placeMainAction() {
   const sizes = new ResizeObserver(offerMoreSoon);
   for (const part of [body, ...body.children]) sizes.observe(part);
   byId("more-below").addEventListener("click", showMore);
-  // A prediction can be changed until it runs, so nobody runs one without having seen every option.
   body.addEventListener("change", ({ target }) => {
-    const options = target instanceof Element ? target.closest(".options") : null;
-    if (options) hiddenOptions(options).at(-1)?.scrollIntoView({ block: "end" });
+    const question = target instanceof Element ? target.closest(".question") : null;
+    if (question instanceof HTMLElement) showRest(question);
   });
   markMain();
+}
+
+/**
+ * After a choice, show the question's remaining options, or else the next prediction that its run needs. A
+ * prediction can be changed until it runs, so nobody runs one without having seen every option.
+ * @param {HTMLElement} question
+ */
+function showRest(question) {
+  const open = `.predict[data-run="${CSS.escape(question.dataset.run ?? "")}"]:not(:has(:checked))`;
+  const next = question.closest(".step")?.querySelector(open);
+  const last = hiddenOptions(question).at(-1) ?? (next && hiddenOptions(next).at(-1));
+  last?.scrollIntoView({ block: "end" });
 }
 
 /** Give `data-main` to the step's own button that comes next. Without one, the footer's way on has the place. */
