@@ -118,11 +118,11 @@ def test_without_space_a_command_is_refused_and_the_run_stays(
 
 def test_a_new_room_goes_on_where_the_recording_stands(catalogue: Catalogue) -> None:
     page = EnginePage(catalogue)
-    out = page.tell(type="connect", socket="tab", auth={}, at_us=3_000_000)
+    out = page.tell(type="connect", socket="tab", auth={}, at_us=5_000_000)
     assert [each["name"] for each in out] == ["connect", "keyframe"]
-    assert page.last("keyframe")["now_us"] == 3_000_000
-    page.tell(type="advance", socket="tab", at_us=4_000_000)
-    assert page.last("keyframe")["now_us"] == 4_000_000
+    assert page.last("keyframe")["now_us"] == 5_000_000
+    page.tell(type="advance", socket="tab", at_us=6_000_000)
+    assert page.last("keyframe")["now_us"] == 6_000_000
 
 
 def test_a_request_waits_until_the_kept_room_is_restored(catalogue: Catalogue) -> None:
