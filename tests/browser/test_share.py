@@ -271,7 +271,7 @@ def test_a_picture_stands_alone(make_context: MakeContext, tmp_path: Path, theme
     alone.set_content(svg)
     for name, value in shown.items():
         assert (
-            alone.locator("svg text", has_text=re.compile("^B$")).evaluate(
+            alone.locator("svg text", has_text=re.compile("^B$")).last.evaluate(
                 f"it => getComputedStyle(it)['{name}']"
             )
             == value

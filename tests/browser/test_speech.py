@@ -42,7 +42,7 @@ def test_a_prediction_is_heard_from_its_premise_to_its_verdict(learner: Learner,
 
 def test_the_playground_is_heard_and_tab_gets_through_its_diagram(page: Page, hearing: Hearing) -> None:
     visitor = Visitor(page).open()
-    expect(page.get_by_role("img", name="B’s log: x=1")).to_be_attached()
+    expect(page.get_by_role("img", name="Entry 1: x=1 on A, B and C")).to_be_attached()
     visitor.begin_quietly()
     visitor.command("latency A -> B 5s", "write x 2")  # At the slowest speed, that outlasts every wait.
     flying = page.locator("#diagram .message.append:not([display])")

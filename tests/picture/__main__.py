@@ -14,8 +14,8 @@ from tests.picture import PICTURE, PICTURE_BYTES_MAX, tutorials
 from tests.picture.stepped import SteppedApp, stepped_app
 
 WINDOW: ViewportSize = {"width": 1040, "height": 630}
-CROP: FloatRect = {"x": 0, "y": 64, "width": 1040, "height": 505}
-"""Leaves out the header and the playback button."""
+CROP: FloatRect = {"x": 0, "y": 54, "width": 1040, "height": 534}
+"""Leaves out the header and the footer."""
 SCALE = 1.6
 """Gives two pixels for each one of a README's column."""
 FRAME_MS = 50

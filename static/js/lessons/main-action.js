@@ -29,7 +29,8 @@ export function placeMainAction() {
   watcher.observe(document.body, { attributes: true });
   for (const name of ["scroll", "resize"]) addEventListener(name, offerMoreSoon, { capture: true });
   const sizes = new ResizeObserver(offerMoreSoon);
-  for (const part of [body, ...body.children]) sizes.observe(part);
+  // On a phone, a chart that arrives above the words moves them.
+  for (const part of [body, ...body.children, ...byId("main").children]) sizes.observe(part);
   byId("more-below").addEventListener("click", showMore);
   body.addEventListener("change", ({ target }) => {
     const question = target instanceof Element ? target.closest(".question") : null;
@@ -72,7 +73,8 @@ function below(root, selector, marginPx) {
 /** Return whether a part lies over the picture, although it's among the words. @param {Element} part */
 const isOnStage = (part) => part.getBoundingClientRect().left >= byId("lesson").getBoundingClientRect().right;
 
-const hiddenWords = () => below(byId("lesson-body"), "p, li, textarea, button:not([data-main])", -SLACK_PX);
+const hiddenWords = () =>
+  below(byId("lesson-body"), "p, li, .option, textarea, button:not([data-main])", -SLACK_PX);
 
 /** Return the options that are behind the footer, or behind the button above it. @param {Element} root */
 const hiddenOptions = (root) => below(root, OPTIONS, hiddenWords().length > 0 ? MORE_PX : 0);

@@ -17,7 +17,7 @@ function scroll() {
   const shown = /** @type {HTMLElement[]} */ ([...waiting].filter((each) => each.checkVisibility()));
   waiting.clear();
   // On a phone, these stay above the words.
-  const covers = [...document.querySelectorAll("main :is(.stage, .verbs, .dock)")].filter(
+  const covers = [...document.querySelectorAll(".stage-bar, main :is(.stage, .verbs, .dock)")].filter(
     (each) => getComputedStyle(each).position === "sticky" && getComputedStyle(each).top !== "auto",
   );
   const coveredPx = covers.reduce((sum, each) => sum + each.clientHeight, GAP_PX);
