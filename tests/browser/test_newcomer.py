@@ -219,7 +219,7 @@ def test_the_table_breaks_no_word(make_context: MakeContext, width: int) -> None
     page = visitor.page
     visitor.go_at(QUICKLY)
     visitor.command("load writes 2/s on y by 2", "load reads 2/s on y by 2")
-    expect(visitor.cells("C").filter(has_text=re.compile(r"y=\d\d")).first).to_be_visible()
+    expect(visitor.cells("A").filter(has_text=re.compile(r"y=\d\d")).first).to_be_visible()
     visitor.hold()
     page.keyboard.press("t")
     expect(page.get_by_role("table")).to_have_count(3)
