@@ -53,8 +53,8 @@ FRAME_MILLISECONDS = 50.0
 LETTERS = "DEFGHI"
 """The nodes added to the three that a room starts with."""
 CROWD = (
-    "set failover manual", "set replication quorum", "set outstanding 40", "load writes 20/s",
-    "load writes 2/s by 2",
+    "set failover manual", "set replication quorum", "set outstanding 40",
+    "set send-delay 0ms", "load writes 20/s", "load writes 2/s by 2",
 )  # fmt: skip
 """With nine nodes at the default latency, these commands put about a hundred messages in flight. A single
 client's traffic would be drawn as a flow if it were any faster."""
