@@ -104,6 +104,6 @@ def test_random_faults_break_no_promise(family: str, seed: int, monkeypatch: pyt
         return values | {"send-delay": 2 * values.get("latency", 300_000)}
 
     monkeypatch.setitem(PROFILES, family, replace(profile, draw=draw))
-    played = case.play_seed(("quorum", "async", "sync")[seed % 3], seed, family=family)
+    played = case.play_seed(profile.policies[seed % len(profile.policies)], seed, family=family)
     assert played.trial.first_settings.send_delay_us > 0
     assert played.broken == []

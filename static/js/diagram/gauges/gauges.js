@@ -7,6 +7,9 @@ import { drawStatusView } from "../status-view.js";
 import { loadCharts } from "./load.js";
 import { hashRing } from "./ring.js";
 
+/** From this radius, a lease's time fits below its node's letter. */
+const LEASE_INSIDE_FROM = 31;
+
 await loadStyles(new URL("../../../css/diagram/gauges.css", import.meta.url));
 
 /**
@@ -47,7 +50,7 @@ function leaseRings(_host, above) {
   });
   return {
     root: layer,
-    drawOn: (state, { nodes, radius }, timeUs) =>
+    drawOn: (state, { nodes, radius, width }, timeUs) =>
       figures.update(
         Object.entries(state.gauges?.leases ?? {}).filter(([node]) => node in nodes),
         ([node]) => node,
@@ -58,7 +61,10 @@ function leaseRings(_host, above) {
           // The time left by the node's own clock, which may be slow.
           const clock = Number(state.nodes[node].settings.clock ?? 100) / 100;
           const time = timestamp((until_us - timeUs) * clock, 1);
-          set(label, { y: 0.68 * radius, "font-size": clamp(11, 0.22 * radius, 14) });
+          // A small circle only has room for its letter.
+          const besideX = (nodes[node].x > width / 2 ? -1 : 1) * (radius + 36);
+          const place = radius < LEASE_INSIDE_FROM ? { x: besideX, y: 4 } : { x: 0, y: 0.68 * radius };
+          set(label, { ...place, "font-size": clamp(11, 0.22 * radius, 14) });
           setText(label, left ? `${radius > 55 ? "lease: " : ""}${time}` : "expired");
         },
       ),

@@ -58,9 +58,13 @@ export class Recycled {
 
   /** @param {ClusterState} state @param {unknown} _layout @param {import("../diagram.js").LogDrawer} logs */
   draw(state, _layout, logs) {
+    // In the columns of a loss, each row says what it's missing.
+    const hasLoss = Object.values(state.operations).some(
+      ({ lost, index }) => lost && logs.indexes?.includes(index ?? 0),
+    );
     const ends = Object.keys(state.nodes).flatMap((node) => {
       const replica = replicaOf(state, node);
-      const early = endWords(replica, logs.indexes?.[0] ?? 0);
+      const early = hasLoss ? null : endWords(replica, logs.indexes?.[0] ?? 0);
       const box = logs.indexes
         ? stretchOf(logs, node, 1, early ? Infinity : (replica.recycled_index ?? 0))
         : snapshotOf(logs, node, replica);
