@@ -264,12 +264,18 @@ function rowsOf(cast, { isBrief }) {
  */
 function divideRows(width, cast) {
   const { columns = COLUMNS, positions = 0 } = cast;
-  if (!hasRowDetails(cast)) return { columns, detailsWidth: 0, positionsWidth: 0 };
   const kind = width < NARROW_BELOW ? "narrow" : "wide";
+  // In a low row, a key's tag covers the label unless there is room beside it.
+  const canFitKeys = cast.logs === "rows" && !cast.aside && (kind === "wide" || cast.look?.isLargePrint);
+  const hasKeys = canFitKeys && Boolean(cast.subjects?.keyWidth);
+  if (!hasRowDetails(cast)) {
+    const fitting = hasKeys ? Math.floor((width - AROUND_ROWS) / COLUMN_MIN.long) : columns;
+    return { columns: Math.min(Math.max(COLUMNS_MIN, fitting), columns), detailsWidth: 0, positionsWidth: 0 };
+  }
   const hasPositions = positions > 0 && width >= POSITIONS_WIDTH.from;
   const positionsWidth = hasPositions ? POSITIONS_WIDTH[positions > 1 ? "several" : "one"] : 0;
   const room = width - AROUND_ROWS - DETAILS_WIDTH[kind] - positionsWidth;
-  const fitting = Math.floor(room / COLUMN_MIN[cast.hasLongLabels ? "long" : kind]);
+  const fitting = Math.floor(room / COLUMN_MIN[cast.hasLongLabels || hasKeys ? "long" : kind]);
   return { columns: clamp(COLUMNS_MIN, fitting, columns), detailsWidth: DETAILS_WIDTH[kind], positionsWidth };
 }
 
