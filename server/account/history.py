@@ -320,6 +320,8 @@ class History:
         match event:
             case events.NodeKilled() | events.NodeRemoved():
                 self.queued = {key: each for key, each in self.queued.items() if key[0] != event.node}
+            case events.LeaderStarted(how="kept"):
+                pass  # This master never stopped leading, so its copies still leave.
             case events.LeaderStepped() | events.LeaderStarted() | events.ReplicaRemoved():
                 self.queued.pop((event.node, event.shard), None)
 

@@ -52,9 +52,10 @@ class SendQueueFold(Fold):
 
     @on(events.LeaderStarted)
     def _on_leader(self, event: events.LeaderStarted) -> None:
-        """Forget a dead leader's queue. A rival that's alive still has its own."""
+        """Forget a dead leader's queue. A live rival still has its own, and so has a master that was kept."""
         for node, shard in list(self._queues):
-            if shard == event.shard and (node == event.node or self.state["nodes"][node]["state"] == "dead"):
+            has_new_role = node == event.node and event.how != "kept"
+            if shard == event.shard and (has_new_role or self.state["nodes"][node]["state"] == "dead"):
                 self._remove(node, shard)
 
     def _show(self, node: str, shard: int, dropped_us: int | None = None) -> None:

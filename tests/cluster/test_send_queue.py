@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 
+from server.cluster.events import LeaderStarted
 from server.explore import case
 from server.explore.families import PROFILES
 from server.run.run import Run
@@ -107,3 +108,13 @@ def test_random_faults_break_no_promise(family: str, seed: int, monkeypatch: pyt
     played = case.play_seed(profile.policies[seed % len(profile.policies)], seed, family=family)
     assert played.trial.first_settings.send_delay_us > 0
     assert played.broken == []
+
+
+def test_a_master_that_the_sentinels_keep_still_sends_its_queue() -> None:
+    run = Run(settings={"system": "redis", "send-delay": 10 * SECOND})
+    play(run, "wait 1s", "promote C", "wait 8s", "write x 1 to A", "wait 9s")
+    started = run.account.newest(LeaderStarted, "A")
+    assert started.how == "kept"
+    assert unsent(run)["since_us"] < started.at_us
+    play(run, "wait 10s")
+    assert (holders(run), unsent(run)) == ("ABC", None)
