@@ -266,7 +266,8 @@ class Moments(OperationMoments):
         self._woken = (event.node, event.at_us)
         if self.cue is not None:
             is_own = self.cue["place"] == [event.node] and self.cue["then"] is not None
-            if is_own or self.cue["text"] == self._waiting:
+            is_freeze = self.topic.kind.startswith(events.NodePaused.name) and event.node in self.cue["place"]
+            if is_own or is_freeze or self.cue["text"] == self._waiting:
                 self.cue = None  # The others have stopped waiting for it.
         text = f"{event.node} wakes up and reads the messages it missed."
         topic = Topic(event.name, event.at_us)

@@ -40,6 +40,13 @@ def test_a_leader_that_is_deposed_at_once_loses_its_caption():
     assert walk("shards", 114) == []
 
 
+@pytest.mark.parametrize("cluster", ["textbook", "mariadb", "redis"])
+@pytest.mark.parametrize("node", "AB")
+def test_a_node_that_wakes_at_once_is_no_longer_called_frozen(cluster, node):
+    run = played(cluster, f"pause {node}; resume {node}")
+    assert run.state["moment"]["text"].startswith(f"{node} wakes up")
+
+
 def _in_the_wrong_order(how, noun, region=None):
     return f"{how.node} said OK to {noun}.", f"Then {how.leader} took over without it."
 
