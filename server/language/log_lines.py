@@ -39,7 +39,7 @@ class Line(NamedTuple):
     entries: Any
     """The text after the name, as it's written."""
     mark: str = ""
-    """What ends the name: a colon, an equals sign, a tab, a bar or a comma. Empty for a space."""
+    """The character after the name: a colon, an equals sign, a tab, a bar or a comma. Empty for a space."""
     is_layout: bool = False
     """True for a comment, or a rule between rows."""
 

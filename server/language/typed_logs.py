@@ -42,7 +42,7 @@ class TypedLine(TypedDict):
     """Names the line in a choice. It stays the same while other lines are edited."""
     text: str
     choice: Literal["node", "skip"] | None
-    """None until the person decides."""
+    """The person's choice for this row, or None until they decide."""
     note: str
     """Why it isn't a node, unless the person chose that."""
     node: str
@@ -58,7 +58,7 @@ class LogsPreview(TypedDict):
     asks_order: bool
     """True if the entries are pairs that could be either way round."""
     read: TypedLogs | None
-    """None if a run can't start yet."""
+    """The logs to start a run from, or None if it can't start yet."""
     says: str
     """Why it can't start, or else whether Raft can produce the logs."""
     is_impossible: bool

@@ -80,7 +80,7 @@ def _points(markdown: str) -> Iterator[str]:
 
 
 class StepAnswer(NamedTuple):
-    """What a lesson's step asks first, and its answer, as plain texts. Either may be empty."""
+    """The first question of a lesson's step, and its answer, as plain texts. Either may be empty."""
 
     ask: str
     text: str

@@ -16,7 +16,7 @@ class Mechanism(NamedTuple):
 
     id: str
     name: str
-    """What the field calls it; empty if it's too plain to have a name."""
+    """The field's term for it; empty if it's too plain to have a name."""
     lesson: str
     """The path of the lesson, outage or interview question that teaches it."""
     cured_by: tuple[str, ...] = ()

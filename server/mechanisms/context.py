@@ -1,4 +1,4 @@
-"""What a mechanism may read: the account, the cluster at an earlier event, and the system's settings."""
+"""A mechanism's inputs: the account, the cluster at an earlier event, and the system's settings."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ class Context:
 
     @property
     def chooser(self) -> str:
-        """Who replaces a leader: `manual`, `election`, `controller`, `agents` or `sentinels`."""
+        """The way a leader is replaced: `manual`, `election`, `controller`, `agents` or `sentinels`."""
         return self.account.rules.chooser
 
     def others(self, node: NodeId) -> list[NodeId]:

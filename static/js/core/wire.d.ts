@@ -2981,7 +2981,7 @@ interface TypedLine {
   /** Names the line in a choice. It stays the same while other lines are edited. */
   key: string;
   text: string;
-  /** None until the person decides. */
+  /** The person's choice for this row, or None until they decide. */
   choice: "node" | "skip" | null;
   /** Why it isn't a node, unless the person chose that. */
   note: string;
@@ -2996,7 +2996,7 @@ interface LogsPreview {
   lines: TypedLine[];
   /** True if the entries are pairs that could be either way round. */
   asks_order: boolean;
-  /** None if a run can't start yet. */
+  /** The logs to start a run from, or None if it can't start yet. */
   read: TypedLogs | null;
   /** Why it can't start, or else whether Raft can produce the logs. */
   says: string;

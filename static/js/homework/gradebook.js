@@ -1,4 +1,4 @@
-/** What goes into the file for a gradebook: which mark, and which of the records that share a name. */
+/** The options of the file for a gradebook: which mark, and which of the records that share a name. */
 import { make } from "../core/dom.js";
 import { dueText } from "./due.js";
 import { exactly, momentOf } from "./words.js";

@@ -17,7 +17,7 @@ export const NO_ANSWER = "The server didn’t answer. Try again in a moment.";
 const NOTHING_READ = { lines: [], asks_order: false, read: null, says: "", is_impossible: false };
 
 /**
- * What was typed and chosen last, and what the server made of it if it started a run.
+ * The last text and choices, with the server's reading of them if they started a run.
  * @typedef {{ logs: string, terms: string, choices: Record<string, string>, read?: TypedLogs }} Draft
  */
 

@@ -116,7 +116,7 @@ export async function explanation(page, close, sequence, operation) {
   }
 }
 
-/** What teaches a mechanism, by the folder of its page. @type {Record<string, string>} */
+/** The kind of page that teaches a mechanism, by its folder. @type {Record<string, string>} */
 const TAUGHT_BY = { lessons: "lesson", outages: "outage", interview: "interview question" };
 
 /** Create the line with a mechanism's name, and a link to the page that teaches it. @param {MechanismFrame} mechanism */

@@ -26,7 +26,7 @@ const UNASKED_PRODUCT_WEIGHT = 0.85;
 const FILLER_RARITY = 0.4;
 /** Most answers hold for any product, so its name says less than it seems to. */
 const PRODUCT_WEIGHT = 0.6;
-/** What a heading that asks exactly the same adds, as a multiple of the score. */
+/** The bonus for a heading that asks exactly the same, as a multiple of the score. */
 const HEADING_BONUS = 1.5;
 /** No word counts for more than this, or one odd word would decide a long question. */
 const RARITY_MAX = 5;
