@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -12,7 +13,7 @@ from tests.browser.conftest import MakeContext
 from tests.support.browser.learner import LONG_MS
 from tests.support.browser.pacing import new_context
 from tests.support.browser.site import hosted
-from tests.support.browser.visitor import Visitor
+from tests.support.browser.visitor import Visitor, until
 from tests.support.tiers import cases
 
 UNDRAWN = """(rows) => rows.filter((row) => {
@@ -36,6 +37,20 @@ def check_marks(page: Page) -> None:
 @pytest.mark.parametrize("motion", cases(["no-preference", "reduce"], by_day=["reduce"]))
 def test_help_draws_each_mark(make_context: MakeContext, motion: str) -> None:
     check_marks(Visitor(make_context(reduced_motion=motion).new_page()).open().page)
+
+
+def test_late_pictures_leave_the_focus_in_sight(page: Page) -> None:
+    held = []
+    page.route(re.compile(r"/built/.*samples"), lambda route: held.append(route))
+    Visitor(page).open()
+    page.keyboard.press("?")
+    example = page.locator(".help .example").first
+    example.focus()
+    example.evaluate("(each) => each.scrollIntoView({ block: 'end' })")
+    until(page, lambda: held)
+    held[0].continue_()
+    expect(page.locator(".help-marks .sample").first).to_be_attached(timeout=LONG_MS)
+    expect(example).to_be_in_viewport()
 
 
 @pytest.mark.night

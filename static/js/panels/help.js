@@ -58,9 +58,11 @@ function markSection() {
   const rows = new Map(marks.map(([selector, words]) => [selector, make("li", make("p", words))]));
   import("../diagram/samples.js")
     .then(({ drawSamples }) => drawSamples([...rows.keys()]))
-    .then((pictures) =>
-      pictures.forEach((picture, selector) => rows.get(selector)?.prepend(make("span", picture))),
-    )
+    .then((pictures) => {
+      pictures.forEach((picture, selector) => rows.get(selector)?.prepend(make("span", picture)));
+      // The pictures push the commands down, and the keyboard may be on one already.
+      document.querySelector(".help-commands :focus-visible")?.scrollIntoView({ block: "nearest" });
+    })
     .catch(() => {}); // Without the server, the words still say what each mark looks like.
   return make("section", make("h3", "Marks"), make("ul.help-marks", ...rows.values()));
 }
