@@ -392,6 +392,8 @@ def test_no_other_run_is_shown_before_a_lesson_opens(page: Page) -> None:
     leader = page.locator("#diagram .node.leader").first
     until(page, lambda: held and leader.count())
     expect(leader).to_have_css("visibility", "hidden")
+    expect(page.locator("#go-on")).to_be_disabled()
     server, request = held[0]
     server.send(request)
     expect(leader).to_be_visible()
+    expect(page.locator("#go-on")).to_be_enabled()

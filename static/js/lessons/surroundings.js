@@ -60,6 +60,7 @@ export function drawFoot({ current, plan, root, isNew }, lesson, ticks, isOpenin
   button("show-me").hidden = !current.has_task || challenge?.par === null;
   button("show-me").ariaDisabled = String(playing?.kind === "show");
   const go = button("go-on");
+  go.disabled = false; // Until the first step is drawn, a press would skip it.
   go.hidden = isLast && "framed" in document.body.dataset;
   go.classList.toggle("primary", isDone);
   if (!isLast) go.textContent = ticks.done.includes(current.id) ? "Next →" : "Skip →";

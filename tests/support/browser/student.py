@@ -135,7 +135,7 @@ class Student:
     def work(self, until_done: Callable[[], object] | None = None) -> None:
         """Make one move after another, until the last step is done or a condition holds."""
         is_done = until_done or self.frame.locator("#finish").is_visible
-        expect(self.frame.locator("body[data-connection=open]:not([data-opening]) #go-on")).to_be_attached()
+        expect(self.frame.locator("body[data-connection=open]:not([data-opening]) #go-on")).to_be_enabled()
         for _ in range(PRESSES_MAX):
             if is_done():
                 return
