@@ -4,6 +4,7 @@ import test from "node:test";
 
 import { layOut } from "../../static/js/diagram/layout.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
+import { gridOf } from "../../static/js/diagram/rows.js";
 import { indexCell } from "../../static/js/diagram/subjects/index-row.js";
 import { hasKeys, keyOf } from "../../static/js/diagram/subjects/keys.js";
 import { iconOf } from "../../static/js/diagram/subjects/people.js";
@@ -35,6 +36,17 @@ test("keys are drawn only where retries happen and are recognised", () => {
   assert.ok(!hasKeys(run({ retries: 1 }), lesson));
   assert.ok(!hasKeys(run({ retries: 1, "idempotent-retries": false }), { ...lesson, shows: ["keys"] }));
   assert.ok(!hasKeys(run({ retries: 1 }, {}), DEFAULT_LOOK));
+});
+
+test("a key's tag has room beside its label, also in an enlarged picture", () => {
+  const subjects = { meters: 0, keyWidth: 48 };
+  for (const hasRowDetails of [true, false])
+    for (let width = 800; width <= 2400; width += 100) {
+      const look = { ...DEFAULT_LOOK, hasRowDetails };
+      const cast = { nodes: [..."ABC"], clients: ["1"], lanes: 1, logs: "rows", look, subjects };
+      const cell = gridOf(layOut({ width, height: 0.55 * width }, cast));
+      assert.ok(cell.width >= 2 * subjects.keyWidth, `${cell.width} px in a box of ${width}`);
+    }
 });
 
 test("the old end of a log is a snapshot until more is recycled", () => {

@@ -261,20 +261,22 @@ function rowsOf(cast, { isBrief }) {
 /**
  * Divide the width of rows between their columns and their details.
  * @param {number} width in CSS pixels, so that a picture keeps its columns when it's reduced @param {Cast} cast
+ * @param {number} drawnWidth the picture's own width, which is less than its box's if it's enlarged
  */
-function divideRows(width, cast) {
+function divideRows(width, cast, drawnWidth) {
   const { columns = COLUMNS, positions = 0 } = cast;
   const kind = width < NARROW_BELOW ? "narrow" : "wide";
+  const usable = Math.min(width, drawnWidth) - AROUND_ROWS;
   // In a low row, a key's tag covers the label unless there is room beside it.
   const canFitKeys = cast.logs === "rows" && !cast.aside && (kind === "wide" || cast.look?.isLargePrint);
   const hasKeys = canFitKeys && Boolean(cast.subjects?.keyWidth);
   if (!hasRowDetails(cast)) {
-    const fitting = hasKeys ? Math.floor((width - AROUND_ROWS) / COLUMN_MIN.long) : columns;
+    const fitting = hasKeys ? Math.floor(usable / COLUMN_MIN.long) : columns;
     return { columns: Math.min(Math.max(COLUMNS_MIN, fitting), columns), detailsWidth: 0, positionsWidth: 0 };
   }
   const hasPositions = positions > 0 && width >= POSITIONS_WIDTH.from;
   const positionsWidth = hasPositions ? POSITIONS_WIDTH[positions > 1 ? "several" : "one"] : 0;
-  const room = width - AROUND_ROWS - DETAILS_WIDTH[kind] - positionsWidth;
+  const room = usable - DETAILS_WIDTH[kind] - positionsWidth;
   const fitting = Math.floor(room / COLUMN_MIN[cast.hasLongLabels || hasKeys ? "long" : kind]);
   return { columns: clamp(COLUMNS_MIN, fitting, columns), detailsWidth: DETAILS_WIDTH[kind], positionsWidth };
 }
@@ -480,7 +482,7 @@ export function layOut(room, cast) {
     foot,
     positions: hasLog && !size.isBrief && column >= LABELS_BELOW_FROM ? (cast.positions ?? 0) : 0,
     logLines: size.isBrief ? 0 : secondLine ? 2 : 1,
-    ...divideRows(room.width, cast),
+    ...divideRows(room.width, cast, width),
     rowsHead: rows.head,
     rowsFoot: rows.foot,
     aside: cast.aside ?? 0,
