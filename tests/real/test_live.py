@@ -15,10 +15,15 @@ import flask
 import pytest
 
 from server.cluster.commands import CommandRefused
+from server.cluster.events import EntryAppended, OperationStarted
 from server.real import guard
+from server.real.clients import RealOperation
 from server.real.live.command import Terminal
 from server.real.live.hosting import UNWATCHED_SECONDS
+from server.real.live.journal import Journal
+from server.real.live.postgresql import PostgresqlWatcher
 from server.real.live.process import LiveCluster
+from server.real.live.wal import WalCommit
 from server.real.problems import wait_for
 from server.rooms.catalogue import Catalogue, ours
 from server.web import real
@@ -132,6 +137,21 @@ def watched(name: str) -> Iterator[Terminal]:
 def play(terminal: Terminal, script: str) -> None:
     for line in map(str.strip, script.replace(";", "\n").strip().splitlines()):
         terminal.play(f"wait {line} within 100s" if line.startswith("until") else line)
+
+
+def test_a_commit_with_an_early_timestamp_still_follows_its_request(monkeypatch) -> None:
+    journal, write = Journal(), RealOperation(1, "1", "write", "x", "1", "A", True, None)
+    journal.begin(SimpleNamespace(latencies_us={}, is_cut=lambda *link: False))
+    monkeypatch.setattr(journal, "clock_us", lambda: 5_000)
+    watcher = PostgresqlWatcher(journal, has_elections=False)
+    watcher.cluster = SimpleNamespace(clients=SimpleNamespace(operations=[write]))
+    commit = WalCommit(operation=1, end=100, wall_us=time.time_ns() // 1000 - 2_000)
+    watcher._readers = {"A": SimpleNamespace(commits=lambda: [commit])}
+    watcher._ends, watcher._committed_us = {}, 0
+    watcher.exchanges.report(write, is_background=False)
+    watcher.report_files()
+    lines = journal.take(5_000)
+    assert lines.index(OperationStarted.name) < lines.index(EntryAppended.name)
 
 
 ATTACKS = (

@@ -34,6 +34,8 @@ class Exchanges:
     def __init__(self, watcher: PollWatcher) -> None:
         self.watcher, self.journal, self.mirror = watcher, watcher.journal, watcher.mirror
         self.open: dict[int, Exchange] = {}
+        self.started_us: dict[int, int] = {}
+        """The start of each operation that hasn't ended. It's known before its report is carried out."""
         self._known: dict[str, str] = {}
         """The node that last accepted a write of each client."""
 
@@ -41,6 +43,7 @@ class Exchanges:
         """Report, from any thread, that an operation has just started or ended."""
         journal, now_us = self.journal, self.journal.clock_us()
         if operation.outcome == "pending":
+            self.started_us[operation.number] = now_us
             journal.post(partial(self._start, operation, operation.node, is_background), now_us)
             return
         if operation.outcome == "ok":
@@ -134,6 +137,7 @@ class Exchanges:
         if is_ok:
             self._answer(operation)
         exchange = self.open.pop(operation.number)
+        del self.started_us[operation.number]
         request = exchange.request
         journal.cause = request.sequence
         if exchange.reply is not None:

@@ -87,7 +87,9 @@ class PostgresqlWatcher(PollWatcher):
         for name, reader in self._readers.items():
             node, end = self.mirror.nodes[name], None
             for commit in reader.commits():
-                self._committed_us = max(self._committed_us, self.journal.from_wall_us(commit.wall_us))
+                # A converted timestamp can be early, and an entry before its request would count as lost.
+                earliest_us = max(self._committed_us, self.exchanges.started_us.get(commit.operation, 0))
+                self._committed_us = max(earliest_us, self.journal.from_wall_us(commit.wall_us))
                 self.journal.post(partial(self._on_commit, node, commit), self._committed_us)
                 end = commit.end
             if end is not None:
