@@ -156,9 +156,11 @@ def test_a_partition_is_seen_whole(page: Page, nodes: int) -> None:
 @pytest.mark.night
 def test_every_term_of_a_log_in_two_rows_is_named(page: Page) -> None:
     """The label above a log lists all of its terms, even those that begin in the second row."""
-    page.set_viewport_size({"width": 1440, "height": 715})  # Too low for nine rows.
     link = "v=1&seed=5&set=nodes:9&do=100:write+x+100;200:write+y+200;1500:kill+A&end=9000&look=8500"
     visitor = Visitor(page).open(f"/play?{link}")
+    # Keep each log below its node, in a window that's high enough for a second row of cells.
+    page.locator("#diagram").evaluate("(each) => each.style.setProperty('--rows-max', 8)")
+    page.set_viewport_size({"width": 1440, "height": 850})
     expect(visitor.cell("B", "–")).to_have_count(1)
     expect(visitor.log("B").locator(".run")).to_have_text("term 1, then 2")
     expect(visitor.log("A").locator(".run")).to_have_text("term 1")
