@@ -28,6 +28,8 @@ export class EarlierVisits {
     this.#done = new Set(this.#summary.done);
     /** The step to open if the address names none. */
     this.step = stepToResume(this.#summary, steps);
+    // In plain files, the first step's recording only answers a request that names no step.
+    if (globalThis.site && this.step === steps[0]) this.step = undefined;
   }
 
   /** Add the steps that are done now. Returns all that get a tick, and whether the lesson is finished. @param {LessonState} lesson */
