@@ -535,7 +535,7 @@ def test_a_lecture_has_a_wall_and_a_console_but_no_phones(page: Page) -> None:
     console.locator("#tab-results").click()
     with console.expect_download() as saving:
         console.locator("#csv").click()
-    assert Path(saving.value.path()).read_text("utf-8-sig").startswith("question,")
+    assert Path(saving.value.path()).read_text("utf-8-sig").startswith('"question",')
     page.keyboard.press("Escape")
     expect(page).to_have_url(re.compile(r"/teach/failover-in-20-minutes\.html$"))
     page.get_by_role("link", name="Start").click()
