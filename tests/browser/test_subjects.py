@@ -82,6 +82,15 @@ def test_a_step_ends_on_its_subject(page: Page, name: str) -> None:
 
 
 @pytest.mark.night
+@pytest.mark.parametrize("size", [(390, 664), (1366, 657)], ids=str)
+def test_the_step_about_keys_has_room_for_them(page: Page, size: tuple[int, int]) -> None:
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    learner = Learner(page).open("/lessons/safe-retries?step=key")
+    learner.start(learner.step.locator("[data-item=new-key]").get_by_role("button").first)
+    expect(page.locator(".log-keys .key-tag:visible")).to_have_count(2 * 3, timeout=LONG_MS)
+
+
+@pytest.mark.night
 def test_a_standby_that_waits_for_its_copy_has_not_stopped(page: Page) -> None:
     Learner(page).open("/outages/gitlab-2017?step=decide")
     expect(figure(page, "B has no p")).to_be_visible()

@@ -7,6 +7,8 @@ import { makeIcon, placeIcon } from "./icons.js";
 /** @import { LogDrawer } from "../diagram.js" */
 
 export const TAG_WIDTH = 44;
+/** In a lower cell, a tag on the edge would cover the label. */
+const CELL_HEIGHT_MIN = 28;
 /** More entries than any log shows. */
 const ENTRIES_MAX = 24;
 
@@ -38,12 +40,13 @@ export class Keys {
           return box && operation !== null ? { node, index, operation, label, box } : [];
         }),
     );
+    // A wide cell in a row has room for the tag. Any other has it on its lower edge.
+    const fitsInside = (/** @type {number} */ width) => rowPitch > 0 && width >= 2 * TAG_WIDTH + 8;
     this.tags.update(
-      keyed,
+      keyed.filter(({ box }) => fitsInside(box.width) || box.height >= CELL_HEIGHT_MIN),
       ({ node, index }) => `${node} ${index}`,
       (tag, { operation, box: { x, y, width, height } }) => {
-        // A cell in a row has room for the tag. Any other wears it on its lower edge.
-        const isInside = rowPitch > 0 && width >= 2 * TAG_WIDTH + 8;
+        const isInside = fitsInside(width);
         const at = isInside
           ? [x + width - TAG_WIDTH / 2 - 4, y + height / 2]
           : [x + width / 2, y + height - 5];
