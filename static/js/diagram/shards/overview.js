@@ -198,7 +198,7 @@ function gridOf(state, { look, size, isExcerpt }) {
   const width = Math.min(size.width / scale, Math.max(roomy.width, 246 + 160 * span));
   const room = size.height / scale - above - foot;
   const isNarrow = width < 640;
-  const left = isNarrow ? (look.isLargePrint ? 124 : 108) : 240;
+  const left = isNarrow ? (look.isLargePrint ? 130 : 108) : 240;
   const column = Math.min(190, (width - left - 6) / span);
   const radius = clamp(12, 0.38 * column, clamp(16, (room - ROW_MIN * count) / 4, 38));
   const centre = above + radius;
