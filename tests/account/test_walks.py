@@ -47,6 +47,12 @@ def test_a_node_that_wakes_at_once_is_no_longer_called_frozen(cluster, node):
     assert run.state["moment"]["text"].startswith(f"{node} wakes up")
 
 
+@pytest.mark.parametrize("cluster", CLUSTERS)
+def test_a_new_cut_ends_the_caption_of_a_repair(cluster):
+    assert played(cluster, "heal").state["moment"]["text"] == "The network is repaired."
+    assert played(cluster, "heal; cut B -> A").state["moment"] is None
+
+
 def _in_the_wrong_order(how, noun, region=None):
     return f"{how.node} said OK to {noun}.", f"Then {how.leader} took over without it."
 

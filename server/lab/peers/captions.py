@@ -34,7 +34,7 @@ JOINED_CHARACTERS_MAX = 50
 """A longer caption may find no room on the diagram."""
 _GENERAL = (
     events.CommandAccepted, events.NetworkPartitioned, events.NetworkHealed, events.RegionSwitched,
-    events.NodeResumed, events.NodeRestarted,
+    events.LinkCut, events.LinkHealed, events.NodeResumed, events.NodeRestarted,
 )  # fmt: skip
 """The events whose usual captions are true here, too."""
 
