@@ -17,7 +17,7 @@ from tests.released.client import Client, Refused, Tab
 from tests.released.comparing import at_least, fields
 from tests.released.corpus import Corpus, read_json
 from tests.released.engine import launch
-from tests.released.homework import see_changed_homework, see_homework
+from tests.released.homework import see_changed_homework, see_chosen_record, see_homework
 from tests.released.lectures import see_hall, see_hall_socket, see_order
 from tests.released.program import Program, Store
 
@@ -92,6 +92,8 @@ def stored_checks(store: Store, given: dict[str, Any]) -> Iterator[tuple[str, Ch
         yield "homework", partial(see_homework, store=store, **given["homework"])
     if "changed homework" in given:
         yield "changed homework", partial(see_changed_homework, store=store, **given["changed homework"])
+    if "chosen record" in given:
+        yield "chosen record", partial(see_chosen_record, store=store, **given["chosen record"])
     if code := given.get("progress code"):
         yield "progress code", lambda program: fetch_progress(program.visitor(store, None), code)
 

@@ -44,6 +44,9 @@ PLANS: dict[str, tuple[str | None, Callable[[Tab], None]]] = {
     "own file": (None, rooms.upload),
     "given logs": (None, rooms.elect_from_logs),
     "without its cause": (None, rooms.remove_cause),
+    "home page": ("home", rooms.lose_unsent),
+    "recipe": (None, partial(rooms.lose_unsent, scenario="try-lose-a-write-textbook")),
+    "our scenario": (None, partial(rooms.watch, scenario="copies-not-sent")),
     "comparison": ("compare", rooms.compare),
     "mid-lesson": ("lesson", partial(rooms.learn, address="/lessons/lost-after-ok", step_count=2)),
     "own lesson": ("lesson", partial(rooms.learn, address="/lessons/mine", step_count=2)),
@@ -141,6 +144,7 @@ def use(corpus: Corpus, checkout: Path, browser: Browser) -> None:
         given["progress code"] = make_progress(corpus, client, browser)
         given["homework"] = homework.set_and_do(client)
         given["changed homework"] = homework.set_and_change(client)
+        given["chosen record"] = homework.set_and_choose(client)
         given |= list_lessons(client)
         given["routes"] = find_routes(client)
         given["configurations"] = {
@@ -198,6 +202,7 @@ def use_postgresql(corpus: Corpus, checkout: Path, flags: list[str]) -> Given:
             given = fill_store(partial(Client, server.url), IN_EVERY_STORE)
             given["homework"] = homework.set_and_do(Client(server.url))
             given["changed homework"] = homework.set_and_change(Client(server.url))
+            given["chosen record"] = homework.set_and_choose(Client(server.url))
             sent = Client(server.url).json("/progress", corpus.text("files/progress.json"))
         pg_dump = find_program("postgres", "", *USUAL_FOLDERS).with_name("pg_dump")
         dump = subprocess.check_output([pg_dump, "--inserts", "--no-owner", database], encoding="utf-8")

@@ -67,6 +67,23 @@ def set_and_change(client: Client) -> dict[str, str]:
     return {**teacher, "key": ask(client, "reissue", **teacher, student=number)["key"]}
 
 
+def set_and_choose(client: Client) -> dict[str, str]:
+    """Label the field for a name, and choose the emptier of two records that share one. Return the keys."""
+    made = ask(client, "create", items=["lab/copy"], asks_names=True, name_label="Student number")
+    code = made["homework"]["code"]
+    ask(client, "join", code=code, key=STUDENTS["Finished"], name="s100")
+    ask(client, "report", code=code, key=STUDENTS["Finished"], item="lab/copy", done=["passed"])
+    number = ask(client, "join", code=code, key=STUDENTS["Only joined"], name="s100")["record"]["number"]
+    ask(client, "choose", code=code, secret=made["secret"], student=number)
+    return {"code": code, "secret": made["secret"]}
+
+
+def see_chosen_record(program: Program, store: Store, code: str, secret: str) -> dict[str, Any]:
+    opened = ask(program.visitor(store, None), "results", code=code, secret=secret)
+    counting = [each["number"] for each in opened["results"]["students"] if each["is_in_gradebook"]]
+    return {"label": opened["homework"]["name_label"], "in the gradebook": counting}
+
+
 def see_changed_homework(program: Program, store: Store, code: str, secret: str, key: str) -> dict[str, Any]:
     """Come back as the teacher, and as the student with the new code and with the replaced one."""
     client = program.visitor(store, None)

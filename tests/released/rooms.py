@@ -33,6 +33,24 @@ def fail_over(tab: Tab) -> None:
     play(tab, "write z 9 to A", 12, "heal", 5)
 
 
+def lose_unsent(tab: Tab, scenario: str | None = None) -> None:
+    """Write, and kill the leader two seconds later. The outcome depends on the room's `send-delay`."""
+    if scenario is not None:
+        tab.call("restart", scenario=scenario)
+    play(tab, 0)
+    written_us = tab.look()["now_us"]
+    tab.call("command", text="write x 2")
+    while tab.look()["now_us"] < written_us + 2_000_000:
+        tab.call("playback", action="step")
+    tab.call("branch", at_us=written_us + 2_000_000, text="kill A")
+    play(tab, 12)
+
+
+def watch(tab: Tab, scenario: str) -> None:
+    tab.call("restart", scenario=scenario)
+    play(tab, 30)
+
+
 def upload(tab: Tab) -> None:
     tab.client.json("/scenario", OWN_SCENARIO)
     play(tab, 21)
