@@ -243,6 +243,8 @@ class UnsentState(TypedDict):
     """When the first of them will be sent."""
     dropped_us: int | None
     """When the leader died with them. They're then shown until it restarts, or another node leads."""
+    is_long: bool
+    """True if the wait is beyond the system's own scale, so that the picture must say that we added it."""
 
 
 class InfoState(TypedDict):

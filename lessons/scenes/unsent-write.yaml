@@ -1,6 +1,6 @@
-title: A write whose copies haven't left yet
+title: A write whose copies wait for three seconds
 about: >-
-  Client 1 has stored x=1 on three nodes. From here on, a leader waits three seconds before it sends a write
+  Client 1 has stored x=1 on three nodes. From here on, we make a leader wait three seconds before it sends a write
   to its followers, so you can kill it in between. If A dies, B is the first to notice, and after that C.
 seed: 1
 settings:

@@ -29,6 +29,11 @@ class Topic(NamedTuple):
     """Tells one event of that kind from the next. All of its captions have the same."""
 
 
+ROUTINE = Topic("routine", 0)
+"""The topic of a synchronous write's request and saves. A person who waits for that write gets time to read
+only what makes it synchronous: the copies, their confirmations and the OK."""
+
+
 class CaptionBase:
     """Keeps the caption to show next."""
 
@@ -78,18 +83,8 @@ class CaptionBase:
         self.topic = topic or self._topic_of(event, tone, is_about_cluster)
         texts = spellings(sentence, self._state["run"].get("names", {}))
         self._wait_text = texts["text"] if is_quiet else self._wait_text
-        times, may_hurry = (event.at_us, until_us), is_quiet and not self._has_unsent_ok()
-        self.cue = (
-            make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, may_hurry) | texts
-        )
-
-    def _has_unsent_ok(self) -> bool:
-        """Return whether a running leader has said OK to a write whose copies haven't left.
-
-        Time isn't sped up then, because it's a person's chance to lose that write."""
-        account = self._account
-        leaders = (node for node, _ in account.queued if account.state(node) == "up")
-        return any(write.confirmed_by for node in leaders for write in account.unsent(node))
+        times = event.at_us, until_us
+        self.cue = make_cue(event.sequence, self._shard, texts["text"], place, *times, tone, is_quiet) | texts
 
     def _topic_of(self, event: Event, tone: str, is_about_cluster: bool) -> Topic:
         """Return the topic of a cue that doesn't name its own."""
@@ -103,8 +98,7 @@ class CaptionBase:
         sequence, from_us = cues[-1]["sequence"], cues[-1]["until_us"]
         if until_us > from_us:
             self._wait_text = text if is_quiet else self._wait_text
-            may_hurry = is_quiet and not self._has_unsent_ok()
-            cue = make_cue(sequence, self._shard, text, place, from_us, until_us, tone, may_hurry)
+            cue = make_cue(sequence, self._shard, text, place, from_us, until_us, tone, is_quiet)
             self.cue = chained([*cues, cue])
 
     def _add(self, text: str, place: Iterable[str], length_us: int, tone: str) -> None:

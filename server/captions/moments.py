@@ -213,9 +213,8 @@ class Moments(OperationMoments):
             return
         if (ring_us := self._first_timeout_us(wait["place"]) or 0) > wait["until_us"]:
             times = max(wait["from_us"], event.at_us), ring_us
-            may_hurry = not self._has_unsent_ok()
             longer = make_cue(
-                event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", may_hurry
+                event.sequence, wait["shard"], self._waiting, wait["place"], *times, "info", is_quiet=True
             )
             self.cue = chained([*cues, longer])
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from server.account.account import Account
 from server.account.answers import Grounds
-from server.captions.base import HOLD_US, LOSS_US, CaptionBase, Topic
+from server.captions.base import HOLD_US, LOSS_US, ROUTINE, CaptionBase, Topic
 from server.captions.cues import Cue
 from server.cluster import commands, events
 from server.cluster.acknowledge import policy_and_level
@@ -82,6 +82,8 @@ class OperationMoments(CaptionBase):
         self._operation: int | None = None
         """The operation being told."""
         self._operation_topic = self.topic
+        self._is_synchronous = False
+        """True if it's a write whose OK waits for copies."""
         self._phase = 0
         self._target, self._sent_us = "", 0
         """The node that its client last sent it to, and when."""
@@ -101,6 +103,9 @@ class OperationMoments(CaptionBase):
         kind, number = self._operation_topic
         shown = self._state["operations"].get(str(number))
         is_trouble = tone == "bad" or (shown and shown["stale"])
+        is_routine = self._phase in (ASKING, SAVING) or isinstance(event, events.EntryReceived)
+        if is_routine and self._is_synchronous and not is_trouble and shown and shown["attempts"] == 1:
+            return ROUTINE
         return Topic(f"{kind} in trouble" if is_trouble else kind, number)
 
     def _keeps_retrying(self, operation: Operation) -> bool:
@@ -145,6 +150,7 @@ class OperationMoments(CaptionBase):
             return
         self._operation, self._phase = event.operation, ASKING
         policy = self._policy(event.target, {"replication": event.replication})
+        self._is_synchronous = event.operation_kind != "read" and policy[0] not in ("async", "nobody")
         rule = (self._state["settings"]["leader-reads"],) if event.operation_kind == "read" else policy
         self._operation_topic = Topic(" ".join((event.operation_kind, *rule)), event.operation)
 

@@ -2,8 +2,7 @@
 
 No single speed shows both. So playback slows down while a message with news is on its way or a caption is
 being read, and speeds up while a client waits or no node leads. Heartbeats, repeated messages and background
-traffic never slow it down. While a write's copies wait at the leader, it's never faster than real time:
-that's a person's chance to act. The run itself isn't affected.
+traffic never slow it down. The run itself isn't affected.
 """
 
 from __future__ import annotations
@@ -24,6 +23,7 @@ Pace = dict[str, Any]
 FLIGHT_SHOWN_US = 600_000
 """How long a message with news is on the screen, roughly."""
 FLUSH_SHOWN_US = 300_000
+QUEUE_SHOWN_US = 300_000
 WAITING_RATE = 3.0
 """Virtual seconds per real second during a wait."""
 WAITING_US_MAX = 60_000_000
@@ -59,8 +59,7 @@ class Pacer:
             case events.EntryAppended() | events.EntryReceived() if self._is_asked(event.entry.operation):
                 self._slow_down(event.at_us, event.at_us + self._state["settings"]["flush"], FLUSH_SHOWN_US)
             case events.CopiesQueued() if self._is_asked(self._newest_operation(event)):
-                waiting = _stretch(event.at_us, event.leaves_at_us, 1.0)
-                self._motion = slowest([self._motion, waiting], event.at_us)
+                self._slow_down(event.at_us, event.leaves_at_us, QUEUE_SHOWN_US)
             case events.OperationStarted() if self._is_asked(event.operation):
                 self._pending.add(event.operation)
                 self._wait = None

@@ -89,7 +89,9 @@ def _down(run: Context, gap: Gap) -> Story | None:
 def _unsent(run: Context, gap: Gap) -> Story | None:
     account, noun, source = run.account, gap.write.noun, gap.source
     delay_us = account.setting("send-delay", source)
-    wait = f"{source} holds each write for {duration(delay_us, EXACT)} before it sends it"
+    wait = f"A write leaves {source} a moment after it's logged"
+    if delay_us > run.system.send_delay_us:
+        wait = f"We added a wait of {duration(delay_us, EXACT)} (send-delay) before a write leaves {source}"
     if noun in account.died_unsent.get(source, ()):
         has_died = run.timeline.last(events.NodeKilled, gap.write.called_sequence, gap.sequence, node=source)
         when = " when it went down" if has_died else ""

@@ -304,9 +304,8 @@ def _queued(memory: Memory, event: events.CopiesQueued) -> Telling | None:
     if record is None or _is_routine(memory, record.entry):
         return None
     wait = duration(event.leaves_at_us - event.at_us)
-    return info(
-        f"The copies of {entry_text(record.entry)} wait at {event.node} for {wait} before they leave."
-    )
+    copies = f"The copies of {entry_text(record.entry)}"
+    return info(f"{copies} leave {event.node} in {wait}. We added that wait, to stand for a sender's lag.")
 
 
 def _released(memory: Memory, event: events.CopiesReleased) -> Telling | None:

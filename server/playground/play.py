@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from server.cluster import events
 from server.cluster.commands import CommandRefused
 from server.guarantees import Finding
 from server.language import Expect, Expression, compile_condition, parse
+from server.lookups import replica_of
 from server.narration.client_names import YOU
 from server.playground.recipes import VERBS, RecipeStep, Variant
 from server.playground.results import WATCHED, Results
@@ -28,6 +29,17 @@ PATIENCE_US = 30_000_000
 MISSED = "That didn't go as planned: the cluster is no longer set up for the next step."
 
 
+class UnsentOk(NamedTuple):
+    """A write that has its OK, while its copies are still at the leader."""
+
+    noun: str
+    node: str
+    gap_us: int
+    """From the OK until they leave."""
+    is_long: bool
+    """True if they wait longer than the system's `send_delay_us`."""
+
+
 class PlaygroundRun(Run):
     """A run with the result that its card shows."""
 
@@ -41,7 +53,33 @@ class PlaygroundRun(Run):
         self.card = Results(self, is_story=any(isinstance(line.action, Expect) for line in scenario.script))
         self.cures: dict[int, Cure] = {}
         """The outcome of replaying each result under other settings."""
+        self.own_write: int | None = None
+        """The newest write that a person gave, until they give a command after its end."""
         super().__init__(scenario=scenario, scenario_id=scenario_id)
+
+    def command(self, text: str) -> None:
+        """Carry out a person's command. Those of a script or of traffic don't come this way."""
+        number = self.simulation.operation_count + 1
+        super().command(text)
+        earlier, new = (self.state["operations"].get(str(each)) for each in (self.own_write, number))
+        if new and new["kind"] != "read" and not new["background"]:
+            self.own_write = number
+        elif earlier and earlier["outcome"] != "pending":
+            self.own_write = None
+
+    def unsent_ok_at(self, now_us: int) -> UnsentOk | None:
+        """Return the person's write, if it got its OK at this instant and only a running leader has it."""
+        shown = self.state["operations"].get(str(self.own_write))
+        if shown is None or shown["returned_us"] != now_us or shown["outcome"] != "ok":
+            return None
+        write = self.account.operations[shown["id"]]
+        node = self.account.unsent_at(write)
+        if node is None or self.account.state(node) != "up" or not self.account.lacking(write):
+            return None
+        unsent = replica_of(self.state, node, write.shard)["unsent"]
+        # Older writes may be ahead of it in the queue. Each waits equally long.
+        leaves_us = write.records[-1].created_us + unsent["leaves_us"] - unsent["since_us"]
+        return UnsentOk(write.noun, node, max(leaves_us, unsent["leaves_us"]) - now_us, unsent["is_long"])
 
     def _first_names(self) -> dict[str, str]:
         return super()._first_names() if self._client_names is None else dict(self._client_names)

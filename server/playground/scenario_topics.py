@@ -4,7 +4,7 @@ from __future__ import annotations
 
 _SCENARIOS = {
     "Writes and reads": "happy-path stale-read sync-blocks quorum-survives unknown-outcome",
-    "Lost writes": "copies-not-sent async-loss power-failure stalest-promoted semi-sync-gives-up",
+    "Lost writes": "ok-before-copies async-loss power-failure stalest-promoted semi-sync-gives-up",
     "Elections and failover": "election contested-election split-vote no-majority name-cache",
     "Given logs": "figure-7 figure-8 figure-8-committed",
     "Two leaders": "partition-heal old-leader-returns old-primary-returns",
@@ -13,3 +13,5 @@ _SCENARIOS = {
 }
 SCENARIO_TOPICS = {name: topic for topic, names in _SCENARIOS.items() for name in names.split()}
 """The heading of each scenario that shows something with every safety rule on."""
+UNLISTED = frozenset({"copies-not-sent", "unsent-write"})
+"""Scenarios that the menu leaves out. Stored rooms, embeds and lectures name them, so they must stay."""

@@ -258,6 +258,8 @@ def _add_notes(room: Room, frame: Frame | Keyframe) -> None:
             frame["slowed"] = round(max(0.001, room.lag.fraction), 3)
     if (until_us := slow_motion.hurried_until_us(room)) is not None:
         frame["hurried_until_us"] = until_us
+    if room.is_in_timed_hold:
+        frame["hold"] = room.timed_hold.frame(room.run)
 
 
 def _progress(room: Room, replay: Replay) -> str:

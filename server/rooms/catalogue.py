@@ -24,7 +24,7 @@ from server.lessons.requests import LessonRequest, Plan, plan
 from server.playground import promises
 from server.playground.play import PlaygroundRun, RecipeRun
 from server.playground.recipes import VARIANTS
-from server.playground.scenario_topics import SCENARIO_TOPICS
+from server.playground.scenario_topics import SCENARIO_TOPICS, UNLISTED
 from server.run.calm import calm_scenario
 from server.run.comparison import AnyRun, Lanes
 from server.run.run import Run
@@ -171,6 +171,7 @@ class Catalogue:
                 "title": scenario.title,
                 "about": scenario.about,
                 "topic": SCENARIO_TOPICS.get(name),
+                "is_listed": name not in UNLISTED,
                 "expects": sum(isinstance(line.action, language.Expect) for line in scenario.script),
                 "off": [
                     row.name

@@ -6,14 +6,11 @@ from dataclasses import replace
 
 from server.cluster.families import PEERS
 from server.cluster.given_logs import NO_LOGS
-from server.cluster.settings import SECOND
-from server.playground.recipes import VARIANTS
+from server.playground.recipes import VARIANTS, Variant
 from server.run.start import CALM, Start
 from server.run.twin import TWIN
-from server.systems import SYSTEMS, TEXTBOOK
-
-SEND_DELAY_US = 3 * SECOND
-"""Leaves a person over two seconds between an asynchronous OK and the moment its copies leave."""
+from server.systems import TEXTBOOK, system_named
+from server.systems.parameters import Value, Values
 
 
 def new_playground(start: Start) -> Start:
@@ -25,29 +22,22 @@ def new_playground(start: Start) -> Start:
     variant = VARIANTS.get(start.scenario or "")
     if start.scenario != CALM and variant is None:
         return start
-    system = variant.system if variant else TEXTBOOK.name
-    runs = [{"system": system, **start.settings, **own} for own in start.lanes or [{}]]
-    if any(PEERS.chosen_by in each for each in runs):
-        return start
-    settings: dict[str, str | int | bool] = {}
-    if all(each["system"] == TEXTBOOK.name and "protocol" not in each for each in runs):
+    if start.lanes:
+        return replace(start, lanes=[_added(start.settings | own, variant) | own for own in start.lanes])
+    return replace(start, settings=_added(start.settings, variant) | start.settings)
+
+
+def _added(chosen: Values, variant: Variant | None) -> dict[str, Value]:
+    """Return the playground's settings for one run, except for those that it has chosen itself."""
+    if PEERS.chosen_by in chosen:
+        return {}
+    system = system_named(chosen.get("system", variant.system if variant else TEXTBOOK.name))
+    settings: dict[str, Value] = {}
+    if system is TEXTBOOK and "protocol" not in chosen:
         settings["discovery"] = "connections"  # Or the first write after a failover goes to the dead leader.
-    if (variant is None or variant.needs_send_delay) and "send-delay" not in start.settings:
-        settings |= _send_delay({str(each["system"]) for each in runs})
-    return replace(start, settings=settings | start.settings)
-
-
-def _send_delay(systems: set[str]) -> dict[str, int]:
-    """Return the wait before sending, and longer timeouts where it would use up over half of one."""
-    settings = {"send-delay": SEND_DELAY_US}
-    system = SYSTEMS.get(systems.pop())
-    if system is None or systems:  # The runs of a comparison share these settings.
-        return settings
-    for name in ("operation-timeout", "semi-sync-timeout"):
-        timeout_us = int(system.defaults.value(name))
-        if 0 < timeout_us < 2 * SEND_DELAY_US:
-            settings[name] = timeout_us + SEND_DELAY_US
-    return settings
+    if variant is None or variant.needs_send_delay:
+        settings["send-delay"] = system.send_delay_us
+    return {name: value for name, value in settings.items() if name not in chosen}
 
 
 FIRST_COMPARISON = new_playground(
@@ -62,7 +52,7 @@ OWN_ROOMS: dict[str, Start | None] = {
     "case": None,
     "compare": FIRST_COMPARISON,
     "configuration": None,
-    "home": Start(scenario="unsent-write"),
+    "home": Start(scenario="home-tour"),
     "lesson": None,
     "real": Start(scenario=RECORDING),
     "twin": Start(scenario=RECORDING + TWIN),

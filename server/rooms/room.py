@@ -26,6 +26,7 @@ from server.rooms.shares import Lag
 from server.rooms.slices import Slice
 from server.rooms.slow_motion import pacing_cue, rate, timing
 from server.rooms.storage import StoredRoom
+from server.rooms.timed_hold import HOLD_SECONDS, TimedHold
 from server.rooms.undo import UndoPoint, UndoStack
 from server.run.branches import Branches, TimedCommand
 from server.run.calm import settle
@@ -86,6 +87,7 @@ class Room:
     playing: bool = True
     is_held: bool = False
     """True if the run is paused only until the visitor's next command."""
+    timed_hold: TimedHold = field(default_factory=TimedHold)
     told_at_us: int = 0
     """Virtual time of the last narrated event."""
     notice: str | None = None
@@ -149,6 +151,11 @@ class Room:
 
     # --- time ---
 
+    @property
+    def is_in_timed_hold(self) -> bool:
+        """True if virtual time stands still at a person's OK. The run counts as playing meanwhile."""
+        return self.follows and self.replay is None and self.timed_hold.left_seconds(self.run) > 0
+
     def skip_opening(self) -> None:
         """Take a new run to where it's first shown. A calm start has already done its write by then."""
         if self.start.scenario == CALM and isinstance(self.run, Run):
@@ -165,6 +172,9 @@ class Room:
         self.wall = wall
         if self.playing and self.run.real_now_us is not None:
             self.target_us = self.run.real_now_us
+        elif self.playing and self.is_in_timed_hold:
+            self.timed_hold.spend(self.run, elapsed)
+            self.target_us = float(self.run.now_us)
         elif self.playing:
             start_us = max(self.target_us, self.run.now_us)
             cue = cue_at(pacing_cue(self), start_us)
@@ -209,6 +219,7 @@ class Room:
         return (
             self.playing
             and self.skips_idle
+            and not self.is_in_timed_hold
             and timing(self) is None
             and 0 <= silence_us - self.limits.idle_us < self.limits.skipped_us_max
         )
@@ -218,10 +229,10 @@ class Room:
         told_count, results = self.run.told_count, self.run.results
         until_events = self.run.event_count + events_max
         until_us = min(self.run.now_us + within_us, RUN_LIMITS.time_us_max)
-        has_stepped = False
+        has_stepped, was_in_hold = False, self.is_in_timed_hold
         while (next_us := self.run.next_at_us()) is not None and next_us <= until_us:
             has_stepped = self._play_on(lambda run: run.step())
-            if self.run.told_count > told_count:
+            if self.run.told_count > told_count or (not was_in_hold and self.is_in_timed_hold):
                 self.told_at_us = self.run.now_us
                 break
             if self._has_stopped(results) or time_slice.is_over() or self.run.event_count >= until_events:
@@ -266,7 +277,7 @@ class Room:
         if not self.playing:
             return self.limits.paused_seconds
         is_plain = type(run) is PlaygroundRun and run.pacer is None and run.real_now_us is None
-        if not is_plain or self.skips_idle or cue_at(run.moment, run.now_us) is not None:
+        if not is_plain or self.skips_idle or self.is_in_timed_hold or cue_at(run.moment, run.now_us):
             return 0.0
         next_us = run.next_at_us()
         until_next = math.inf if next_us is None else (next_us - self.target_us) / self.speed / MICROSECONDS
@@ -283,8 +294,8 @@ class Room:
             self.target_us = float(self.run.now_us)
 
     def _advance(self, until_us: int, time_slice: Slice) -> None:
-        """Play everything due by `until_us`, as far as the slice allows. Stop where a key moment begins
-        and at a lesson's results."""
+        """Play everything due by `until_us`, as far as the slice allows. Stop where a key moment or a
+        hold begins, and at a lesson's results."""
         moment, results = pacing_cue(self), self.run.results
         if self._has_stopped(results):
             return
@@ -294,7 +305,7 @@ class Room:
             except NotShared:
                 finish(self.own_run())
                 moment = pacing_cue(self)  # The same cue, but a copy of it.
-            if pacing_cue(self) is not moment:
+            if pacing_cue(self) is not moment or self.is_in_timed_hold:
                 moment, until_us = pacing_cue(self), self.run.now_us
                 self.target_us = float(until_us)
             if self._has_stopped(results) or time_slice.is_over():
@@ -426,7 +437,9 @@ class Room:
         self.playing, self.is_held, self.notice = True, False, None
 
     def release(self) -> None:
-        """Resume the run, even if a recipe has made it wait for a press."""
+        """Resume the run, even if a recipe or a timed hold has made it wait for a press."""
+        if self.is_in_timed_hold:
+            self.timed_hold.spend(self.run, HOLD_SECONDS)
         if self.is_held and isinstance(self.run, RecipeRun):
             self.run.release()
         self.play()
@@ -465,6 +478,7 @@ class Room:
         self.commands_count = len(self.commands())
         self.target_us, self.told_at_us = float(run.now_us), run.now_us
         self.explained = self.explained and self.explained.for_another_run()
+        self.timed_hold = TimedHold()
         self.broadcaster.reset(self)
         self._note_progress()
 

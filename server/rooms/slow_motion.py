@@ -4,17 +4,24 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from server.captions.base import ROUTINE
 from server.captions.cues import Cue, cue_at
 from server.captions.pacing import playback_cue, playback_rate
 from server.lookups import demand_of
+from server.playground.play import PlaygroundRun
 from server.run.run import Run
 
 if TYPE_CHECKING:
     from server.rooms.room import Room
 
+HURRIED_FACTOR = 1.6
+"""How much faster a real system's messages move while their caption is hurried."""
+
 
 def timing(room: Room) -> Cue | None:
-    """Return the pace of the interview answer's sentence that's playing, if one is."""
+    """Return the pace of the sentence that's playing in an interview answer or a comparison, if one is."""
+    if "lanes" in room.run.state and not room.follows:
+        return None
     pace: Cue | None = room.run.state.get("timing")
     return pace if cue_at(pace, room.run.now_us) is not None else None
 
@@ -33,9 +40,15 @@ def pacing_cue(room: Room) -> Cue | None:
 def is_hurried(room: Room) -> bool:
     """Return whether the current caption gets no time to be read. In a lesson or a script, all do."""
     run = room.run
-    if room.explained is None or not isinstance(run, Run) or cue_at(run.moment, run.now_us) is None:
+    if not isinstance(run, Run) or (cue := cue_at(run.moment, run.now_us)) is None:
         return False
     if room.start.lesson is not None or run.feed is not None or room.replay is not None:
+        return False
+    if isinstance(run, PlaygroundRun) and run.own_write is not None:
+        is_told_by_hold = cue["from_us"] == room.timed_hold.at_us
+        if is_told_by_hold or run.moments.topic == ROUTINE:
+            return True
+    if room.explained is None:
         return False
     if demand_of(run.state) and run.state["summary"]["is_aside"]:
         return True  # The person is waiting to see what a change does to heavy load.
@@ -48,8 +61,11 @@ def rate(room: Room, at_us: float) -> float:
         return 1.0
     cue = cue_at(pacing_cue(room), at_us)
     paced = playback_rate(room.run.state, cue, room.run.now_us, room.speed)
-    is_free = cue is not None and "pace" not in room.run.state and timing(room) is None
-    return max(paced, room.speed) if is_free and is_hurried(room) else paced
+    if cue is None or timing(room) is not None or not is_hurried(room):
+        return paced
+    if "pace" in room.run.state:
+        return max(paced, min(room.speed, paced * HURRIED_FACTOR))
+    return max(paced, room.speed)
 
 
 def hurried_until_us(room: Room) -> int | None:

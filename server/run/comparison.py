@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from statistics import median
 from typing import Any
 
-from server.captions.cues import Cue
+from server.captions.cues import Cue, reading_ms
 from server.captions.pacing import slowest
 from server.cluster.commands import CommandRefused
 from server.cluster.phrases import capital
@@ -25,6 +25,7 @@ from server.run.frames import FindingFrame, Reason, StartFrame, StepFrame
 from server.run.run import Run
 from server.run.start import Start
 from server.run.verdict import Figures, LastWrite, verdict
+from server.systems import TEXTBOOK
 from server.view.abridged import abridged
 
 LANES_MIN, LANES_MAX = 2, 3
@@ -141,7 +142,8 @@ class Lane:
     def figures(self) -> Figures:
         """Return this lane's figures so far."""
         judges, slowest = self.run.judges, sorted(self.latencies_us)
-        since_us = self.leaderless_since_us
+        since_us, delay_us = self.leaderless_since_us, self.run.state["settings"].get("send-delay", 0)
+        is_made_up = self.run.system is TEXTBOOK and delay_us <= TEXTBOOK.send_delay_us  # Like all its times.
         return {
             "title": self.title,
             "acknowledged": judges.acknowledged,
@@ -153,6 +155,7 @@ class Lane:
             "unanswered_reads": self.unanswered_reads,
             "write_median_us": int(median(slowest)) if slowest else None,
             "write_p95_us": slowest[len(slowest) * 19 // 20] if slowest else None,
+            "added_wait_us": 0 if is_made_up else delay_us,
             "leaderless_us": self.leaderless_us,
             "leaderless_since_us": since_us,
             "messages": self.messages,
@@ -362,6 +365,7 @@ class Lanes:
         if (story := self._story()) != self.state["story"]:
             self.state["story"] = story
             patches.append(["=", ["story"], story])
+            patches += self._time_story(story, step["at_us"])
         return {**step, "sequence": sequence, "cause": cause, "patches": patches, "lane": lane.name}
 
     def _story(self) -> str:
@@ -373,6 +377,18 @@ class Lanes:
             return ""
         line = players[0].script[min(each.next_line for each in players)]
         return line.caption if isinstance(line.action, Wait | WaitUntil) else str(self.state["story"])
+
+    def _time_story(self, story: str, from_us: int) -> list[Any]:
+        """Slow playback down if a new caption's wait is too short to read it. Return the patches."""
+        script = self.lanes[0].run.script
+        if not story or script.is_done or not isinstance(script.script[script.next_line].action, Wait):
+            return []
+        until_us = script.next_at_us() or from_us
+        rate = (until_us - from_us) / 1000 / reading_ms(story)
+        if not 0 < rate < 1 or "pace" in self.state:
+            return []
+        self.state["timing"] = {"from_us": from_us, "until_us": until_us, "rate": rate, "then": None}
+        return [["=", ["timing"], self.state["timing"]]]
 
     def _tally(self, lane: Lane) -> list[Any]:
         """Update a lane's figures and the verdict. Return the patches."""

@@ -119,6 +119,17 @@ class Preview(TypedDict):
     """The start and end of each stretch that playback skips."""
 
 
+class HoldFrame(TypedDict):
+    """A few real seconds in which virtual time stands still, so that a person can act right after an OK."""
+
+    says: str
+    lanes: list[str]
+    """For a comparison: the runs whose OK it is."""
+    left_ms: int
+    """Real time until the run goes on. It doesn't pass during a pause."""
+    length_ms: int
+
+
 class Frame(TypedDict):
     """The changes since the previous frame."""
 
@@ -132,6 +143,7 @@ class Frame(TypedDict):
     """True if time slows down at key moments."""
     hurried_until_us: NotRequired[int]
     """Only while a caption gets no time to be read, as on a repeat: when the pace may change next."""
+    hold: NotRequired[HoldFrame]
     steps: list[StepFrame]
     notice: NotRequired[str]
     """A message to the visitor about the room, such as why it's paused."""
@@ -164,6 +176,7 @@ class Keyframe(TypedDict):
     """True if time slows down at key moments."""
     hurried_until_us: NotRequired[int]
     """Only while a caption gets no time to be read, as on a repeat: when the pace may change next."""
+    hold: NotRequired[HoldFrame]
     sequence: int
     state: State
     recent: list[Narrated]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import NamedTuple, TypedDict
+from typing import NamedTuple, NotRequired, TypedDict
 
 from server.cluster.phrases import conjugated, counted, duration, to_two_digits
 from server.narration.words import listed
@@ -38,6 +38,8 @@ class Figures(TypedDict):
     unanswered_reads: int
     write_median_us: int | None
     write_p95_us: int | None
+    added_wait_us: NotRequired[int]
+    """Its `send-delay`, if a reader could take that for the system's own time."""
     leaderless_us: int
     """The length of all periods without a running leader that are over."""
     leaderless_since_us: int | None
@@ -90,6 +92,8 @@ def verdict(figures: Mapping[str, Figures]) -> ComparisonVerdict:
         headline, detail = "No run has lost a write.", _sentences(costs, runs)
     else:
         headline, detail = "No write has been acknowledged yet.", _sentences(costs, runs)
+    if any(each.predicate in detail for each in _latencies(runs)):
+        detail = f"{detail} {_added_wait(runs)}".strip()
     return {"headline": headline, "detail": detail, "is_bad": bool(bad)}
 
 
@@ -159,6 +163,19 @@ def _latencies(runs: _Runs) -> list[_Clause]:
         slower,
         lambda run: f"took {_rounded(medians_us[run['title']] - least_us)} longer per write than {fastest}",
     )
+
+
+def _added_wait(runs: _Runs) -> str:
+    """Say how much of the writes' time we added, or return an empty string."""
+    waits_us = {
+        wait_us
+        for run in runs
+        if 0 < (wait_us := run.get("added_wait_us", 0)) <= (run["write_median_us"] or 0)
+    }
+    if not waits_us:
+        return ""
+    length = duration(max(waits_us)) if len(waits_us) == 1 else f"up to {duration(max(waits_us))}"
+    return f"Where the OK waits for a copy, we added {length}."
 
 
 def _rounded(time_us: int) -> str:

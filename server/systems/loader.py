@@ -23,7 +23,12 @@ from server.systems.parameters import KINDS, BadValue, Parameter, Value, Values,
 from server.systems.system import ConfigurationFile, Conflict, System
 
 FOLDER = Path(__file__).parent
-TEXTBOOK = System("textbook", "Textbook", "The general idea, slow enough to follow every message by eye.")
+TEXTBOOK = System(
+    "textbook",
+    "Textbook",
+    "The general idea, slow enough to follow every message by eye.",
+    send_delay_us=500_000,
+)
 
 
 class BadPreset(Exception):

@@ -119,6 +119,9 @@ class System:
     """Its names for actions, views and columns, by the key that the page's dialect looks up."""
     plain_words: Mapping[str, str] = field(default_factory=dict)
     """The meaning of its jargon. The playground adds it, in brackets, where a sentence first uses a word."""
+    send_delay_us: int = 1000
+    """The `send-delay` of a new playground: just long enough for an asynchronous OK to arrive before
+    the copies leave. Sentences and pictures that quote a longer one say that we added it."""
 
     @cached_property
     def wording(self) -> Wording:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import deque
 
 from server.cluster import events
+from server.systems import system_named
 from server.view.document import StateDocument
 from server.view.fold import Fold, on
 
@@ -61,9 +62,11 @@ class SendQueueFold(Fold):
     def _show(self, node: str, shard: int, dropped_us: int | None = None) -> None:
         queue = self._queues[node, shard]
         first_index, since_us, leaves_us = queue[0]
+        system = system_named(self.state["run"]["system"])
         unsent = {
             "first_index": first_index, "last_index": queue[-1][0],
             "since_us": since_us, "leaves_us": leaves_us, "dropped_us": dropped_us,
+            "is_long": self.state["settings"]["send-delay"] > system.send_delay_us,
         }  # fmt: skip
         self.document.set(["nodes", node, "replicas", shard, "unsent"], unsent)
 

@@ -44,6 +44,8 @@ class Scenario(Titled):
     about: str
     topic: str | None
     """Its heading in the menu."""
+    is_listed: bool
+    """False if the menu leaves it out."""
     expects: int
     """How many checks its script contains."""
     off: list[str]

@@ -1,4 +1,4 @@
-"""A person writes, sees the OK, takes a second, and kills the leader. The clocks only move when stepped."""
+"""A person writes, sees the OK, takes two seconds, and kills the leader. The clocks only move when stepped."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.picture.stepped import SteppedApp, serving
 from tests.support import tiers
 from tests.support.browser.visitor import PATIENCE_MS, WHOLE, hurry
 
-HAND_MS = 1_000
+HAND_MS = 2_000
 LOST, KEPT = "Told OK, then lost", "The write survived"
 MODES = [
     ("Textbook", "Async", LOST), ("Textbook", "Semi-sync", KEPT), ("Textbook", "Quorum", KEPT),
@@ -57,13 +57,14 @@ def choose(app: SteppedApp, system: str, value: str) -> None:
 
 
 @pytest.mark.parametrize("mode", tiers.cases(MODES, by_day=MODES[:5]), ids=lambda mode: " ".join(mode[:2]))
-def test_a_kill_one_second_after_the_ok(app: SteppedApp, mode: tuple[str, str, str]) -> None:
+def test_a_kill_two_seconds_after_the_ok(app: SteppedApp, mode: tuple[str, str, str]) -> None:
     system, value, result = mode
     page = app.page
     choose(app, system, value)
     press(app, page.locator("[data-verb=write]"))
     app.advance_until(page.locator(".client", has_text="x=2 OK"))
     app.advance(HAND_MS)
+    expect(page.locator(".unsent.held", has_text="stopped")).to_have_count(int(result == LOST))
     press(app, page.locator("[data-verb=kill]"))
     hurry(page, "5")
     promote, title = page.locator("[data-verb=promote]"), page.locator("#result-title:visible")

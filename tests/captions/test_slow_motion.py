@@ -58,10 +58,10 @@ def test_the_first_write_of_each_replication_mode_is_slow(playground: Harness) -
     assert seconds_to_answer(playground, "write x 2") > 4
     assert seconds_to_answer(playground, "write x 3") < 1.2
     playground.command("set replication sync")
-    assert seconds_to_answer(playground, "write x 4") > 9
-    assert seconds_to_answer(playground, "write x 5") < 5.2  # The copies wait 3 s before they leave.
+    assert 6 < seconds_to_answer(playground, "write x 4") < 8
+    assert seconds_to_answer(playground, "write x 5") < 2.5
     playground.take(playground.rooms.playback("tab", PlaybackRequest("follow")))
-    assert seconds_to_answer(playground, "write x 6") > 9
+    assert seconds_to_answer(playground, "write x 6") > 6
 
 
 def test_skipping_lasts_until_the_next_command(playground: Harness) -> None:

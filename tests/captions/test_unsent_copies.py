@@ -1,13 +1,17 @@
-"""What a new playground says while a write's copies wait at the leader, and how fast time passes then."""
+"""What a playground says while a write's copies wait at the leader."""
 
 from __future__ import annotations
 
+from functools import partial
+
 import pytest
 
-from server.captions.cues import cue_at
-from server.captions.pacing import playback_cue, playback_rate
-from tests.support.statements import falsehoods, is_unsent
-from tests.support.walks import new_run, played, said, watch
+from tests.support import walks
+from tests.support.statements import falsehoods
+from tests.support.walks import watch
+
+# With a long wait, one script lands inside it in every system.
+played, said = (partial(each, has_long_wait=True) for each in (walks.played, walks.said))
 
 ASYNC = [
     ("textbook", {}), ("postgresql", {}), ("patroni", {}), ("mysql", {}), ("mariadb", {}), ("redis", {}),
@@ -26,7 +30,7 @@ SYNC = [
 
 @pytest.mark.parametrize(("cluster", "settings"), ASYNC)
 def test_an_ok_says_that_the_copies_are_still_there(cluster: str, settings: dict[str, str]) -> None:
-    told = said(cluster, "write x 2; 5", **settings)
+    told = walks.said(cluster, "write x 2; 5", **settings)
     expected = [
         "Client 1 gets its OK while the copies of x=2 still wait at A.",
         "Client 1 has its OK. x=2 is only on A: its copies haven't left yet.",
@@ -76,24 +80,3 @@ def test_a_loss_is_told_before_the_wait_for_a_failover() -> None:
     told = said("redis", "write x 2; 1; kill A; 1")
     assert told[-2] == "x=2 got an OK, but no running node has it."
     assert told[-1].startswith("The Sentinels")
-
-
-@pytest.mark.parametrize(("cluster", "settings"), ASYNC)
-@pytest.mark.parametrize("meanwhile", ["", "read x from C"])
-def test_time_is_never_sped_up_after_an_ok(cluster: str, settings: dict[str, str], meanwhile: str) -> None:
-    """Not even for a request to a dead node, whose wait would otherwise pass quickly."""
-    run = new_run(cluster, **settings)
-    run.command("kill C")
-    run.advance(run.now_us + 1_000_000)
-    run.command("write x 2")
-    while run.state["operations"]["2"]["outcome"] == "pending":
-        run.step()
-    if meanwhile:
-        run.command(meanwhile)
-    rates, ok_us = set(), run.now_us
-    while is_unsent(run, "x=2", "A"):
-        cue = cue_at(playback_cue(run.state, run.moment, run.now_us, 1), run.now_us)
-        rates.add(playback_rate(run.state, cue, run.now_us, 1))
-        run.advance(run.now_us + 10_000)
-    assert max(rates) <= 1
-    assert run.now_us - ok_us > 2_000_000

@@ -4,7 +4,7 @@ import test from "node:test";
 
 import { laneY, layOut } from "../../static/js/diagram/layout.js";
 import { DEFAULT_LOOK } from "../../static/js/diagram/look.js";
-import { placeOf, queuesOf, waitWords } from "../../static/js/diagram/unsent.js";
+import { noteOf, placeOf, queuesOf, waitWords } from "../../static/js/diagram/unsent.js";
 
 const log = [1, 2, 3].map((index) => ({ index, label: `x=${index}` }));
 /** Return the queue of a leader whose entries from 2 wait from 1 s to 4 s. */
@@ -41,7 +41,16 @@ test("the wait counts down, and never reaches zero while the copy is there", () 
 
 test("a dead or paused leader's copies have no countdown", () => {
   assert.equal(waitWords(queueOf({ dropped_us: 2e6 }, "dead"), 2e6), "never sent");
-  assert.equal(waitWords(queueOf({}, "paused"), 9e6), "on hold");
+  assert.equal(waitWords(queueOf({}, "paused"), 9e6), "frozen");
+});
+
+test("a hold gives the exact gap, and a long wait says that we added it", () => {
+  const held = { ...queueOf({ leaves_us: 1.5e6 }), isHeld: true };
+  assert.deepEqual([waitWords(held, 1.384e6), noteOf(held)], ["leaves in 116 ms", "time is stopped"]);
+  assert.equal(waitWords(held, 1.384e6, true), "time stopped, 116 ms left");
+  const long = queueOf({ is_long: true });
+  assert.deepEqual([noteOf(long), waitWords(long, 1e6, true)], ["we added this wait", "added wait: 3 s"]);
+  assert.equal(noteOf(queueOf()), "");
 });
 
 test("the box is inside the picture, and covers no node, vote or log", () => {

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from server.rooms.catalogue import ours
+from server.rooms.first_runs import new_playground
 from server.run.start import CALM, Start
 from server.systems import SYSTEMS
 from tests.support import tiers
@@ -94,10 +95,42 @@ def test_a_follower_is_stale_right_after_the_ok(system: str, switch: str) -> Non
 @pytest.mark.parametrize("hand_seconds", tiers.cases([0, 1, 2], by_day=[0]))
 def test_an_ok_that_waits_takes_longer_and_holds(system: str, switch: str, hand_seconds: int) -> None:
     player = playground(system, switch)
-    assert write(player, 2) >= 3
+    assert write(player, 2) > SYSTEMS[system].send_delay_us / 1e6
     player.wait(hand_seconds)
     fail_over(player)
     assert player.run.evaluate("lost == 0 and store(leader).x == 2")
+
+
+def write_latency_us(run, switch: str) -> int:
+    run.advance(1_000_000)
+    for line in filter(None, [switch, "write x 2"]):
+        run.command(line)
+        run.advance(run.now_us + 1_000_000)
+    done = run.state["operations"]["2"]
+    assert done["outcome"] == "ok"
+    return done["returned_us"] - done["called_us"]
+
+
+@pytest.mark.parametrize(("system", "switch"), [each for each in LOSING + KEEPING if each[0] != "textbook"])
+def test_a_real_system_keeps_its_own_times(system: str, switch: str) -> None:
+    """In a playground and beside any other run, only the wait is added: at most 2 ms, and no timeout."""
+    own = {"system": system, "jitter": 0}
+    alone = Start(settings=own, scenario=CALM)
+    compared = Start(scenario=CALM, lanes=[own, {"replication": "sync"}, {"system": "mysql"}])
+    preset = ours().start_run(alone)
+    preset_us = write_latency_us(preset, switch)
+    for run in (
+        ours().start_run(new_playground(alone)),
+        ours().start_run(new_playground(compared)).lanes[0].run,
+    ):
+        assert 0 <= write_latency_us(run, switch) - preset_us <= 2_000
+        assert run.state["settings"] | {"send-delay": 0} == preset.state["settings"]
+
+
+def test_a_healthy_wait_gets_its_replica() -> None:
+    player = Player(system="redis")
+    player.give("write x 2 as WAIT 1 1000", "until not last_write.pending")
+    assert player.run.evaluate("last_write.ok and last_write.latency < 4ms")
 
 
 def test_stored_rooms_get_no_wait() -> None:

@@ -10,7 +10,7 @@ import pytest
 
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
-from server.rooms.first_runs import FIRST_COMPARISON
+from server.rooms.first_runs import FIRST_COMPARISON, new_playground
 from server.run.start import Start
 from tests.support import tiers
 from tests.support.comparison import THREE, lanes
@@ -50,7 +50,7 @@ def test_the_power_failure_ends_in_a_verdict() -> None:
 def test_one_crash_ends_differently_for_each_setting(seeds: range) -> None:
     """Each of the story's captions stands long enough to be read, and then the verdict has its place."""
     for seed in seeds:
-        run = ours().start_run(replace(FIRST_COMPARISON, seed=seed, scenario="copies-not-sent"))
+        run = ours().start_run(replace(FIRST_COMPARISON, seed=seed, scenario="ok-before-copies"))
         run.advance(90_000_000)
         assert "{headline} {detail}".format(**run.state["verdict"]) == (
             "Async lost 1 write that was told OK. Quorum lost none, and x=3 got its OK. "
@@ -60,14 +60,30 @@ def test_one_crash_ends_differently_for_each_setting(seeds: range) -> None:
         told = [
             (each["at_us"], text) for each in steps for _, path, *text in each["patches"] if path == ["story"]
         ]
-        shown_us = [end_us - at_us for (at_us, [text]), (end_us, _) in pairwise(told) if text]
+        rates = {run.state["timing"]["from_us"]: run.state["timing"]["rate"]}
+        shown_us = [
+            (end_us - at_us) / rates.get(at_us, 1) for (at_us, [text]), (end_us, _) in pairwise(told) if text
+        ]
         assert (len(shown_us), run.state["story"]) == (4, "")
         assert min(shown_us) > 2_500_000, f"seed {seed}"
 
 
+def test_a_verdict_on_latency_says_what_we_added() -> None:
+    real = new_playground(Start(scenario=CALM, lanes=[{"system": "postgresql"}, {"system": "raft"}]))
+    stored = Start(scenario=CALM, settings={"send-delay": 3_000_000}, lanes=THREE)
+    for start, ending in (
+        (real, "we added 1 ms."),
+        (stored, "we added 3 s."),
+        (FIRST_COMPARISON, "than Async."),
+    ):
+        run = ours().start_run(start)
+        run.advance(6_000_000)
+        assert run.state["verdict"]["detail"].endswith(ending)
+
+
 def test_the_story_falls_silent_once_a_person_acts() -> None:
     """Its captions are about the script's run. A refused command leaves that as it is."""
-    run = ours().start_run(replace(FIRST_COMPARISON, scenario="copies-not-sent"))
+    run = ours().start_run(replace(FIRST_COMPARISON, scenario="ok-before-copies"))
     run.advance(2_000_000)
     with pytest.raises(CommandRefused):
         run.command("kill Q")
@@ -79,7 +95,7 @@ def test_the_story_falls_silent_once_a_person_acts() -> None:
         assert run.state["story"] == ""
 
 
-@pytest.mark.parametrize(("wait_us", "lost"), [(2_000_000, [1, 0, 0]), (6_000_000, [0, 0, 0])])
+@pytest.mark.parametrize(("wait_us", "lost"), [(700_000, [1, 0, 0]), (6_000_000, [0, 0, 0])])
 def test_a_write_and_a_kill_by_hand_show_the_difference(wait_us: int, lost: list[int]) -> None:
     run = ours().start_run(FIRST_COMPARISON)
     run.advance(6_000_000)  # The calm start's own write reaches every node.

@@ -10,6 +10,7 @@ import sys
 from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 from random import Random
 
 from server.captions.cues import cue_at
@@ -23,6 +24,7 @@ from server.rooms.first_runs import new_playground
 from server.run.calm import settle
 from server.run.scenario_reader import read_settings
 from server.run.start import CALM, Start
+from server.systems import SYSTEMS
 from server.why.explanation import WhyQuestion, explain
 from server.work import finish
 from tests.support.given_logs import random_logs
@@ -88,15 +90,23 @@ _HARSH_MOVES = (
     *["cut leader -> {node}", "set {setting}", "write x {n}"] * 4, "heal {node} -> {other}",
 )  # fmt: skip
 """A harsh walk has these moves too. A system refuses the switches that it doesn't have."""
+LONG_WAIT_US = 3_000_000
+_FOUND_WITH_LONG_WAIT = {("kafka", 30), ("shards", 114)}
+"""Walks that have found a fault, and would go elsewhere with a new playground's wait."""
+_LENGTHENED = ("operation-timeout", "semi-sync-timeout")
 _WAITS_US = (0, 300_000, 1_000_000, 2_000_000, 2_000_000, 6_000_000, 15_000_000, 40_000_000)
 
 
-def new_run(cluster: str, seed: int = 1, **more: object) -> PlaygroundRun:
-    """Return a new playground."""
+def new_run(cluster: str, seed: int = 1, has_long_wait: bool = False, **more: object) -> PlaygroundRun:
+    """Return a new playground, or one with the 3 s `send-delay` of the rooms and links of 0.5.0."""
     system, settings, _ = CLUSTERS[cluster]
     if is_given := cluster.startswith("given"):
         more = {"logs": random_logs(Random(seed), more.get("nodes", 3))} | more
     start = Start(seed, read_settings(settings | more, system), None if is_given else CALM)
+    if has_long_wait and not is_given and "program" not in settings:
+        timeouts_us = {name: SYSTEMS[system].defaults.value(name) for name in _LENGTHENED}
+        longer = {name: us + LONG_WAIT_US for name, us in timeouts_us.items() if 0 < us < 2 * LONG_WAIT_US}
+        start = replace(start, settings={"send-delay": LONG_WAIT_US} | longer | start.settings)
     run = ours().start_run(new_playground(start))
     assert isinstance(run, PlaygroundRun)
     if not is_given:
@@ -233,7 +243,8 @@ def walk(
     draw = Random(f"{cluster}/{seed}")
     is_prompt = seed % 3 == 2 and "program" not in CLUSTERS[cluster][1]  # As in an old link.
     settings = {"send-delay": "0s"} if is_prompt else {}
-    run = new_run(cluster, seed, nodes=draw.choice([2, 3, 3, 3, 5]), **settings)
+    has_long_wait = seed % 3 == 1 or (cluster, seed) in _FOUND_WITH_LONG_WAIT
+    run = new_run(cluster, seed, has_long_wait, nodes=draw.choice([2, 3, 3, 3, 5]), **settings)
     if is_harsh:
         for line in (f"set {SWITCHES[seed % len(SWITCHES)]} off", f"set {draw.choice(CLUSTERS[cluster][2])}"):
             with suppress(CommandRefused):

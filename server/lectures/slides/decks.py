@@ -166,7 +166,7 @@ class Decks:
         name = fields.pop("scenario", None)
         if fields and (name is not None or "v" not in fields):
             raise CommandRefused(
-                "Write a comparison as scenario=copies-not-sent&runs=async,quorum, or add runs to a link."
+                "Write a comparison as scenario=ok-before-copies&runs=async,quorum, or add runs to a link."
             )
         link = "&".join(f"{name}={value}" for name, value in fields.items())
         scenario = _linked(link) if link else self._named(name or COMPARED[0])

@@ -30,10 +30,11 @@ export class Clock {
   #pastRate = 1;
 
   /**
-   * @param {{ nowUs: number, isPlaying: boolean, rate: number, paceEndsUs: number, isRealTime?: boolean, slowed?: number }} run
+   * @param {{ nowUs: number, isPlaying: boolean, rate: number, paceEndsUs: number, isRealTime?: boolean, slowed?: number, hold?: HoldFrame | null }} run
    * @param {number} atMs real time of arrival
    */
-  follow({ nowUs, isPlaying, rate: fullRate, paceEndsUs, isRealTime, slowed = 1 }, atMs) {
+  follow({ nowUs, isPlaying: isUnpaused, rate: fullRate, paceEndsUs, isRealTime, slowed = 1, hold }, atMs) {
+    const isPlaying = isUnpaused && !hold;
     const rate = fullRate * slowed;
     const past = this.#frame;
     const isNewRun = nowUs < past.nowUs;

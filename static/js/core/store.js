@@ -133,6 +133,8 @@ export class Store {
   slowed;
   /** True if time slows down at key moments. */
   follows = true;
+  /** The live run's hold, and the real time at which the server told of it. @type {{ frame: HoldFrame, atMs: number } | null} */
+  #hold = null;
   /** While the live caption gets no time to be read: when the pace may change next. @type {number | undefined} */
   #hurriedUntilUs;
   /** The sequence number of the latest event applied; -1 before the first. */
@@ -345,7 +347,16 @@ export class Store {
     this.follows = frame.follows;
     this.undo = frame.undo ?? this.undo;
     this.#hurriedUntilUs = frame.hurried_until_us;
+    this.#hold = frame.hold ? { frame: frame.hold, atMs: performance.now() } : null;
     for (const listener of this.#listeners) listener();
+  }
+
+  /** The hold in which time stands still for a person to act, with the real time that it has left now. */
+  get hold() {
+    if (this.#hold === null || this.viewUs !== null) return null;
+    const { frame, atMs } = this.#hold;
+    const passedMs = this.isPlaying ? performance.now() - atMs : 0;
+    return { ...frame, left_ms: Math.max(0, frame.left_ms - passedMs) };
   }
 
   /** True if the run is in real time: messages take less than a millisecond, and only playback slows down. */

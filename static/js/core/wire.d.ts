@@ -93,6 +93,8 @@ interface Scenario {
   about: string;
   /** Its heading in the menu. */
   topic: string | null;
+  /** False if the menu leaves it out. */
+  is_listed: boolean;
   /** How many checks its script contains. */
   expects: number;
   /** The safety switches that are off in it. */
@@ -761,6 +763,8 @@ interface UnsentState {
   leaves_us: number;
   /** When the leader died with them. They're then shown until it restarts, or another node leads. */
   dropped_us: number | null;
+  /** True if the wait is beyond the system's own scale, so that the picture must say that we added it. */
+  is_long: boolean;
 }
 
 /** The part of Redis's `INFO` that's about replication. */
@@ -1488,6 +1492,16 @@ interface Preview {
   idle: number[][];
 }
 
+/** A few real seconds in which virtual time stands still, so that a person can act right after an OK. */
+interface HoldFrame {
+  says: string;
+  /** For a comparison: the runs whose OK it is. */
+  lanes: string[];
+  /** Real time until the run goes on. It doesn't pass during a pause. */
+  left_ms: number;
+  length_ms: number;
+}
+
 /** The changes since the previous frame. */
 interface Frame {
   number: number;
@@ -1500,6 +1514,7 @@ interface Frame {
   follows: boolean;
   /** Only while a caption gets no time to be read, as on a repeat: when the pace may change next. */
   hurried_until_us?: number;
+  hold?: HoldFrame;
   steps: Step[];
   /** A message to the visitor about the room, such as why it's paused. */
   notice?: string;
@@ -1531,6 +1546,7 @@ interface RunKeyframe {
   follows: boolean;
   /** Only while a caption gets no time to be read, as on a repeat: when the pace may change next. */
   hurried_until_us?: number;
+  hold?: HoldFrame;
   sequence: number;
   state: ClusterState;
   recent: Telling[];
@@ -1637,6 +1653,8 @@ interface Figures {
   unanswered_reads: number;
   write_median_us: number | null;
   write_p95_us: number | null;
+  /** Its `send-delay`, if a reader could take that for the system's own time. */
+  added_wait_us?: number;
   /** The length of all periods without a running leader that are over. */
   leaderless_us: number;
   leaderless_since_us: number | null;

@@ -154,7 +154,7 @@ export class Diagram {
     this.messages.move(timeUs, isPlaying);
     if (!isStill) parts.made.flows?.move(timeUs);
     parts.made.subjects?.move(timeUs);
-    parts.made.unsent?.move(timeUs, isCalm);
+    parts.made.unsent?.move(timeUs, isCalm, view.hold);
     this.#turnRings(view, isCalm);
     return isFinished;
   }

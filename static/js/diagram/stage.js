@@ -30,6 +30,7 @@ import { inPrint } from "./svg.js";
  * @property {number} timeUs
  * @property {string | null} [selected] a node
  * @property {MomentState | null} [cue] gets a caption
+ * @property {HoldFrame | null} [hold] is shown running out on the copies that wait
  * @property {boolean} [isPlaying] true to paint the next frame too, so that moving parts can be drawn in cheaper ways
  */
 /**

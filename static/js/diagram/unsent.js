@@ -1,6 +1,7 @@
 /**
  * The copies that a leader hasn't sent yet, in a box that's attached to it. They look like the message that they'll
  * become. Words and a shrinking bar say how long they still wait. If the leader dies, they're struck out.
+ * While playback holds for a person to act, the box says so, and the bar shows the hold running out.
  */
 import { counted, duration } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
@@ -15,6 +16,7 @@ import { clamp, fitLabel, Keyed, MONO, SANS, set, shape, show, textWidth, write 
  * @property {UnsentState} unsent
  * @property {string} label the one write, or how many there are
  * @property {boolean} isPaused
+ * @property {boolean} [isHeld] true during a hold
  */
 /** @typedef {Box & { stem: string }} Place the box, and the line from it to its node */
 
@@ -24,6 +26,8 @@ const LABEL_WIDTH_MAX = 84;
 const PILL_HEIGHT = 16;
 /** The heights of the box beside a circle, with two lines, and of the one with a single line. */
 const HEIGHT = { tall: 46, flat: 20 };
+/** The third line of a tall box. */
+const NOTE_HEIGHT = 14;
 /** From a circle to the box beside it, past a leader's halo, and from there to the next circle's ring. */
 const STEM = 16;
 const CLEARANCE = 12;
@@ -44,22 +48,32 @@ export function queuesOf(state, isSketch = false) {
 }
 
 /** Say when the oldest copy leaves. A long wait counts whole seconds, so that it can be read. @param {Queue} queue @param {number} timeUs */
-export function waitWords({ unsent, isPaused }, timeUs, isShort = false) {
+export function waitWords({ unsent, isPaused, isHeld }, timeUs, isShort = false) {
   const { first_index, last_index, since_us, leaves_us, dropped_us } = unsent;
   if (dropped_us !== null) return "never sent";
-  if (isPaused) return "on hold";
+  if (isPaused) return "frozen";
   const stepUs = leaves_us - since_us > SECOND_US ? SECOND_US : Math.ceil((leaves_us - since_us) / 5);
-  const leftUs = Math.max(1, Math.ceil((leaves_us - timeUs) / stepUs)) * stepUs;
+  const leftUs = isHeld ? leaves_us - timeUs : Math.max(1, Math.ceil((leaves_us - timeUs) / stepUs)) * stepUs;
+  if (isShort && isHeld) return `time stopped, ${duration(leftUs)} left`;
+  if (isShort && unsent.is_long) return `added wait: ${duration(leftUs)}`;
   if (last_index > first_index) return `${isShort ? "wait" : "next in"} ${duration(leftUs)}`;
   return `${isShort ? "waits" : "leaves in"} ${duration(leftUs)}`;
+}
+
+/** Return the third line of a tall box, or an empty string. @param {Queue} queue */
+export function noteOf({ unsent, isPaused, isHeld }) {
+  if (unsent.dropped_us !== null || isPaused) return "";
+  if (isHeld) return "time is stopped";
+  return unsent.is_long ? "we added this wait" : "";
 }
 
 /**
  * Return where a node's box stands: beside its circle if it fits there, or else between the circles and their lane.
  * @param {Layout} layout @param {string} node @param {{ tall: number, flat: number }} widths
- * @param {boolean} hasAgents true if the place beside each circle is taken @returns {Place}
+ * @param {boolean} hasAgents true if the place beside each circle is taken
+ * @param {number} height of a tall box @returns {Place}
  */
-export function placeOf(layout, node, widths, hasAgents = false) {
+export function placeOf(layout, node, widths, hasAgents = false, height = HEIGHT.tall) {
   const { radius, width: room } = layout;
   const { x, y } = layout.nodes[node];
   const flat = { width: widths.flat, height: HEIGHT.flat };
@@ -77,9 +91,9 @@ export function placeOf(layout, node, widths, hasAgents = false) {
     const near = x + way * (radius + STEM);
     return {
       x: way > 0 ? near : near - widths.tall,
-      y: y - HEIGHT.tall / 2,
+      y: y - height / 2,
       width: widths.tall,
-      height: HEIGHT.tall,
+      height,
       stem: `M${x + way * radius},${y}H${near}`,
     };
   }
@@ -88,7 +102,7 @@ export function placeOf(layout, node, widths, hasAgents = false) {
   const top = landingY(layout, 0) + 7 - flat.height;
   return {
     ...flat,
-    x: way > 0 ? near : near - flat.width,
+    x: clamp(0, way > 0 ? near : near - flat.width, room - flat.width),
     y: top,
     stem: `M${x},${top + flat.height / 2}H${near}`,
   };
@@ -97,6 +111,10 @@ export function placeOf(layout, node, widths, hasAgents = false) {
 export class Unsent {
   /** What's drawn, for the frames until the next state. @type {{ figure: ReturnType<typeof makeQueue>, queue: Queue, place: Place }[]} */
   #drawn = [];
+  /** @type {[ClusterState, Layout] | null} */
+  #given = null;
+  /** The virtual time of the hold that's drawn. @type {number | null} */
+  #heldUs = null;
 
   /** @param {Element} layer one that's repainted in every frame */
   constructor(layer) {
@@ -113,24 +131,38 @@ export class Unsent {
   /** @param {ClusterState} state @param {Layout} layout */
   draw(state, layout) {
     this.#drawn = [];
+    this.#given = [state, layout];
     this.figures.update(
       queuesOf(state, layout.look.isSketch),
       ({ node }) => node,
-      (figure, queue) => this.#drawn.push({ figure, queue, place: drawQueue(figure, queue, state, layout) }),
+      (figure, queue) => {
+        queue.isHeld = this.#heldUs !== null && queue.unsent.dropped_us === null;
+        const place = drawQueue(figure, queue, state, layout, this.#heldUs ?? queue.unsent.since_us);
+        this.#drawn.push({ figure, queue, place });
+      },
     );
   }
 
-  /** @param {number} timeUs @param {boolean} isCalm true if animations are off, so that only the words change */
-  move(timeUs, isCalm) {
+  /** @param {number} timeUs @param {boolean} isCalm true if animations are off, so that only the words change @param {HoldFrame | null} [hold] */
+  move(timeUs, isCalm, hold) {
+    const heldUs = hold ? timeUs : null;
+    if (heldUs !== this.#heldUs && this.#given) {
+      this.#heldUs = heldUs;
+      this.draw(...this.#given);
+    }
     for (const { figure, queue, place } of this.#drawn) {
       const { since_us, leaves_us, dropped_us } = queue.unsent;
       write(figure.wait, waitWords(queue, timeUs, place.height === HEIGHT.flat));
-      show(figure.bar, dropped_us === null && !queue.isPaused && !isCalm);
-      const left = clamp(0, (leaves_us - timeUs) / (leaves_us - since_us), 1);
+      show(figure.bar, dropped_us === null && !queue.isPaused && (!isCalm || Boolean(hold)));
+      const left = hold ? partLeft(hold, isCalm) : clamp(0, (leaves_us - timeUs) / (leaves_us - since_us), 1);
       set(figure.bar, { width: Math.round(left * (place.width - 12)) });
     }
   }
 }
+
+/** Return the fraction of a hold that's left. Without animations, it drops once a second. @param {HoldFrame} hold @param {boolean} isCalm */
+const partLeft = ({ left_ms, length_ms }, isCalm) =>
+  (isCalm ? Math.ceil(left_ms / 1000) * 1000 : left_ms) / length_ms;
 
 /** @param {Element} layer */
 function makeQueue(layer) {
@@ -146,25 +178,31 @@ function makeQueue(layer) {
     pill: shape("rect", { class: "pill", height: PILL_HEIGHT, rx: PILL_HEIGHT / 2 }, inner),
     label: shape("text", { class: "label", "font-size": 12 }, inner),
     where: shape("text", { class: "unsent-words", "font-size": 11 }, inner),
+    note: shape("text", { class: "unsent-words unsent-note", "font-size": 11, x: 7, y: 48 }, inner),
     wait: shape("text", { class: "unsent-words", "font-size": 11 }, inner),
   };
 }
 
-/** @param {ReturnType<typeof makeQueue>} figure @param {Queue} queue @param {ClusterState} state @param {Layout} layout */
-function drawQueue(figure, queue, state, layout) {
+/** @param {ReturnType<typeof makeQueue>} figure @param {Queue} queue @param {ClusterState} state @param {Layout} layout @param {number} fromUs the time of its first words */
+function drawQueue(figure, queue, state, layout, fromUs) {
   const { node, unsent } = queue;
   const isDropped = unsent.dropped_us !== null;
   const label = fitLabel(queue.label, LABEL_WIDTH_MAX, LABEL_FONT);
   const pill = textWidth(label, LABEL_FONT) + 12;
   const where = `still at ${node}`;
   // It's measured by its first words, so that it keeps its size while it counts down.
-  const [long, short] = [false, true].map((isShort) => widthOf(waitWords(queue, unsent.since_us, isShort)));
-  const widths = { tall: Math.max(pill + widthOf(where) + 5, long) + 14, flat: pill + short + 12 };
-  const place = placeOf(layout, node, widths, state.leader_key !== undefined);
-  const isTall = place.height === HEIGHT.tall;
+  const [long, short] = [false, true].map((isShort) => widthOf(waitWords(queue, fromUs, isShort)));
+  const note = noteOf(queue);
+  const widths = {
+    tall: Math.max(pill + widthOf(where) + 5, long, widthOf(note)) + 14,
+    flat: pill + short + 12,
+  };
+  const height = note ? HEIGHT.tall + NOTE_HEIGHT : HEIGHT.tall;
+  const place = placeOf(layout, node, widths, state.leader_key !== undefined, height);
+  const isTall = place.height === height;
   const [left, middle] = isTall ? [6, 13] : [2, 10];
   set(figure.root, {
-    class: isDropped ? "unsent dropped" : "unsent",
+    class: isDropped ? "unsent dropped" : queue.isHeld ? "unsent held" : "unsent",
     "aria-label": isDropped
       ? `${queue.label}, never sent: ${node} died first`
       : `${queue.label}, still at ${node}, waiting to be sent`,
@@ -175,6 +213,7 @@ function drawQueue(figure, queue, state, layout) {
   set(figure.pill, { x: left, y: middle - PILL_HEIGHT / 2, width: pill });
   write(figure.label, label);
   set(figure.label, { x: left + pill / 2, y: middle + 4 });
+  write(figure.note, isTall ? note : "");
   write(figure.where, isTall ? where : "");
   set(figure.where, { x: left + pill + 5, y: middle + 4 });
   set(figure.wait, isTall ? { x: left + 1, y: 34 } : { x: left + pill + 5, y: middle + 3 });

@@ -11,7 +11,7 @@ import { replicaOf } from "../core/state.js";
 /** The visitor's client and key. */
 const CLIENT = "1";
 const KEY = "x";
-const SCENARIO = "unsent-write";
+const SCENARIO = "home-tour";
 const COUNTS = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 /**

@@ -321,14 +321,15 @@ function paint(atMs) {
   const { whole, cue } = store.paintedAt(store.lesson ? timeUs : Math.max(timeUs, store.shownUs));
   const state = ofShard(/** @type {ClusterState} */ (whole), store.shard);
   const isSecret = stage.look.losses === "hidden" && cue?.tone === "bad";
-  const caption = cue === null || isBrief(cue) || isSecret ? null : cue;
+  const { hold } = store;
+  const caption = cue === null || hold || isBrief(cue) || isSecret ? null : cue;
   const told = caption !== null && isHere(caption, state) ? caption : null;
   const shown = told !== null && stillness.matches ? stillOf(state, told) : { state, timeUs };
   const { selected, isPlaying } = page;
   stage.set({ isOverview: store.showsAll });
   if (page.still) stage.draw(stillView(page.still));
   else if (store.showsAll) stage.draw({ state: /** @type {ClusterState} */ (whole), timeUs, isPlaying });
-  else stage.draw({ ...shown, selected, cue: told, isPlaying });
+  else stage.draw({ ...shown, selected, cue: told, isPlaying, hold });
   narrator.tell(state, caption);
   if (!page.isPlaying || atMs - wordsAtMs >= WORDS_EVERY_MS) {
     wordsAtMs = atMs;

@@ -75,7 +75,7 @@ export class Narrator {
       page.why(sequence, operation ?? undefined);
     });
     byId("narration-replay").addEventListener("click", () => page.replayMoment());
-    byId("narration-skip").addEventListener("click", () => page.playback("hurry"));
+    byId("narration-skip").addEventListener("click", () => page.playback(page.store.hold ? "play" : "hurry"));
     // This comes before the press's own command, which may have something new to explain.
     document.addEventListener("click", ({ target }) => this.#skipFor(target), { capture: true });
     document.addEventListener("page:act", () => (this.#hasActed = true));
@@ -108,14 +108,17 @@ export class Narrator {
   /** @param {ClusterState} state @param {MomentState | null} cue */
   #say(state, cue) {
     const { store, preparations } = this.page;
+    const { hold } = store;
     if (cue === null && state.summary?.is_aside && preparations.includes(state.command ?? "")) return;
     const gapMs = this.#isInBubble && store.rate < store.speed ? SLOW_GAP_MS_MAX : GAP_MS_MAX;
     if (cue !== null) this.#captionAtMs = performance.now();
-    else if (this.page.isPlaying && performance.now() - this.#captionAtMs < gapMs) return;
+    else if (!hold && this.page.isPlaying && performance.now() - this.#captionAtMs < gapMs) return;
     this.#yieldToBubble(cue !== null && hasBubble(this.page.stage.host));
     const isLive = store.viewUs === null && store.isPlaying;
-    this.#offerSkip(cue !== null && isLive && this.#isPlayground && store.rate < store.speed);
+    const isSlow = hold !== null || (cue !== null && store.rate < store.speed);
+    this.#offerSkip(isSlow && isLive && this.#isPlayground);
     const [before, line] = [this.#line, lineOf(state, cue, store.lesson === null, this.page.stage.look)];
+    if (hold) Object.assign(line, { text: hold.says, tone: "info", load: undefined });
     this.#line = line;
     this.#followScene(state);
     const isOpening = store.start.scenario === CALM && line.operation === 1; // Nobody has acted yet.
@@ -126,7 +129,7 @@ export class Narrator {
     byId("narration").dataset.tone = line.tone;
     byId("narration-text").replaceChildren(...marked(line.text));
     fit(byId("narration"), line.text);
-    if (line.load === undefined || line.load !== before.load) this.#speak(cue !== null);
+    if (line.load === undefined || line.load !== before.load) this.#speak(cue !== null || hold !== null);
   }
 
   /** Keep the sentence out of sight while the picture shows it. @param {boolean} isInBubble */

@@ -57,7 +57,7 @@ async function listScenarios(page, button) {
     topic,
     run: () => void page.restart({ scenario: id }),
   });
-  const plain = scenarios.filter(({ off }) => off.length === 0);
+  const plain = scenarios.filter(({ off, is_listed }) => is_listed && off.length === 0);
   const textbook = [
     ...plain.flatMap((each) => (each.topic ? start(each, each.topic) : [])),
     ...scenarios.filter(({ off }) => off.length > 0).map((each) => start(each, "One rule switched off")),

@@ -13,7 +13,8 @@ import { showNode } from "./selected-node.js";
 const LATENCIES_US = [20_000, 100_000, 300_000, 600_000, 1_500_000];
 /** For a run in real time: within a data centre, between zones, across a continent, between two, and worse. */
 const REAL_LATENCIES_US = [300, 1000, 30_000, 100_000, 1_000_000];
-const SEND_DELAYS_US = [0, 100_000, 1_000_000, 3_000_000];
+const SEND_DELAYS_US = [0, 100_000, 500_000, 3_000_000];
+const REAL_SEND_DELAYS_US = [0, 1000, 2000, 100_000];
 const LOSSES = [0, 5, 20, 50];
 /** Clock speeds of a node, in percent of real time. */
 const CLOCKS = [50, 80, 100, 125];
@@ -86,7 +87,8 @@ function drawNetwork(state) {
     (us) => duration(us, EXACT),
   );
   byId("sending").hidden = Boolean(programOf(state));
-  fillNumbers("send-delay", SEND_DELAYS_US, Number(state.settings["send-delay"]), (us) =>
+  const delaysUs = state.pace ? REAL_SEND_DELAYS_US : SEND_DELAYS_US;
+  fillNumbers("send-delay", delaysUs, Number(state.settings["send-delay"]), (us) =>
     us === 0 ? "none" : duration(us, EXACT),
   );
   const loss = Math.max(0, ...Object.values(state.links).map((link) => link.loss_percent));

@@ -9,7 +9,7 @@ import { FIRST, ownPickerFor } from "./own-items.js";
 const OFFERED = JSON.parse(byId("main").dataset.offered ?? "{}");
 
 const COMPARED = /^scenario=([\w-]+)&runs=([\w,-]+)$/;
-const FIRST_COMPARED = "scenario=copies-not-sent&runs=async,quorum,sync";
+const FIRST_COMPARED = "scenario=ok-before-copies&runs=async,quorum,sync";
 
 /** Each kind's name and, if its value is typed, that field's label. @type {Record<string, [string, string?]>} */
 export const KINDS = {

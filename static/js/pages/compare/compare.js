@@ -29,7 +29,7 @@ import { buttonOf, isDead, Verbs } from "./verbs.js";
 const REPLICATIONS = ["async", "semi-sync", "quorum", "sync"];
 const THIRD = { replication: "sync" };
 /** With any seed, async loses a write in this scenario, quorum goes on, and sync waits for the dead leader. */
-const STORY = "copies-not-sent";
+const STORY = "ok-before-copies";
 const VALUE_AFTER_STORY = "4";
 /** Under load, the verdict changes faster than a screen reader can say it. */
 const SPOKEN_EVERY_MS = 3000;
@@ -89,6 +89,9 @@ const verbs = new Verbs(page, send);
 /** @returns {Comparison | null} */
 const shown = () => /** @type {Comparison | null} */ (/** @type {unknown} */ (store.state));
 
+/** Return the hold, if time stands still for this run's OK. @param {string} name */
+const holdOf = (name) => (store.hold?.lanes.includes(name) ? store.hold : null);
+
 /** Return the first difference, if it has happened by the moment shown. The server may only notice it a little later. */
 function firstDifference() {
   const difference = /** @type {Comparison | null} */ (/** @type {unknown} */ (store.newest))?.difference;
@@ -139,7 +142,7 @@ const isTextbook = (settings) => settings.every(({ system }) => system === undef
 function begin({ lanes = laneSettings(), seed = store.start.seed, scenario = store.start.scenario ?? CALM }) {
   if (!isTextbook(lanes)) scenario = CALM;
   field("value").value = scenario === STORY ? VALUE_AFTER_STORY : field("value").defaultValue;
-  void connection.restart({ seed, scenario, settings: store.start.settings, lanes }).then(report);
+  void connection.restart({ seed, scenario, lanes }).then(report);
 }
 
 /** @param {string} name @returns {Lane} */
@@ -203,7 +206,7 @@ function change() {
     const differs = difference?.at_us === store.viewUs ? difference.says[name] : "";
     root.classList.toggle("differs", differs !== "");
     const { summary } = comparison.lanes[name];
-    setText(told, differs || (summary ? sentenceOf(summary) : ""));
+    setText(told, differs || holdOf(name)?.says || (summary ? sentenceOf(summary) : ""));
   }
   const isPlayable = isTextbook(laneSettings());
   block(
@@ -211,6 +214,7 @@ function change() {
     isPlayable ? "" : "This is written for the textbook. For real systems, open Same failure.",
   );
   setText(byId("lane-count"), names.length === 3 ? "Remove the third run" : "Add a third run");
+  if (store.hold) setText(byId("spoken"), store.hold.says);
   showVerdict(comparison);
   showFigures(comparison.figures, store.shownUs);
   verbs.draw(comparison.lanes);
@@ -254,7 +258,8 @@ function paint(atMs) {
   const timeUs = playback.read(atMs);
   const comparison = /** @type {Comparison} */ (shown());
   for (const [name, lane] of lanes)
-    if (comparison.lanes[name]) lane.stage.draw({ state: ofShard(comparison.lanes[name], 0), timeUs });
+    if (comparison.lanes[name])
+      lane.stage.draw({ state: ofShard(comparison.lanes[name], 0), timeUs, hold: holdOf(name) });
   transport.tick(timeUs, store.rateIn(playback.isPlaying ? cueAt(paceOf(store.state), timeUs) : null));
   if (playback.isPlaying) painter.request();
 }
@@ -274,7 +279,7 @@ narrow.addEventListener("change", change);
 setInterval(() => {
   const comparison = shown();
   const verdict = comparison && wordsOf(comparison);
-  if (verdict) setText(byId("spoken"), `${verdict.headline} ${verdict.detail}`);
+  if (verdict && !store.hold) setText(byId("spoken"), `${verdict.headline} ${verdict.detail}`);
 }, SPOKEN_EVERY_MS);
 
 const PRESSES = {

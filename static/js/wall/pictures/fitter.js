@@ -201,13 +201,13 @@ export class Fitter {
     this.#drawn = null;
   }
 
-  /** @param {ClusterState} state all shards @param {number} timeUs @param {string | null} [selected] a node */
-  draw(state, timeUs, selected = null) {
+  /** @param {ClusterState} state all shards @param {number} timeUs @param {string | null} [selected] a node @param {HoldFrame | null} [hold] */
+  draw(state, timeUs, selected = null, hold = null) {
     // In the middle of a run, more candidates or clients may need more room.
     if (state !== this.#drawn && this.#forms.length > 0 && !this.#fits(state, this.#forms[0]))
       this.#choose([state]);
     const shown = this.stage.look.isOverview ? withRow(state) : this.#partOf(state);
-    this.stage.draw({ state: shown, timeUs, selected });
+    this.stage.draw({ state: shown, timeUs, selected, hold });
     this.chart?.draw(state, timeUs);
     if (state === this.#drawn) return;
     this.#drawn = state;

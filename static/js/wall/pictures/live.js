@@ -123,21 +123,20 @@ export class LiveScene {
     if (cast !== this.#laidOut) this.fitter.layOut([whole]);
     this.#laidOut = cast;
     const selected = this.#menu?.label ?? "";
-    this.fitter.draw(whole, timeUs, selected in nodes ? selected : null);
+    this.fitter.draw(whole, timeUs, selected in nodes ? selected : null, this.store.hold);
     if (isPlaying) this.stage.redraw();
   }
 
   /** @param {ClusterState | null} state @param {number} timeUs @param {number} atMs */
   #drawCaption(state, timeUs, atMs) {
-    const { notice, slowed } = this.store;
+    const { notice, slowed, hold } = this.store;
     // A run can stay slowed for long, and the room needs its captions.
     if (slowed === undefined) this.#slowedAtMs = atMs;
     const isNews = atMs - this.#slowedAtMs < REFUSAL_MS;
     const trouble = (atMs < this.#trouble.untilMs && this.#trouble.says) || (isNews ? notice : "");
     const between = { text: state?.summary ? sentenceOf(state.summary) : "", tone: "info" };
-    const { text, tone } = trouble
-      ? { text: trouble, tone: "bad" }
-      : ((state && captionOf(state, timeUs)) ?? between);
+    const caption = hold ? { text: hold.says, tone: "info" } : state && captionOf(state, timeUs);
+    const { text, tone } = trouble ? { text: trouble, tone: "bad" } : (caption ?? between);
     setText(this.#caption, text);
     if (this.#caption.dataset.tone !== tone) this.#caption.dataset.tone = tone;
   }
