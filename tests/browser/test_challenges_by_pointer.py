@@ -34,7 +34,7 @@ class Player(Visitor):
         """Choose an action from the menu of a node, such as `A`, or of a wire, such as `A-C`."""
         counted = self.page.locator("#count-commands").inner_text()
         self.page.locator(f'#diagram [role=button][data-id="{target}"]:visible').first.press("Enter")
-        self.page.get_by_role("menuitem", name=re.compile(f"^{action}")).first.click()
+        self.pick(action)
         expect(self.page.locator("#count-commands")).not_to_have_text(counted)
 
     def pass_time(self, seconds: float, speed: str = "5") -> None:
@@ -94,9 +94,10 @@ def by_hand(player: Player) -> None:
 
 
 def exactly_one(player: Player) -> None:
-    player.do("split")
+    player.press("Choose the sides")
     sides = player.page.get_by_role("dialog", name="Choose the sides")
-    sides.get_by_role("button", name="B", exact=True).click()
+    for node in "AB":
+        sides.get_by_role("button", name=node, exact=True).click()
     sides.get_by_role("combobox").first.select_option(label="only A, B")
     player.press("Split")
     player.do("write")

@@ -33,13 +33,16 @@ def page_of(make_context: MakeContext, width: int) -> Page:
 def test_the_verbs_keep_their_places_and_a_menu_leaves_its_node(
     make_context: MakeContext, width: int
 ) -> None:
-    visitor = Visitor(page_of(make_context, width)).open()
-    visitor.hold()
-    verbs = [visitor.verb(name) for name in ("write", "read", "kill", "split")]
+    visitor = Visitor(page_of(make_context, width)).open("/play?v=1&system=postgresql&end=2s&look=2s")
+    expect(visitor.verb("kill")).to_have_text("Kill primary")
+    visitor.play()
+    verbs = visitor.page.locator("#verbs > :is(.split-button, button)").all()
     before = [box_of(each) for each in verbs]
-    visitor.verb("kill").click()
-    expect(visitor.verb("restart")).to_be_visible()
-    assert [box_of(each) for each in verbs] == before
+    for pressed, offered in (("kill", "promote"), ("promote", "rewind"), ("split", "heal")):
+        visitor.verb(pressed).dblclick()
+        expect(visitor.verb(offered)).to_be_visible()
+        assert [box_of(each) for each in verbs] == before, pressed
+    visitor.hold()
     for node in "ABC":
         grip = visitor.node(node).locator(".grip")
         grip.click()
@@ -61,17 +64,6 @@ def test_a_refusal_ends_with_its_reason(visitor: Visitor) -> None:
     expect(visitor.verb("promote")).to_have_count(0)
     page.clock.run_for(2000)  # Any other toast stays for 7 s.
     expect(toast).to_have_count(0)
-
-
-def test_a_split_says_that_it_is_a_preview(visitor: Visitor) -> None:
-    note = visitor.page.get_by_text("Nothing is cut yet.")
-    side = visitor.page.locator(".network-side rect").first
-    visitor.verb("split").click()
-    expect(side).to_have_css("fill", "none")
-    expect(note).to_be_visible()
-    visitor.button("Split").click()
-    expect(side).not_to_have_css("fill", "none")
-    expect(note).to_have_count(0)
 
 
 @pytest.mark.night

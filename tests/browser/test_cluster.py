@@ -30,6 +30,22 @@ def test_a_read_answers_with_what_was_written(quiet: Visitor) -> None:
     expect(told).to_have_count(1)
 
 
+def test_a_nodes_menu_starts_with_a_read(visitor: Visitor) -> None:
+    page = visitor.page
+    grip = visitor.node("C").locator(".grip")
+    grip.press("Enter")
+    labels = page.get_by_role("menuitem").locator("span").filter(has_not_text="Why?")
+    expect(labels).to_have_text(["Read x from C", "Kill", "Isolate", "Promote", "More…"])
+    page.keyboard.press("Enter")
+    expect(visitor.client("1")).to_contain_text("x is 1")
+    grip.press("Enter")
+    page.get_by_role("menuitem", name="More…").press("Enter")
+    expect(page.get_by_role("menuitem", name="Pause")).to_be_focused()
+    page.keyboard.press("Escape")
+    expect(grip).to_be_focused()
+    expect(visitor.events("from C")).to_contain_text(["x = 1 from C"])
+
+
 def test_swap_and_delete(quiet: Visitor) -> None:
     """A swap replaces a key's value, and a delete removes the key from every node."""
     quiet.show_every_mark()

@@ -211,24 +211,21 @@ def test_each_stretch_of_a_lane_means_one_link(visitor: Visitor) -> None:
 
 
 def test_a_person_chooses_the_sides(visitor: Visitor) -> None:
-    """The picture previews a split, in which its nodes change sides. Nothing is cut until it's confirmed."""
+    """One press cuts the leader off. The options start from the sides that the network has."""
     page = visitor.page
     visitor.hold()
     sides = page.locator(".network-side:visible")
     visitor.do("split")
     expect(sides).to_have_text(["no majority", "majority"])
-    page.keyboard.press("Escape")
-    expect(sides).to_have_count(0)
-    expect(visitor.verb("split")).to_be_focused()
-    visitor.do("split")
-    visitor.button("A").click()
+    expect(visitor.verb("heal")).to_be_focused()
+    visitor.press("Choose the sides")
+    visitor.press("A")
     expect(visitor.button("Split")).to_have_attribute("aria-description", "Put someone on each side.")
     for node in "BC":
-        visitor.node(node).click()
+        visitor.press(node)
     page.get_by_label("can reach").select_option(label="only B, C")
-    expect(sides.filter(has_text="you")).to_have_text("majority · you")
     visitor.press("Split")
-    expect(visitor.verb("heal")).to_be_visible()
+    expect(sides.filter(has_text="you")).to_have_text("majority · you")
     assert visitor.state()["groups"] == [["B", "C", "1"], ["A"]]
 
 

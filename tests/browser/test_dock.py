@@ -367,7 +367,9 @@ def test_the_dock_by_keyboard_alone(lost: Visitor) -> None:
     page.keyboard.press("s")
     expect(lost.tab("Space-time")).to_have_attribute("aria-selected", "true")
     lost.tab("Space-time").focus()
-    page.keyboard.press("ArrowRight")
+    expect(page.get_by_role("tab")).to_have_text(["Narration", "Promises", "Space-time", "More…"])
+    for key in ("ArrowRight", "Enter", "ArrowRight"):
+        page.keyboard.press(key)
     expect(lost.tab("Operations")).to_be_focused()
     page.locator(".operation-rows [role=row][tabindex='0']").focus()
     page.keyboard.press("ArrowDown")
@@ -464,7 +466,7 @@ def test_the_dock_on_a_phone(make_context: MakeContext) -> None:
     page = visitor.page
     visitor.hold()
     visitor.button("Inspect").tap()
-    for name in ("Space-time", "Operations", "Logs", "Charts", "Events"):
+    for name in ("Space-time", "More…", "Operations", "Logs", "Charts", "Events"):
         visitor.tab(name).tap()
         panel = page.locator("#dock")
         expect(panel).to_be_visible()

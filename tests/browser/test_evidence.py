@@ -186,6 +186,7 @@ def test_everybody_can_read_it(visitor: Visitor, axe: str, scene: str, scheme: s
     visitor.page.evaluate(axe)
     for opener, content in (
         (chip(visitor), "[data-promise]"),
+        (visitor.tab("More…"), "#tab-ledger"),
         (visitor.tab("Ledger"), ".ledger tbody tr"),
         (visitor.tab("Narration"), ".event"),
     ):

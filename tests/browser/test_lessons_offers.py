@@ -48,7 +48,7 @@ def test_a_menu_leaves_out_what_is_kept(page: Page) -> None:
     expect(page.locator(".step[data-step=move]")).to_be_visible()
     page.locator('#diagram .grip[data-id="C"]').press("Enter")
     expect(page.get_by_role("menu").get_by_role("menuitem")).to_have_text(
-        ["Switch overplanned handover: it catches up first"]
+        ["Read x from C", "Switch overplanned handover: it catches up first"]
     )
     page.keyboard.press("Escape")
     drawer = visitor.settings()

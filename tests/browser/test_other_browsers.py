@@ -83,10 +83,10 @@ def test_the_playgrounds_panels_open_cleanly(window: Window, server: Server) -> 
     window.see("#operations")
     assert window.run("const box = find('#operations', ''); return box.scrollWidth - box.clientWidth") == 0
     window.press("Escape")
-    window.click("#split")
+    window.click("#split-options")
     window.see(".sides")
-    window.click(".node.follower .grip")
-    window.see(".sides [aria-pressed=true] ~ [aria-pressed=true]")  # The leader was chosen already.
+    window.click(".sides [aria-pressed]")
+    window.see(".sides [aria-pressed=true]")
     window.press("Escape")
     wait_for(lambda: window.run("return !find('.sides', '')"), "the chooser to close")
 

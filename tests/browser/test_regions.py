@@ -52,7 +52,7 @@ def test_menus_move_things_and_undo_takes_a_whole_layout_back(quiet: Visitor) ->
     expect(page.locator(".round-trip:visible")).to_have_count(3)
     for figure in (quiet.node("B"), quiet.client("1")):
         figure.click()
-        page.get_by_role("menuitem", name="Move to").click()
+        quiet.pick("Move to")
         page.get_by_role("menuitem", name="East").click()
     expect(region(quiet, "East: B, C, client 1, client 2")).to_be_visible()
     expect(region(quiet, "Central: empty")).to_be_visible()

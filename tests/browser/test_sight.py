@@ -42,6 +42,7 @@ def playground(page: Page) -> Iterator[str]:
     visitor.hold()
     yield "start"
     visitor.do("split")
+    visitor.press("Choose the sides")
     expect(page.locator(".sides")).to_be_visible()
     yield "split"
 
@@ -198,7 +199,7 @@ def test_forced_colours_keep_the_walls_bars(page: Page) -> None:
 @pytest.mark.night
 def test_escape_closes_the_split_from_anywhere(visitor: Visitor) -> None:
     for outside in (visitor.node("B").locator(".grip"), visitor.page.locator("#play")):
-        visitor.do("split")
+        visitor.press("Choose the sides")
         expect(visitor.page.locator(".sides")).to_be_visible()
         outside.focus()
         visitor.page.keyboard.press("Escape")

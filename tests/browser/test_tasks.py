@@ -84,7 +84,7 @@ def lose_a_write(person: Newcomer) -> None:
 
 
 def partition(person: Newcomer) -> None:
-    person.click("Split network", person.button("Split"))
+    person.click("Split network")
     person.sees("[data-verb=heal]", "Heal")
     assert [group[0] for group in person.state()["groups"]] == ["A", "B"]
 

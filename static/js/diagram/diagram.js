@@ -77,7 +77,7 @@ export class Diagram {
     this.messages = new Messages(layer(above, "messages"), (node) =>
       circles.element(node)?.focus({ preventScroll: true }),
     );
-    /** The figures that show the network, which a preview may change. */
+    /** The figures that show the network. */
     this.network = [new Sides(sides), new Clients(links, clients), new ByRoads(links)];
     this.lanes = new Lanes(links, layer(above, "hubs"));
     const queues = layer(above, "send-queues");
@@ -163,11 +163,10 @@ export class Diagram {
   #drawState({ state: given, selected = null, setup, isStill }, isStale) {
     const { parts, layout: before } = this;
     const state = shownOf(given, setup.look);
-    const network = setup.preview?.of(state) ?? state;
     this.#chooseLogs(logsOf(state, setup.look, setup.rowsMax), state.given !== undefined);
-    const layout = this.#layoutFor(network, setup, isStale);
+    const layout = this.#layoutFor(state, setup, isStale);
     parts.made.regions?.figures.draw(state, this.#regionFrame, setup.look);
-    for (const figures of [...this.network, this.lanes]) figures.draw(network, layout);
+    for (const figures of [...this.network, this.lanes]) figures.draw(state, layout);
     this.nodes.draw(state, layout, selected);
     // For a page that can spare more height: five nodes have five rows, and two candidates have two lanes.
     const roles = Object.values(state.nodes).map((node) => node.state !== "dead" && node.replicas[0]?.role);
@@ -176,7 +175,7 @@ export class Diagram {
       roles.length > 4 || roles.filter((role) => role === "candidate").length > 1,
     );
     this.host.classList.toggle("skinned", skinOf(state) !== undefined);
-    parts.made.skins?.actors.draw(network, layout);
+    parts.made.skins?.actors.draw(state, layout);
     this.rings.update(
       Object.keys(state.nodes).filter((node) => hasRing(state, node)),
       String,

@@ -22,8 +22,7 @@ import { Parts } from "./parts.js";
 import { inPrint } from "./svg.js";
 
 /** @import { Look } from "./look.js" */
-/** @typedef {{ of(state: ClusterState): ClusterState, choose(target: Target): unknown }} Preview */
-/** @typedef {{ look: Look, size: import("./svg.js").Extent, isExcerpt: boolean, rowsMax: number, preview: Preview | null }} Setup a new one draws everything again */
+/** @typedef {{ look: Look, size: import("./svg.js").Extent, isExcerpt: boolean, rowsMax: number }} Setup a new one draws everything again */
 /**
  * @typedef {object} View a moment to draw
  * @property {ClusterState} state one shard, or all of them for the overview
@@ -53,8 +52,6 @@ export class Stage {
   #size = { width: 0, height: 0 };
   /** @type {Setup | null} */
   #setup = null;
-  /** @type {Preview | null} */
-  #preview = null;
   /** @type {import("./shards/overview.js").Overview | null} */
   #overview = null;
   /** @type {{ name: string } & import("./gauges/gauges.js").Gauge} */
@@ -138,7 +135,6 @@ export class Stage {
         ? look.part !== "all"
         : getComputedStyle(host).getPropertyValue("--excerpt") !== "",
       rowsMax: Number(getComputedStyle(host).getPropertyValue("--rows-max")) || Infinity,
-      preview: this.#preview,
     });
     if (!look.isOverview) {
       this.#overview?.root.remove();
@@ -210,13 +206,6 @@ export class Stage {
     return this.#diagram.leastSize(state, { ...this.look, ...changes }, width, this.#size.width);
   }
 
-  /** Show the network as it would be, and hand clicks to whoever is choosing; null ends that. @param {Preview | null} preview */
-  preview(preview) {
-    this.#preview = preview;
-    this.host.classList.toggle("previewing", preview !== null);
-    this.#refresh();
-  }
-
   /** @param {NonNullable<Listener["choose"]>} onChosen */
   #listen(onChosen) {
     const choose = (/** @type {Event} */ event, /** @type {Point | null} */ point) => {
@@ -224,7 +213,6 @@ export class Stage {
       const element = found?.querySelector(".grip, .link") ?? found;
       if (element === null) return;
       event.preventDefault();
-      if (this.#preview) return void this.#preview.choose(targetOf(element));
       element.dispatchEvent(new Event("chosen", { bubbles: true }));
       const { left, top, width, height } = element.getBoundingClientRect();
       onChosen(targetOf(element), point ?? { x: left + width / 2, y: top + height / 2 }, element);

@@ -33,6 +33,8 @@ const FED = ["narration", "space-time", "operations", "logs", "charts", "events"
 /** The tabs that show a window of time. */
 const TIMED = ["space-time", "charts"];
 const NOT_FOR_PROGRAMS = ["logs", "load"];
+/** How many tabs come before *More*. */
+const FIRST_COUNT = 3;
 
 await Promise.all([
   loadStyles(new URL("../../css/dock.css", import.meta.url)),
@@ -47,6 +49,8 @@ export class Dock {
   /** The place to return to after an explanation. @type {{ wasOpen: boolean, origin: Element | null } | null} */
   #before = null;
   #isAsked = false;
+  /** True from a press on *More* until the dock closes. */
+  #showsAllTabs = false;
   /** True until the window of a tab that has just opened is placed. */
   #isOpening = false;
   /** The run that was drawn last. */
@@ -62,7 +66,7 @@ export class Dock {
     this.remember = remember;
     this.instruments = byId("instruments");
     this.host = byId("dock");
-    this.tabs = /** @type {HTMLElement[]} */ ([...byId("dock-tabs").children]);
+    this.tabs = /** @type {HTMLElement[]} */ ([...byId("dock-tabs").querySelectorAll("[data-tab]")]);
     this.#system = this.#currentSystem;
     this.feed = new Feed(page);
     this.view = new TimeView();
@@ -71,6 +75,12 @@ export class Dock {
     this.body = make("div.dock-body");
     this.host.append(this.size.handle, this.body);
     byId("dock-tabs").addEventListener("keydown", (event) => this.#keyInTabs(event));
+    this.more = document.getElementById("more-tabs");
+    this.more?.addEventListener("click", () => {
+      this.#showsAllTabs = true;
+      this.#markTabs(this.#before === null ? this.#name : null);
+      this.tabs[FIRST_COUNT].focus();
+    });
     document.addEventListener("keydown", (event) => this.#keyAnywhere(event));
     new ResizeObserver(() => this.change()).observe(this.body);
   }
@@ -114,6 +124,7 @@ export class Dock {
   close() {
     const hadFocus = [this.host, this.instruments].some((part) => part.contains(document.activeElement));
     this.#before = null;
+    this.#showsAllTabs = false;
     this.#show(null, false);
     this.remember(null);
     // Without the selected row in view, nothing would explain why the rest is dimmed.
@@ -239,8 +250,10 @@ export class Dock {
       this.page.stage.set({ logs: shown === "load" ? "none" : "rows" });
     byId("verdicts").ariaExpanded = String(shown === "promises");
     this.host.setAttribute("aria-labelledby", shown === null ? "inspect" : `tab-${shown}`);
-    for (const tab of this.tabs) {
-      tab.hidden = !this.#offered.includes(tab);
+    if (this.more) this.more.hidden = this.#showsAllTabs;
+    for (const [place, tab] of this.tabs.entries()) {
+      const isListed = this.#showsAllTabs || place < FIRST_COUNT || tab.dataset.tab === this.#name;
+      tab.hidden = !isListed || !this.#offered.includes(tab);
       tab.ariaSelected = String(tab.dataset.tab === shown);
       tab.tabIndex = tab.dataset.tab === this.#name ? 0 : -1;
       // The tab list may be too narrow for all its tabs.
@@ -250,7 +263,7 @@ export class Dock {
 
   /** @param {KeyboardEvent} event */
   #keyInTabs(event) {
-    const tabs = this.#offered;
+    const tabs = /** @type {HTMLElement[]} */ ([...byId("dock-tabs").querySelectorAll(":not([hidden])")]);
     const position = tabs.findIndex((tab) => tab === event.target);
     const next = { ArrowRight: position + 1, ArrowLeft: position - 1, Home: 0, End: tabs.length - 1 }[
       event.key
@@ -260,7 +273,7 @@ export class Dock {
     event.stopPropagation();
     const tab = tabs[(next + tabs.length) % tabs.length];
     tab.focus();
-    this.open(/** @type {string} */ (tab.dataset.tab));
+    if (tab.dataset.tab) this.open(tab.dataset.tab);
   }
 
   /** @param {KeyboardEvent} event */

@@ -15,7 +15,9 @@ import {
   wordsOf,
 } from "../core/vocabulary.js";
 import { clientsShown, numberedLabel } from "../diagram/wording.js";
+import { list } from "./fields.js";
 import { isolationCommands, addressOf, usualLatencyUs } from "./node-actions.js";
+import { foldRareActions, readActions } from "./node-menu.js";
 import { moveActions, regionActions } from "./regions.js";
 
 await loadStyles(new URL("../../css/windows.css", import.meta.url));
@@ -33,11 +35,15 @@ export function openTargetMenu(page, target, at, element) {
     case "node": {
       const { id } = target;
       const title = `${capital(wordsOf(state).node)} ${id}${page.store.showsAll ? "" : ` · ${roleLabels(state)[id]}`}`;
-      return open(title, [
+      // The home page has no options for reads.
+      const [key, client] = ["key", "clients"].map((name) => list(name)?.value.trim());
+      const actions = [
+        ...readActions(state, id, key || "x", client),
         ...page.nodeActions(id),
         ...moveActions(state, id),
         ...why(page, ["nodes", id], true),
-      ]);
+      ];
+      return open(title, foldRareActions(state, offered(page, actions)));
     }
     case "client": {
       const title = numberedLabel(state, page.stage.look, target.id) + beliefOf(state, target.id);
@@ -107,7 +113,9 @@ function why(page, path, isTold) {
     const { text, patches, sequence } = steps[position];
     if (isTold && text === null) continue;
     if (patches.some(([, changed]) => path.every((key, depth) => changed[depth] === key))) {
-      return [{ label: "Why?", about: text ?? "what led to this", run: () => page.why(sequence) }];
+      return [
+        { kind: "why", label: "Why?", about: text ?? "what led to this", run: () => page.why(sequence) },
+      ];
     }
   }
   return [];

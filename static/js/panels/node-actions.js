@@ -40,7 +40,7 @@ export function nodeActions(store, node) {
     condition === "paused"
       ? sends("resume", "Resume", `resume ${node}`)
       : sends("pause", "Pause", `pause ${node}`, "freezes without noticing"),
-    separation(state, node),
+    { kind: "isolate", ...separation(state, node) },
     { label: "Slow", more: slowActions(node, others, state) },
     ...planned,
   ];

@@ -1,5 +1,5 @@
-/** Split network: a person chooses who is cut off, and the diagram previews the sides. */
-import { block, loadStyles, LOCKED, make, makeButton, setText } from "../core/dom.js";
+/** The options of *Split network*: who is cut off. They're sent as one command, because challenges count those. */
+import { block, byId, loadStyles, LOCKED, make, makeButton, setText } from "../core/dom.js";
 import { capital } from "../core/phrases.js";
 import { clientLabel, clientsShown } from "../diagram/wording.js";
 import { partitionCommands } from "./node-actions.js";
@@ -15,22 +15,19 @@ export function chooseSides(page, button) {
   if (whole !== null && document.querySelector(".sides") === null) new Chooser(page, button, whole);
 }
 
-/** Return a state as it would look after a split. @param {ClusterState} state @param {string[][]} groups @returns {ClusterState} */
-export function previewOf(state, groups) {
-  const links = { ...state.links };
-  for (const one of groups[0])
-    for (const other of groups[1])
-      for (const name of [`${one}>${other}`, `${other}>${one}`])
-        links[name] = { latency_us: null, loss_percent: 0, cut: true };
-  return { ...state, groups, links };
-}
-
 /** Return everyone who can take a side. @param {ClusterState} state @param {Page} page */
 const membersOf = (state, { stage }) => [
   ...Object.keys(state.nodes),
   ...state.others,
   ...clientsShown(state, stage.look),
 ];
+
+/** Return the side that a member is on. Without a split, nobody is cut off. @param {ClusterState} state @param {string} id */
+function sideOf({ groups, clients }, id) {
+  const side = groups?.findIndex((group) => group.includes(id)) ?? -1;
+  if (side < 0 && id in clients) return BOTH;
+  return side === 0 ? 0 : 1;
+}
 
 class Chooser {
   /** @type {Map<string, number>} each member's side */
@@ -45,8 +42,7 @@ class Chooser {
     this.button = button;
     this.state = state;
     const members = membersOf(state, page);
-    const alone = state.leaders[page.store.shard] ?? members[0];
-    this.#sides = new Map(members.map((id) => [id, id in state.clients ? BOTH : Number(id !== alone)]));
+    this.#sides = new Map(members.map((id) => [id, sideOf(state, id)]));
     this.#controls = new Map(members.map((id) => [id, this.#makeControl(id)]));
     const controls = [...this.#controls];
     this.confirm = makeButton("Split", () => this.#split(), { className: "button primary" });
@@ -64,25 +60,25 @@ class Chooser {
           ? make("label", `${clientLabel(state, page.stage.look, id)} can reach`, control)
           : [],
       ),
-      make("span.hint", "Nothing is cut yet."),
       make(
         "div.answers",
         this.confirm,
         makeButton("Cancel", () => this.#close()),
       ),
     );
-    button.after(this.root);
+    byId("verbs").append(this.root);
     this.root.parentElement?.classList.add("with-sides");
     this.root.showPopover();
     this.#listen();
     this.#draw();
     this.#place();
-    this.confirm.focus();
+    this.#controls.get(members[0])?.focus();
   }
 
   /** @param {string} id */
   #makeControl(id) {
-    if (!(id in this.state.clients)) return makeButton(capital(id), () => this.#move(id));
+    if (!(id in this.state.clients))
+      return makeButton(capital(id), () => this.#move(id, this.#sides.get(id) === 0 ? 1 : 0));
     const select = make("select", ...[BOTH, 0, 1].map((side) => make("option", { value: side })));
     select.addEventListener("change", () => this.#move(id, Number(select.value)));
     return select;
@@ -101,14 +97,7 @@ class Chooser {
       },
       options,
     );
-    addEventListener(
-      "click",
-      (event) => {
-        const path = event.composedPath();
-        if (!path.includes(root) && !path.includes(page.stage.host)) this.#close();
-      },
-      options,
-    );
+    addEventListener("click", (event) => event.composedPath().includes(root) || this.#close(), options);
     root.addEventListener("toggle", () => root.matches(":popover-open") || this.#close(), options);
     // A script or another tab may change who is there.
     const check = () => {
@@ -120,18 +109,16 @@ class Chooser {
 
   /** Cover the button's row, so that the picture stays in view. */
   #place() {
-    const { left, width, bottom } = (this.button.parentElement ?? this.button).getBoundingClientRect();
+    const { left, width, bottom } = byId("verbs").getBoundingClientRect();
     this.root.style.width = `${width - 12}px`;
     this.root.style.left = `${left + 6}px`;
     const highest = innerHeight - this.root.offsetHeight - 12;
     this.root.style.bottom = `${Math.max(0, Math.min(highest, innerHeight - bottom)) + 6}px`;
   }
 
-  /** Put a member on a side, or on its next one. @param {string} id @param {number} [side] */
+  /** @param {string} id @param {number} side */
   #move(id, side) {
-    const now = this.#sides.get(id);
-    if (now === undefined) return;
-    this.#sides.set(id, side ?? (now + 1) % (id in this.state.clients ? 3 : 2));
+    this.#sides.set(id, side);
     this.#draw();
   }
 
@@ -158,11 +145,6 @@ class Chooser {
     const [command] = partitionCommands(this.state, groups);
     const isLocked = !page.offers(command) || !page.allows(command);
     block(this.confirm, !isSplit ? "Put someone on each side." : isLocked ? LOCKED : "");
-    page.stage.preview({
-      of: (state) => (isSplit ? previewOf(state, groups) : state),
-      choose: (target) =>
-        target.kind !== "region" && "id" in target && typeof target.id === "string" && this.#move(target.id),
-    });
   }
 
   #split() {
@@ -173,7 +155,6 @@ class Chooser {
   #close() {
     const hadFocus = this.root.contains(document.activeElement);
     this.#listening.abort();
-    this.page.stage.preview(null);
     this.root.parentElement?.classList.remove("with-sides");
     this.root.remove();
     if (hadFocus) this.button.focus();

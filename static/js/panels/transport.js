@@ -7,8 +7,6 @@ import { set } from "../diagram/svg.js";
 
 /** The most switches to name in the label of a modified run. */
 const NAMED_MAX = 3;
-/** Below this rate, “9,100× slower” is easier to read than a fraction. */
-const SLOWER_BELOW = 0.05;
 const PLAY_SIGN = "M2,0.5L11,6L2,11.5z";
 const PAUSE_SIGN = "M2,0.5h3v11h-3zM7.5,0.5h3v11h-3z";
 
@@ -22,6 +20,7 @@ export class Transport {
     const follow = byId("follow");
     follow.addEventListener("click", () => page.playback(page.store.follows ? "steady" : "follow"));
     const speed = /** @type {HTMLSelectElement} */ (byId("speed"));
+    for (const option of speed.options) option.text = speedWords(Number(option.value));
     speed.addEventListener("change", () => page.playback("speed", Number(speed.value)));
     byId("show-table").addEventListener("click", () => page.open("table"));
   }
@@ -57,15 +56,22 @@ export function showTransport(store, isPlaying) {
   const value = String(store.speed);
   if (select.value === value) return;
   if (![...select.options].some((option) => option.value === value))
-    select.add(new Option(`${value}×`, value));
+    select.add(new Option(speedWords(store.speed), value));
   select.value = value;
 }
 
 /** Show the one speed: how fast time passes now, whatever was chosen. @param {import("../core/store.js").Store} store @param {number} rate virtual seconds per real second */
 export function showPace({ isRealTime }, rate) {
-  const times = (/** @type {number} */ factor) => `${number(Number(factor.toPrecision(2)))}×`;
   byId("pace").classList.toggle("real", isRealTime);
-  setText(byId("pace"), isRealTime && rate < SLOWER_BELOW ? `${times(1 / rate)} slower` : times(rate));
+  setText(byId("pace"), speedWords(rate));
+}
+
+/** Return a speed without a fraction: “10× slower”, “1×”, “5× faster”. @param {number} rate */
+export function speedWords(rate) {
+  if (rate === 0) return "held";
+  const factor = Number(Math.max(rate, 1 / rate).toPrecision(2));
+  if (factor === 1) return "1×";
+  return `${number(factor)}× ${rate < 1 ? "slower" : "faster"}`;
 }
 
 /** Warn on every page that safety switches are off. @param {string[]} modified the safety switches that are off */

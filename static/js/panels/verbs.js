@@ -3,6 +3,7 @@ import { byId, makeButton, replaceKeepingFocus, setText } from "../core/dom.js";
 import { isManaged, lastIndex, ofShard, programOf, replicaOf } from "../core/state.js";
 import { dialectOf, skinOf, wordsOf } from "../core/vocabulary.js";
 import { offer } from "./fields.js";
+import { isolationCommands } from "./node-actions.js";
 import { isFixed } from "./node-count.js";
 
 /** The kinds of node actions that become verbs when a node needs them, with their `data-verb`. */
@@ -34,11 +35,23 @@ export class Verbs {
       const kills = nodes.map((node) => ({ label: `Kill ${node}`, commands: [`kill ${node}`] }));
       this.#act(kills.length > 1 ? { label: `Kill which ${noun}?`, more: kills } : kills[0], this.#kill);
     });
+    // These buttons change with the first click of a double click, so the second would press another.
+    for (const id of ["split", "repairs"])
+      byId(id).addEventListener(
+        "click",
+        (event) => event.detail === 2 && event.stopImmediatePropagation(),
+        true,
+      );
     const split = byId("split");
     split.addEventListener("click", () => {
       if (split.dataset.verb === "heal") return void page.send("heal");
-      page.need(import("./split.js"), ({ chooseSides }) => chooseSides(page, split));
+      const { whole, shard } = page.store;
+      if (whole === null) return;
+      void page.send(...isolationCommands(whole, [whole.leaders[shard] ?? Object.keys(whole.nodes)[0]]));
     });
+    byId("split-options").addEventListener("click", () =>
+      page.need(import("./split.js"), ({ chooseSides }) => chooseSides(page, byId("split-options"))),
+    );
   }
 
   /** @param {Action} action @param {HTMLElement} button */
@@ -57,7 +70,9 @@ export class Verbs {
     const split = byId("split");
     split.dataset.verb = heals ? "heal" : "split";
     setText(split, heals ? "Heal" : "Split network");
-    offer(page, split, heals ? "heal" : "partition A | B");
+    const isAlone = !heals && Object.keys((page.store.whole ?? state).nodes).length < 2;
+    offer(page, split, heals ? "heal" : "partition A | B", isAlone ? "A split needs two nodes." : "");
+    offer(page, byId("split-options"), "partition A | B");
     this.#drawRepairs(state);
   }
 
@@ -135,8 +150,8 @@ const destruction = (page) =>
 /** Return what a broken cluster needs next. @param {Acting} page @param {ClusterState} state */
 export const neededRepairs = (page, state) => [
   ...timeouts(page, state),
-  ...firstPromotion(page, state),
   ...repairs(page, state),
+  ...firstPromotion(page, state), // Last, so that *Restart* stays where it is after a promotion.
 ];
 
 /** Return the verb that starts an election, if those wait for a person. @param {Acting} page @param {ClusterState} state @returns {Repair[]} */

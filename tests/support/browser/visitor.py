@@ -245,6 +245,14 @@ class Visitor:
         self.verb(verb).click()
         self.see()
 
+    def pick(self, action: str) -> None:
+        """Choose an action by the start of its name, from the open menu or from its *More*."""
+        expect(self.page.get_by_role("menu")).to_be_visible()
+        item = self.page.get_by_role("menuitem", name=re.compile(f"^{action}")).first
+        if not item.is_visible():
+            self.page.get_by_role("menuitem", name="More…").click()
+        item.click()
+
     def options(self, verb: str) -> Locator:
         """Open the options behind `write` or `read`, and return them."""
         self.page.locator(f"#{verb}-options").click()
@@ -312,6 +320,8 @@ class Visitor:
         """Open a tab of Inspect and return the panel."""
         panel = self.page.locator("#dock")
         self.inspect()
+        if not self.tab(name).is_visible():
+            self.tab("More…").click()
         self.tab(name).click()
         expect(self.tab(name)).to_have_attribute("aria-selected", "true")
         expect(panel).to_be_visible()

@@ -94,14 +94,13 @@ export class Overview {
     this.rows = new Keyed(() => makeRow(rows));
   }
 
-  /** Return whether anything new was drawn. @param {ClusterState} given all shards @param {Setup} setup */
-  draw(given, setup) {
-    const { look, size, preview } = setup;
+  /** Return whether anything new was drawn. @param {ClusterState} state all shards @param {Setup} setup */
+  draw(state, setup) {
+    const { look, size } = setup;
     const { spot } = look;
-    if (size.width * size.height === 0 || (given === this.#drawn?.state && setup === this.#drawn.setup))
+    if (size.width * size.height === 0 || (state === this.#drawn?.state && setup === this.#drawn.setup))
       return false;
-    this.#drawn = { state: given, setup };
-    const state = preview?.of(given) ?? given;
+    this.#drawn = { state, setup };
     let grid = gridOf(state, setup);
     const isLow = size.height < overviewHeight(state, false);
     if (look.isLargePrint && (isLow || grid.column < PRINT_COLUMN_MIN || state.shards.length === 1))

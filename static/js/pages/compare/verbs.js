@@ -90,7 +90,7 @@ export class Verbs {
       label: `Restart ${node}`,
       commands: this.#where((state) => isDead(state, node), `restart ${node}`),
     }));
-    return [joined("promote", "Promote", promoted), joined("restart", "Restart all", restarted)].flat();
+    return [joined("restart", "Restart all", restarted), joined("promote", "Promote", promoted)].flat();
   }
 
   #drawRepairs() {

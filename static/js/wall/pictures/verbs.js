@@ -1,6 +1,7 @@
 /** The few verbs of a live cluster on the wall. */
 import { skinOf, wordsOf } from "../../core/vocabulary.js";
 import { actionsOf, isolationCommands } from "../../panels/node-actions.js";
+import { foldRareActions, readActions } from "../../panels/node-menu.js";
 import { actingLeadersOf, isCut, leadersOf, neededRepairs, promotions } from "../../panels/verbs.js";
 
 /** @import { Store } from "../../core/store.js" */
@@ -98,7 +99,10 @@ export function shardVerbs(store) {
 export async function menuOf(store, target) {
   const { state } = store;
   if (state === null) return null;
-  if (target.kind === "node") return { label: target.id, more: actionsOf(store, target.id) };
+  if (target.kind === "node") {
+    const actions = [...readActions(state, target.id, KEY), ...actionsOf(store, target.id)];
+    return { label: target.id, more: foldRareActions(state, actions) };
+  }
   if (target.kind === "actor") return { label: "", more: skinOf(state)?.actorActions?.(state, target.id) };
   if (target.kind !== "link") return null;
   const { linkActions } = await import("../../panels/menus.js");
