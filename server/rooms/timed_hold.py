@@ -54,11 +54,11 @@ class TimedHold:
         """Return what a page shows of the hold that the run is in."""
         oks = unsent_oks(run)
         ok = next(iter(oks.values()))
-        leave = f"{ok.noun} leaves {ok.node} in {duration(ok.gap_us)}"
+        leave = f"Copies of {ok.noun} leave {ok.node} in {duration(ok.gap_us)}"
         if ok.is_long:
             leave += ", after a wait that we added"
         return {
-            "says": f"You have your OK. {leave}. We've stopped time, so you can act first.",
+            "says": f"You have your OK. {leave}. We've stopped time so you can act.",
             "lanes": list(oks),
             "left_ms": round(1000 * self.left_seconds(run)),
             "length_ms": round(1000 * HOLD_SECONDS),

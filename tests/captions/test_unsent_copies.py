@@ -30,7 +30,7 @@ SYNC = [
 
 @pytest.mark.parametrize(("cluster", "settings"), ASYNC)
 def test_an_ok_says_that_the_copies_are_still_there(cluster: str, settings: dict[str, str]) -> None:
-    told = walks.said(cluster, "write x 2; 5", **settings)
+    told = said(cluster, "write x 2; 5", **settings)
     expected = [
         "Client 1 gets its OK while the copies of x=2 still wait at A.",
         "Client 1 has its OK. x=2 is only on A: its copies haven't left yet.",
@@ -38,6 +38,7 @@ def test_an_ok_says_that_the_copies_are_still_there(cluster: str, settings: dict
     ]
     assert [each for each in told if each in expected] == expected
     assert told[-1].startswith("x=2 is on all three")
+    assert {expected[0], expected[2]} <= set(walks.said(cluster, "write x 2; 5", **settings))
 
 
 @pytest.mark.parametrize(("cluster", "settings"), SYNC)

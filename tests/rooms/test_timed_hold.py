@@ -62,7 +62,7 @@ def test_every_ok_is_held_for_three_seconds_at_any_speed(system: str) -> None:
 def test_the_hold_names_the_real_gap() -> None:
     harness = started(settings={"jitter": 0})
     write_until_held(harness)
-    assert "x=2 leaves A in 130 ms. " in harness.last()["hold"]["says"]
+    assert "x=2 leave A in 130 ms. " in harness.last()["hold"]["says"]
     harness = started(settings={"system": "redis", "send-delay": 3_000_000})
     write_until_held(harness)
     assert "in 3 s, after a wait that we added." in harness.last()["hold"]["says"]
@@ -120,7 +120,7 @@ def test_a_persons_write_is_held_under_traffic() -> None:
     harness.command("load writes 30/s by 2")
     harness.pass_time(2)
     write_until_held(harness, 999)
-    assert "x=999 leaves A in " in harness.last()["hold"]["says"]
+    assert "x=999 leave A in " in harness.last()["hold"]["says"]
 
 
 def test_a_script_a_single_node_and_steady_playback_have_none() -> None:

@@ -11,7 +11,7 @@ import pytest
 from server.cluster.commands import CommandRefused
 from server.rooms.catalogue import ours
 from server.rooms.first_runs import FIRST_COMPARISON, new_playground
-from server.run.start import Start
+from server.run.start import CALM, Start
 from tests.support import tiers
 from tests.support.comparison import THREE, lanes
 from tests.support.real_rooms import fold

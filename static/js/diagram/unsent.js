@@ -1,7 +1,7 @@
 /**
  * The copies that a leader hasn't sent yet, in a box that's attached to it. They look like the message that they'll
  * become. Words and a shrinking bar say how long they still wait. If the leader dies, they're struck out.
- * While playback holds for a person to act, the box says so, and the bar shows the hold running out.
+ * While playback holds for a person to act, the box says so, and its colour drains as the hold runs out.
  */
 import { counted, duration } from "../core/phrases.js";
 import { replicaOf } from "../core/state.js";
@@ -155,7 +155,7 @@ export class Unsent {
       write(figure.wait, waitWords(queue, timeUs, place.height === HEIGHT.flat));
       show(figure.bar, dropped_us === null && !queue.isPaused && (!isCalm || Boolean(hold)));
       const left = hold ? partLeft(hold, isCalm) : clamp(0, (leaves_us - timeUs) / (leaves_us - since_us), 1);
-      set(figure.bar, { width: Math.round(left * (place.width - 12)) });
+      set(figure.bar, { width: Math.round(left * (hold ? place.width : place.width - 12)) });
     }
   }
 }
@@ -174,7 +174,7 @@ function makeQueue(layer) {
     stem,
     inner,
     box: shape("rect", { class: "box", rx: 7 }, inner),
-    bar: shape("rect", { class: "left", x: 6, height: 3, rx: 1.5 }, inner),
+    bar: shape("rect", { class: "left" }, inner),
     pill: shape("rect", { class: "pill", height: PILL_HEIGHT, rx: PILL_HEIGHT / 2 }, inner),
     label: shape("text", { class: "label", "font-size": 12 }, inner),
     where: shape("text", { class: "unsent-words", "font-size": 11 }, inner),
@@ -190,8 +190,10 @@ function drawQueue(figure, queue, state, layout, fromUs) {
   const label = fitLabel(queue.label, LABEL_WIDTH_MAX, LABEL_FONT);
   const pill = textWidth(label, LABEL_FONT) + 12;
   const where = `still at ${node}`;
-  // It's measured by its first words, so that it keeps its size while it counts down.
-  const [long, short] = [false, true].map((isShort) => widthOf(waitWords(queue, fromUs, isShort)));
+  // It's measured by its first and last words, so that it keeps its size while it counts down.
+  const [long, short] = [false, true].map((isShort) =>
+    Math.max(...[fromUs, unsent.leaves_us].map((atUs) => widthOf(waitWords(queue, atUs, isShort)))),
+  );
   const note = noteOf(queue);
   const widths = {
     tall: Math.max(pill + widthOf(where) + 5, long, widthOf(note)) + 14,
@@ -217,7 +219,8 @@ function drawQueue(figure, queue, state, layout, fromUs) {
   write(figure.where, isTall ? where : "");
   set(figure.where, { x: left + pill + 5, y: middle + 4 });
   set(figure.wait, isTall ? { x: left + 1, y: 34 } : { x: left + pill + 5, y: middle + 3 });
-  set(figure.bar, { y: place.height - (isTall ? 8 : 2) });
+  if (queue.isHeld) set(figure.bar, { x: 0, y: 0, height: place.height, rx: 7 });
+  else set(figure.bar, { x: 6, y: place.height - (isTall ? 8 : 2), height: 3, rx: 1.5 });
   return place;
 }
 

@@ -259,7 +259,7 @@ function paint(atMs) {
   const comparison = /** @type {Comparison} */ (shown());
   for (const [name, lane] of lanes)
     if (comparison.lanes[name])
-      lane.stage.draw({ state: ofShard(comparison.lanes[name], 0), timeUs, hold: holdOf(name) });
+      lane.stage.draw({ state: ofShard(comparison.lanes[name], 0), timeUs, hold: store.hold });
   transport.tick(timeUs, store.rateIn(playback.isPlaying ? cueAt(paceOf(store.state), timeUs) : null));
   if (playback.isPlaying) painter.request();
 }
