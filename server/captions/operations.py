@@ -19,7 +19,7 @@ from server.cluster.messages import (
     ClientRequest,
     LogEntry,
 )
-from server.cluster.phrases import assignment, capital, mention
+from server.cluster.phrases import assignment, capital, duration, mention
 from server.lookups import is_asked
 from server.narration import reasons
 from server.narration.client_names import Naming, Sentence
@@ -35,6 +35,7 @@ from server.narration.operation_words import (
 from server.narration.standbys import ANSWERS
 from server.narration.words import named, opening
 from server.schema import ClusterState, Operation
+from server.systems import system_named
 
 BURST_US = 300_000
 """Operations of the same kind that start closer together than this pass at normal speed."""
@@ -237,7 +238,7 @@ class OperationMoments(CaptionBase):
         def sentence(name: Naming) -> str:
             who = name(event.client)
             if not late:
-                return ending(who, operation, because)
+                return ending(who, operation, because) + self._added_wait(operation)
             if keeper:
                 copies = f"the copies of {noun_of(operation)} still wait at {keeper}"
                 return f"{who.does('get')} {who.its} OK while {copies}."
@@ -247,6 +248,15 @@ class OperationMoments(CaptionBase):
 
         tone = "good" if is_ok and not operation["stale"] else "bad"
         self._show(event, sentence, [event.client], until_us, tone=tone)
+
+    def _added_wait(self, operation: Operation) -> str:
+        """Return a sentence to follow an OK's time, if that includes an unusually long `send-delay`."""
+        delay_us = self._state["settings"]["send-delay"]
+        took_us = (operation["returned_us"] or 0) - operation["called_us"]
+        is_long = system_named(self._state["run"]["system"]).send_delay_us < delay_us <= took_us
+        if is_long and self._is_synchronous and operation["outcome"] == "ok":
+            return f" We added {duration(delay_us)} of that."
+        return ""
 
     # --- messages -----------------------------------------------------------------------------------
 

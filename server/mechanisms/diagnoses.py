@@ -18,7 +18,7 @@ from server.mechanisms.catalogue import Diagnosis, Mechanism, Story, story
 from server.mechanisms.changes import EVENT
 from server.mechanisms.context import Context
 from server.mechanisms.faults import AFTERMATH, RIVALS, Aftermath
-from server.mechanisms.gaps import GAP, LAG, Gap, upstream
+from server.mechanisms.gaps import GAP, LAG, UNSENT_COPY, Gap, added_wait, upstream
 from server.mechanisms.losses import CONFLICT, FAILOVER_LOSS, WHOLE_LOSS, Lost
 from server.mechanisms.obstacles import BLOCKED_WRITE, UNANSWERED, Unanswered, resent
 from server.mechanisms.peers import PEER_CHANGE
@@ -73,8 +73,22 @@ def of_operation(run: Context, operation: Life) -> Diagnosis | None:
     if operation.operation in judges.lost:
         return CONFLICT.ask(run, operation)
     if operation.outcome != "ok":
-        return _of_obstacle(run, operation)
-    return _of_write(run, operation) if operation.is_mutation else _of_read(run, operation)
+        found = _of_obstacle(run, operation)
+    else:
+        found = _of_write(run, operation) if operation.is_mutation else _of_read(run, operation)
+    if found is None or found.mechanism is UNSENT_COPY:
+        return found
+    return _joined(found, wait) if (wait := _added_wait(run, operation)) else found
+
+
+def _added_wait(run: Context, write: Life) -> str:
+    """Say that we added a long `send-delay`, if a write has waited for its copies. Otherwise, say nothing."""
+    if not write.records or write.outcome == "pending":
+        return ""
+    node, grounds = write.records[-1].created_by, run.account.confirmations.get(write.operation)
+    has_waited = write.outcome != "ok" or (grounds and (grounds.followers or grounds.reason == "timeout"))
+    wait = added_wait(run, node, write.called_sequence)
+    return f"{wait}." if wait and has_waited else ""
 
 
 def of_ok(run: Context, write: Life) -> Diagnosis | None:

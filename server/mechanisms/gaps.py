@@ -85,19 +85,29 @@ def _down(run: Context, gap: Gap) -> Story | None:
     return story(f"{gap.lack}, because {they_are} {conditions.pop()}.")
 
 
-@GAP.answered_by(Mechanism("unsent-copy", "an unsent copy", "lessons/lost-after-ok"))
+def added_wait(run: Context, node: str, sequence: int) -> str:
+    """Return a clause about the `send-delay` at an event, if it was beyond the system's own scale."""
+    delay_us = run.setting_at("send-delay", node, sequence)
+    if delay_us <= run.system.send_delay_us:
+        return ""
+    return f"We added a wait of {duration(delay_us, EXACT)} (send-delay) before a write leaves {node}"
+
+
+UNSENT_COPY = Mechanism("unsent-copy", "an unsent copy", "lessons/lost-after-ok")
+
+
+@GAP.answered_by(UNSENT_COPY)
 def _unsent(run: Context, gap: Gap) -> Story | None:
     account, noun, source = run.account, gap.write.noun, gap.source
     delay_us = account.setting("send-delay", source)
-    wait = f"A write leaves {source} a moment after it's logged"
-    if delay_us > run.system.send_delay_us:
-        wait = f"We added a wait of {duration(delay_us, EXACT)} (send-delay) before a write leaves {source}"
+    usual = f"Copies leave {source} a moment after it logs a write"
+    wait = added_wait(run, source, gap.write.called_sequence) or usual
     if noun in account.died_unsent.get(source, ()):
         has_died = run.timeline.last(events.NodeKilled, gap.write.called_sequence, gap.sequence, node=source)
         when = " when it went down" if has_died else ""
         return story(f"The copies of {noun} were still waiting to leave {source}{when}.")
     if gap.sequence == NOW and account.unsent_at(gap.write):
-        return story(f"{wait}, so the copies of {noun} haven't left yet.")
+        return story(f"{wait}, so {noun} hasn't left yet.")
     if gap.sequence != NOW and gap.write.records and gap.at_us < gap.write.records[-1].created_us + delay_us:
         return story(f"{wait}, so {noun} hadn't left {source} yet.")
     return None

@@ -41,6 +41,7 @@ FONTS_KB_MAX = 70
 TURNS = 4
 CLICKS_PER_TURN = 10
 CLICK_RATIO = 1.5
+WRITE_SECONDS = {"Write to its OK, the first with Sync": 8.0, "… a later one": 2.5}
 
 SEEKS = 60
 SEEK_EVENTS = 10_000
@@ -143,6 +144,7 @@ def page() -> list[Row]:
             return [
                 *(_load_row(browser, ours, path) for path in ("/", "/play")),
                 _click_row(browser, ours, bare),
+                *_write_rows(browser, ours),
                 *_frame_rows(browser, ours, bare),
                 _seek_row(browser, ours),
             ]
@@ -283,6 +285,22 @@ def _click_milliseconds(opened: Page, number: int) -> float:
     milliseconds: float = opened.evaluate("window.painted")
     opened.wait_for_timeout(60 + number * 7)  # Avoid running in step with the server's ticks.
     return milliseconds
+
+
+def _write_rows(browser: Browser, ours: str) -> Iterator[Row]:
+    """Measure the time from *Write* until the client shows its OK. The baseline is the time that it shows."""
+    with visited(browser, f"{ours}/play") as opened:
+        opened.evaluate(WATCH_FRAMES)
+        opened.get_by_role("radio", name="Sync", exact=True).check()
+        for value, (what, seconds_max) in enumerate(WRITE_SECONDS.items(), 2):
+            opened.wait_for_timeout(4000)  # The last caption ends.
+            opened.evaluate(EXPECT_PAINT, f"x={value} OK")
+            opened.get_by_role("button", name=f"Write x={value}").click()
+            seconds = opened.evaluate("window.painted") / 1000
+            label = opened.locator(".client", has_text="OK after").text_content() or ""
+            virtual = float(re.findall(r"OK after ([\d.]+) s", label)[0])
+            figures = f"{seconds:.1f} s", f"{virtual:g} s of virtual time", seconds / virtual
+            yield Row(f"page: {what}", *figures, f"≤ {seconds_max:g} s", seconds <= seconds_max)
 
 
 # --- frames --------------------------------------------------------------------------------------

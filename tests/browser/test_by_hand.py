@@ -74,3 +74,17 @@ def test_a_kill_two_seconds_after_the_ok(app: SteppedApp, mode: tuple[str, str, 
     app.advance_until(title)
     expect(title).to_have_text(result)
     expect(title).to_be_in_viewport()
+
+
+@pytest.mark.parametrize("path", ["/compare", "/play?present"])
+def test_other_pages_hold_for_the_hand_too(chromium: Browser, path: str) -> None:
+    with chromium.new_context(viewport={"width": 1366, "height": 657}) as context:
+        context.set_default_timeout(PATIENCE_MS)
+        with serving(page := context.new_page(), path) as app:
+            app.advance(1_200)
+            press(app, page.get_by_role("button", name="Write x=2"))
+            app.advance_until(page.locator(".unsent.held"))
+            app.advance(HAND_MS)
+            expect(page.get_by_text("We've stopped time").first).to_be_in_viewport()
+            press(app, page.get_by_role("button", name="Kill leader"))
+            app.advance_until(page.locator(".unsent", has_text="never sent"))

@@ -29,4 +29,5 @@ def test_an_early_click_is_carried_out_by_the_engine(chromium: Browser, tmp_path
         host.gives_engine.set()
         expect(home.cell("A", "x=2")).to_have_count(1, timeout=LONG_MS)
         expect(home.page.get_by_role("progressbar")).to_have_count(0)
+        expect(home.page.locator(".unsent.held")).to_contain_text("stopped", timeout=LONG_MS)
         assert host.missed == []

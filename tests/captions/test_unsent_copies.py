@@ -81,3 +81,8 @@ def test_a_loss_is_told_before_the_wait_for_a_failover() -> None:
     told = said("redis", "write x 2; 1; kill A; 1")
     assert told[-2] == "x=2 got an OK, but no running node has it."
     assert told[-1].startswith("The Sentinels")
+
+
+def test_an_ok_after_a_long_wait_says_what_we_added() -> None:
+    assert "Client 1 gets its OK after 3 s. We added 3 s of that." in said("kafka", "write x 2; 5")
+    assert not [each for each in walks.said("kafka", "write x 2; 5") if "We added" in each]

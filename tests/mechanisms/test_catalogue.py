@@ -44,3 +44,18 @@ def test_a_setting_that_changed_later_is_not_the_ground_for_an_earlier_ok():
         "wait 1s; partition A; write x 1; wait 1s; set rpl_semi_sync_source_enabled ON; promote B; wait 1s"
     )
     assert "Replication was asynchronous" in Cluster("mysql").do(script.split("; ")).why("lost > 0").says
+
+
+@pytest.mark.parametrize(
+    ("system", "script"),
+    [
+        ("postgresql", "write x 2; wait until last_write.ok; read x from B; wait 1ms"),
+        ("redis", "write x 2 as WAIT 1 1000; wait 5s"),
+        ("raft", "write x 2; wait 5s"),
+        ("kafka", "set request.timeout.ms 2000; write x 2; wait 2500ms"),
+    ],
+)
+def test_a_wait_beyond_the_systems_scale_is_called_ours(system, script):
+    for delay, count in (("3s", 1), ("1ms", 0)):
+        cluster = Cluster(system, **{"send-delay": delay}).do("wait 1s", *script.split("; "))
+        assert cluster.why().says.count("We added a wait") == count
